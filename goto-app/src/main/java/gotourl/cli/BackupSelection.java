@@ -1,5 +1,6 @@
 package gotourl.cli;
 
+import static gotourl.concurrent.Blocking.await;
 import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.access.StoredCredential;
@@ -152,7 +153,7 @@ final class BackupSelection {
     NamedDomain domain = host.isPresent() ? domain(domains, base, host.get()) : domains.ofDefault();
     Optional<Link> link =
         switch (LinkKey.parse(domain.domain(), named.code())) {
-          case LinkKey.Valid(LinkKey key) -> store.find(key).toCompletableFuture().join();
+          case LinkKey.Valid(LinkKey key) -> await(store.find(key));
           case LinkKey.Invalid _ -> Optional.empty();
         };
     return link.orElseThrow(

@@ -1,5 +1,7 @@
 package gotourl.cli;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.audit.AuditIds;
 import gotourl.audit.AuditImport;
 import gotourl.audit.AuditStore;
@@ -242,10 +244,7 @@ final class DataDirectoryImport {
       long[] inherited =
           deletedCodes.build().stream()
               .filter(number ->
-                  store
-                      .findClicked(number)
-                      .toCompletableFuture()
-                      .join()
+                  await(store.findClicked(number))
                       .filter(link -> !links.isLeftOut(link.number()))
                       .isPresent())
               .toArray();

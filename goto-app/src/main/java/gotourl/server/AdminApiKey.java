@@ -1,5 +1,7 @@
 package gotourl.server;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
@@ -198,8 +200,7 @@ public final class AdminApiKey {
     NewCredential wanted =
         new NewCredential(RESTORED_NAME, Set.of(Scope.ADMIN), CredentialLimits.NONE, null);
     String failure = "the key was not saved";
-    if (secrets.create(wanted).toCompletableFuture().join()
-        instanceof ApiKeyService.Created created) {
+    if (await(secrets.create(wanted)) instanceof ApiKeyService.Created created) {
       try {
         PrivateFile.write(directory, FILE, created.secret().reveal() + "\n");
         return Optional.of(
@@ -222,13 +223,13 @@ public final class AdminApiKey {
     return secrets.list().stream()
         .map(StoredCredential::credential)
         .filter(key -> key.name().equals(RESTORED_NAME))
-        .map(key -> secrets.revoke(key.number()).toCompletableFuture().join())
+        .map(key -> await(secrets.revoke(key.number())))
         .noneMatch(CredentialStore.Unsaved.class::isInstance);
   }
 
   private static void replace(ApiKey secret, ApiKeyService secrets)
       throws CommandException, UnsavedException {
-    switch (secrets.replaceAdminSecret(secret).toCompletableFuture().join()) {
+    switch (await(secrets.replaceAdminSecret(secret))) {
       case CredentialStore.New kept -> {}
       case CredentialStore.Full full ->
           throw new CommandException(

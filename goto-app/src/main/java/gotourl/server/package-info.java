@@ -17,6 +17,8 @@
  *       loses access.
  *   <li>{@code goto-stream}, one per bulk request, import, export or report, do long work that
  *       would block a carrier thread.
+ *   <li>Unnamed virtual threads, which {@code Blocking} starts, run the rules for one row of a
+ *       batch or for one page. The limits of the batch or request apply to them.
  *   <li>{@code goto-question-N}, two or with a larger heap up to half the cores, run statistics
  *       queries, Parquet downloads and lists by clicks at low priority.
  *   <li>{@code goto-password}, on demand and up to a quarter of the cores, hash link passwords.

@@ -2,6 +2,7 @@ package gotourl.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
@@ -22,6 +23,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import gotourl.access.Credential;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerShares;
+import gotourl.concurrent.BatchRunner;
+import gotourl.concurrent.Blocking;
 import gotourl.concurrent.LinuxThread;
 import gotourl.link.LinkChangeService;
 import gotourl.link.LinkFilter;
@@ -32,6 +35,8 @@ import gotourl.link.ranking.LinkClicks;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +111,47 @@ class LayersTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("java.lang.foreign..")
+        .check(CLASSES);
+  }
+
+  /**
+   * Rules wait for the stores. "Blocking code and futures" in design.md explains the exceptions.
+   */
+  @Test
+  void onlyStoresRedirectsAndTheCreationOfALinkChainFutures() {
+    String storeInterfaces = "LinkStore|PendingPage|DomainRules";
+    String redirects = "CodeResolver";
+    String creation =
+        "Shortener|CodeAllocator|NumberAllocator|SeparatorRules|UrlGuard|CallerAccess|BulkCreation|ConflictResolver";
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "gotourl.link..", "gotourl.transfer", "gotourl.api..", "gotourl.compat..")
+        .and()
+        .haveNameNotMatching(
+            ".*\\.(%s|%s|%s)(\\$.*)?".formatted(storeInterfaces, redirects, creation))
+        .should()
+        .accessTargetWhere(
+            JavaAccess.Predicates.target(owner(assignableTo(CompletionStage.class)))
+                .and(
+                    JavaAccess.Predicates.target(
+                        nameMatching("(then|handle|whenComplete|exceptionally|allOf).*"))))
+        .check(CLASSES);
+  }
+
+  @Test
+  void redirectsAndTheAllocationOfCodesNeverWait() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("gotourl.link.redirect", "gotourl.http.redirect")
+        .or()
+        .haveNameMatching(
+            ".*\\.(CodeResolver|CodeAllocator|NumberAllocator|SeparatorRules)(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Blocking.class, BatchRunner.class)
+        .orShould()
+        .callMethod(CompletableFuture.class, "join")
         .check(CLASSES);
   }
 

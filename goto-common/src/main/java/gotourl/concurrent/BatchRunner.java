@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * on the network. Rows start and finish in the order in which they are added, on the caller's
  * thread. A row names the keys that it touches, and waits only for earlier rows that share one.
  *
- * <p>If a row fails with an exception, the runner waits for the others that have started, drops
- * them, and throws that exception. Not thread-safe.
+ * <p>If a row fails with an exception, the runner is {@linkplain #close closed}, and throws that
+ * exception. Not thread-safe.
  */
-public final class BatchRunner {
+public final class BatchRunner implements AutoCloseable {
 
   /** One unit of work, whose result has the type {@code R}. */
   public interface Row<R> {
@@ -210,6 +210,13 @@ public final class BatchRunner {
     started.forEach(Pending::finish);
   }
 
+  /** Waits for the rows that have started, so that none writes later, and drops all rows. */
+  @Override
+  public void close() {
+    pending.forEach(Pending::awaitEnd);
+    clear();
+  }
+
   private void clear() {
     pending.clear();
     group.clear();
@@ -225,8 +232,7 @@ public final class BatchRunner {
     try {
       first.awaitWithRetries();
     } catch (RuntimeException failure) {
-      pending.forEach(Pending::awaitEnd);
-      clear();
+      close();
       throw failure;
     }
     pending.remove();

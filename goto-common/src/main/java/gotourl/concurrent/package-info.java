@@ -1,4 +1,4 @@
-/** Utilities for background threads, failures and retries. They depend on no other Goto package. */
+/** Utilities for threads, futures, batches and retries. They depend on no other Goto package. */
 @NullMarked
 package gotourl.concurrent;
 

@@ -16,7 +16,7 @@
  *   <li>API requests, 16 MiB: 1,024 requests, with 8 MiB of requests (then 503) and 8 MiB of parsed
  *       bodies (then they wait). The sizes grow with the heap.
  *   <li>Bulk requests, 30 MiB, or 15 MiB without long lists of values: 10 requests, each with 1 MiB
- *       of pending rows and one parsed row.
+ *       of pending rows, one parsed row, and the stacks of 256 virtual threads.
  *   <li>List pages, 20 MiB with their JSON: 32 of 128 KiB, and two of 2 MiB. This grows with the
  *       heap.
  *   <li>Histories, 27 MiB with their JSON: one of 9 MiB. This grows with the heap.
@@ -24,6 +24,8 @@
  *       of links.
  *   <li>An import, 20 MiB: rows of 256 Ki characters, 512 KiB read ahead, 4 MiB being saved, and 4
  *       MiB of clicks.
+ *   <li>A dry run, as much as its import and 1 MiB: the links that it writes are in a temporary
+ *       file, whose indexes take 20 to 64 bytes per link off the heap.
  *   <li>An undo, 25 MiB: 32,768 links, 9 MiB of earlier versions, and 4 MiB being saved.
  *   <li>A replacement, 12 MiB: one page, and 4 MiB being saved.
  *   <li>An export, 14 MiB: one page, and a Parquet row group of 2 Mi characters.

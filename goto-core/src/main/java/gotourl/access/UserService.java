@@ -1,5 +1,7 @@
 package gotourl.access;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.User.Invitation;
 import gotourl.access.User.PersonalKey;
@@ -110,7 +112,7 @@ public final class UserService {
       throw new UserException(Reason.EMAIL_TAKEN); // The store checks too, but after the claim.
     }
     int number =
-        switch (credentials.claimNumber().toCompletableFuture().join()) {
+        switch (await(credentials.claimNumber())) {
           case CredentialStore.Claimed(int claimed) -> claimed;
           case CredentialStore.Full _ -> throw new UserException(Reason.TOO_MANY_USERS);
           case CredentialStore.Unsaved unsaved -> throw UserException.of(unsaved);
@@ -249,8 +251,7 @@ public final class UserService {
   /** Deletes a user. A proxy user's entry goes first, so that their number is not used again. */
   public void delete(int number) throws UserException {
     if (get(number).isProxyUser()
-        && credentials.revoke(number).toCompletableFuture().join()
-            instanceof CredentialStore.Unsaved unsaved) {
+        && await(credentials.revoke(number)) instanceof CredentialStore.Unsaved unsaved) {
       throw UserException.of(unsaved);
     }
     writer.delete(number);

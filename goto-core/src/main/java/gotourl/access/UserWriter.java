@@ -1,5 +1,7 @@
 package gotourl.access;
 
+import static gotourl.concurrent.Blocking.await;
+
 import java.util.function.BooleanSupplier;
 
 /**
@@ -48,13 +50,11 @@ record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
   }
 
   void delete(int number) throws UserException {
-    require(store.delete(number).toCompletableFuture().join());
+    require(await(store.delete(number)));
   }
 
   private UserStore.Outcome put(User user) {
-    return PackedUser.fits(user)
-        ? store.put(PackedUser.of(user)).toCompletableFuture().join()
-        : UserStore.Refused.FULL;
+    return PackedUser.fits(user) ? await(store.put(PackedUser.of(user))) : UserStore.Refused.FULL;
   }
 
   private static void require(UserStore.Outcome outcome) throws UserException {

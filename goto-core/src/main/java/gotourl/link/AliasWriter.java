@@ -177,7 +177,7 @@ final class AliasWriter {
   }
 
   private static List<String> without(List<String> codes, List<String> others) {
-    return codes.stream().filter(code -> !others.contains(code)).toList();
+    return codes.isEmpty() ? codes : codes.stream().filter(code -> !others.contains(code)).toList();
   }
 
   private static List<String> concat(List<String> first, List<String> second) {

@@ -1,5 +1,7 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 /**
  * How far a caller may fill the stores that all roles share: tags, and shares with UTM templates.
  * The lowest level has the limits of version 0.3.0, and each further level an eighth more. Changes
@@ -28,7 +30,7 @@ public enum Allowance {
     long length = DocumentStore.lengthAfter(documents.all(), name, body);
     return grows && length > partOf(DocumentStore.MAX_TOTAL_CHARS)
         ? new DocumentStore.NoRoom()
-        : documents.put(name, body).toCompletableFuture().join();
+        : await(documents.put(name, body));
   }
 
   /** Returns whether a link may get these tags. The store itself enforces the limit for admins. */

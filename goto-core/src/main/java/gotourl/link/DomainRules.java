@@ -211,7 +211,7 @@ public final class DomainRules {
    */
   public static LinkContent toSave(DomainList domains, LinkKey key, LinkContent content) {
     LinkSettings settings = content.settings();
-    boolean isWithheld = domains.isPrivate(key.domain()) && settings.movedTo().isEmpty();
+    boolean isWithheld = domains.isPrivate(key.domain()) && settings.isCurrentCode();
     return isWithheld == settings.isWithheldForDomain()
         ? content
         : content.withSettings(settings.withWithheldForDomain(isWithheld));

@@ -1,5 +1,7 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
@@ -46,12 +48,10 @@ public final class HiddenDefaultLinks {
       return Stream.empty();
     }
     Stream<Link> spellings =
-        main.domain().foldsCase()
-            ? store.findSpellings(key).toCompletableFuture().join().stream()
-            : Stream.empty();
-    return Stream.concat(store.find(key).toCompletableFuture().join().stream(), spellings)
+        main.domain().foldsCase() ? await(store.findSpellings(key)).stream() : Stream.empty();
+    return Stream.concat(await(store.find(key)).stream(), spellings)
         .filter(link ->
-            link.successor().isEmpty() && !link.settings().trashed() && !link.isSuccessorOf(hiding))
+            link.isCurrentCode() && !link.settings().trashed() && !link.isSuccessorOf(hiding))
         .map(link -> link.key().code())
         .filter(code -> LinkKey.parse(main.domain(), code).equals(new LinkKey.Valid(hiding.key())))
         .distinct();

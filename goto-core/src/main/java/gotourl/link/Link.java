@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.code.LinkKey;
+import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlPolicy;
 import gotourl.memory.Footprint;
 import gotourl.owner.Owner;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of the record of one code. {@link LinkWithCodes} joins the records of a link.
@@ -94,6 +96,28 @@ public record Link(
     return lineage.first() == Lineage.NO_NUMBER ? number : lineage.first();
   }
 
+  /**
+   * Returns the target for a path after the code, or null if the link does not take the path.
+   *
+   * @param rule the 1-based number of the rule that matches, or 0 if none does
+   */
+  public @Nullable String targetFor(int rule, PathSuffix suffix) {
+    String chosen = rule == 0 ? target : settings.rules().rules().get(rule - 1).target();
+    if (suffix.isEmpty()) {
+      return chosen;
+    }
+    String expanded =
+        settings.template().isPresent() ? settings.template().get().expand(suffix) : null;
+    if (expanded != null && rule == 0) {
+      return expanded;
+    }
+    return switch (settings.extraPath()) {
+      case APPEND -> suffix.appendTo(chosen);
+      case IGNORE -> chosen;
+      case NONE -> expanded == null ? null : chosen;
+    };
+  }
+
   public Owner owner() {
     return metadata.owner();
   }
@@ -127,7 +151,7 @@ public record Link(
 
   /** Returns whether this is the record of a link's current code, which has its content. */
   public boolean isCurrentCode() {
-    return settings.movedTo().isEmpty();
+    return settings.isCurrentCode();
   }
 
   /** Returns whether this record may have been written by a change of its link's code. */
@@ -153,14 +177,14 @@ public record Link(
    * Returns whether this link has aliases or previous codes, even deleted ones, or is one of them.
    */
   public boolean hasOtherCodes() {
-    return successor().isPresent()
+    return !isCurrentCode()
         || !metadata.otherCodes().isEmpty()
         || !lineage.deletedCodes().isEmpty();
   }
 
   /** Returns whether this is an alias or a previous code, and still redirects. */
   public boolean isActiveAlias() {
-    return settings.enabled() && !settings.trashed() && settings.movedTo().isPresent();
+    return settings.enabled() && !settings.trashed() && !settings.isCurrentCode();
   }
 
   /**
@@ -169,7 +193,7 @@ public record Link(
    */
   public boolean mayTakeOver(Link holder) {
     return isSuccessorOf(holder)
-        || (holder.successor().isEmpty()
+        || (holder.isCurrentCode()
             && holder.created.equals(created)
             && holder.metadata.previousCodes().contains(holder.key.referenceTo(key)));
   }

@@ -301,7 +301,8 @@ public final class LinkChangeService {
    * conflict, or a client could not edit the link that it has just saved.
    */
   private static boolean isCurrent(VersionMatch versions, Link link) {
-    return IntStream.rangeClosed(link.editedVersion(), link.version()).anyMatch(versions::matches);
+    return versions.any()
+        || IntStream.rangeClosed(link.editedVersion(), link.version()).anyMatch(versions::matches);
   }
 
   private void afterSaving(Link before, Link after) {

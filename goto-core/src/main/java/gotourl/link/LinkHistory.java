@@ -39,7 +39,7 @@ final class LinkHistory {
           || page.links().stream().anyMatch(Link::isCurrentCode)) {
         return own;
       }
-      Listed all = await(store.history(link.key()).then(this::join));
+      Listed all = await(store.history(link.key()).derive(this::join));
       return all instanceof Page joined ? only(version, joined) : all;
     } catch (UnreachableException e) {
       return LinkStore.Unlisted.unreachable(e);

@@ -1,5 +1,7 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.CodeResolver.Match;
 import gotourl.link.CodeResolver.Miss;
 import gotourl.link.CodeResolver.Resolution;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -108,12 +110,19 @@ public final class LinkLookup {
   }
 
   private boolean isFree(TypedPath path) {
-    return resolver
-        .complete(resolver.resolve(path.domain().domain(), path.path(), path::segments))
-        .thenApply(result -> !(result instanceof Match match && links.canAccess(match.link())))
-        .exceptionally(_ -> false)
-        .toCompletableFuture()
-        .join();
+    Resolution first = resolver.resolve(path.domain().domain(), path.path(), path::segments);
+    return outcome(resolver.complete(first))
+        .filter(result -> !(result instanceof Match match && links.canAccess(match.link())))
+        .isPresent();
+  }
+
+  /** Waits for a lookup. A search does not fail just because the store cannot answer one. */
+  private static Optional<Result> outcome(CompletionStage<Result> lookup) {
+    try {
+      return Optional.of(await(lookup));
+    } catch (UnreachableException unanswered) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the active links that a text leads to. */
@@ -140,19 +149,19 @@ public final class LinkLookup {
                 || limit.domains().contains(domain.number()));
   }
 
-  /** Resolves paths concurrently. A search does not fail just because a lookup does. */
+  /** Resolves paths concurrently. */
   private Map<TypedPath, Match> matches(List<TypedPath> paths) {
-    List<Map.Entry<TypedPath, CompletableFuture<Result>>> started = new ArrayList<>();
+    List<Map.Entry<TypedPath, CompletionStage<Result>>> started = new ArrayList<>();
     int fetches = 0;
     for (TypedPath path : paths.stream().filter(TypedPath::isSafe).toList()) {
       Resolution first = resolver.resolve(path.domain().domain(), path.path(), path::segments);
       if (first instanceof Result || fetches++ < MAX_FETCHES) {
-        started.add(Map.entry(path, resolver.complete(first).toCompletableFuture()));
+        started.add(Map.entry(path, resolver.complete(first)));
       }
     }
     Map<TypedPath, Match> matches = new LinkedHashMap<>();
     for (var each : started) {
-      if (each.getValue().exceptionally(_ -> Miss.UNKNOWN_CODE).join() instanceof Match match
+      if (outcome(each.getValue()).orElse(Miss.UNKNOWN_CODE) instanceof Match match
           && links.canAccess(match.link())) {
         matches.put(each.getKey(), match);
       }

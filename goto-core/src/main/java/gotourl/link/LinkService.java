@@ -228,7 +228,7 @@ public final class LinkService {
    */
   public PendingPage list(ListRequest request) {
     PendingPage page = store.list(request.withFilter(request.filter().and(access.filter())));
-    return access.filter().isEmpty() ? page : page.then((found, _) -> access.visible(found));
+    return access.filter().isEmpty() ? page : page.derive((found, _) -> access.visible(found));
   }
 
   /** Returns whether a count from {@link #list} can include aliases that no page shows. */
@@ -243,7 +243,7 @@ public final class LinkService {
   public PendingPage search(ListRequest request) {
     LinkFilter filter = request.filter();
     return filter.has(TextFilter.class)
-        ? list(request).then((page, _) -> page.retain(listed -> unlessOutdated(listed, filter)))
+        ? list(request).derive((page, _) -> page.retain(listed -> unlessOutdated(listed, filter)))
         : list(request);
   }
 
@@ -272,7 +272,7 @@ public final class LinkService {
   public PendingPage history(LinkKey key) {
     return store
         .history(key)
-        .then((own, result) -> new LinkHistory(access).join(access.visibleHistory(own), result));
+        .derive((own, result) -> new LinkHistory(access).join(access.visibleHistory(own), result));
   }
 
   /** Resolves a record that this service has returned to its link with all its codes. */

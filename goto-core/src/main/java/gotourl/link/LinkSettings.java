@@ -134,6 +134,11 @@ public record LinkSettings(
     };
   }
 
+  /** Returns whether these are the settings of a link, not of an alias or a previous code. */
+  public boolean isCurrentCode() {
+    return movedTo.isEmpty();
+  }
+
   public boolean hasExpiredAt(Instant at) {
     return validUntil.isPresent() && !at.isBefore(validUntil.get());
   }

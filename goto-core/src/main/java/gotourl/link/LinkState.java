@@ -43,7 +43,7 @@ public enum LinkState {
     if (!settings.enabled()) {
       return DISABLED;
     }
-    if (settings.movedTo().isPresent()) {
+    if (!settings.isCurrentCode()) {
       return MOVED;
     }
     if (settings.hasExpiredAt(at)) {

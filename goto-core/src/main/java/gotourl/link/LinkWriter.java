@@ -71,8 +71,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * undo of the changes since that version may do this. A link keeps its other codes.
    */
   public Replaced revert(Link link, LinkContent earlier) {
-    return write(
-        link, earlier.settings().movedTo().isEmpty() ? earlier.keepingCodesOf(link) : earlier);
+    return write(link, earlier.settings().isCurrentCode() ? earlier.keepingCodesOf(link) : earlier);
   }
 
   /** Stops listing a code that has become a separate link. */

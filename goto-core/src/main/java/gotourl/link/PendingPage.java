@@ -25,7 +25,7 @@ public final class PendingPage extends CompletableFuture<Listed> {
    * Returns a page that a blocking step derives from this one, on a thread of its own. Canceling it
    * stops this search. The step also gets the new page, to notice if that is canceled.
    */
-  PendingPage then(BiFunction<Page, PendingPage, Listed> step) {
+  PendingPage derive(BiFunction<Page, PendingPage, Listed> step) {
     PendingPage next = new PendingPage();
     next.alsoCancel(this);
     var _ =

@@ -1,12 +1,11 @@
 package gotourl.link;
 
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.rule.Rule;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.PathSuffix;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,15 +58,11 @@ final class RedirectLoops {
   /** Returns all URLs to which a request with this path after the code can be redirected. */
   private static Stream<String> targets(Link link, PathSuffix suffix) {
     LinkSettings settings = link.settings();
-    if (settings.trashed() || link.successor().isPresent()) {
+    if (settings.trashed() || !link.isCurrentCode()) {
       return Stream.empty();
     }
-    Optional<String> expanded = settings.template().map(template -> template.expand(suffix));
-    boolean appends = !suffix.isEmpty() && settings.extraPath() == LinkSettings.ExtraPath.APPEND;
-    UnaryOperator<String> extend =
-        url -> appends ? Objects.requireNonNullElse(suffix.appendTo(url), url) : url;
-    return Stream.concat(
-        Stream.of(expanded.orElseGet(() -> extend.apply(link.target()))),
-        settings.rules().rules().stream().map(Rule::target).map(extend));
+    return IntStream.rangeClosed(0, settings.rules().rules().size())
+        .mapToObj(rule -> link.targetFor(rule, suffix))
+        .filter(Objects::nonNull);
   }
 }

@@ -98,7 +98,7 @@ public final class SeparatorRules {
 
   /** Orders the codes of one link: the current one, aliases, and those that no longer redirect. */
   private static int rank(Link link) {
-    return link.successor().isEmpty() ? 0 : link.isActiveAlias() ? 1 : 2;
+    return link.isCurrentCode() ? 0 : link.isActiveAlias() ? 1 : 2;
   }
 
   /** Runs {@code add}, unless an unrelated link has another spelling of the key. */

@@ -156,7 +156,15 @@ public final class UrlGuard {
   }
 
   private Verdict checkEdit(Link before, Link after, List<LinkKey> restored) {
-    if (after.settings().trashed()) {
+    boolean keepsUrls =
+        restored.isEmpty()
+            && after.key().equals(before.key())
+            && before.metadata().otherCodes().containsAll(after.metadata().otherCodes())
+            && !isWider(before, after);
+    boolean keepsTargets =
+        after.target().equals(before.target())
+            && after.settings().rules().equals(before.settings().rules());
+    if (after.settings().trashed() || (keepsUrls && keepsTargets)) {
       return Verdict.ALLOWED;
     }
     // Aliases stay in their domain when the link leaves it.
@@ -172,11 +180,6 @@ public final class UrlGuard {
         isWider(before, after)
             ? Stream.concat(gained.stream(), before.allKeys()).distinct().toList()
             : gained;
-    if (checked.isEmpty()
-        && after.target().equals(before.target())
-        && after.settings().rules().equals(before.settings().rules())) {
-      return Verdict.ALLOWED;
-    }
     PlannedWrite write = plan(Optional.of(before), after, gained);
     return check(write, checked, () -> conflict(write, added).or(() -> loop(write, before, moves)));
   }

@@ -5,8 +5,9 @@
  * gotourl.link.redirect.Redirector}, which decides how to respond to a visit. The storage engines
  * implement {@link gotourl.link.LinkStore}.
  *
- * <p>Unless documented otherwise, methods may be called on any thread and never block. This package
- * does no I/O and depends only on utility packages.
+ * <p>The rules are blocking code, and wait for the stores. Methods that return a future never
+ * block: they belong to the stores, to redirects, or to the creation of a link. This package does
+ * no I/O and depends only on utility packages.
  *
  * <p>Changing a code creates a new link with a new number, and turns the old link into a pointer to
  * it. The two refer to each other, so a code that is released and given to another link never

@@ -1,5 +1,6 @@
 package gotourl.webhook;
 
+import static gotourl.concurrent.Blocking.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.Link;
@@ -40,7 +41,7 @@ final class ChangeRecorder {
 
   CompletionStage<LinkStore.Added> add(
       LinkKey key, LinkContent content, Supplier<CompletionStage<LinkStore.Added>> write) {
-    if (content.settings().movedTo().isPresent()) {
+    if (!content.settings().isCurrentCode()) {
       return write.get();
     }
     return record(
@@ -147,8 +148,7 @@ final class ChangeRecorder {
 
   /** Finds the event of an unconfirmed write. Settling keeps the write from applying afterwards. */
   private Optional<WebhookEvent> settle(EventLog.Ticket ticket, Unsaved unsaved) {
-    boolean mayBeApplied =
-        unsaved.write().map(write -> write.settle().toCompletableFuture().join()).orElse(true);
+    boolean mayBeApplied = unsaved.write().map(write -> await(write.settle())).orElse(true);
     return mayBeApplied ? events.resolve(ticket.intent()) : Optional.empty();
   }
 

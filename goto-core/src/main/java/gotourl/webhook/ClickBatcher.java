@@ -1,5 +1,7 @@
 package gotourl.webhook;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.click.Click;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
@@ -86,7 +88,7 @@ final class ClickBatcher {
           lookups.add(links.findClicked(unsaved.get(lookups.size()).link()));
         }
         // The clicks of a link that was permanently deleted in the meantime are left out.
-        Optional<Link> link = lookups.get(end).toCompletableFuture().join();
+        Optional<Link> link = await(lookups.get(end));
         if (link.isPresent()) {
           batch.add(entry(unsaved.get(end), link.get()));
           chars += batch.getLast().chars;
@@ -168,6 +170,6 @@ final class ClickBatcher {
                     Map.of("clicks", clicks))));
       }
     }
-    writes.forEach(write -> write.toCompletableFuture().join());
+    writes.forEach(write -> await(write));
   }
 }

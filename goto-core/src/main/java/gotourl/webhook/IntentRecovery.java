@@ -1,5 +1,7 @@
 package gotourl.webhook;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.Domains;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.NamedDomain;
@@ -58,7 +60,7 @@ final class IntentRecovery {
         events.resolve(intent).map(log::publish).ifPresent(writes::add);
       }
     }
-    writes.forEach(write -> write.toCompletableFuture().join());
+    writes.forEach(write -> await(write));
     store.markRecovered(segment);
   }
 

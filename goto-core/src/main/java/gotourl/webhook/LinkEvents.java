@@ -1,5 +1,7 @@
 package gotourl.webhook;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkState.LinkStates;
@@ -106,12 +108,7 @@ final class LinkEvents {
       case Intent.Change(LinkKey key, LinkSnapshot before) ->
           find(key).filter(link -> follows(link, before)).flatMap(link -> changed(before, link));
       case Intent.Deletion(LinkKey key, LinkSnapshot last, Instant time) ->
-          links
-                  .findLatest(key)
-                  .toCompletableFuture()
-                  .join()
-                  .filter(link -> link.number() == last.number())
-                  .isPresent()
+          await(links.findLatest(key)).filter(link -> link.number() == last.number()).isPresent()
               ? Optional.empty()
               : deleted(last, time);
       case Intent.Fallback(WebhookEvent event, _) -> Optional.of(event);
@@ -119,7 +116,7 @@ final class LinkEvents {
   }
 
   private Optional<Link> find(LinkKey key) {
-    return links.findLatest(key).toCompletableFuture().join().filter(Link::isCurrentCode);
+    return await(links.findLatest(key)).filter(Link::isCurrentCode);
   }
 
   private boolean follows(Link link, LinkSnapshot before) {

@@ -1,5 +1,7 @@
 package gotourl.webhook;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
@@ -168,7 +170,7 @@ public final class WebhookAdministration {
       if (webhook.settings().tags().contains(from)) {
         Webhook renamed = webhook.withSettings(webhook.settings().withTagRenamed(from, to));
         DocumentStore.Outcome outcome =
-            documents.put(renamed.documentName(), renamed.body()).toCompletableFuture().join();
+            await(documents.put(renamed.documentName(), renamed.body()));
         if (!(outcome instanceof DocumentStore.Done)) {
           LOG.log(
               Level.WARNING,
@@ -190,7 +192,7 @@ public final class WebhookAdministration {
 
   public synchronized Outcome delete(String id) {
     return find(id)
-        .map(webhook -> await(documents.delete(webhook.documentName()), webhook))
+        .map(webhook -> outcomeOf(documents.delete(webhook.documentName()), webhook))
         .orElseGet(Missing::new);
   }
 
@@ -279,11 +281,11 @@ public final class WebhookAdministration {
   }
 
   private Outcome save(Webhook webhook) {
-    return await(documents.put(webhook.documentName(), webhook.body()), webhook);
+    return outcomeOf(documents.put(webhook.documentName(), webhook.body()), webhook);
   }
 
-  private Outcome await(CompletionStage<DocumentStore.Outcome> write, Webhook webhook) {
-    DocumentStore.Outcome outcome = write.toCompletableFuture().join();
+  private Outcome outcomeOf(CompletionStage<DocumentStore.Outcome> write, Webhook webhook) {
+    DocumentStore.Outcome outcome = await(write);
     runtime.get().webhooksChanged();
     return switch (outcome) {
       case DocumentStore.Done _ -> new Done(webhook);

@@ -1,11 +1,14 @@
 package gotourl.webhook;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.click.Click;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWrites;
 import gotourl.link.ShortUrls;
+import gotourl.link.UnreachableException;
 import gotourl.link.url.BaseUrl;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -129,10 +132,7 @@ public final class Webhooks implements AutoCloseable {
   /** Durably records that a link has become broken. Blocks, and throws if that fails. */
   public void linkBroken(Link link, BrokenLinks.Broken broken) {
     if (subscriptions.anyWants(WebhookEventType.LINK_BROKEN)) {
-      runtime()
-          .events
-          .broken(link, broken)
-          .ifPresent(event -> runtime().log.publish(event).toCompletableFuture().join());
+      runtime().events.broken(link, broken).ifPresent(event -> await(runtime().log.publish(event)));
     }
   }
 
@@ -148,15 +148,13 @@ public final class Webhooks implements AutoCloseable {
     EventLog log = runtime().log;
     try {
       EventLog.Ticket ticket =
-          log.begin(() -> new Intent.Fallback(importEvent(ifInterrupted), log.run()), 0)
-              .toCompletableFuture()
-              .join();
+          await(log.begin(() -> new Intent.Fallback(importEvent(ifInterrupted), log.run()), 0));
       return result -> {
         WebhookEvent event = importEvent(result);
-        log.finish(ticket, () -> Optional.of(event)).toCompletableFuture().join();
+        await(log.finish(ticket, () -> Optional.of(event)));
       };
-    } catch (CompletionException e) {
-      throw new IOException("cannot save the webhook event for this import", e.getCause());
+    } catch (CompletionException | EventLog.FullException | UnreachableException e) {
+      throw new IOException("cannot save the webhook event for this import", e);
     }
   }
 

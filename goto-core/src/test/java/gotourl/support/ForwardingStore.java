@@ -37,6 +37,11 @@ public class ForwardingStore implements LinkStore {
   public static LinkStore elsewhere(LinkStore store) {
     return new ForwardingStore(store) {
       @Override
+      public boolean isLocal() {
+        return false;
+      }
+
+      @Override
       public Peek peek(LinkKey key) {
         return Peek.Elsewhere.ELSEWHERE;
       }
@@ -86,6 +91,11 @@ public class ForwardingStore implements LinkStore {
   @Override
   public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
     return store.findLatest(key);
+  }
+
+  @Override
+  public boolean isLocal() {
+    return store.isLocal();
   }
 
   @Override

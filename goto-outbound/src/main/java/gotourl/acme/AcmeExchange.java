@@ -1,5 +1,7 @@
 package gotourl.acme;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.OutboundRequest;
@@ -87,7 +89,7 @@ record AcmeExchange(HttpRequest request, int statusCode, HttpHeaders headers, In
             bytes.onComplete();
           }
         });
-    return Content.of(bytes.getBody().toCompletableFuture().join());
+    return Content.of(await(bytes.getBody()));
   }
 
   @Override

@@ -94,7 +94,7 @@ final class BatchSaver {
     this.changes = changes;
     this.job = job;
     this.batch =
-        new BatchRunner(ImportPipeline.MAX_ROWS, ImportPipeline.MAX_BYTES)
+        new BatchRunner(ImportPipeline.MAX_EDITS, ImportPipeline.MAX_BYTES)
             .retrying(retry)
             .inGroups(Integer.MAX_VALUE, changes::flush);
   }

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Saves many rows concurrently so that they share disk syncs, and reports them in source order.
  * Only {@link #report} is thread-safe.
  */
-final class ImportPipeline {
+final class ImportPipeline implements AutoCloseable {
 
   /**
    * The limit on pending rows: enough to fill the store's write batches, but well below its queue
@@ -51,6 +51,12 @@ final class ImportPipeline {
 
   /** The number of rows that are announced to the undo log in one write and then saved together. */
   static final int GROUP_ROWS = 256;
+
+  /**
+   * The limit on pending rows that may edit a link. Each edit has a virtual thread, whose stack
+   * every garbage collection copies.
+   */
+  static final int MAX_EDITS = 2 * GROUP_ROWS;
 
   /** Limits the heap use of pending rows to a quarter of the save queue's limit. */
   static final int MAX_BYTES = 4 << 20;
@@ -153,7 +159,7 @@ final class ImportPipeline {
     this.reports = reports;
     this.changes = changes;
     this.rows =
-        new BatchRunner(MAX_ROWS, MAX_BYTES)
+        new BatchRunner(conflicts.replaces() ? MAX_EDITS : MAX_ROWS, MAX_BYTES)
             .retrying(retry)
             .inGroups(GROUP_ROWS, () -> this.changes.flush());
     this.counts =
@@ -337,6 +343,11 @@ final class ImportPipeline {
     rows.stop();
     return new TransferException(
         "the import stopped at " + place + ": " + why + "; " + report().soFar() + unconfirmed());
+  }
+
+  @Override
+  public void close() {
+    rows.close();
   }
 
   private String unconfirmed() {

@@ -116,7 +116,8 @@ final class ImportRun implements CodeImport.Saver {
         clicks;
         conflicts;
         codes;
-        aliases) {
+        aliases;
+        pipeline) {
       return runAll(source);
     } finally {
       audit.finish(); // A stopped import may have stored some events.
@@ -228,7 +229,7 @@ final class ImportRun implements CodeImport.Saver {
 
   /** Warns if a refused row has restrictions that the active link under its code lacks. */
   private void warnIfOpen(RowPosition place, SourceLink row) {
-    if (row.settings().equals(LinkSettings.NONE) || row.settings().movedTo().isPresent()) {
+    if (row.settings().equals(LinkSettings.NONE) || !row.settings().isCurrentCode()) {
       return;
     }
     NamedDomain domain = domains.existing(row.domain());

@@ -194,7 +194,7 @@ final class LinkValidator {
               throw refused(link, fault.message(), Code.INVALID_CODE.of());
         };
     // An alias or previous code has only a copy of the target, which may be out of date.
-    boolean isCopy = link.settings().movedTo().isPresent();
+    boolean isCopy = !link.settings().isCurrentCode();
     String target =
         switch (isCopy ? chainPolicy.check(link.target()) : check(link.target())) {
           case UrlPolicy.Accepted(String accepted) -> accepted;
@@ -369,7 +369,7 @@ final class LinkValidator {
 
   private static LinkContent withAliases(DomainKey domain, SourceLink link, LinkContent content)
       throws InvalidRowException {
-    if (content.settings().movedTo().isPresent()) {
+    if (!content.settings().isCurrentCode()) {
       throw refused(link, "a link with movedTo cannot have aliases");
     }
     return switch (Aliases.check(domain, link.code(), content, link.metadata().aliases())) {

@@ -31,14 +31,10 @@ class DryRunTest {
   private LinkStore answeringAfter(int lookups) {
     CompletableFuture<Void> enough = new CompletableFuture<Void>().orTimeout(1, TimeUnit.MINUTES);
     AtomicInteger started = new AtomicInteger();
-    return new ForwardingStore(links) {
-      @Override
-      public Peek peek(LinkKey key) {
-        return Peek.Elsewhere.ELSEWHERE;
-      }
+    return new ForwardingStore(ForwardingStore.elsewhere(links)) {
 
       @Override
-      public CompletionStage<Optional<Link>> find(LinkKey key) {
+      public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
         if (started.incrementAndGet() == lookups) {
           enough.complete(null);
         }

@@ -81,6 +81,19 @@ class UserImportTest {
   }
 
   @Test
+  void aDryRunUsesUpNoNumbersThatTheImportNeeds() throws IOException {
+    String export = source.export(true);
+
+    target
+        .transfer
+        .importing("export", ImportOptions.DEFAULT.dry(), _ -> {})
+        .run(new ByteArrayInputStream(export.getBytes(UTF_8)));
+
+    assertThat(target.run(export)).isEmpty();
+    assertThat(target.export(true)).isEqualTo(export);
+  }
+
+  @Test
   void onlyASensitiveExportMovesASecondFactor() throws IOException {
     User.Builder protectedAnna = anna.next();
     protectedAnna.secondFactor = Optional.of(TestUsers.SECOND_FACTOR);

@@ -1,5 +1,7 @@
 package gotourl.api.access;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
@@ -58,7 +60,7 @@ final class ApiKeysResource {
     if (registration.isPresent()) {
       return register(newCredential, registration.get());
     }
-    return switch (secrets.create(newCredential).toCompletableFuture().join()) {
+    return switch (await(secrets.create(newCredential))) {
       case ApiKeyService.Created(StoredCredential stored, ApiKey secret) ->
           shown(stored, secret.reveal());
       case ApiKeyService.Refused(List<NewCredential.Fault> wrong) -> refused(wrong);
@@ -140,7 +142,7 @@ final class ApiKeysResource {
         registeredKeys().forgetValue(stored);
       }
     }
-    return switch (secrets.revoke(named.getAsInt()).toCompletableFuture().join()) {
+    return switch (await(secrets.revoke(named.getAsInt()))) {
       case CredentialStore.Gone _ -> ApiResponse.empty(204).uncached();
       case CredentialStore.Missing _ ->
           Problem.of(Problem.NOT_FOUND, "There is no API key with this number.");

@@ -1,5 +1,7 @@
 package gotourl.api.access;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Authenticator;
@@ -111,7 +113,7 @@ final class BearerAuthentication {
 
   /** Signs in a proxy user. This blocks while a new or changed user is saved. */
   private Credential signIn(RemoteUser user) throws ApiException {
-    return switch (users.signIn(user).toCompletableFuture().join()) {
+    return switch (await(users.signIn(user))) {
       case RemoteUsers.SignedIn(Credential credential) -> credential;
       case RemoteUsers.NoAccess(String message) ->
           throw new ApiException(Problem.FORBIDDEN, message);

@@ -1,5 +1,7 @@
 package gotourl.api.access;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CompatibilityApiKey;
 import gotourl.access.CompatibilityApiKeys;
@@ -57,8 +59,7 @@ public final class RegisteredApiKeys {
     } else {
       forget(fingerprint); // An expired key may have left its value behind.
     }
-    CredentialStore.Added added =
-        keys.register(request, registration.hash()).toCompletableFuture().join();
+    CredentialStore.Added added = await(keys.register(request, registration.hash()));
     boolean mayExist =
         added instanceof CredentialStore.New
             || (added instanceof CredentialStore.Unsaved unsaved && unsaved.mayBeSaved());

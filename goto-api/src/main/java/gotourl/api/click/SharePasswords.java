@@ -1,5 +1,7 @@
 package gotourl.api.click;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.PasswordAttempts;
@@ -28,7 +30,7 @@ record SharePasswords(Passwords passwords) {
   private static final long FIRST_ACCOUNT = 1L << 48;
 
   PasswordHash hash(String password) throws ApiException {
-    return await(passwords.hash(password));
+    return resultOf(passwords.hash(password));
   }
 
   /** Throws unless the request has the share's password, or the share has none. */
@@ -47,7 +49,7 @@ record SharePasswords(Passwords passwords) {
     attempts.spendOrRefuse(account);
     boolean isWrong = false;
     try {
-      isWrong = !await(passwords.check(share.password().get(), decode(sent)));
+      isWrong = !resultOf(passwords.check(share.password().get(), decode(sent)));
     } finally {
       if (!isWrong) {
         attempts.refund(account);
@@ -67,7 +69,7 @@ record SharePasswords(Passwords passwords) {
     }
   }
 
-  private static <T> T await(Optional<CompletionStage<T>> queued) throws ApiException {
-    return queued.orElseThrow(() -> new ApiException(Problem.busy())).toCompletableFuture().join();
+  private static <T> T resultOf(Optional<CompletionStage<T>> queued) throws ApiException {
+    return await(queued.orElseThrow(() -> new ApiException(Problem.busy())));
   }
 }

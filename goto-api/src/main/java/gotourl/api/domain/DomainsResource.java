@@ -1,5 +1,7 @@
 package gotourl.api.domain;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -86,10 +88,8 @@ final class DomainsResource {
             .map(sensitive -> !sensitive)
             .orElse(call.access().links().domain().foldsCase());
     DomainWarnings warnings = new DomainWarnings(call.access().links());
-    return switch (domains
-        .create(input.name(), folds, requested.fallbacks(), requested.options())
-        .toCompletableFuture()
-        .join()) {
+    return switch (await(
+        domains.create(input.name(), folds, requested.fallbacks(), requested.options()))) {
       case Domains.Saved(NamedDomain domain) ->
           warn(shown(201, domain), warnings.ofAdding(domain))
               .with("Location", "/" + ApiRequest.ROOT + "/domains/" + domain.name());
@@ -149,7 +149,7 @@ final class DomainsResource {
       faults.throwIfAny();
     }
     DomainWarnings warnings = new DomainWarnings(call.access().links());
-    return switch (domains.update(before.number(), input::applyTo).toCompletableFuture().join()) {
+    return switch (await(domains.update(before.number(), input::applyTo))) {
       case Domains.Saved(NamedDomain domain) ->
           warn(
               before.isPrivate() || domain.isPrivate()
@@ -183,7 +183,7 @@ final class DomainsResource {
     if (domain.number() == DomainKey.DEFAULT_NUMBER) {
       return Problem.of(Problem.DOMAIN_IN_USE, "The default domain cannot be deleted.");
     }
-    return switch (domains.remove(domain.number()).toCompletableFuture().join()) {
+    return switch (await(domains.remove(domain.number()))) {
       case Domains.Gone _ -> {
         // If this fails, the shares are inactive, and adding the domain again revokes them.
         var _ = shares.revokeAll(new Share.OfDomain(domain.name()));

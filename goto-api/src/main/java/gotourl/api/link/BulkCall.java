@@ -37,7 +37,7 @@ final class BulkCall {
    * The maximum number of rows waiting to be saved. It is large enough to keep the save loop busy,
    * and small enough that several concurrent bulk requests do not fill the save queue.
    */
-  private static final int MAX_PENDING = 2_048;
+  static final int MAX_PENDING = 2_048;
 
   /** The memory limit for rows waiting to be saved, enough for about MAX_PENDING typical rows. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
@@ -50,6 +50,11 @@ final class BulkCall {
 
     /** Validates one row, and returns its work. */
     Work prepare(Map<String, @Nullable Object> row, FieldErrors faults) throws ApiException;
+
+    /** Returns how many rows start together. */
+    default int groupRows() {
+      return 1;
+    }
   }
 
   /**
@@ -58,12 +63,7 @@ final class BulkCall {
    * @param keys the codes that it touches. It waits for the earlier rows that touch one of them.
    * @param maxConcurrent how many such rows may be in progress. With 1, no other row may be.
    */
-  record Work(List<LinkKey> keys, int maxConcurrent, Supplier<CompletionStage<RowResult>> start) {
-
-    Work(List<LinkKey> keys, Supplier<CompletionStage<RowResult>> start) {
-      this(keys, MAX_PENDING, start);
-    }
-  }
+  record Work(List<LinkKey> keys, int maxConcurrent, Supplier<CompletionStage<RowResult>> start) {}
 
   /** The result of a row. It must not retain a link, which can be far larger than the row. */
   interface RowResult {
@@ -92,7 +92,7 @@ final class BulkCall {
   private final RowOperation work;
   private final RowResultWriter results;
   private final BooleanSupplier hasRoom;
-  private final BatchRunner pending = new BatchRunner(MAX_PENDING, MAX_PENDING_BYTES);
+  private final BatchRunner pending;
   private final Queue<Finished> finished = new ArrayDeque<>();
 
   private BulkCall(
@@ -104,6 +104,8 @@ final class BulkCall {
     this.call = call;
     this.rows = new NdjsonReader(lines);
     this.work = work;
+    this.pending =
+        new BatchRunner(MAX_PENDING, MAX_PENDING_BYTES).inGroups(work.groupRows(), () -> {});
     this.results = results;
     this.hasRoom = hasRoom;
   }
@@ -178,6 +180,8 @@ final class BulkCall {
       writeAll();
       results.problem(rows.number() + 1, Problem.rejected(cut.status(), cut.message()));
       results.finish();
+    } finally {
+      pending.close();
     }
   }
 

@@ -40,7 +40,6 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +62,9 @@ final class BulkChange {
   private static final String NEW_CODE = "newShortCode";
 
   private static final String BIN = "bin";
+
+  /** The limit on concurrent rows. Each garbage collection copies the stacks of their threads. */
+  private static final int MAX_CHANGES = 256;
 
   /** The limit on concurrent moves, each of which reserves much space in the save queue. */
   private static final int MAX_MOVES = 16;
@@ -91,6 +93,14 @@ final class BulkChange {
     Run(CallerAccess access, boolean isDryRun) {
       this.access = access;
       this.isDryRun = isDryRun;
+    }
+
+    /**
+     * Each row has a virtual thread, and starting them one by one would wake a carrier for each.
+     */
+    @Override
+    public int groupRows() {
+      return MAX_CHANGES / 4;
     }
 
     @Override
@@ -131,9 +141,9 @@ final class BulkChange {
       }
       if (input.newDomain != null) {
         LinkKey moved = LinkKey.ofStored(input.newDomain, key.code());
-        return new Work(touching(key, moved), MAX_MOVES, start);
+        return new Work(List.of(spelling(key), spelling(moved)), MAX_MOVES, start);
       }
-      return new Work(touching(key), start);
+      return new Work(List.of(spelling(key)), MAX_CHANGES, start);
     }
 
     private RowResult edit(LinkKey key, LinkInput input) {
@@ -160,11 +170,11 @@ final class BulkChange {
       }
       faults.throwIfAny();
       if (way.equals(BIN)) {
-        return new Work(touching(key), onThread(() -> moveToTrash(key)));
+        return new Work(List.of(spelling(key)), MAX_CHANGES, onThread(() -> moveToTrash(key)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {
-        return new Work(touching(key), onThread(() -> delete(key, purges)));
+        return new Work(List.of(spelling(key)), MAX_CHANGES, onThread(() -> delete(key, purges)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
@@ -195,9 +205,9 @@ final class BulkChange {
     }
   }
 
-  /** Returns the canonical spellings, because a move can change the case of a code. */
-  private static List<LinkKey> touching(LinkKey... keys) {
-    return Arrays.stream(keys).map(SeparatorRules::canonical).toList();
+  /** Returns the canonical spelling, because a move can change the case of a code. */
+  private static LinkKey spelling(LinkKey key) {
+    return SeparatorRules.canonical(key);
   }
 
   /** Fails only the row whose link cannot be read, so that the other rows still get results. */

@@ -42,6 +42,7 @@ final class BulkCreation {
           LinkCreation.Validated request = creation.validate(row, faults, call.access(), options);
           return new BulkCall.Work(
               creation.conflictKeys(request),
+              BulkCall.MAX_PENDING,
               () -> start(request, call, call.access().guard(isDryRun)));
         });
   }

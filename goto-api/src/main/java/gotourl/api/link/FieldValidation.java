@@ -1,5 +1,7 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiTypes;
@@ -112,16 +114,15 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
 
   /** Hashes a valid password. Blocks, because hashing is slow. */
   PasswordHash hash(String password) throws ApiException {
-    return passwords
-        .hash(password)
-        .orElseThrow(() ->
-            new ApiException(
-                Problem.later(
-                    Problem.BUSY,
-                    "Too many passwords are waiting to be hashed. Try again in a moment.",
-                    BUSY_RETRY_SECONDS)))
-        .toCompletableFuture()
-        .join();
+    return await(
+        passwords
+            .hash(password)
+            .orElseThrow(() ->
+                new ApiException(
+                    Problem.later(
+                        Problem.BUSY,
+                        "Too many passwords are waiting to be hashed. Try again in a moment.",
+                        BUSY_RETRY_SECONDS))));
   }
 
   /** Reads the short code of a link, which may also be given as a full short URL. */

@@ -1,5 +1,7 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
@@ -19,7 +21,7 @@ record IconResource(SiteIcons icons) {
   ApiResponse show(RoutedCall call) {
     SiteIcons.Result result =
         TargetHost.parse(call.variable("host")) instanceof TargetHost.Valid(TargetHost host)
-            ? icons.get(host).toCompletableFuture().join()
+            ? await(icons.get(host))
             : NoIcon.MISSING;
     return switch (result) {
       case Icon(String mediaType, byte[] content) ->

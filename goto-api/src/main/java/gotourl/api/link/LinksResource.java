@@ -1,5 +1,7 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.ResultMapper.PageExtras;
@@ -154,8 +156,7 @@ final class LinksResource {
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     UrlGuard guard = call.access().guard(CreationQuery.isDryRun(call));
     LinkCreation.Validated request = creation.validate(body, faults, call.access(), options);
-    Shortener.Shortened shortened =
-        creation.begin(request, call, guard).toCompletableFuture().join();
+    Shortener.Shortened shortened = await(creation.begin(request, call, guard));
     creation.settle(shortened, call);
     return mapper.of(shortened, guard, call.access());
   }

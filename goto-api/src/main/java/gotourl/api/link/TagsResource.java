@@ -1,5 +1,6 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.TEXT;
@@ -98,7 +99,7 @@ final class TagsResource {
     if (wanted.isEmpty()) {
       return find(name).map(tag -> shown(tag, call.access())).orElseThrow(AccessDenied::noSuchTag);
     }
-    return switch (tags.rename(name, wanted.get()).toCompletableFuture().join()) {
+    return switch (await(tags.rename(name, wanted.get()))) {
       case TagStore.Known(Tag tag) -> {
         DocumentStore.Outcome followed = references.follow(name, tag.name());
         if (followed instanceof Unsaved unsaved) {
@@ -145,7 +146,7 @@ final class TagsResource {
   ApiResponse delete(RoutedCall call) throws ApiException {
     TagName name = CallerTags.parse(call.variable("tag"));
     StoreFailures.requireDone(references.release(name));
-    return switch (tags.delete(name).toCompletableFuture().join()) {
+    return switch (await(tags.delete(name))) {
       case TagStore.Gone _ -> warn(ApiResponse.empty(204).uncached(), references.ofDeleting(name));
       case TagStore.NoSuchTag _ -> throw AccessDenied.noSuchTag();
       case Unsaved unsaved -> StoreFailures.of(unsaved);

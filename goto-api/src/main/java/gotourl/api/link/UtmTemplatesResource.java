@@ -1,5 +1,6 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
 import static gotourl.json.JsonType.TEXT;
 
 import gotourl.api.endpoint.RoutedCall;
@@ -53,7 +54,7 @@ record UtmTemplatesResource(DocumentStore documents) {
     if (!documents.all().containsKey(document)) {
       throw new ApiException(Problem.NOT_FOUND, "There is no such UTM template.");
     }
-    StoreFailures.requireDone(documents.delete(document).toCompletableFuture().join());
+    StoreFailures.requireDone(await(documents.delete(document)));
     return ApiResponse.empty(204).uncached();
   }
 

@@ -106,7 +106,7 @@ record Diagnosis(
   private boolean isInactiveThere() {
     boolean isRowActive = probe.isActive();
     // These rows say nothing about the link's state in the source, so Goto's state stands in.
-    if (source.areOwnLinks() || (isRowActive && probe.link().settings().movedTo().isPresent())) {
+    if (source.areOwnLinks() || (isRowActive && !probe.link().settings().isCurrentCode())) {
       return (!isRowActive || (!here.link().isEmpty() && !here.text("state").equals("active")))
           && (old.isMissing() || isLandingPage() || isOwnPage());
     }

@@ -219,7 +219,7 @@ final class Labels {
     if (!settings.enabled()) {
       labels.add(state(LinkState.DISABLED));
     }
-    if (settings.movedTo().isPresent()) {
+    if (!settings.isCurrentCode()) {
       labels.add(state(LinkState.MOVED));
     }
     if (settings.validUntil().isPresent()) {

@@ -240,7 +240,7 @@ final class LinkEditor {
             codeChanges.remove(
                 link,
                 () ->
-                    purges == null || link.successor().isPresent() || !link.hasOtherCodes()
+                    purges == null || !link.isCurrentCode() || !link.hasOtherCodes()
                         ? tryRemove(state, link)
                         : purges.tryRemove(state, link, true)));
   }

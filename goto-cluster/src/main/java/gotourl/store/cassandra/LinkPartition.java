@@ -170,7 +170,7 @@ final class LinkPartition {
     Instant superseded = record.changed();
     for (Link version : versions(record.key(), record.number())) {
       Duration left = history.minus(Duration.between(superseded, now));
-      if (version.successor().isEmpty() && left.toSeconds() > 0) {
+      if (version.isCurrentCode() && left.toSeconds() > 0) {
         session.run(rows.insert(version.withKey(to), null, TimeToLive.seconds(left, now)));
       }
       superseded = version.changed();

@@ -153,7 +153,7 @@ final class VisitCounter {
       if (visit.result.isDone()) {
         continue;
       }
-      if (link == null || link.number() != visit.number || link.successor().isPresent()) {
+      if (link == null || link.number() != visit.number || !link.isCurrentCode()) {
         visit.result.complete(new Missing());
       } else if (link.settings().maxVisits() == LinkSettings.NO_VISIT_LIMIT) {
         visit.result.complete(new VisitCounted(Integer.MAX_VALUE));

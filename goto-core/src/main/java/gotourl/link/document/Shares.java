@@ -1,5 +1,7 @@
 package gotourl.link.document;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.Allowance;
 import gotourl.link.DocumentStore;
 import gotourl.link.DocumentStore.Outcome;
@@ -15,7 +17,6 @@ import gotourl.owner.OwnerDirectory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -153,11 +154,11 @@ public record Shares(LinkService links, OwnerDirectory owners) {
   }
 
   private Outcome put(Share share) {
-    return join(links.documents().put(Share.documentName(share.id()), share.body()));
+    return await(links.documents().put(Share.documentName(share.id()), share.body()));
   }
 
   public Outcome revoke(Share share) {
-    return join(links.documents().delete(Share.documentName(share.id())));
+    return await(links.documents().delete(Share.documentName(share.id())));
   }
 
   /** Revokes the shares of a tag or domain, so that they cannot reveal a later one of that name. */
@@ -192,9 +193,5 @@ public record Shares(LinkService links, OwnerDirectory owners) {
       }
     }
     return DONE;
-  }
-
-  private static <T> T join(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 }

@@ -1,5 +1,7 @@
 package gotourl.link.document;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.link.DocumentStore;
@@ -39,14 +41,11 @@ public final class StoredSignatures {
   }
 
   public DocumentStore.Outcome save(String fingerprint, String value) {
-    return documents
-        .put(PREFIX + fingerprint, JsonTree.write(Map.of(VALUE, value)))
-        .toCompletableFuture()
-        .join();
+    return await(documents.put(PREFIX + fingerprint, JsonTree.write(Map.of(VALUE, value))));
   }
 
   public DocumentStore.Outcome delete(String fingerprint) {
-    return documents.delete(PREFIX + fingerprint).toCompletableFuture().join();
+    return await(documents.delete(PREFIX + fingerprint));
   }
 
   private static Optional<String> parse(String body) {

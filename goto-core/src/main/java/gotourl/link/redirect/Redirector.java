@@ -182,7 +182,7 @@ public final class Redirector {
     if (inactive != null) {
       return inactive;
     }
-    String chosen = target(link, rule, suffix);
+    String chosen = link.targetFor(rule, suffix);
     if (chosen == null) {
       return InactiveReason.PATH_NOT_TAKEN;
     }
@@ -205,25 +205,6 @@ public final class Redirector {
     FollowWithSettings follow =
         new FollowWithSettings(target, rule, settings.redirectStatus(), cacheSeconds, isPersonal);
     return isCharged ? new Charge(follow) : follow;
-  }
-
-  /** Returns the target for a rule and path, or null if the link does not take the path. */
-  private static @Nullable String target(Link link, int rule, PathSuffix suffix) {
-    LinkSettings settings = link.settings();
-    String target = rule == 0 ? link.target() : settings.rules().rules().get(rule - 1).target();
-    if (suffix.isEmpty()) {
-      return target;
-    }
-    String expanded =
-        settings.template().isPresent() ? settings.template().get().expand(suffix) : null;
-    if (expanded != null && rule == 0) {
-      return expanded;
-    }
-    return switch (settings.extraPath()) {
-      case APPEND -> suffix.appendTo(target);
-      case IGNORE -> target;
-      case NONE -> expanded == null ? null : target;
-    };
   }
 
   /** Returns the 1-based number of the first matching rule, or 0 if none matches. */

@@ -27,7 +27,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -149,8 +148,8 @@ final class PrivateVisits implements Admission {
       try {
         api.visitPasses().refresh();
         return check.get();
-      } catch (UnreachableException | CompletionException e) {
-        return UnreachableException.in(e).map(_ -> UNREACHABLE).orElseThrow(() -> e);
+      } catch (UnreachableException _) {
+        return UNREACHABLE;
       }
     });
   }

@@ -15,7 +15,6 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +74,8 @@ final class SignedInUsers {
                 .filter(access -> access.seesDomain(domain))
                 .map(access -> personal.apply(user(access, domain)))
                 .orElse(anonymous);
-          } catch (UnreachableException | CompletionException e) {
-            return UnreachableException.in(e).map(_ -> anonymous).orElseThrow(() -> e);
+          } catch (UnreachableException _) {
+            return anonymous;
           }
         },
         anonymous);

@@ -1,5 +1,7 @@
 package gotourl.http.handler;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
@@ -40,7 +42,7 @@ record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status default
             .relativeTo(router.basePath());
     NamedDomain domain = router.domainResolver().of(request);
     // The server's own paths are not requested, because some of them change data.
-    Response response = router.isOwnPath(request) ? null : await(router.route(request));
+    Response response = router.isOwnPath(request) ? null : responseOf(router.route(request));
     String path = response == null || router.isOutsideBasePath(request) ? null : request.path();
     Optional<LinkKey> key = key(domain, path);
     return new SimulatedVisit(
@@ -55,10 +57,8 @@ record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status default
   /** Returns the link that a request matches, in any state. */
   private Optional<Link> find(Request request, NamedDomain domain, String path) {
     CodeResolver.Result result =
-        codeResolver
-            .complete(codeResolver.resolve(domain.domain(), path, request::segments))
-            .toCompletableFuture()
-            .join();
+        await(
+            codeResolver.complete(codeResolver.resolve(domain.domain(), path, request::segments)));
     return result instanceof CodeResolver.Match match
         ? Optional.of(match.link())
         : Optional.empty();
@@ -73,25 +73,22 @@ record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status default
   }
 
   private boolean isAvailable(LinkKey key) {
-    return store.find(key).toCompletableFuture().join().isEmpty()
-        && SeparatorRules.holder(store, key, LinkContent.to(""))
-            .toCompletableFuture()
-            .join()
-            .isEmpty();
+    return await(store.find(key)).isEmpty()
+        && await(SeparatorRules.holder(store, key, LinkContent.to(""))).isEmpty();
   }
 
-  private Response await(HandlerResult result) {
+  private Response responseOf(HandlerResult result) {
     return switch (result) {
       case Response response -> response;
       case HandlerResult.Redirect redirect ->
           Objects.requireNonNullElseGet(
               redirect.special(),
               () -> Response.empty(defaultStatus).with("Location", redirect.target()));
-      case HandlerResult.Later<?> later -> await(finish(later));
+      case HandlerResult.Later<?> later -> responseOf(finish(later));
     };
   }
 
   private static <T> HandlerResult finish(HandlerResult.Later<T> later) {
-    return later.then().apply(later.stage().toCompletableFuture().join());
+    return later.then().apply(await(later.stage()));
   }
 }

@@ -1,5 +1,7 @@
 package gotourl.outbound.check;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.concurrent.Intervals;
 import gotourl.link.BrokenLinks.Broken;
 import gotourl.link.BrokenLinks.Reason;
@@ -269,6 +271,6 @@ final class CheckBatch {
   }
 
   private Optional<Link> find(long number) {
-    return links.find(number).toCompletableFuture().join();
+    return await(links.find(number));
   }
 }

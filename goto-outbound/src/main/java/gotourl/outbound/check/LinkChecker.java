@@ -1,5 +1,7 @@
 package gotourl.outbound.check;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.Intervals;
 import gotourl.concurrent.StopSignal;
@@ -128,8 +130,7 @@ public final class LinkChecker implements AutoCloseable {
       table.update(
           List.of(),
           table.all().stream()
-              .flatMap(
-                  failure -> links.find(failure.number()).toCompletableFuture().join().stream())
+              .flatMap(failure -> await(links.find(failure.number())).stream())
               .filter(link -> hosts.covers(link.target()))
               .map(Link::number)
               .collect(Collectors.toSet()));

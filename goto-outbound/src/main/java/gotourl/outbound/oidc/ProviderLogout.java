@@ -18,7 +18,6 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
@@ -125,10 +124,7 @@ public final class ProviderLogout {
           subject.map(sub -> new ExternalIdentity(options.issuer(), sub)), session, onEnded);
     } catch (UserException e) {
       throw new SignOnException(Reason.BUSY, "the end of a session could not be saved");
-    } catch (UnreachableException | CompletionException e) {
-      if (UnreachableException.in(e).isEmpty()) {
-        throw e;
-      }
+    } catch (UnreachableException e) {
       throw new SignOnException(Reason.BUSY, "the database cannot be reached");
     }
   }

@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -176,10 +175,7 @@ public final class SingleSignOn implements AutoCloseable {
       return Optional.of(sessions.signIn(user, browser, flow.remember()).token());
     } catch (UserException e) {
       throw explain(e, profile);
-    } catch (UnreachableException | CompletionException e) {
-      if (UnreachableException.in(e).isEmpty()) {
-        throw e;
-      }
+    } catch (UnreachableException e) {
       throw new SignOnException(Reason.BUSY, "the database cannot be reached");
     }
   }

@@ -1,5 +1,7 @@
 package gotourl.outbound.page;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.link.AutoTitles;
 import gotourl.link.FetchedTitle;
@@ -145,7 +147,7 @@ public final class TitleFetcher implements AutoTitles, AutoCloseable {
   }
 
   private Optional<Link> find(long number) {
-    return links.find(number).toCompletableFuture().join();
+    return await(links.find(number));
   }
 
   private static boolean needsTitle(Link link) {

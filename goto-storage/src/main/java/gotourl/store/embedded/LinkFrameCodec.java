@@ -374,7 +374,7 @@ record LinkFrameCodec(
   }
 
   private int flags() {
-    return (settings.enabled() && settings.movedTo().isEmpty() ? 0 : DISABLED)
+    return (settings.enabled() && settings.isCurrentCode() ? 0 : DISABLED)
         | (settings.mustBeWithheld() ? DISABLED : 0)
         | (settings.trashed() ? TRASHED : 0)
         | (settings.forwardsQuery() ? FORWARDS_QUERY : 0)

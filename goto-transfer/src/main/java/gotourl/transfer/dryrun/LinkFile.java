@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ final class LinkFile implements AutoCloseable {
   private final OffsetIndex byKey = new OffsetIndex();
   private final OffsetIndex byNumber = new OffsetIndex();
 
-  /** The first entry of each code that differs from its canonical spelling, by that spelling. */
+  /** The entries of the codes that differ from their canonical spelling, by that spelling. */
   private final OffsetIndex bySpelling = new OffsetIndex();
 
   /** The entries after {@link #fileBytes}. */
@@ -67,7 +67,10 @@ final class LinkFile implements AutoCloseable {
     LinkKey canonical = SeparatorRules.canonical(key);
     if (!canonical.equals(key)) {
       int[] others = {0};
-      bySpelling.put(SeenCodes.hash(canonical), offset, _ -> ++others[0] == MAX_SPELLINGS);
+      bySpelling.put(
+          SeenCodes.hash(canonical),
+          offset,
+          at -> ++others[0] == MAX_SPELLINGS || read(at).link.key().equals(key));
     }
   }
 
@@ -80,17 +83,15 @@ final class LinkFile implements AutoCloseable {
   }
 
   private Optional<Entry> find(OffsetIndex index, long hash, Predicate<Link> matches) {
-    List<Entry> read = new ArrayList<>(0);
-    return index.anyMatch(hash, at -> read.add(read(at)) && matches.test(read.getLast().link))
-        ? Optional.of(read.getLast())
-        : Optional.empty();
+    long offset = index.find(hash, at -> matches.test(read(at).link));
+    return offset < 0 ? Optional.empty() : Optional.of(read(offset));
   }
 
   /** Returns the written codes that may be spellings of this one, and its canonical spelling. */
-  List<LinkKey> spellings(LinkKey key) {
+  Set<LinkKey> spellings(LinkKey key) {
     LinkKey canonical = SeparatorRules.canonical(key);
-    List<LinkKey> keys = new ArrayList<>(List.of(canonical));
-    var _ = bySpelling.anyMatch(SeenCodes.hash(canonical), at -> !keys.add(read(at).link.key()));
+    Set<LinkKey> keys = new HashSet<>(Set.of(canonical));
+    bySpelling.forEach(SeenCodes.hash(canonical), at -> keys.add(read(at).link.key()));
     return keys;
   }
 

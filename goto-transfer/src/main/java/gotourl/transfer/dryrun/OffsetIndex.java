@@ -1,6 +1,7 @@
 package gotourl.transfer.dryrun;
 
 import gotourl.memory.NativeLongs;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
@@ -17,14 +18,25 @@ final class OffsetIndex implements AutoCloseable {
   private NativeLongs slots = NativeLongs.shared(1 << 14);
   private int count;
 
-  /** Offers the offsets that may have this hash, and returns whether one was accepted. */
-  boolean anyMatch(long hash, LongPredicate accepts) {
-    return slots.get(find(hash, accepts)) != 0;
+  /** Returns the first offset with this hash that is accepted, or -1. */
+  long find(long hash, LongPredicate accepts) {
+    return (slots.get(slotOf(hash, accepts)) & OFFSET_MASK) - 1;
+  }
+
+  /** Passes on all offsets that may have this hash. */
+  void forEach(long hash, LongConsumer action) {
+    var _ =
+        slotOf(
+            hash,
+            offset -> {
+              action.accept(offset);
+              return false;
+            });
   }
 
   /** Adds an offset, in place of the one that {@code isSameKey} accepts if there is one. */
   void put(long hash, long offset, LongPredicate isSameKey) {
-    int at = find(hash, isSameKey);
+    int at = slotOf(hash, isSameKey);
     count += slots.get(at) == 0 ? 1 : 0;
     slots.set(at, (hash & ~OFFSET_MASK) | (offset + 1));
     if (count > slots.length() / 4 * 3) {
@@ -33,7 +45,7 @@ final class OffsetIndex implements AutoCloseable {
   }
 
   /** Returns the slot of the first accepted offset, or else the free slot that ends the search. */
-  private int find(long hash, LongPredicate accepts) {
+  private int slotOf(long hash, LongPredicate accepts) {
     int at = home(hash);
     for (long slot = slots.get(at); slot != 0; slot = slots.get(at)) {
       if ((slot ^ hash) >>> OFFSET_BITS == 0 && accepts.test((slot & OFFSET_MASK) - 1)) {
@@ -55,7 +67,7 @@ final class OffsetIndex implements AutoCloseable {
       for (int i = 0; i < old.length(); i++) {
         long slot = old.get(i);
         if (slot != 0) {
-          slots.set(find(slot, _ -> false), slot);
+          slots.set(slotOf(slot, _ -> false), slot);
         }
       }
     }

@@ -22,7 +22,6 @@ import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
-import gotourl.link.domain.DomainList;
 import gotourl.transfer.dryrun.LinkFile.Entry;
 import gotourl.transfer.dryrun.OverlayTables.OfDocuments;
 import gotourl.transfer.dryrun.OverlayTables.OfDomains;
@@ -31,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -110,14 +110,16 @@ public final class OverlayStore implements LinkStore {
   }
 
   private synchronized List<Link> withWritten(LinkKey key, List<Link> stored) {
-    DomainList all = domains.current();
-    Stream<Link> own =
-        written.spellings(key).stream()
-            .distinct()
-            .filter(other -> SeparatorRules.areSimilar(all, key, other))
-            .flatMap(other -> written.find(other).flatMap(Entry::present).stream());
-    return Stream.concat(stored.stream().filter(link -> written.find(link.key()).isEmpty()), own)
-        .toList();
+    List<Link> found = new ArrayList<>(stored);
+    found.removeIf(link -> written.find(link.key()).isPresent());
+    for (LinkKey other : written.spellings(key)) {
+      written
+          .find(other)
+          .flatMap(Entry::present)
+          .filter(_ -> SeparatorRules.areSimilar(domains.current(), key, other))
+          .ifPresent(found::add);
+    }
+    return found;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package gotourl.transfer.export;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.StoredCredential;
@@ -307,10 +309,7 @@ public final class ExportTask {
   private Link current(Link link) {
     return !link.isActiveAlias()
         ? link
-        : store
-            .findCurrent(link.key())
-            .toCompletableFuture()
-            .join()
+        : await(store.findCurrent(link.key()))
             .filter(now -> !isPartial() || filter.passes(now))
             .map(now -> link.withContent(now.content()))
             .orElse(link);

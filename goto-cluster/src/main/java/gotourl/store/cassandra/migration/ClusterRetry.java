@@ -1,5 +1,7 @@
 package gotourl.store.cassandra.migration;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.access.CredentialStore;
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
@@ -70,8 +72,8 @@ public final class ClusterRetry {
       Supplier<CompletionStage<O>> save, Function<O, CompletionStage<O>> again) {
     O outcome =
         RETRY.repeat(
-            save.get().toCompletableFuture().join(),
-            previous -> again.apply(previous).toCompletableFuture().join(),
+            await(save.get()),
+            previous -> await(again.apply(previous)),
             (last, _) -> isRejection(last) ? null : SaveRetry.delay(last));
     return switch (outcome) {
       case Unsaved unsaved when isRejection(unsaved) ->

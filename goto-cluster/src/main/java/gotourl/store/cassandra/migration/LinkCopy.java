@@ -1,5 +1,7 @@
 package gotourl.store.cassandra.migration;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.concurrent.BatchRunner;
 import gotourl.link.Link;
 import gotourl.link.LinkMetadata;
@@ -132,9 +134,7 @@ public final class LinkCopy {
         sourceLink.version(),
         key,
         sourceLink.target(),
-        settings.movedTo().isEmpty()
-            ? settings
-            : settings.withMovedTo(settings.movedTo().map(mapped)),
+        settings.isCurrentCode() ? settings : settings.withMovedTo(settings.movedTo().map(mapped)),
         metadata.withPreviousCodes(metadata.previousCodes().stream().map(mapped).toList()),
         state.author(sourceLink.author()),
         sourceLink.created(),
@@ -149,8 +149,7 @@ public final class LinkCopy {
 
   /** Returns whether a link was copied to the cluster and then deleted from the source. */
   private boolean isGone(EmbeddedStore source, Link holder) {
-    return holder.number() < replica.end()
-        && source.find(holder.number()).toCompletableFuture().join().isEmpty();
+    return holder.number() < replica.end() && await(source.find(holder.number())).isEmpty();
   }
 
   private void refuse(Link link, Link holder) {

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.transfer.dryrun;
+
+import org.jspecify.annotations.NullMarked;
