@@ -45,12 +45,11 @@ final class ConnectionPool implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 16 << 10;
 
-  private final PeerKind peer;
   private final PoolingHttpClientConnectionManager pool;
   private final CloseableHttpClient http;
 
   ConnectionPool(PeerKind peer) {
-    this.peer = peer;
+
     this.pool =
         new PoolingHttpClientConnectionManager(
             new RouteOperator(),
@@ -78,7 +77,7 @@ final class ConnectionPool implements AutoCloseable {
       return sendOnce(request, route, call);
     } catch (NoHttpResponseException | SocketException lost) {
       // A service may close an idle connection just as it is reused.
-      if (peer == PeerKind.SERVICE && request.isRead()) {
+      if (request.isRead() && !"close".equals(request.headers().get("Connection"))) {
         return sendOnce(request, route, call);
       }
       throw lost;
@@ -97,7 +96,8 @@ final class ConnectionPool implements AutoCloseable {
       message.setEntity(
           new EntityTemplate(content.length(), null, null, out -> copy(content, out, call)));
     }
-    HttpHost host = new HttpHost(url.isSecure() ? "https" : "http", url.host(), url.port());
+    // This is only the key in the pool. The library rejects an empty name, which a URL can have.
+    HttpHost host = new HttpHost(url.isSecure() ? "https" : "http", url.host() + ".", url.port());
     call.hold(message);
     call.startResponseTimer();
     try {

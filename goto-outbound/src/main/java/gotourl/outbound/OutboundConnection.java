@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class OutboundConnection extends DefaultBHttpClientConnection
     implements ManagedHttpClientConnection {
 
-  private static final int MAX_HEADERS = 100;
-
   /** The maximum number of informational responses, such as 103 Early Hints. */
   private static final int MAX_INTERIM_RESPONSES = 5;
 
@@ -44,7 +42,7 @@ final class OutboundConnection extends DefaultBHttpClientConnection
         peer,
         Http1Config.custom()
             .setMaxLineLength(peer.maxHeaderBytes)
-            .setMaxHeaderCount(MAX_HEADERS)
+            .setMaxHeaderCount(peer.maxHeaders)
             .build());
   }
 

@@ -59,7 +59,8 @@ public final class OutboundResponse implements AutoCloseable {
   public InputStream body() throws OutboundException {
     String encoding =
         header("Content-Encoding")
-            .filter(_ -> request.headers().containsKey("Accept-Encoding"))
+            .filter(_ ->
+                request.headers().containsKey("Accept-Encoding") && response.getEntity() != null)
             .orElse("identity");
     try {
       InputStream received = limited(received());

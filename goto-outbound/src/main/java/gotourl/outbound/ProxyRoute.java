@@ -4,8 +4,8 @@ import gotourl.link.url.RequestUrl;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.net.Socket;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A route that uses a proxy for the URLs that have one, and may bypass it if it fails. */
@@ -16,8 +16,11 @@ final class ProxyRoute implements OutboundRoute {
   private final ProxySelector others;
   private final boolean checksNames;
 
-  /** The services for which the proxy has failed. Their requests do not wait for it again. */
-  private final Set<String> bypassed = ConcurrentHashMap.newKeySet();
+  /**
+   * Whether the first connection to each service went through the proxy. Later ones take the same
+   * route, so they neither wait for a broken proxy nor bypass one that has worked.
+   */
+  private final Map<String, Boolean> isProxied = new ConcurrentHashMap<>();
 
   /**
    * Creates a route.
@@ -39,21 +42,28 @@ final class ProxyRoute implements OutboundRoute {
   @Override
   public Socket connect(RequestUrl url, OutboundCall call) throws IOException {
     HttpProxy proxy = proxyFor(url).orElse(null);
-    if (proxy == null || bypassed.contains(url.authority())) {
+    if (proxy == null || !isProxied.getOrDefault(url.authority(), true)) {
       return connector.connect(url, call);
     }
     if (!url.isSecure()) {
       return connector.connect(proxy.url(), call);
     }
     try {
-      return connector.tunnel(url, proxy, checksNames, call);
+      Socket tunnel = connector.tunnel(url, proxy, checksNames, call);
+      if (connector.peer() == PeerKind.SERVICE) {
+        isProxied.put(url.authority(), true);
+      }
+      return tunnel;
     } catch (OutboundException.ProxyFailure failure) {
       if (connector.peer() == PeerKind.SITE) {
         return connector.bypass(url, failure, /* forAnyHost= */ false, call);
       }
+      if (isProxied.containsKey(url.authority())) {
+        throw failure;
+      }
       // HTTPS_PROXY may be meant for other programs, whereas the JVM's properties are for Goto.
       Socket socket = connector.bypass(url, failure, proxy.isFromEnvironment(), call);
-      bypassed.add(url.authority());
+      isProxied.put(url.authority(), false);
       return socket;
     }
   }

@@ -68,6 +68,18 @@ class OutboundConnectionTest {
   }
 
   @Test
+  void aResponseWithoutABodyIsNotDecompressed() throws IOException {
+    var _ = start(() -> answer("HTTP/1.1 204 No Content\r\nContent-Encoding: gzip\r\n\r\n"));
+    assertThat(read(sites, request("/"))).isEmpty();
+  }
+
+  @Test
+  void aRedirectToAnEmptyHostNameIsAnOrdinaryFailure() {
+    var _ = start(() -> answer("HTTP/1.1 302 Found\r\nLocation: http://./\r\n\r\n"));
+    assertThatThrownBy(() -> sites.get(request("/"))).hasFieldOrPropertyWithValue("kind", Kind.DNS);
+  }
+
+  @Test
   void limitsInformationalResponses() {
     var _ = start(() -> answer("HTTP/1.1 103 Early Hints\r\n\r\n".repeat(6) + OK));
     assertThatThrownBy(() -> sites.send(request("/"))).hasMessageContaining("only informational");

@@ -230,6 +230,18 @@ class ProxyTunnelTest {
   }
 
   @Test
+  void aServiceClientNeverBypassesAProxyThatHasWorked() throws IOException {
+    site.on("/", LoopbackSite.status(204, "Connection", "close"));
+    try (OutboundClient service = service()) {
+      answerWith(200);
+      assertThat(post(service, siteAt("intranet.test"))).isEqualTo(204);
+      answerWith(503);
+      assertThatThrownBy(() -> post(service, siteAt("intranet.test"))).hasMessageContaining("503");
+    }
+    assertThat(site.requests()).hasSize(1);
+  }
+
+  @Test
   void onlyAHostWithoutPublicAddressesCountsAsTheIntranet() {
     InetAddress inner = InetAddress.ofLiteral("10.0.0.1");
     assertThat(Connector.isIntranet(List.of(inner))).isTrue();
