@@ -205,19 +205,19 @@ public final class BatchRunner implements AutoCloseable {
    */
   public void stop() {
     List<Pending<?>> started = pending.stream().takeWhile(Pending::hasStarted).toList();
-    clear();
-    started.forEach(Pending::retryIfFailed);
-    started.forEach(Pending::finish);
+    close();
+    try {
+      started.forEach(Pending::retryIfFailed);
+      started.forEach(Pending::finish);
+    } finally {
+      started.forEach(Pending::awaitEnd);
+    }
   }
 
   /** Waits for the rows that have started, so that none writes later, and drops all rows. */
   @Override
   public void close() {
     pending.forEach(Pending::awaitEnd);
-    clear();
-  }
-
-  private void clear() {
     pending.clear();
     group.clear();
     keys.clear();
@@ -231,14 +231,14 @@ public final class BatchRunner implements AutoCloseable {
     }
     try {
       first.awaitWithRetries();
+      pending.remove();
+      first.keys.forEach(keys::remove);
+      bytes -= first.bytes;
+      first.finish();
     } catch (RuntimeException failure) {
       close();
       throw failure;
     }
-    pending.remove();
-    first.keys.forEach(keys::remove);
-    bytes -= first.bytes;
-    first.finish();
   }
 
   private final class Pending<R> {

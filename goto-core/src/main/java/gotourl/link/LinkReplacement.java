@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what find and replace does to the target, the rules and the template of each link. It
- * saves nothing and never blocks.
+ * saves nothing.
  *
  * @param links the caller's links
  * @param selection the links to search, of which only the editable ones are changed

@@ -285,6 +285,16 @@ public final class LinkService {
     return LinkWithCodes.linkOf(any, this::find);
   }
 
+  /**
+   * Returns the key that an alias or previous code refers to, if that is known without asking a
+   * database, and otherwise the argument. It is for ordering changes, and ignores restrictions.
+   */
+  public LinkKey peekCurrentKey(LinkKey key) {
+    return store.isLocal() && store.peekToRedirect(key) instanceof Peek.Found(Link record)
+        ? record.successor().orElse(key)
+        : key;
+  }
+
   /** Returns the link that an alias redirects to, or the argument itself if it is not an alias. */
   public Link current(Link link) {
     return link.isActiveAlias()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
+import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ class PlannedWriteTest {
   @Test
   void aWriteDoesNotWaitForTheIndexOfSpellingsButWarns() {
     LinkStore indexing =
-        new MemoryStore() {
+        new ForwardingStore(new MemoryStore()) {
           @Override
           public CompletionStage<Boolean> hasIndexedSpellings() {
             return CompletableFuture.completedFuture(false);

@@ -274,7 +274,6 @@ final class ClickImporter implements ChangeListener, Closeable {
     while (next != null && ClickRecord.haveSameLink(first, next)) {
       if (link == ClickRecord.TAKEN || link == NO_DOMAIN) {
         left++;
-
       } else {
         matcher.add(ClickRecord.read(next, link), ClickRecord.isPastVisit(next));
       }

@@ -71,7 +71,6 @@ final class ConflictResolver implements AutoCloseable {
   private final LinkStore store;
   private final LinkWriter writer;
   private final OnConflict onConflict;
-
   private final int author;
   private final AccessComparison access;
   private final LinkStates states;
@@ -95,7 +94,6 @@ final class ConflictResolver implements AutoCloseable {
     this.store = store;
     this.writer = new LinkWriter(store, store);
     this.onConflict = options.onConflict();
-
     this.author = author;
     this.access = new AccessComparison(store);
     this.planner = new ReplacementPlanner(store, states, onConflict);
@@ -106,7 +104,10 @@ final class ConflictResolver implements AutoCloseable {
     }
   }
 
-  /** Starts saving the link. It does not wait for the disk or a database. */
+  /**
+   * Starts saving the link, without waiting for the disk or a database. With a local store, it must
+   * run on the import's thread. So does a retry, because such a store has no unconfirmed writes.
+   */
   CompletionStage<Settled> save(LinkValidator.Valid link) {
     return store.isLocal() && store.peek(link.key()) instanceof Peek.Found(Link record)
         ? write(link, decide(link, record))

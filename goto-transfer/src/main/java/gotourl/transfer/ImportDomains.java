@@ -53,7 +53,6 @@ final class ImportDomains {
   private final UrlPolicy policy;
   private final DomainChoice choice;
   private final HostOptions hosts;
-
   private final ImportAudit audit;
   private final DomainReport report;
 
@@ -78,7 +77,6 @@ final class ImportDomains {
     this.policy = policy;
     this.choice = choice;
     this.hosts = options.hosts();
-
     this.audit = audit;
     this.report = report;
   }

@@ -258,7 +258,6 @@ final class ImportRun implements CodeImport.Saver {
     Optional<Done> repeated = conflicts.repeated(row.link());
     if (repeated.isPresent()) {
       pipeline.add(row.place(), row.code(), repeated.get(), row.link().details());
-
     } else {
       makeRoomForNumber(row.link().origin().number());
       pipeline.save(row);

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** The result of an attempt to save a row. */
 sealed interface Settled {
 
-  /** Returns a copy with additional warnings. */
-  Settled with(List<AccessWarning> more);
-
   /**
    * The final outcome of a row.
    *
@@ -69,8 +66,8 @@ sealed interface Settled {
       return new Done(outcome, message, diagnostic, saved.withContent(NO_CONTENT), now, warnings);
     }
 
-    @Override
-    public Done with(List<AccessWarning> more) {
+    /** Returns a copy with additional warnings. */
+    Done with(List<AccessWarning> more) {
       return more.isEmpty()
           ? this
           : new Done(
@@ -83,11 +80,5 @@ sealed interface Settled {
    *
    * @param intended the outcome of the row if the write turns out to have been applied
    */
-  record NotSaved(Unsaved unsaved, Done intended) implements Settled {
-
-    @Override
-    public NotSaved with(List<AccessWarning> more) {
-      return new NotSaved(unsaved, intended.with(more));
-    }
-  }
+  record NotSaved(Unsaved unsaved, Done intended) implements Settled {}
 }

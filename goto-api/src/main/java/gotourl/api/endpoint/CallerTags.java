@@ -9,12 +9,14 @@ import gotourl.link.AccessibleTags;
 import gotourl.link.AccessibleTags.Counted;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.PendingPage;
 import gotourl.link.TagName;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.Tags;
 import gotourl.link.field.LinkField;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,9 @@ import java.util.function.Consumer;
  * and pass each store search to it, so that the request can cancel it.
  */
 public record CallerTags(CallerAccess access, CallerLimits limits) {
+
+  /** The limit on searches for one tag. Each ends after about a second. */
+  private static final int MAX_SEARCHES = 60;
 
   /** Lists the tags with their link counts. A key that is limited to tags gets only those. */
   public Counted list(boolean groupsCodes, Consumer<PendingPage> searches) throws ApiException {
@@ -67,6 +72,9 @@ public record CallerTags(CallerAccess access, CallerLimits limits) {
         LinkFilter.of(new LinkFilter.Tagged(Set.of(tag), false), new LinkFilter.NotInTrash());
     LinkWalk walk = access.links().walk(tagged).pageSize(1).watchedBy(searches);
     while (walk.hasNext()) {
+      if (walk.pages() == MAX_SEARCHES) {
+        throw StoreFailures.failure(new Unlisted(Unlisted.Reason.BUSY, Duration.ofSeconds(1)));
+      }
       if (!StoreFailures.orThrow(walk.next()).links().isEmpty()) {
         return true;
       }

@@ -205,7 +205,6 @@ final class BulkCall {
   }
 
   private void add(Work row, int bytes) {
-
     int share = MAX_PENDING_BYTES / row.maxConcurrent;
     long number = rows.number();
     pending.add(

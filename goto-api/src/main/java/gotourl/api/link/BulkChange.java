@@ -141,9 +141,9 @@ final class BulkChange {
       }
       if (input.newDomain != null) {
         LinkKey moved = LinkKey.ofStored(input.newDomain, key.code());
-        return new Work(List.of(spelling(key), spelling(moved)), MAX_MOVES, start);
+        return new Work(List.of(linkOf(key), SeparatorRules.canonical(moved)), MAX_MOVES, start);
       }
-      return new Work(List.of(spelling(key)), MAX_CHANGES, start);
+      return new Work(List.of(linkOf(key)), MAX_CHANGES, start);
     }
 
     private RowResult edit(LinkKey key, LinkInput input) {
@@ -170,14 +170,19 @@ final class BulkChange {
       }
       faults.throwIfAny();
       if (way.equals(BIN)) {
-        return new Work(List.of(spelling(key)), MAX_CHANGES, onThread(() -> moveToTrash(key)));
+        return new Work(List.of(linkOf(key)), MAX_CHANGES, onThread(() -> moveToTrash(key)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {
-        return new Work(List.of(spelling(key)), MAX_CHANGES, onThread(() -> delete(key, purges)));
+        return new Work(List.of(linkOf(key)), MAX_CHANGES, onThread(() -> delete(key, purges)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
+    }
+
+    /** Identifies a row's link. The spelling is canonical, because a move can change its case. */
+    private LinkKey linkOf(LinkKey key) {
+      return SeparatorRules.canonical(access.links().peekCurrentKey(key));
     }
 
     private RowResult moveToTrash(LinkKey key) {
@@ -203,11 +208,6 @@ final class BulkChange {
           ? RowResult.done(response.status(), key, warnings)
           : RowResult.problem(response);
     }
-  }
-
-  /** Returns the canonical spelling, because a move can change the case of a code. */
-  private static LinkKey spelling(LinkKey key) {
-    return SeparatorRules.canonical(key);
   }
 
   /** Fails only the row whose link cannot be read, so that the other rows still get results. */

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -52,6 +53,12 @@ public final class OverlayStore implements LinkStore {
   private static final Unsaved TOO_MANY_TAGS =
       new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, Duration.ZERO);
 
+  /**
+   * The limit on concurrent writes, each of which reads from a database that also serves visitors.
+   */
+  private static final int MAX_WRITES = 64;
+
+  private final Semaphore writes = new Semaphore(MAX_WRITES);
   private final LinkStore real;
   private final OfDomains domains;
   private final OfTags tags;
@@ -152,6 +159,7 @@ public final class OverlayStore implements LinkStore {
               written(code)
                   .map(Entry::present)
                   .orElseGet(() -> read.computeIfAbsent(code, _ -> await(find(code))));
+      writes.acquireUninterruptibly();
       try {
         var _ = find.apply(key);
         synchronized (this) {
@@ -159,6 +167,8 @@ public final class OverlayStore implements LinkStore {
         }
       } catch (UnreachableException e) {
         return failed.apply(Unsaved.unreachable(e));
+      } finally {
+        writes.release();
       }
     });
   }

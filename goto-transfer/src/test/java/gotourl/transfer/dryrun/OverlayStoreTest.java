@@ -17,6 +17,7 @@ import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
+import gotourl.link.rule.Rules;
 import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import gotourl.support.RandomLinkContent;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +131,31 @@ class OverlayStoreTest {
           .isInstanceOf(TransferException.class)
           .hasMessageStartingWith("the dry run cannot write its temporary file in " + missing);
     }
+  }
+
+  @Test
+  void theLargestLinkFits() {
+    String wide = "\uD83D\uDE00";
+    LinkMetadata metadata =
+        new LinkMetadata(
+            wide.repeat(LinkMetadata.MAX_TITLE_LENGTH),
+            wide.repeat(LinkMetadata.MAX_NOTE_LENGTH),
+            Tags.of(
+                IntStream.range(0, Tags.MAX_COUNT)
+                    .mapToObj(i -> TagName.ofStored(i + wide.repeat(98)))
+                    .toList()));
+    int limitOfOtherFields = 32 << 10;
+    Link link =
+        new Link(
+            1,
+            1,
+            key("a"),
+            LinkContent.to("a".repeat(8_192)).withMetadata(metadata),
+            Instant.EPOCH,
+            Instant.EPOCH);
+
+    assertThat(new LinkBytes().write(link).remaining() + 3 * Rules.MAX_CHARS + limitOfOtherFields)
+        .isLessThan(LinkBytes.MAX_BYTES);
   }
 
   /** A new component of a link fails this test until it has a value here, and is encoded. */

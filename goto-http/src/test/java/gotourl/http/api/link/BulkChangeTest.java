@@ -3,6 +3,7 @@ package gotourl.http.api.link;
 import static gotourl.http.fixture.ApiClient.LINKS;
 import static gotourl.http.fixture.ApiClient.ROWS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gotourl.access.Scope;
 import gotourl.http.fixture.ApiClient;
@@ -83,6 +84,22 @@ public class BulkChangeTest {
     }
     assertThat(lines(change(client(Scope.ADMIN), rows.toString()))).hasSize(50);
     assertThat(client(Scope.ADMIN).get(LINKS + "/a").field("title")).isEqualTo("50");
+  }
+
+  @Test
+  void rowsForAnAliasAndItsLinkAreAppliedInOrder() throws IOException {
+    assumeTrue(server.store().isLocal(), "a cluster orders only the rows with the same code");
+    StringBuilder rows = new StringBuilder();
+    for (int i = 0; i < 20; i++) {
+      String link =
+          "{\"shortCode\":\"l%d\",\"longUrl\":\"https://example.org/\",\"aliases\":[\"x%1$d\"]}";
+      assertThat(client(Scope.ADMIN).post(link.formatted(i)).status()).isEqualTo(201);
+      rows.append("{\"shortCode\":\"x%d\",\"remove\":\"release\"}\n".formatted(i));
+      rows.append("{\"shortCode\":\"l%d\",\"remove\":\"release\"}\n".formatted(i));
+    }
+    assertThat(lines(change(client(Scope.ADMIN), rows.toString())))
+        .hasSize(40)
+        .allMatch(result -> result.contains("\"status\":204"));
   }
 
   @Test
