@@ -20,6 +20,7 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
   private static final Content DEFAULTS = Content.to("");
 
   /** The fields that an update merges one by one. */
+  @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
   enum Field {
     TARGET(Content::target, Content::withTarget),
     TITLE(Content::title, Content::withTitle),

@@ -38,17 +38,14 @@ final class LinkBytes {
   /** The limit on an encoded link, which is above the size of the largest valid one. */
   static final int MAX_BYTES = 192 << 10;
 
-  private enum Type {
-    NULL,
-    FALSE,
-    TRUE,
-    NUMBER,
-    TIME,
-    TEXT,
-    LIST
-  }
-
-  private static final List<Type> TYPES = List.of(Type.values());
+  // The types of values.
+  private static final byte NULL = 0;
+  private static final byte FALSE = 1;
+  private static final byte TRUE = 2;
+  private static final byte NUMBER = 3;
+  private static final byte TIME = 4;
+  private static final byte TEXT = 5;
+  private static final byte LIST = 6;
 
   private final ByteBuffer out = ByteBuffer.allocate(MAX_BYTES);
 
@@ -93,20 +90,16 @@ final class LinkBytes {
 
   private void writeValue(@Nullable Object value) {
     switch (value) {
-      case null -> begin(Type.NULL);
-      case Boolean flag -> begin(flag ? Type.TRUE : Type.FALSE);
-      case Long number -> Varint.write(begin(Type.NUMBER), number);
-      case Instant time -> Varint.write(begin(Type.TIME), time.toEpochMilli());
+      case null -> out.put(NULL);
+      case Boolean flag -> out.put(flag ? TRUE : FALSE);
+      case Long number -> Varint.write(out.put(NUMBER), number);
+      case Instant time -> Varint.write(out.put(TIME), time.toEpochMilli());
       case List<?> items -> {
-        Varint.write(begin(Type.LIST), items.size());
+        Varint.write(out.put(LIST), items.size());
         items.forEach(this::writeValue);
       }
-      default -> Varint.writeText(begin(Type.TEXT), ((String) value).getBytes(UTF_8));
+      default -> Varint.writeText(out.put(TEXT), ((String) value).getBytes(UTF_8));
     }
-  }
-
-  private ByteBuffer begin(Type type) {
-    return out.put((byte) type.ordinal());
   }
 
   static Link read(ByteBuffer in) {
@@ -169,7 +162,7 @@ final class LinkBytes {
   }
 
   private static @Nullable Object readValue(ByteBuffer in) {
-    return switch (TYPES.get(in.get())) {
+    return switch (in.get()) {
       case NULL -> null;
       case FALSE -> false;
       case TRUE -> true;
@@ -177,6 +170,7 @@ final class LinkBytes {
       case TIME -> Instant.ofEpochMilli(Varint.read(in));
       case TEXT -> Varint.readText(in);
       case LIST -> readList(in, () -> required(in, Object.class));
+      default -> throw new IllegalStateException("the temporary file of the dry run is damaged");
     };
   }
 }

@@ -23,9 +23,6 @@ import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.transfer.dryrun.LinkFile.Entry;
-import gotourl.transfer.dryrun.OverlayTables.OfDocuments;
-import gotourl.transfer.dryrun.OverlayTables.OfDomains;
-import gotourl.transfer.dryrun.OverlayTables.OfTags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,9 +57,9 @@ public final class OverlayStore implements LinkStore {
 
   private final Semaphore writes = new Semaphore(MAX_WRITES);
   private final LinkStore real;
-  private final OfDomains domains;
-  private final OfTags tags;
-  private final OfDocuments documents;
+  private final OverlayDomains domains;
+  private final OverlayTags tags;
+  private final OverlayDocuments documents;
 
   // These are guarded by this.
   private final LinkFile written;
@@ -72,16 +69,20 @@ public final class OverlayStore implements LinkStore {
   /** Creates an overlay whose temporary file is in this directory. */
   public OverlayStore(LinkStore real, Path directory) {
     this.real = real;
-    this.domains = new OfDomains(real.domains().current());
-    this.tags = new OfTags(real.tags());
-    this.documents = new OfDocuments(real.documents());
+    this.domains = new OverlayDomains(real.domains().current());
+    this.tags = new OverlayTags(real.tags());
+    this.documents = new OverlayDocuments(real.documents());
     this.nextNumber = real.nextNumber();
     this.written = new LinkFile(directory);
   }
 
   /** Returns whether a domain with this name exists only in the overlay. */
   public boolean hasAddedDomain(String host) {
-    return domains.current().named(host).filter(it -> OfDomains.isAdded(it.number())).isPresent();
+    return domains
+        .current()
+        .named(host)
+        .filter(it -> OverlayDomains.isAdded(it.number()))
+        .isPresent();
   }
 
   private synchronized Optional<Entry> written(LinkKey key) {
@@ -98,7 +99,7 @@ public final class OverlayStore implements LinkStore {
   @Override
   public CompletionStage<Optional<Link>> find(LinkKey key) {
     Optional<Entry> own = written(key);
-    return own.isPresent() || OfDomains.isAdded(key.domain())
+    return own.isPresent() || OverlayDomains.isAdded(key.domain())
         ? completedFuture(own.flatMap(Entry::present))
         : real.findLatest(key);
   }
@@ -111,7 +112,7 @@ public final class OverlayStore implements LinkStore {
 
   @Override
   public CompletionStage<List<Link>> findSpellings(LinkKey key) {
-    return OfDomains.isAdded(key.domain())
+    return OverlayDomains.isAdded(key.domain())
         ? completedFuture(withWritten(key, List.of()))
         : real.findSpellings(key).thenApply(stored -> withWritten(key, stored));
   }

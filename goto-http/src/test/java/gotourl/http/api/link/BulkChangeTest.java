@@ -92,8 +92,9 @@ public class BulkChangeTest {
     StringBuilder rows = new StringBuilder();
     for (int i = 0; i < 20; i++) {
       String link =
-          "{\"shortCode\":\"l%d\",\"longUrl\":\"https://example.org/\",\"aliases\":[\"x%1$d\"]}";
-      assertThat(client(Scope.ADMIN).post(link.formatted(i)).status()).isEqualTo(201);
+          "{\"shortCode\":\"l%d\",\"longUrl\":\"https://example.org/\",\"aliases\":[\"x%1$d\"]}"
+              .formatted(i);
+      assertThat(client(Scope.ADMIN).post(link).status()).isEqualTo(201);
       rows.append("{\"shortCode\":\"x%d\",\"remove\":\"release\"}\n".formatted(i));
       rows.append("{\"shortCode\":\"l%d\",\"remove\":\"release\"}\n".formatted(i));
     }
