@@ -130,7 +130,7 @@ public final class BatchRunner implements AutoCloseable {
 
   /** Adds a blocking task that has no result, and is independent of all others. */
   public void run(Runnable task) {
-    add(Row.of(() -> CompletableFuture.runAsync(task, Thread::startVirtualThread), _ -> {}));
+    add(Row.of(() -> CompletableFuture.runAsync(task, Blocking.THREADS), _ -> {}));
   }
 
   /** Adds a small row that is independent of all others. */
@@ -193,10 +193,15 @@ public final class BatchRunner implements AutoCloseable {
     }
   }
 
-  public void finishAll() {
-    while (!pending.isEmpty()) {
+  /** Finishes rows until at most this many are left. */
+  public void finishDownTo(int rows) {
+    while (pending.size() > rows) {
       finishFirst();
     }
+  }
+
+  public void finishAll() {
+    finishDownTo(0);
   }
 
   /**

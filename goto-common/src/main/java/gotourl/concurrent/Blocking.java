@@ -3,11 +3,15 @@ package gotourl.concurrent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Connects blocking code, such as the business rules, with the futures of the stores. */
 public final class Blocking {
+
+  /** Runs each task on a new virtual thread. */
+  public static final Executor THREADS = Thread::startVirtualThread;
 
   private Blocking() {}
 
@@ -34,6 +38,11 @@ public final class Blocking {
 
   /** Runs blocking code on a new virtual thread. */
   public static <T> CompletableFuture<T> start(Supplier<T> task) {
-    return CompletableFuture.supplyAsync(task, Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(task, THREADS);
+  }
+
+  /** Runs code on a new virtual thread if it may block, and otherwise on this thread. */
+  public static <T> CompletableFuture<T> startIf(boolean mayBlock, Supplier<T> task) {
+    return mayBlock ? start(task) : CompletableFuture.completedFuture(task.get());
   }
 }

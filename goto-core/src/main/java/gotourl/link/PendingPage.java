@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static gotourl.concurrent.Blocking.await;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
@@ -38,7 +39,7 @@ public final class PendingPage extends CompletableFuture<Listed> {
                 return Unlisted.unreachable(e);
               }
             },
-            Thread::startVirtualThread);
+            Blocking.THREADS);
     return next;
   }
 

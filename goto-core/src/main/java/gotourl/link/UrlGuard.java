@@ -102,18 +102,17 @@ public final class UrlGuard {
     }
     Link link = unsaved(key, content);
     // On the caller's thread, the links of a bulk request are queued in order.
-    CompletionStage<Verdict> checked =
-        store.isLocal() && store.hasIndexedSpellings().toCompletableFuture().isDone()
-            ? completedFuture(checkNew(link))
-            : Blocking.start(() -> checkNew(link));
-    return checked.thenCompose(verdict -> {
-      if (verdict.refusal.isPresent()) {
-        return completedFuture((Shortened) verdict.refusal.get());
-      }
-      CompletionStage<Shortened> saving =
-          isDryRun ? completedFuture(new LinkStore.Existing(link)) : save.get();
-      return saving.thenApply(outcome -> withWarnings(verdict, outcome));
-    });
+    boolean mayBlock =
+        !store.isLocal() || !store.hasIndexedSpellings().toCompletableFuture().isDone();
+    return Blocking.startIf(mayBlock, () -> checkNew(link))
+        .thenCompose(verdict -> {
+          if (verdict.refusal.isPresent()) {
+            return completedFuture((Shortened) verdict.refusal.get());
+          }
+          CompletionStage<Shortened> saving =
+              isDryRun ? completedFuture(new LinkStore.Existing(link)) : save.get();
+          return saving.thenApply(outcome -> withWarnings(verdict, outcome));
+        });
   }
 
   private Verdict checkNew(Link link) {

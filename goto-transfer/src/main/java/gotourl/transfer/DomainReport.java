@@ -1,7 +1,5 @@
 package gotourl.transfer;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Blocking;
 import gotourl.link.DomainWarnings;
@@ -155,9 +153,7 @@ final class DomainReport {
       return;
     }
     Supplier<Runnable> check = () -> findTakeover(place, key, content);
-    checks.add(
-        BatchRunner.Row.of(
-            () -> isLocal ? completedFuture(check.get()) : Blocking.start(check), Runnable::run));
+    checks.add(BatchRunner.Row.of(() -> Blocking.startIf(!isLocal, check), Runnable::run));
     checks.finishCompleted();
   }
 

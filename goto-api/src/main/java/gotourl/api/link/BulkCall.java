@@ -61,7 +61,7 @@ final class BulkCall {
    * The work of one row.
    *
    * @param keys the codes that it touches. It waits for the earlier rows that touch one of them.
-   * @param maxConcurrent how many such rows may be in progress. With 1, no other row may be.
+   * @param maxConcurrent how many rows may be in progress when it starts, including itself
    */
   record Work(List<LinkKey> keys, int maxConcurrent, Supplier<CompletionStage<RowResult>> start) {}
 
@@ -205,11 +205,11 @@ final class BulkCall {
   }
 
   private void add(Work row, int bytes) {
-    int share = MAX_PENDING_BYTES / row.maxConcurrent;
+    pending.finishDownTo(row.maxConcurrent - 1);
     long number = rows.number();
     pending.add(
         row.keys,
-        Math.max(bytes, share),
+        bytes,
         BatchRunner.Row.of(row.start, result -> finished.add(new Finished(number, result))));
     if (row.maxConcurrent == 1) {
       pending.finishAll(); // The next row must not even be validated before.

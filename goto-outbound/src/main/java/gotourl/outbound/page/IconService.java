@@ -2,6 +2,7 @@ package gotourl.outbound.page;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.SiteIcons;
 import gotourl.link.url.RequestUrl;
 import gotourl.link.url.TargetHost;
@@ -97,7 +98,7 @@ public final class IconService implements SiteIcons, AutoCloseable {
   public CompletionStage<Result> get(TargetHost host) {
     // Reading the cache blocks, and must not queue behind slow sites.
     return completedFuture(host.name())
-        .thenComposeAsync(name -> lookUp(name, homePages.apply(name)), Thread::startVirtualThread)
+        .thenComposeAsync(name -> lookUp(name, homePages.apply(name)), Blocking.THREADS)
         .completeOnTimeout(NoIcon.PENDING, maxWait.toMillis(), TimeUnit.MILLISECONDS);
   }
 

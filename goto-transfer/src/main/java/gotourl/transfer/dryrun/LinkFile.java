@@ -83,15 +83,20 @@ final class LinkFile implements AutoCloseable {
   }
 
   private Optional<Entry> find(OffsetIndex index, long hash, Predicate<Link> matches) {
-    long offset = index.find(hash, at -> matches.test(read(at).link));
-    return offset < 0 ? Optional.empty() : Optional.of(read(offset));
+    for (long offset : index.find(hash)) {
+      Entry entry = read(offset);
+      if (matches.test(entry.link)) {
+        return Optional.of(entry);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the written codes that may be spellings of this one, and its canonical spelling. */
   Set<LinkKey> spellings(LinkKey key) {
     LinkKey canonical = SeparatorRules.canonical(key);
     Set<LinkKey> keys = new HashSet<>(Set.of(canonical));
-    bySpelling.forEach(SeenCodes.hash(canonical), at -> keys.add(read(at).link.key()));
+    bySpelling.find(SeenCodes.hash(canonical)).forEach(at -> keys.add(read(at).link.key()));
     return keys;
   }
 

@@ -1,7 +1,8 @@
 package gotourl.transfer.dryrun;
 
 import gotourl.memory.NativeLongs;
-import java.util.function.LongConsumer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
@@ -18,20 +19,17 @@ final class OffsetIndex implements AutoCloseable {
   private NativeLongs slots = NativeLongs.shared(1 << 14);
   private int count;
 
-  /** Returns the first offset with this hash that is accepted, or -1. */
-  long find(long hash, LongPredicate accepts) {
-    return (slots.get(slotOf(hash, accepts)) & OFFSET_MASK) - 1;
-  }
-
-  /** Passes on all offsets that may have this hash. */
-  void forEach(long hash, LongConsumer action) {
+  /** Returns all offsets that may have this hash. */
+  List<Long> find(long hash) {
+    List<Long> found = new ArrayList<>();
     var _ =
         slotOf(
             hash,
             offset -> {
-              action.accept(offset);
+              found.add(offset);
               return false;
             });
+    return found;
   }
 
   /** Adds an offset, in place of the one that {@code isSameKey} accepts if there is one. */

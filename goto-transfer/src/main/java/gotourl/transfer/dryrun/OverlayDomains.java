@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
-/** The domains of an {@link OverlayStore}: those of the real store, and its own changes. */
+/** The real store's domains, with the changes that an {@link OverlayStore} has made. */
 final class OverlayDomains implements Domains {
 
   /** The numbers of added domains start here, which no real store reaches. */

@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,12 +49,10 @@ public final class OverlayStore implements LinkStore {
   private static final Unsaved TOO_MANY_TAGS =
       new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, Duration.ZERO);
 
-  /**
-   * The limit on concurrent writes, each of which reads from a database that also serves visitors.
-   */
-  private static final int MAX_WRITES = 64;
+  /** The limit on concurrent reads for writes, because the database also serves visitors. */
+  private static final int MAX_READS = 64;
 
-  private final Semaphore writes = new Semaphore(MAX_WRITES);
+  private final Semaphore reads = new Semaphore(MAX_READS);
   private final LinkStore real;
   private final OverlayDomains domains;
   private final OverlayTags tags;
@@ -99,9 +96,17 @@ public final class OverlayStore implements LinkStore {
   @Override
   public CompletionStage<Optional<Link>> find(LinkKey key) {
     Optional<Entry> own = written(key);
-    return own.isPresent() || OverlayDomains.isAdded(key.domain())
-        ? completedFuture(own.flatMap(Entry::present))
+    return own.isPresent() ? completedFuture(own.get().present()) : findReal(key);
+  }
+
+  private CompletionStage<Optional<Link>> findReal(LinkKey key) {
+    return OverlayDomains.isAdded(key.domain())
+        ? completedFuture(Optional.empty())
         : real.findLatest(key);
+  }
+
+  private Optional<Link> current(LinkKey key) {
+    return await(find(key));
   }
 
   @Override
@@ -137,12 +142,11 @@ public final class OverlayStore implements LinkStore {
 
   @Override
   public CompletionStage<Optional<Link>> findSimilar(LinkKey key) {
-    return run(
-        () -> SeparatorRules.choose(key, await(findSpellings(key)), code -> await(find(code))));
+    return run(() -> SeparatorRules.choose(key, await(findSpellings(key)), this::current));
   }
 
   private <T> CompletionStage<T> run(Supplier<T> reading) {
-    return real.isLocal() ? completedFuture(reading.get()) : Blocking.start(reading);
+    return Blocking.startIf(!real.isLocal(), reading);
   }
 
   /**
@@ -150,37 +154,45 @@ public final class OverlayStore implements LinkStore {
    * before that, so that the lookups of a cluster overlap.
    */
   private <O> CompletionStage<O> write(
-      LinkKey key,
-      Function<Unsaved, O> failed,
-      Function<Function<LinkKey, Optional<Link>>, O> decide) {
+      Class<O> type, LinkKey key, Function<Optional<Link>, O> decide) {
     return run(() -> {
-      Map<LinkKey, Optional<Link>> read = new HashMap<>();
-      Function<LinkKey, Optional<Link>> find =
-          code ->
-              written(code)
-                  .map(Entry::present)
-                  .orElseGet(() -> read.computeIfAbsent(code, _ -> await(find(code))));
-      writes.acquireUninterruptibly();
+      reads.acquireUninterruptibly();
       try {
-        var _ = find.apply(key);
+        Optional<Link> stored = await(findReal(key));
         synchronized (this) {
-          return decide.apply(find);
+          return decide.apply(written.find(key).map(Entry::present).orElse(stored));
         }
       } catch (UnreachableException e) {
-        return failed.apply(Unsaved.unreachable(e));
+        return type.cast(Unsaved.unreachable(e));
       } finally {
-        writes.release();
+        reads.release();
       }
     });
+  }
+
+  /** Writes to an existing link, if it has this version. */
+  private <O> CompletionStage<O> change(
+      Class<O> type, LinkKey key, int version, Function<Link, O> decide) {
+    return write(
+        type,
+        key,
+        found -> {
+          if (found.isEmpty()) {
+            return type.cast(new Missing());
+          }
+          Link link = found.get();
+          return version == ANY_VERSION || version == link.version()
+              ? decide.apply(link)
+              : type.cast(new Stale(link));
+        });
   }
 
   @Override
   public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
     return write(
+        Added.class,
         key,
-        unsaved -> unsaved,
-        find -> {
-          Optional<Link> holder = find.apply(key);
+        holder -> {
           if (holder.isPresent()) {
             return new Taken(holder.get());
           }
@@ -206,43 +218,30 @@ public final class OverlayStore implements LinkStore {
 
   @Override
   public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
-    return write(
+    return change(
+        Replaced.class,
         key,
-        unsaved -> unsaved,
-        find -> {
-          Link link = find.apply(key).orElse(null);
-          if (link == null) {
-            return new Missing();
-          }
-          if (version != ANY_VERSION && version != link.version()) {
-            return new Stale(link);
-          }
-          return tags.tryCreate(content.metadata().tags().names())
-              ? save(CodeChangeRules.next(link, toSave(key, content), find, now()))
-              : TOO_MANY_TAGS;
-        });
+        version,
+        link ->
+            tags.tryCreate(content.metadata().tags().names())
+                ? save(CodeChangeRules.next(link, toSave(key, content), this::current, now()))
+                : TOO_MANY_TAGS);
   }
 
   @Override
   public CompletionStage<Removed> remove(LinkKey key, int version) {
-    return write(
+    return change(
+        Removed.class,
         key,
-        unsaved -> unsaved,
-        find -> {
-          Link link = find.apply(key).orElse(null);
-          if (link == null) {
-            return new Missing();
-          }
-          if (version != ANY_VERSION && version != link.version()) {
-            return new Stale(link);
-          }
-          Optional<Link> successor = link.successor().flatMap(find);
+        version,
+        link -> {
+          Optional<Link> successor = link.successor().flatMap(this::current);
           Optional<Unsaved> obstacle =
               successor.flatMap(current -> CodeChangeRules.obstacleToDeleting(current, link));
           if (obstacle.isPresent()) {
             return obstacle.get();
           }
-          CodeChangeRules.previousCodes(link, find).forEach(this::delete);
+          CodeChangeRules.previousCodes(link, this::current).forEach(this::delete);
           successor
               .flatMap(current -> CodeChangeRules.withoutCode(current, link, now()))
               .ifPresent(this::save);

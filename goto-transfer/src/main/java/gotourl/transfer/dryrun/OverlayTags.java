@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** The tags of an {@link OverlayStore}: those of the real store, and the ones that it has added. */
+/** The real store's tags, and the ones that an {@link OverlayStore} has added. */
 final class OverlayTags implements TagStore {
   private final TagStore real;
   private final Set<TagName> added = new HashSet<>();

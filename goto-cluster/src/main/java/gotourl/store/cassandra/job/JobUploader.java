@@ -1,6 +1,7 @@
 package gotourl.store.cassandra.job;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.Blocking;
 import gotourl.link.UnreachableException;
 import gotourl.transfer.JobFiles;
 import gotourl.transfer.JobSummary;
@@ -119,7 +120,7 @@ final class JobUploader {
 
   /** Runs a task that may block on the cluster. During shutdown, waits only briefly for it. */
   private void await(Runnable task) {
-    CompletableFuture<?> done = CompletableFuture.runAsync(task, Thread::startVirtualThread);
+    CompletableFuture<?> done = CompletableFuture.runAsync(task, Blocking.THREADS);
     var _ = CompletableFuture.anyOf(done, shutdown).join();
     var _ = done.completeOnTimeout(null, SHUTDOWN_WAIT.toMillis(), TimeUnit.MILLISECONDS).join();
   }
