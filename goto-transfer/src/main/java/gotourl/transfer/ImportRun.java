@@ -9,6 +9,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
@@ -118,7 +119,11 @@ final class ImportRun implements CodeImport.Saver {
         codes;
         aliases;
         pipeline) {
-      return runAll(source);
+      try {
+        return runAll(source);
+      } catch (UnreachableException outage) {
+        throw pipeline.stopped(LinkStore.Unsaved.unreachable(outage).message());
+      }
     } finally {
       audit.finish(); // A stopped import may have stored some events.
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gotourl.link.Link;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -30,7 +32,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -355,6 +360,25 @@ class TransferTest {
 
     store.refuseWith(null);
     assertThat(runImport(Golden.file("two-lives.gob"))).isEqualTo(report(10, 10, 0, 0));
+  }
+
+  @Test
+  void anOutageDuringALookupStopsTheImportWithItsReason() throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("links.csv"), "code,url,aliases\na,http://x/,b\n");
+    LinkStore unreachable =
+        new ForwardingStore(ForwardingStore.elsewhere(store)) {
+          @Override
+          public CompletionStage<Optional<Link>> find(LinkKey key) {
+            return CompletableFuture.failedFuture(
+                new UnreachableException("no node answers", Duration.ofSeconds(1)));
+          }
+        };
+    Transfer remote = new Transfer(unreachable, credentials, POLICY, BASE, pauses::add);
+
+    assertThatThrownBy(() -> Golden.runImport(remote, file, this::note))
+        .isInstanceOf(TransferException.class)
+        .hasMessageContaining("the database is not responding; so far 0 links added");
   }
 
   @Test
