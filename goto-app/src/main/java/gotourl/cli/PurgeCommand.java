@@ -92,7 +92,7 @@ final class PurgeCommand implements Command {
       switch (outcome) {
         case LinkStore.Deleted deleted -> {
           awaitPurged(store, key);
-          deleted.purgeWarnings().forEach(warning -> terminal.printError(warning.message()));
+          deleted.warnings(true).forEach(warning -> terminal.printError(warning.message()));
         }
         case LinkStore.Stale stale -> throw new AssertionError(stale);
         case LinkStore.Missing missing ->

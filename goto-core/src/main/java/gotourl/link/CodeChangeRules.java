@@ -1,9 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.LinkStore.Moved;
-import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,7 +97,7 @@ public final class CodeChangeRules {
    * already have taken them over when it stopped listing the code.
    *
    * <p>An alias has clicks only if they were imported for it. Aliases may use only half of the
-   * room, so that changing them often never prevents a deletion.
+   * room, so that changing them often never displaces the clicks of a previous code.
    */
   public static boolean inherits(Link link, Link code) {
     List<Long> inherited = link.lineage().deletedCodes();
@@ -117,9 +115,7 @@ public final class CodeChangeRules {
     for (LinkKey key : link.otherKeys()) {
       if (next.isCurrentCode() && !next.otherKeys().contains(key)) {
         Link code = find.apply(key).filter(link::isSuccessorOf).orElse(null);
-        if (code != null
-            && inherits(link, code)
-            && next.lineage().deletedCodes().size() < Lineage.MAX_DELETED_CODES) {
+        if (code != null && inherits(link, code)) {
           next = next.withLineage(next.lineage().withDeletedCode(code.number()));
         }
       }
@@ -127,13 +123,11 @@ public final class CodeChangeRules {
     return next;
   }
 
-  /** Returns why this code of the link cannot be deleted, or empty if it can. */
-  public static Optional<Unsaved> obstacleToDeleting(Link link, Link code) {
+  /** Returns whether deleting this code makes the link give up its oldest deleted code. */
+  static boolean displacesOldest(Link link, Link code) {
     return link.isSuccessorOf(code)
-            && inherits(link, code)
-            && link.lineage().deletedCodes().size() >= Lineage.MAX_DELETED_CODES
-        ? Optional.of(new Unsaved(Unsaved.Cause.TOO_MANY_DELETED_CODES, Duration.ZERO))
-        : Optional.empty();
+        && inherits(link, code)
+        && link.lineage().deletedCodes().size() >= Lineage.MAX_DELETED_CODES;
   }
 
   /** Returns the link's next version without a deleted code, or empty if it does not list it. */

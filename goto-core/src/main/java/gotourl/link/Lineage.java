@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param first the link's number before its first code change, or {@link #NO_NUMBER}
  * @param deletedCodes the numbers of the aliases and previous codes that were deleted, whose clicks
- *     and versions still belong to the link
+ *     and versions still belong to the link, in the order of their deletion
  * @param abTests the stages of the link's A/B tests, oldest first
  */
 public record Lineage(long first, List<Long> deletedCodes, List<AbTestStage> abTests) {
@@ -40,11 +40,14 @@ public record Lineage(long first, List<Long> deletedCodes, List<AbTestStage> abT
     return new Lineage(number, deletedCodes, abTests);
   }
 
+  /**
+   * Adds a deleted code, and drops the oldest one beyond the limit. {@link LinkStore#findClicked}
+   * reaches the link through the codes that were deleted later, so those must stay.
+   */
   Lineage withDeletedCode(long number) {
+    List<Long> all = Stream.concat(deletedCodes.stream(), Stream.of(number)).distinct().toList();
     return new Lineage(
-        first,
-        Stream.concat(deletedCodes.stream(), Stream.of(number)).distinct().toList(),
-        abTests);
+        first, all.subList(Math.max(0, all.size() - MAX_DELETED_CODES), all.size()), abTests);
   }
 
   /** Returns the lineage after a change, which may have begun, altered or ended an A/B test. */

@@ -8,6 +8,7 @@ import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -525,17 +526,35 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   /** The link already has {@link LinkMetadata#MAX_PREVIOUS_CODES} previous codes. */
   record TooManyCodes() implements Moved {}
 
-  /** The link was deleted. {@code link} is its last version. */
-  record Deleted(Link link) implements Removed {
+  /**
+   * The link was deleted.
+   *
+   * @param link its last version
+   * @param displacesOldest whether it was a previous code whose link has given up its oldest
+   *     deleted code. Only {@link LinkWriter} reports this.
+   */
+  record Deleted(Link link, boolean displacesOldest) implements Removed {
 
-    /** Returns the warning for a purge that has deleted only an alias or a previous code. */
-    public List<Warning> purgeWarnings() {
-      return link.isCurrentCode()
-          ? List.of()
-          : List.of(
-              new Warning(
-                  "link-remains",
-                  "Only this alias or previous code was deleted. To erase the link's clicks and versions, purge the link by its current code."));
+    public Deleted(Link link) {
+      this(link, false);
+    }
+
+    public List<Warning> warnings(boolean isPurged) {
+      List<Warning> warnings = new ArrayList<>();
+      if (isPurged && !link.isCurrentCode()) {
+        warnings.add(
+            new Warning(
+                "link-remains",
+                "Only this alias or previous code was deleted. To erase the link's clicks and versions, purge the link by its current code."));
+      }
+      if (displacesOldest) {
+        warnings.add(
+            new Warning(
+                "clicks-dropped",
+                "A link keeps the clicks and versions of its last %d deleted codes. Those of the oldest one no longer count for it."
+                    .formatted(Lineage.MAX_DELETED_CODES)));
+      }
+      return warnings;
     }
   }
 
@@ -652,9 +671,6 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       TOO_MANY_TAGS("the limit on tags has been reached; delete an unused tag"),
       /** A share must follow its link to a longer code, and there is no room for that. */
       DOCUMENTS_FULL("there is no room to update the link's shares; delete an unused share"),
-      /** Deleting a previous code would exceed {@link Lineage#MAX_DELETED_CODES}. */
-      TOO_MANY_DELETED_CODES(
-          "too many previous codes of this link have been deleted; disable this one instead"),
       SUPERSEDED("another server has taken over this one's replica, so make changes there"),
       CLOSED("the server is shutting down");
 

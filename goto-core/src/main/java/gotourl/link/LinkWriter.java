@@ -15,6 +15,7 @@ import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.LinkKey;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Writes a link with all its codes. Edits, imports, restores, undos and replacements all save
@@ -129,21 +130,29 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * @param version the version of {@code link}, or {@link LinkWrites#ANY_VERSION}
    */
   public Removed remove(Link link, int version) {
-    return moveShares(link).orElseGet(() -> await(writes.remove(link.key(), version)));
+    return delete(link, () -> writes.remove(link.key(), version));
   }
 
   /** Works like {@link #remove}, and also erases a deleted link's versions and clicks. */
   public Removed purge(Link link, int version) {
-    return moveShares(link).orElseGet(() -> await(writes.purge(link.key(), version)));
+    return delete(link, () -> writes.purge(link.key(), version));
   }
 
-  /** Moves the shares of an alias or previous code to its link, and returns any failure. */
-  private Optional<Removed> moveShares(Link code) {
+  /** Runs a deletion. The shares of an alias or previous code move to its link first. */
+  private Removed delete(Link record, Supplier<CompletionStage<Removed>> deletion) {
+    Optional<Link> link;
     try {
-      return LinkWithCodes.listing(code, awaiting(store::findLatest))
-          .flatMap(link -> SharedCode.follow(store, code, link));
+      link = LinkWithCodes.listing(record, awaiting(store::findLatest));
+      Optional<Unsaved> failure = link.flatMap(each -> SharedCode.follow(store, record, each));
+      if (failure.isPresent()) {
+        return failure.get();
+      }
     } catch (UnreachableException e) {
-      return Optional.of(Unsaved.unreachable(e));
+      return Unsaved.unreachable(e);
     }
+    Removed outcome = await(deletion.get());
+    return outcome instanceof LinkStore.Deleted deleted && link.isPresent()
+        ? new LinkStore.Deleted(deleted.link(), CodeChangeRules.displacesOldest(link.get(), record))
+        : outcome;
   }
 }

@@ -90,7 +90,7 @@ final class ChangeRecorder {
                 0,
                 write,
                 (intent, outcome) ->
-                    outcome instanceof LinkStore.Deleted(Link last)
+                    outcome instanceof LinkStore.Deleted(Link last, _)
                         ? events.deleted(events.snapshot(last), ((Intent.Deletion) intent).time())
                         : Optional.empty(),
                 unsaved -> unsaved));

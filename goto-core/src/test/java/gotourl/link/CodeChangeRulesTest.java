@@ -64,17 +64,22 @@ class CodeChangeRulesTest {
   }
 
   @Test
-  void aCodeIsNotDeletedIfItsLinkCouldNotKeepItsClicks() {
-    Link link = link("now", List.of("a"));
-    Link code = find(key("a")).orElseThrow();
+  void aDeletedAliasNeverDisplacesTheClicksOfAnotherCode() {
+    Link alias = put("a", CONTENT.movedTo("now", true));
     Lineage full =
-        new Lineage(0, LongStream.range(0, Lineage.MAX_DELETED_CODES).boxed().toList(), List.of());
+        new Lineage(
+            0,
+            LongStream.range(0, Lineage.MAX_DELETED_CODES).map(i -> i + 9).boxed().toList(),
+            List.of());
+    Link link =
+        put(
+                "now",
+                CONTENT.withMetadata(CONTENT.metadata().withOtherCodes(List.of("a"), List.of("a"))))
+            .withLineage(full);
 
-    assertThat(CodeChangeRules.obstacleToDeleting(link, code)).isEmpty();
-    assertThat(
-            CodeChangeRules.obstacleToDeleting(link.withLineage(full), code)
-                .map(LinkStore.Unsaved::cause))
-        .contains(LinkStore.Unsaved.Cause.TOO_MANY_DELETED_CODES);
+    assertThat(CodeChangeRules.displacesOldest(link, alias)).isFalse();
+    assertThat(CodeChangeRules.withoutCode(link, alias, Instant.EPOCH).map(Link::lineage))
+        .contains(full);
   }
 
   private CodeChangeRules.Decision decide(Link link, String code) {

@@ -4,7 +4,10 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AbTestStage;
+import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Lineage;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkChangeService.NoSuchVersion;
 import gotourl.link.LinkContent;
@@ -17,6 +20,7 @@ import gotourl.link.VersionMatch;
 import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +91,31 @@ public abstract class IdentityContract extends DomainMoveContract {
     await(store.remove(key("four"), LinkStore.ANY_VERSION));
 
     assertThat(await(store.findClicked(one.number()))).isEmpty();
+  }
+
+  @Test
+  void aCodeCanBeRotatedWithoutEndAndTheLinkKeepsTheNewestDeletedCodes() {
+    List<Link> doors = new ArrayList<>(List.of(create("door0")));
+    for (int i = 0; i < Lineage.MAX_DELETED_CODES + 2; i++) {
+      doors.add(rename("door" + i, "door" + (i + 1)));
+      LinkChangeService changes = links().changes();
+      LinkChangeService.Removed removed =
+          i % 2 == 0
+              ? changes.remove(key("door" + i), VersionMatch.ANY)
+              : changes.purge(key("door" + i), VersionMatch.ANY);
+
+      assertThat(removed).isInstanceOf(LinkStore.Deleted.class);
+      assertThat(((LinkStore.Deleted) removed).warnings(false))
+          .extracting(Warning::code)
+          .isEqualTo(i < Lineage.MAX_DELETED_CODES ? List.of() : List.of("clicks-dropped"));
+    }
+
+    Link link = current(doors.getLast().key().code());
+    assertThat(link.id()).isEqualTo(doors.getFirst().id());
+    assertThat(links().withCodes(link).numbers())
+        .containsExactlyInAnyOrderElementsOf(doors.stream().skip(2).map(Link::number).toList());
+    assertThat(await(store.findClicked(doors.get(1).number()))).isEmpty();
+    assertThat(await(store.findClicked(doors.get(2).number()))).contains(link);
   }
 
   @Test

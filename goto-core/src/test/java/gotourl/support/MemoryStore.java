@@ -377,10 +377,6 @@ public class MemoryStore implements TestStore {
         .forEach(this::remove);
     Link successor = link.successor().map(byKey::get).orElse(null);
     if (successor != null) {
-      Optional<Unsaved> obstacle = CodeChangeRules.obstacleToDeleting(successor, link);
-      if (obstacle.isPresent()) {
-        return CompletableFuture.completedFuture(obstacle.get());
-      }
       if (CodeChangeRules.inherits(successor, link)) {
         heirs.put(link.number(), successor.number());
       }

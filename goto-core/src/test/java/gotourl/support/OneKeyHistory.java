@@ -54,7 +54,7 @@ final class OneKeyHistory {
     static Optional<State> writtenBy(Operation operation) {
       return switch (operation.outcome) {
         case Saved(Link link) -> Optional.of(new State(link, false));
-        case Deleted(Link link) -> Optional.of(new State(link, true));
+        case Deleted(Link link, _) -> Optional.of(new State(link, true));
         default -> Optional.empty();
       };
     }
@@ -118,7 +118,7 @@ final class OneKeyHistory {
       Integer place =
           switch (operation.outcome()) {
             case Saved(Link link) -> places.get(new State(link, false));
-            case Deleted(Link link) -> places.get(new State(link, true));
+            case Deleted(Link link, _) -> places.get(new State(link, true));
             case Peek.Found(Link link) -> seen(places, link);
             case Taken(Link link) -> seen(places, link);
             case Stale(Link link) -> seen(places, link);

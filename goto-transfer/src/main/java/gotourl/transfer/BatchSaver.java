@@ -126,7 +126,6 @@ final class BatchSaver {
           DOMAIN,
           DOUBLE_REMOVAL,
           TOO_MANY_TAGS,
-          TOO_MANY_DELETED_CODES,
           DOCUMENTS_FULL ->
           false;
     };

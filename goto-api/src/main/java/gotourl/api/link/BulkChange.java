@@ -200,7 +200,7 @@ final class BulkChange {
       return result(
           key,
           mapper.of(removed, access.mayRead()),
-          purges && removed instanceof Deleted deleted ? deleted.purgeWarnings() : List.of());
+          removed instanceof Deleted deleted ? deleted.warnings(purges) : List.of());
     }
 
     private static RowResult result(LinkKey key, ApiResponse response, List<Warning> warnings) {

@@ -239,7 +239,8 @@ public final class LinkApi {
               """
               Moving a link to the trash is safe to repeat. The link can still be read there. \
               Deleting an alias or a previous code leaves its link with all its clicks and \
-              versions, so purging one has the warning link-remains.\
+              versions, so purging one has the warning link-remains. The warning clicks-dropped \
+              means that the link has reached its limit of deleted codes, and has given up the oldest.\
               """)
           .handler((api, call) -> api.link.remove(call));
       linkChange("POST", LINK + "/restore", "unbinLink", "Restore a link from the trash")

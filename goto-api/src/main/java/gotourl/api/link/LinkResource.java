@@ -98,15 +98,15 @@ final class LinkResource {
     Set<RemoveParameter> wanted = RemoveParameter.read(call);
     VersionMatch versions = EntityTags.ifMatch(call);
     boolean mayRead = access.mayRead();
-    if (wanted.contains(RemoveParameter.PURGE)) {
-      LinkChangeService.Removed purged = access.links().changes().purge(key, versions);
-      ApiResponse response = mapper.of(purged, mayRead);
-      return purged instanceof LinkStore.Deleted deleted
-          ? response.withWarnings(deleted.purgeWarnings())
+    boolean purges = wanted.contains(RemoveParameter.PURGE);
+    if (purges || wanted.contains(RemoveParameter.RELEASE)) {
+      LinkChangeService changes = access.links().changes();
+      LinkChangeService.Removed removed =
+          purges ? changes.purge(key, versions) : changes.remove(key, versions);
+      ApiResponse response = mapper.of(removed, mayRead);
+      return removed instanceof LinkStore.Deleted deleted
+          ? response.withWarnings(deleted.warnings(purges))
           : response;
-    }
-    if (wanted.contains(RemoveParameter.RELEASE)) {
-      return mapper.of(access.links().changes().remove(key, versions), mayRead);
     }
     return mapper.binned(
         access.links().changes().moveToTrash(key, versions, access.author()), access);

@@ -84,10 +84,6 @@ public final class StoreFailures {
               LinkField.TAGS.label(), "is not allowed: " + unsaved.cause().message())
           .response();
     }
-    if (unsaved.cause() == Unsaved.Cause.TOO_MANY_DELETED_CODES) {
-      return Problem.of(
-          Problem.REFUSED, "The code was not deleted: " + unsaved.cause().message() + ".");
-    }
     return unsaved.mayBeSaved()
         ? outcomeUnknown(unsaved.cause().message(), advice, unsaved.retryAfter())
         : notSaved(unsaved.cause().message(), unsaved.retryAfter());

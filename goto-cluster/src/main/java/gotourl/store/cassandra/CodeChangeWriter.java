@@ -19,6 +19,7 @@ import gotourl.store.cassandra.session.UnconfirmedWriteException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -94,10 +95,6 @@ record CodeChangeWriter(
     if (link == null || !CodeChangeRules.inherits(link, code)) {
       return otherwise.get();
     }
-    Optional<Unsaved> obstacle = CodeChangeRules.obstacleToDeleting(link, code);
-    if (obstacle.isPresent()) {
-      return obstacle.get();
-    }
     // The caller may have read the code from the cache.
     LinkKeyState seen = links.readSerial(code.key());
     if (seen.found()
@@ -115,6 +112,13 @@ record CodeChangeWriter(
       return new Unsaved(
           Unsaved.Cause.UNCONFIRMED, e.retryAfter()); // The code itself is still there.
     }
+    List<Long> kept = next.orElse(link).lineage().deletedCodes();
+    afterDeletion(
+        code,
+        () ->
+            link.lineage().deletedCodes().stream()
+                .filter(number -> !kept.contains(number))
+                .forEach(deletedCodes::erase));
     // The code no longer redirects, so an edit of it in the meantime must not stop the deletion.
     return writer.<Removed>decide(
         code.key(),

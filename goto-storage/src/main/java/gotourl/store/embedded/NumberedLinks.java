@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.FrameReader;
 import gotourl.journal.Segments;
+import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
@@ -148,13 +149,14 @@ final class NumberedLinks {
     return tombstone == null ? OptionalLong.empty() : tombstone.heir();
   }
 
-  /** Returns whether this number belongs to a deleted code whose link still exists. */
+  /** Returns whether this number belongs to a deleted code whose link may still keep it. */
   boolean isInherited(long number) {
-    // Each heir existed when its predecessor was deleted, so the chain has no cycle.
-    for (OptionalLong heir = heir(number); heir.isPresent(); heir = heir(heir.getAsLong())) {
+    OptionalLong heir = heir(number);
+    for (int i = 0; i < Lineage.MAX_DELETED_CODES && heir.isPresent(); i++) {
       if (NumberEntry.isLink(numbers.get(heir.getAsLong()))) {
         return true;
       }
+      heir = heir(heir.getAsLong());
     }
     return false;
   }

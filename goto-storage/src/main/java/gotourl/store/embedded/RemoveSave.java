@@ -89,20 +89,14 @@ final class RemoveSave extends StoreSave<Removed> {
           decided(new Stale(held.link()));
       case Held held when otherCodes == OtherCodes.NONE && held.link().hasOtherCodes() ->
           decided(new Stale(held.link()));
-      case Held held -> {
-        Optional<Link> successor =
-            otherCodes == OtherCodes.CHANGED
-                ? held.link().successor().flatMap(recordWriter::find)
-                : Optional.empty();
-        successor
-            .flatMap(link -> CodeChangeRules.obstacleToDeleting(link, held.link()))
-            .ifPresentOrElse(this::decided, () -> remove(batch, held, successor));
-      }
+      case Held held -> remove(batch, held);
     }
   }
 
-  private void remove(Batch batch, Held held, Optional<Link> successor) {
+  private void remove(Batch batch, Held held) {
+    Optional<Link> successor = Optional.empty();
     if (otherCodes == OtherCodes.CHANGED) {
+      successor = held.link().successor().flatMap(recordWriter::find);
       decideOthers(batch, held.link(), successor);
     }
     OptionalLong heir =

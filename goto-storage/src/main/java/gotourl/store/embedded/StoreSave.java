@@ -101,7 +101,7 @@ abstract class StoreSave<O> extends Save {
       case LinkStore.Taken(Link link) -> link.footprint();
       case LinkStore.Existing(Link link) -> link.footprint();
       case LinkStore.Stale(Link link) -> link.footprint();
-      case LinkStore.Deleted(Link link) -> link.footprint();
+      case LinkStore.Deleted(Link link, _) -> link.footprint();
       case null, default -> 0;
     };
   }

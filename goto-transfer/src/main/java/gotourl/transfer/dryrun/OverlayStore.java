@@ -236,11 +236,6 @@ public final class OverlayStore implements LinkStore {
         version,
         link -> {
           Optional<Link> successor = link.successor().flatMap(this::current);
-          Optional<Unsaved> obstacle =
-              successor.flatMap(current -> CodeChangeRules.obstacleToDeleting(current, link));
-          if (obstacle.isPresent()) {
-            return obstacle.get();
-          }
           CodeChangeRules.previousCodes(link, this::current).forEach(this::delete);
           successor
               .flatMap(current -> CodeChangeRules.withoutCode(current, link, now()))
