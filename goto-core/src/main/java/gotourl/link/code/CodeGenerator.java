@@ -69,6 +69,10 @@ public final class CodeGenerator {
     return foldsCase ? FOLDED_DIGITS : DIGITS.length;
   }
 
+  boolean foldsCase() {
+    return radix == FOLDED_DIGITS;
+  }
+
   int radix() {
     return radix;
   }

@@ -42,21 +42,24 @@ public final class GeneratedCodes {
 
   /** Returns whether the code was generated, with or without a prefix. */
   public boolean isGenerated(String code) {
-    if (isUsed(SEQUENTIAL, generator.sequentialNumber(code))) {
+    if (hasGenerated(SEQUENTIAL) && isUsed(SEQUENTIAL, generator.sequentialNumber(code))) {
       return true;
     }
     int length = Math.min(code.length(), CodeGenerator.MAX_LENGTH);
     for (int i = CodeGenerator.MIN_LENGTH; i <= length; i++) {
       // A copied store claims all very short codes without using them, and nearly every custom code
       // ends with one. They are easy to guess anyway.
-      long end = claimed.applyAsLong(i);
-      if (end > 0
-          && end < generator.capacity(i)
+      if (hasGenerated(i)
+          && claimed.applyAsLong(i) < generator.capacity(i)
           && isUsed(i, generator.sequence(code.substring(code.length() - i)))) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean hasGenerated(int sequence) {
+    return !SequenceFork.isUnused(sequence, generator.foldsCase(), claimed.applyAsLong(sequence));
   }
 
   /**

@@ -33,6 +33,9 @@ public final class SequenceFork {
 
   private static final long SEQUENTIAL_SPREAD = 1L << 36;
 
+  /** The longest length at which a custom code is likely to look like a generated one. */
+  private static final int MAX_CONFUSABLE_LENGTH = 6;
+
   private SequenceFork() {}
 
   /**
@@ -42,6 +45,41 @@ public final class SequenceFork {
    * @param next the first number that was unclaimed when the copy was taken
    */
   public static long next(int sequence, boolean foldsCase, long next, RandomGenerator random) {
+    long position = randomPosition(sequence, foldsCase, next, random);
+    boolean isExhausted = sequence > 0 && position >= CodeGenerator.capacity(sequence, foldsCase);
+    return !isExhausted && sequence <= MAX_CONFUSABLE_LENGTH && isUnused(sequence, foldsCase, next)
+        ? Math.ceilDiv(position, step(sequence, foldsCase)) * step(sequence, foldsCase)
+        : position;
+  }
+
+  /**
+   * Returns whether neither this store nor its originals have generated a code of a sequence. The
+   * copy of an unused sequence of short codes continues at a multiple of {@link #step}, which keeps
+   * that fact until the first code is generated. A used sequence stops at such a position only by
+   * rare chance.
+   */
+  static boolean isUnused(int sequence, boolean foldsCase, long next) {
+    return next == 0
+        || (sequence <= MAX_CONFUSABLE_LENGTH
+            && next >= clearance(sequence, foldsCase)
+            && next % step(sequence, foldsCase) == 0);
+  }
+
+  /** Returns the square root of the number of positions, which leaves as many to choose from. */
+  private static long step(int sequence, boolean foldsCase) {
+    long positions =
+        sequence == 0 ? SEQUENTIAL_SPREAD : CodeGenerator.capacity(sequence, foldsCase);
+    return (long) Math.sqrt((double) positions) | 1; // Numbers are claimed in blocks of even size.
+  }
+
+  private static long clearance(int sequence, boolean foldsCase) {
+    return sequence == 0
+        ? SEQUENTIAL_CLEARANCE
+        : CodeGenerator.capacity(sequence, foldsCase) / CLEARANCE_PARTS;
+  }
+
+  private static long randomPosition(
+      int sequence, boolean foldsCase, long next, RandomGenerator random) {
     if (sequence == 0) {
       return next + SEQUENTIAL_CLEARANCE + random.nextLong(SEQUENTIAL_SPREAD);
     }
@@ -49,12 +87,12 @@ public final class SequenceFork {
     if (next >= capacity || capacity < MIN_CAPACITY) {
       return Math.max(next, capacity);
     }
-    long clearance = capacity / CLEARANCE_PARTS;
+    long clearance = clearance(sequence, foldsCase);
     while (true) {
-      // Avoid the very end of the sequence, to leave space for later codes.
+      // Avoid the start, where the first store began, and leave space for later codes at the end.
       long position = random.nextLong(capacity - clearance);
       long ahead = Math.floorMod(position - next, capacity);
-      if (ahead >= clearance && ahead <= capacity - clearance) {
+      if (position >= clearance && ahead >= clearance && ahead <= capacity - clearance) {
         return position;
       }
     }
@@ -65,10 +103,6 @@ public final class SequenceFork {
    * that this store would soon generate the same codes.
    */
   public static boolean follows(int sequence, boolean foldsCase, long ours, long theirs) {
-    long clearance =
-        sequence == 0
-            ? SEQUENTIAL_CLEARANCE
-            : CodeGenerator.capacity(sequence, foldsCase) / CLEARANCE_PARTS;
-    return theirs > ours && theirs - ours <= clearance;
+    return theirs > ours && theirs - ours <= clearance(sequence, foldsCase);
   }
 }

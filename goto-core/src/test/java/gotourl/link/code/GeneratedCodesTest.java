@@ -2,6 +2,7 @@ package gotourl.link.code;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,15 +41,36 @@ class GeneratedCodesTest {
   }
 
   @Test
-  void customCodesStayCustomInACopyThatSkipsTheShortestLengths() {
+  void customCodesStayCustomInCopiesOfAStoreThatHasGeneratedOnlyLongCodes() {
     Random random = new Random(1);
-    long[] forked =
-        IntStream.rangeClosed(0, CodeGenerator.MAX_LENGTH)
-            .mapToLong(sequence -> SequenceFork.next(sequence, false, 0, random))
-            .toArray();
-    GeneratedCodes codes = new GeneratedCodes(generator, sequence -> forked[sequence], () -> 100);
-    assertThat(new String[] {"Annual-Report", "Sale-2026", "team/HR"})
-        .noneMatch(codes::isGenerated);
+    long[] next = new long[CodeGenerator.MAX_LENGTH + 1];
+    next[LENGTH] = LINKS;
+    GeneratedCodes codes = new GeneratedCodes(generator, sequence -> next[sequence], () -> LINKS);
+    for (int copy = 0; copy < 3; copy++) {
+      Arrays.setAll(next, sequence -> SequenceFork.next(sequence, false, next[sequence], random));
+
+      assertThat(new String[] {"ab", "HR", "faq", "Annual-Report", "team/HR"})
+          .noneMatch(codes::isGenerated);
+      assertThat(IntStream.range(0, 2_000).mapToObj(year -> "Sale-" + (2_000 + year)))
+          .noneMatch(codes::isGenerated);
+      assertThat(codes.isGenerated(generator.code(LENGTH, 5))).isTrue();
+    }
+  }
+
+  @Test
+  void aCopyRecognizesShortCodesThatItOrItsOriginalHasGenerated() {
+    Random random = new Random(1);
+    long ofUsed = SequenceFork.next(5, false, 10, random);
+    long ofUnused = SequenceFork.next(5, false, 0, random);
+
+    assertThat(
+            new GeneratedCodes(generator, each -> each == 5 ? ofUsed : 0, () -> 10)
+                .isGenerated(generator.code(5, 9)))
+        .isTrue();
+    assertThat(
+            new GeneratedCodes(generator, each -> each == 5 ? ofUnused + 1 : 0, () -> 1)
+                .isGenerated(generator.code(5, ofUnused)))
+        .isTrue();
   }
 
   @Test
