@@ -87,7 +87,7 @@ final class JobOperations {
       List<ModelLink> rows =
           export.links.stream()
               .filter(link -> link.content().variant().isEmpty())
-              .map(ModelLink::exported)
+              .map(ModelLink::inCsv)
               .toList();
       return ModelImport.run(model, ModelImport.Source.CSV, onConflict, rows);
     }
@@ -277,7 +277,7 @@ final class JobOperations {
    */
   private static boolean importWithDomains(
       Model model, Model file, List<ModelLink> links, OnConflict onConflict) {
-    List<ModelLink> rows = links.stream().map(ModelLink::exported).toList();
+    List<ModelLink> rows = links.stream().map(ModelLink::copy).toList();
     for (ModelLink row : rows) {
       if (file.isPrivate(row.url.domain()) && !model.isPrivate(row.url.domain())) {
         row.history.set(row.latest(), row.content().withPrivate(true));

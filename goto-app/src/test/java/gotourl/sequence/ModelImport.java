@@ -178,7 +178,7 @@ final class ModelImport {
 
   private void replace(ModelLink link, ModelLink row) {
     Content content = row.content().replacing(link.content());
-    if (addCodes(link, row) || !content.equals(link.content().shown())) {
+    if (addCodes(link, row) || !content.shown().equals(link.content().shown())) {
       link.addVersion(content);
       model.tags.addAll(content.tags());
     }

@@ -107,7 +107,7 @@ final class ModelLink {
    * Returns a copy of the link as it appears in an export, which does not record why a link or a
    * code is in the trash.
    */
-  ModelLink exported() {
+  ModelLink inCsv() {
     ModelLink row = copy();
     row.history.set(latest(), content().shown());
     row.otherCodes.replaceAll((_, code) -> code.withTrash(code.trash().shown()));

@@ -20,7 +20,7 @@ enum Trash {
   }
 
   /**
-   * Returns the state as the API and exports show it. They do not distinguish {@code UNDONE} from
+   * Returns the state as the API and CSV files show it. They do not distinguish {@code UNDONE} from
    * {@code YES}.
    */
   Trash shown() {

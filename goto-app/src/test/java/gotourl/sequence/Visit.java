@@ -19,6 +19,12 @@ record Visit(Optional<ModelLink> link, boolean needsSignIn) {
         isDomainPrivate || reached.filter(model::isPrivate).isPresent());
   }
 
+  /** Returns the link that a URL belongs to, even if it does not redirect at the moment. */
+  static Optional<ModelLink> holder(Model model, Url url) {
+    return resolve(model, url)
+        .flatMap(code -> model.find(code).filter(link -> !link.isTrashed(code)));
+  }
+
   private static boolean isActive(ModelLink link) {
     return link.content().isEnabled() && !link.isTrashed();
   }
@@ -45,15 +51,10 @@ record Visit(Optional<ModelLink> link, boolean needsSignIn) {
         .or(() -> similar(model, onDefault).filter(isBorrowed));
   }
 
-  /**
-   * Finds the code that matches a URL exactly. If that code is in the trash because an import was
-   * undone, a similar spelling is used instead, if there is one.
-   */
+  /** Finds the code that matches a URL exactly, unless its import was undone. */
   private static Optional<Url> exact(Model model, Url url) {
-    Url code = url.stored();
-    return model
-        .find(code)
-        .map(link -> link.isUndone(code) ? similar(model, url).orElse(code) : code);
+    return Optional.of(url.stored())
+        .filter(code -> model.find(code).filter(link -> !link.isUndone(code)).isPresent());
   }
 
   /**
@@ -61,7 +62,11 @@ record Visit(Optional<ModelLink> link, boolean needsSignIn) {
    * result is empty if the best matches belong to different links.
    */
   private static Optional<Url> similar(Model model, Url url) {
-    List<Url> spellings = model.urls().filter(code -> model.areSimilar(code, url)).toList();
+    List<Url> spellings =
+        model
+            .urls()
+            .filter(code -> model.areSimilar(code, url) && exact(model, code).isPresent())
+            .toList();
     spellings = prefer(spellings, code -> !model.find(code).orElseThrow().isTrashed(code));
     spellings = prefer(spellings, code -> code.inLowercase().equals(url.inLowercase()));
     return spellings.stream().map(model::current).distinct().count() == 1

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A code that is similar to the first segment, if its link takes the rest.
  * </ol>
  *
- * <p>A link in the trash keeps its code, unless an undo has put it there. It then gives way to a
- * link with a similar code in the same domain, as before its import.
+ * <p>A link in the trash keeps its code, unless an undo has put it there. It then counts as
+ * missing, so that every path resolves as it did before the import.
  *
  * <p>If the domain serves the default domain's links, their exact code is tried right after step 1,
  * and their other steps follow step 6. Such a <i>borrowed</i> link is skipped unless {@link
@@ -84,11 +84,6 @@ public final class CodeResolver {
     boolean isMetBy(Link link) {
       return suffix.isEmpty() || (!link.settings().trashed() && link.settings().takes(suffix));
     }
-
-    /** Returns whether a link with a similar code takes the place of the link with this one. */
-    boolean givesWay(Link link) {
-      return !isSimilar && suffix.isEmpty() && link.settings().isUndone();
-    }
   }
 
   /** Finds the link that has a candidate's code, resolving aliases. */
@@ -122,8 +117,8 @@ public final class CodeResolver {
   public Resolution resolve(DomainKey domain, String path, Supplier<List<String>> segments) {
     // An exact match is the usual case, so check for it before building the list of candidates.
     LinkKey exact = parse(domain, path);
-    Peek peeked = exact == null ? Peek.Absent.ABSENT : store.peekCurrent(exact);
-    if (peeked instanceof Peek.Found(Link link) && !link.settings().isUndone()) {
+    Peek peeked = exact == null ? Peek.Absent.ABSENT : peek(exact);
+    if (peeked instanceof Peek.Found(Link link)) {
       return new Match(link, isPreview(path));
     }
     Pending all = plan(domain, path, exact, segments);
@@ -131,10 +126,6 @@ public final class CodeResolver {
     for (boolean isFirst = true; !candidates.isEmpty(); isFirst = false) {
       Candidate candidate = candidates.getFirst();
       Peek result = isFirst && exact != null ? peeked : peek(candidate);
-      if (result instanceof Peek.Found(Link link) && candidate.givesWay(link)) {
-        Peek similar = peek(candidate.similar());
-        result = similar == Peek.Absent.ABSENT ? result : similar;
-      }
       if (result instanceof Peek.Found(Link link) && endsSearch(domain, candidate, link)) {
         return match(domain, candidate, link);
       }
@@ -149,26 +140,6 @@ public final class CodeResolver {
   /** Resolves a path among the links that {@code lookup} finds, instead of the stored ones. */
   CompletionStage<Result> resolveWith(Lookup lookup, DomainKey domain, String path) {
     return fetch(plan(domain, path, parse(domain, path), () -> split(path)), lookup);
-  }
-
-  /**
-   * Finds the link that would get the requests for an undone link's code, if that did not exist.
-   */
-  public CompletionStage<Optional<Link>> hiddenBy(DomainKey domain, LinkKey key) {
-    if (!DomainRules.borrows(store.domains().current(), domain.number(), base)
-        && key.code().indexOf('/') < 0) {
-      // Only other spellings are left, and an undone link gives way to those.
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
-    Lookup others =
-        candidate ->
-            candidate.suffix.isEmpty() && candidate.key.domain() == key.domain()
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : find(candidate);
-    return resolveWith(others, domain, key.code())
-        .thenApply(result ->
-            result instanceof Match match ? Optional.of(match.link) : Optional.<Link>empty())
-        .thenApply(found -> found.filter(link -> !link.settings().trashed()));
   }
 
   /** Returns all lookups for a path, in order. */
@@ -250,8 +221,7 @@ public final class CodeResolver {
     return fetch(
             pending, each -> each.isSimilar ? find(each).exceptionallyCompose(skip) : find(each))
         .thenApply(result -> {
-          if (hasSkipped.get()
-              && !(result instanceof Match match && !match.link.settings().isUndone())) {
+          if (hasSkipped.get() && !(result instanceof Match)) {
             throw new StillIndexingException();
           }
           return result;
@@ -266,10 +236,7 @@ public final class CodeResolver {
     Candidate first = remaining.getFirst();
     return lookup
         .apply(first)
-        .thenCompose(link ->
-            link.filter(first::givesWay).isPresent()
-                ? lookup.apply(first.similar()).thenApply(similar -> similar.or(() -> link))
-                : CompletableFuture.completedFuture(link))
+        .thenApply(link -> link.filter(found -> !found.settings().isUndone()))
         .thenCompose(link ->
             link.filter(found -> endsSearch(pending.domain, first, found)).isPresent()
                 ? CompletableFuture.completedFuture(match(pending.domain, first, link.get()))
@@ -364,10 +331,17 @@ public final class CodeResolver {
 
   private Peek peek(Candidate candidate) {
     if (!candidate.isSimilar) {
-      return store.peekCurrent(candidate.key);
+      return peek(candidate.key);
     }
     Peek similar = store.peekSimilar(candidate.key);
-    return similar instanceof Peek.Found(Link link) ? store.peekCurrent(link.key()) : similar;
+    return similar instanceof Peek.Found(Link link) ? peek(link.key()) : similar;
+  }
+
+  private Peek peek(LinkKey key) {
+    Peek peeked = store.peekCurrent(key);
+    return peeked instanceof Peek.Found(Link link) && link.settings().isUndone()
+        ? Peek.Absent.ABSENT
+        : peeked;
   }
 
   private CompletionStage<Optional<Link>> find(Candidate candidate) {

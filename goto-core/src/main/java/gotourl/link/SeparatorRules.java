@@ -56,22 +56,30 @@ public final class SeparatorRules {
   /**
    * Returns the link that a request means, or empty if there is none or the request is ambiguous.
    * Codes with the same separators come first, as they match on every domain. Codes in the same
-   * case come next. Links in the trash count only if there are no others.
+   * case come next. Links in the trash count only if there are no others, and undone ones come
+   * last.
    *
    * @param find reads the link of an alias
    */
   public static Optional<Link> choose(
       LinkKey requested, List<Link> spellings, Function<LinkKey, Optional<Link>> find) {
-    List<Link> kept =
-        spellings.size() < 2
-            ? spellings
-            : spellings.stream().filter(link -> !isInTrash(link, find)).toList();
-    return choose(requested, kept.isEmpty() ? spellings : kept);
+    List<Link> kept = avoiding(spellings, LinkSettings::isUndone, find);
+    return choose(requested, avoiding(kept, LinkSettings::trashed, find));
   }
 
-  private static boolean isInTrash(Link link, Function<LinkKey, Optional<Link>> find) {
-    return link.settings().trashed()
-        || link.successor().flatMap(find).filter(own -> own.settings().trashed()).isPresent();
+  /** Leaves out the codes that are in a state or whose links are, unless no others are left. */
+  private static List<Link> avoiding(
+      List<Link> codes, Predicate<LinkSettings> state, Function<LinkKey, Optional<Link>> find) {
+    if (codes.size() < 2) {
+      return codes;
+    }
+    List<Link> others =
+        codes.stream()
+            .filter(code ->
+                !state.test(code.settings())
+                    && code.successor().flatMap(find).map(Link::settings).filter(state).isEmpty())
+            .toList();
+    return others.isEmpty() ? codes : others;
   }
 
   private static Optional<Link> choose(LinkKey requested, List<Link> spellings) {

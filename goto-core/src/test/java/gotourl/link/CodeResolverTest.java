@@ -214,7 +214,8 @@ class CodeResolverTest {
     "Summerfest, false, DEFAULT SummerFest",
     "summerfest, true, DEFAULT SummerFest",
     "summerfest., true, DEFAULT SummerFest",
-    "docs/gone, true, DEFAULT docs/gone"
+    "docs/gone, false, DEFAULT docs/gone",
+    "docs/gone, true, UNKNOWN_CODE"
   })
   void aLinkInTheTrashKeepsOnlyItsOwnSpellingAndAnUndoneOneNone(
       String path, boolean isUndone, String expected) {

@@ -1,8 +1,5 @@
 package gotourl.transfer;
 
-import static gotourl.concurrent.Blocking.await;
-
-import gotourl.link.CodeResolver;
 import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -15,7 +12,6 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.PendingPage;
 import gotourl.link.UrlGuard;
 import gotourl.link.code.LinkKey;
-import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.transfer.ChangedLinks.Changed;
 import gotourl.transfer.JobSummary.UndoReport;
@@ -53,7 +49,7 @@ final class UndoTask implements BatchSaver.Stoppable {
   }
 
   private final LinkStore store;
-  private final CodeResolver resolver;
+
   private final UrlGuard guard;
   private final UndoDecisions decisions;
   private final @Nullable JobCaller caller;
@@ -90,7 +86,7 @@ final class UndoTask implements BatchSaver.Stoppable {
       Function<BatchSaver.Stoppable, BatchSaver> savers,
       Rows rows) {
     this.store = store;
-    this.resolver = new CodeResolver(store, base);
+
     this.guard = new UrlGuard(store, base, LinkFilter.ALL, false);
     this.decisions = decisions;
     this.caller = caller;
@@ -311,28 +307,7 @@ final class UndoTask implements BatchSaver.Stoppable {
             rows.add(link.key().code(), Outcome.WARNING, note.message(), note.diagnostic()));
   }
 
-  /** Warns if a code in the trash keeps another link from getting its requests. */
-  private void warnIfHiding(LinkKey key, NamedDomain domain) {
-    await(resolver.hiddenBy(domain.domain(), key))
-        .ifPresent(hidden ->
-            rows.add(
-                key.code(),
-                Outcome.WARNING,
-                "%s hides the link with the %s while it is in the trash; delete it permanently to make that URL work again"
-                    .formatted(named(store.domains(), key), named(store.domains(), hidden.key())),
-                hidden.key().domain() == key.domain()
-                    ? Diagnostic.NONE
-                    : Diagnostic.Code.HIDES_DEFAULT_LINK.of(key.code(), domain.name())));
-  }
-
   private void warn(Link link, Decision decision) {
-    if (decision.count() == Count.BINNED) {
-      store
-          .domains()
-          .current()
-          .of(link.key().domain())
-          .ifPresent(domain -> warnIfHiding(link.key(), domain));
-    }
     LinkContent restored = decision.content();
     if (restored != null) {
       new AccessComparison(store)

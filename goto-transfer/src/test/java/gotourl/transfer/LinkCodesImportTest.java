@@ -7,6 +7,7 @@ import static gotourl.transfer.ImportOptions.OnConflict.REPLACE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.CodeResolver;
 import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -390,20 +392,32 @@ class LinkCodesImportTest {
   }
 
   @Test
-  void anUndoWarnsOfTheLinksThatItsTrashHides() throws Exception {
+  void anUndoGivesEveryUrlBackAndAnExportKeepsThat() throws Exception {
     addShop(DomainOptions.NONE.withUsesDefaultLinks(true));
     load(KEEP, row("docs", "http://a/").replace("}", ",'extraPath':'append'}"));
     String inShop =
-        (row("docs", "http://b/") + row("own", "http://b/"))
+        (row("docs", "http://b/") + row("own", "http://b/").replace("}", ",'aliases':['Docs']}"))
             .replace("}", ",'domain':'shop.example'}");
     load(KEEP, inShop + row("docs/api", "http://c/"));
 
     undo();
 
-    assertThat(TestImports.report(jobs, lastJob).lines())
-        .satisfiesExactly(
-            line -> assertThat(line).contains("hides-default-link"),
-            line -> assertThat(line).contains("docs/api", "hides the link"));
+    assertThat(TestImports.report(jobs, lastJob)).isEmpty();
+    assertThat(targetsOfDocs()).containsOnly("http://a/");
+    String file = export(ExportFormat.GOTO);
+    store = new MemoryStore();
+    load(KEEP, file);
+    assertThat(targetsOfDocs()).containsOnly("http://a/");
+  }
+
+  private List<String> targetsOfDocs() {
+    CodeResolver resolver = new CodeResolver(store, BASE);
+    return store.domains().current().all().stream()
+        .flatMap(domain ->
+            Stream.of("docs", "Docs", "DOCS", "docs/api", "docs/x")
+                .map(path -> resolver.resolve(domain.domain(), path)))
+        .map(result -> result instanceof CodeResolver.Match match ? match.link().target() : "none")
+        .toList();
   }
 
   private static String row(String code, String target) {

@@ -3,6 +3,7 @@ package gotourl.transfer.export;
 import static gotourl.transfer.model.ExportNames.*;
 import static gotourl.transfer.model.ExportNames.BODY;
 import static gotourl.transfer.model.ExportNames.DOCUMENT;
+import static gotourl.transfer.model.ExportNames.UNDONE;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -395,6 +396,9 @@ public final class ExportWriter {
       if (field == LinkField.ENABLED) {
         if (settings.trashed()) {
           json.writeBooleanProperty(BINNED, true);
+        }
+        if (settings.isUndone()) {
+          json.writeBooleanProperty(UNDONE, true);
         }
         text(MOVED_TO, settings.movedTo());
       } else if (field == LinkField.MAX_VISITS) {

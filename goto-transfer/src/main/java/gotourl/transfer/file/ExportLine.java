@@ -7,6 +7,7 @@ import static gotourl.transfer.model.ExportNames.DOCUMENT;
 import static gotourl.transfer.model.ExportNames.OWNER;
 import static gotourl.transfer.model.ExportNames.OWNER_NAME;
 import static gotourl.transfer.model.ExportNames.PRIVATE;
+import static gotourl.transfer.model.ExportNames.UNDONE;
 
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
@@ -107,6 +108,7 @@ final class ExportLine {
   private @Nullable Map<DomainOption, Object> domainOptions;
 
   private boolean hasPassword;
+  private boolean isUndone;
   private long number = ImportOrigin.NO_NUMBER;
   private long version = 1;
   private long visitsCounted;
@@ -203,6 +205,7 @@ final class ExportLine {
   private void settingsMember(String member) throws InvalidRowException {
     switch (member) {
       case BINNED -> settings = settings.withTrashed(values.flag(member));
+      case UNDONE -> isUndone = values.flag(member);
       case STATE ->
           settings = settings.withTrashed(values.text(member).equals(CsvLinkWriter.BINNED));
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
@@ -416,7 +419,7 @@ final class ExportLine {
           title,
           note,
           tags,
-          settings,
+          isUndone ? settings.withIsUndone(true) : settings,
           rules,
           markingFetchedTitle(),
           origin.equals(ImportOrigin.LOCAL) ? ImportOrigin.LOCAL : origin,

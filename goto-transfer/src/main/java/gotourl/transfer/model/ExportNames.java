@@ -84,6 +84,10 @@ public final class ExportNames {
   public static final String NOTE = "note";
   public static final String TAGS = "tags";
   public static final String BINNED = "binned";
+
+  /** Marks a link that an undo has moved to the trash, and that therefore hides no other link. */
+  public static final String UNDONE = "undone";
+
   public static final String STATE = "state";
   public static final String VISITS_COUNTED = "visitsCounted";
   public static final String HAS_PASSWORD = "hasPassword";
@@ -116,6 +120,7 @@ public final class ExportNames {
           NOTE,
           TAGS,
           BINNED,
+          UNDONE,
           STATE,
           VISITS_COUNTED,
           HAS_PASSWORD,
