@@ -13,6 +13,7 @@ import gotourl.sequence.JobOperations.Row;
 import gotourl.sequence.JobOperations.Undo;
 import gotourl.sequence.LinkOperations.Click;
 import gotourl.sequence.LinkOperations.Create;
+import gotourl.sequence.LinkOperations.CreateAsLimitedUser;
 import gotourl.sequence.LinkOperations.Edit;
 import gotourl.sequence.LinkOperations.Release;
 import gotourl.sequence.LinkOperations.RestoreVersion;
@@ -71,6 +72,7 @@ final class Generator {
   private Generator(long seed, Engine engine) {
     random = new SplittableRandom(seed);
     add(6, this::create);
+    add(5, () -> new CreateAsLimitedUser(usedUrl().code(), target()));
     add(8, () -> new Edit(usedUrl(), change()));
     add(2, () -> new MakePrivate(usedUrl()));
     add(2, () -> new SetEnabled(usedUrl(), random.nextBoolean()));
@@ -121,7 +123,10 @@ final class Generator {
       boolean isImport = operation instanceof ImportRows || operation instanceof ImportExport;
       // An import that stops at a conflict counts as refused. It must be kept anyway, because it
       // has already changed the model.
-      if (operation.apply(model) || isImport || chance(6)) {
+      if (operation.apply(model)
+          || isImport
+          || operation instanceof CreateAsLimitedUser
+          || chance(6)) {
         return operation;
       }
     }

@@ -2,6 +2,7 @@ package gotourl.sequence;
 
 import gotourl.sequence.ModelLink.OtherCode;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,6 +50,43 @@ final class LinkOperations {
               target,
               changes.isEmpty() ? "" : " with " + changes,
               aliases.isEmpty() ? "" : " and the aliases " + aliases);
+    }
+  }
+
+  /**
+   * Creates a link as the user of {@link Domain#SHOP}, who must not take over a hidden link's URL.
+   */
+  record CreateAsLimitedUser(String code, String target) implements Operation {
+    @Override
+    public boolean send(Server server, Model model) {
+      Json body =
+          Json.of("shortCode", code).with("domain", Domain.SHOP.host).with("longUrl", target);
+      return server.postAsLimitedUser("links", body).isAccepted();
+    }
+
+    @Override
+    public boolean apply(Model model) {
+      Create create = new Create(new Url(Domain.SHOP, code), target, List.of(), List.of());
+      Model after = model.snapshot();
+      return create.apply(after) && keepsHiddenUrls(model, after) && create.apply(model);
+    }
+
+    private boolean keepsHiddenUrls(Model before, Model after) {
+      Url shouted = new Url(Domain.SHOP, code.toUpperCase(Locale.ROOT));
+      return Stream.concat(Generator.URLS.stream(), Stream.of(shouted))
+          .allMatch(url ->
+              Visit.holder(before, url)
+                  .filter(link -> link.url.domain() != Domain.SHOP)
+                  .map(hidden ->
+                      Visit.holder(after, url)
+                          .filter(link -> link.url.equals(hidden.url))
+                          .isPresent())
+                  .orElse(true));
+    }
+
+    @Override
+    public String toString() {
+      return "create %s to %s as the limited user".formatted(new Url(Domain.SHOP, code), target);
     }
   }
 

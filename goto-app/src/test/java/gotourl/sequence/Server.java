@@ -221,6 +221,15 @@ final class Server implements AutoCloseable {
     return get(path, List.of("Remote-User: " + LIMITED_USER, "Sec-Fetch-Site: same-origin"));
   }
 
+  Reply postAsLimitedUser(String path, Json body) {
+    List<String> headers =
+        List.of(
+            "Remote-User: " + LIMITED_USER,
+            "Sec-Fetch-Site: same-origin",
+            "Content-Type: application/json");
+    return remember(call("POST", path, headers, body.toString()));
+  }
+
   Reply getShared(String token) {
     return call("GET", "shared-stats", List.of("Share-Token: " + token), "");
   }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +79,12 @@ final class CodeAllocator {
   }
 
   CompletionStage<Shortened> add(
-      DomainKey domain, LinkContent content, CodeFormat format, AddOptions options) {
-    Attempt attempt = new Attempt(domain, content, format, options);
+      DomainKey domain,
+      LinkContent content,
+      CodeFormat format,
+      AddOptions options,
+      UrlGuard guard) {
+    Attempt attempt = new Attempt(domain, content, format, options, guard);
     attempt.steps.ask();
     return attempt.result;
   }
@@ -125,7 +130,8 @@ final class CodeAllocator {
 
     private final DomainKey domain;
     private final LinkContent content;
-    private final String prefix;
+    private final CodeFormat format;
+    private final UrlGuard guard;
     private final AddOptions options;
     private final CompletableFuture<Shortened> result = new CompletableFuture<>();
     private final SerialTask steps = new SerialTask(this::step);
@@ -137,10 +143,16 @@ final class CodeAllocator {
     private long used = NumberAllocator.LATER;
     private @Nullable Shortened added;
 
-    Attempt(DomainKey domain, LinkContent content, CodeFormat format, AddOptions options) {
+    Attempt(
+        DomainKey domain,
+        LinkContent content,
+        CodeFormat format,
+        AddOptions options,
+        UrlGuard guard) {
       this.domain = domain;
       this.content = content;
-      this.prefix = format.prefix();
+      this.format = format;
+      this.guard = guard;
       this.options = options.forGeneratedCode();
       this.sequence = format.length().orElse(first);
     }
@@ -175,7 +187,8 @@ final class CodeAllocator {
         }
         case Taken _, Reserved _ -> {
           hasCollided = true;
-          skip();
+          // All codes with a prefix are taken if a hidden link forwards the paths below it.
+          skip(format.prefix().isEmpty() ? new NoFreeCode() : outcome);
         }
         default -> result.complete(outcome);
       }
@@ -209,7 +222,7 @@ final class CodeAllocator {
           add(key);
           return;
         }
-        skip();
+        skip(new NoFreeCode());
       }
     }
 
@@ -221,16 +234,22 @@ final class CodeAllocator {
 
     /** Returns the key, or null if the code is invalid or reserved, like robots.txt. */
     private @Nullable LinkKey key(String digits) {
-      return LinkKey.parse(domain, prefix + digits) instanceof Valid(LinkKey key)
+      return LinkKey.parse(domain, format.prefix() + digits) instanceof Valid(LinkKey key)
               && !LinkKey.isSiteFile(key.code())
           ? key
           : null;
     }
 
     private void add(LinkKey key) {
+      Supplier<CompletionStage<Shortened>> save =
+          () ->
+              new LinkWriter(store, writes)
+                  .create(key, content, options)
+                  .thenApply(outcome -> outcome);
       var _ =
-          new LinkWriter(store, writes)
-              .create(key, content, options)
+          (format.equals(CodeFormat.DEFAULT)
+                  ? save.get()
+                  : guard.createGenerated(key, content, save))
               .whenComplete((outcome, defect) -> {
                 if (defect == null) {
                   added = outcome;
@@ -241,10 +260,10 @@ final class CodeAllocator {
               });
     }
 
-    private void skip() {
+    private void skip(Shortened failure) {
       skips++;
       if (skips > MAX_SKIPS) {
-        result.complete(new NoFreeCode());
+        result.complete(failure);
       }
     }
 

@@ -82,7 +82,7 @@ public final class LinkService {
     return new LinkChangeService(access, policy, titles, brokenLinks, guard);
   }
 
-  /** Returns a guard for one write. Its warnings name other links only if {@code mayRead}. */
+  /** Returns a guard for one write. Without {@code mayRead}, all other links are hidden. */
   public UrlGuard guard(boolean mayRead, boolean isDryRun) {
     return new UrlGuard(
         store, policy.base(), mayRead ? access.filter() : LinkFilter.NONE, isDryRun);

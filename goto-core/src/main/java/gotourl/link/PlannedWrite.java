@@ -30,6 +30,7 @@ final class PlannedWrite {
   private final Optional<Link> before;
   private final Link after;
   private final List<LinkKey> gained;
+  private final boolean awaitsIndex;
   private final Map<LinkKey, Optional<Link>> links = new HashMap<>();
   private final Map<LinkKey, List<Link>> spellings = new HashMap<>();
   private boolean hasFoundLinks;
@@ -38,6 +39,8 @@ final class PlannedWrite {
   /**
    * @param before the stored link, or empty for a new one
    * @param gained the codes that start to redirect to the link
+   * @param awaitsIndex whether to wait for the index of spellings, which takes minutes after the
+   *     start of a large store
    */
   PlannedWrite(
       LinkStore store,
@@ -45,13 +48,15 @@ final class PlannedWrite {
       BaseUrl base,
       Optional<Link> before,
       Link after,
-      List<LinkKey> gained) {
+      List<LinkKey> gained,
+      boolean awaitsIndex) {
     this.store = store;
     this.domains = domains;
     this.resolver = new CodeResolver(store, () -> domains, base);
     this.before = before;
     this.after = after;
     this.gained = gained;
+    this.awaitsIndex = awaitsIndex;
     // A job may save the link while the check is still running.
     before.ifPresent(link -> links.put(link.key(), before));
   }
@@ -119,9 +124,8 @@ final class PlannedWrite {
     return SeparatorRules.choose(key, records, find).map(Link::key).flatMap(find);
   }
 
-  /** A write does not wait for the index of a large store, which takes minutes after a start. */
   private List<Link> findSpellings(LinkKey key) {
-    boolean isIndexed = await(store.hasIndexedSpellings());
+    boolean isIndexed = awaitsIndex || await(store.hasIndexedSpellings());
     hasSkippedSpellings |= !isIndexed;
     return isIndexed ? await(store.findSpellings(key)) : List.of();
   }

@@ -121,7 +121,8 @@ public final class Shortener implements AutoCloseable {
               store.domain(),
               withDefaults(requested.withTarget(target), format.prefix()),
               format,
-              AddOptions.DEFAULT);
+              AddOptions.DEFAULT,
+              anonymousGuard());
     };
   }
 
@@ -137,14 +138,19 @@ public final class Shortener implements AutoCloseable {
    * code sequences, so a generated code is used in one domain only.
    *
    * @param accepted the content, with a target that {@link LinkService#check} returned
+   * @param guard checks each code that is tried, unless the format is the default
    */
   public CompletionStage<Shortened> shortenAccepted(
-      DomainKey domain, LinkContent accepted, CodeFormat format, AddOptions options) {
+      DomainKey domain,
+      LinkContent accepted,
+      CodeFormat format,
+      AddOptions options,
+      UrlGuard guard) {
     Optional<LinkKey.Fault> fault = formatFault(format);
     if (fault.isPresent()) {
       return completedFuture(new CodeRefused(fault.get()));
     }
-    CompletionStage<Shortened> added = codes().add(domain, accepted, format, options);
+    CompletionStage<Shortened> added = codes().add(domain, accepted, format, options, guard);
     if (options.reuses()) {
       added = added.thenCompose(outcome -> reusingByAlias(outcome, accepted, options));
     }

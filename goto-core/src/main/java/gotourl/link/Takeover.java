@@ -7,10 +7,13 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.PathSuffix;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A URL that redirects now, and that a write takes away from its link.
@@ -50,6 +53,8 @@ public record Takeover(NamedDomain domain, String code, boolean isBelow, Match v
               depth -> Objects.requireNonNull(PathSuffix.of(Collections.nCopies(depth, "a b"))))
           .toList();
 
+  private static final Pattern FIRST_LETTER = Pattern.compile("\\p{L}");
+
   public Kind kind() {
     if (!domain.isDefault() && visit.link().key().domain() == DomainKey.DEFAULT_NUMBER) {
       return Kind.DEFAULT_LINK;
@@ -58,28 +63,57 @@ public record Takeover(NamedDomain domain, String code, boolean isBelow, Match v
   }
 
   /**
-   * Finds a URL with this code, or below it, that the write takes over on one of these domains.
+   * Finds a URL with a spelling of this code, or below one, that the write takes over on a domain.
    *
    * @param counts selects the takeovers that are of interest
    */
   static Optional<Takeover> find(
-      PlannedWrite write, LinkKey key, List<NamedDomain> domains, Predicate<Takeover> counts) {
+      PlannedWrite write, String code, NamedDomain domain, Predicate<Takeover> counts) {
+    Optional<Takeover> exact = findAt(write, code, domain, counts);
+    // The write can also make a spelling ambiguous, so that it reaches no link any more.
+    return exact.isPresent() || !write.hasFoundLinks()
+        ? exact
+        : otherCases(code)
+            .flatMap(other -> findAt(write, other, domain, counts).stream())
+            .findFirst();
+  }
+
+  /** Returns up to three spellings, so that one is left if two links have the others as codes. */
+  private static Stream<String> otherCases(String code) {
+    String lower = code.toLowerCase(Locale.ROOT);
+    String capitalized =
+        FIRST_LETTER.matcher(lower).replaceFirst(letter -> letter.group().toUpperCase(Locale.ROOT));
+    return Stream.of(code.toUpperCase(Locale.ROOT), lower, capitalized)
+        .distinct()
+        .filter(other -> !other.equals(code));
+  }
+
+  private static Optional<Takeover> findAt(
+      PlannedWrite write, String code, NamedDomain domain, Predicate<Takeover> counts) {
     LinkSettings settings = write.after().settings();
     List<PathSuffix> suffixes =
         settings.takesPaths()
             ? SUFFIXES.stream().filter(settings::takes).toList()
             : List.of(PathSuffix.NONE);
-    for (NamedDomain domain : domains) {
-      // All longer paths need the same lookups, so none matches if the first two found nothing.
-      for (int i = 0; i < suffixes.size() && (i < 2 || write.hasFoundLinks()); i++) {
-        Optional<Takeover> found =
-            compare(write, domain, key.code(), suffixes.get(i)).filter(counts);
-        if (found.isPresent()) {
-          return found;
-        }
+    // All longer paths need the same lookups, so none matches if the first two found nothing.
+    for (int i = 0; i < suffixes.size() && (i < 2 || write.hasFoundLinks()); i++) {
+      Optional<Takeover> found = compare(write, domain, code, suffixes.get(i)).filter(counts);
+      if (found.isPresent()) {
+        return found;
       }
     }
     return Optional.empty();
+  }
+
+  /** Finds a URL of a link with a longer code that the write takes over by forwarding paths. */
+  static Optional<Takeover> ofLongerCode(
+      PlannedWrite write, String code, NamedDomain domain, Predicate<Takeover> counts) {
+    return Stream.concat(
+            Stream.of(compare(write, domain, code + ".", PathSuffix.NONE)),
+            SUFFIXES.stream().map(suffix -> compare(write, domain, code, suffix)))
+        .flatMap(Optional::stream)
+        .filter(counts)
+        .findFirst();
   }
 
   private static Optional<Takeover> compare(

@@ -12,30 +12,28 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
-import gotourl.link.domain.DomainList;
-import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Guards published URLs during one write of a link. It warns of each {@link Takeover}, and refuses
- * {@linkplain RedirectLoops loops} and short URLs that would not lead to the link. The check is not
- * atomic with the write. All methods but {@code create} block.
+ * one from a link that the caller cannot see. It also refuses {@linkplain RedirectLoops loops} and
+ * short URLs that would not lead to the link. The check is not atomic with the write. The methods
+ * that return no stage block.
  */
 public final class UrlGuard {
 
   /** The limit on warnings, whose headers must fit into the buffer of a proxy. */
   private static final int MAX_WARNINGS = 3;
-
-  /** The limit on other domains on which a code of the default domain is checked. */
-  private static final int MAX_BORROWERS = 16;
 
   private static final Warning UNCHECKED =
       new Warning(
@@ -53,19 +51,21 @@ public final class UrlGuard {
   private final LinkStore store;
   private final ShortUrls urls;
   private final LinkFilter visible;
+  private final TakeoverSearch takeovers;
   private final boolean isDryRun;
   private volatile List<Warning> warnings = List.of();
 
   /**
    * Creates a guard.
    *
-   * @param visible the links that the caller may read, and that warnings can therefore name
+   * @param visible the links that the caller may read, and whose URLs they may therefore take over
    * @param isDryRun whether to skip the write, and report the link as unchanged or existing
    */
   public UrlGuard(LinkStore store, BaseUrl base, LinkFilter visible, boolean isDryRun) {
     this.store = store;
     this.urls = new ShortUrls(base, store.domains());
     this.visible = visible;
+    this.takeovers = new TakeoverSearch(store, base, visible);
     this.isDryRun = isDryRun;
   }
 
@@ -102,9 +102,7 @@ public final class UrlGuard {
     }
     Link link = unsaved(key, content);
     // On the caller's thread, the links of a bulk request are queued in order.
-    boolean mayBlock =
-        !store.isLocal() || !store.hasIndexedSpellings().toCompletableFuture().isDone();
-    return Blocking.startIf(mayBlock, () -> checkNew(link))
+    return Blocking.startIf(mayBlock(link), () -> checkNew(link))
         .thenCompose(verdict -> {
           if (verdict.refusal.isPresent()) {
             return completedFuture((Shortened) verdict.refusal.get());
@@ -113,6 +111,30 @@ public final class UrlGuard {
               isDryRun ? completedFuture(new LinkStore.Existing(link)) : save.get();
           return saving.thenApply(outcome -> withWarnings(verdict, outcome));
         });
+  }
+
+  /** Returns whether the check may wait for a database, the index of spellings, or a search. */
+  private boolean mayBlock(Link link) {
+    CompletableFuture<Boolean> indexed = store.hasIndexedSpellings().toCompletableFuture();
+    boolean isIndexed = indexed.state() == Future.State.SUCCESS && indexed.resultNow();
+    return !store.isLocal() || !isIndexed || (!visible.isEmpty() && link.settings().takesPaths());
+  }
+
+  /**
+   * Guards a generated code whose prefix or length the caller has chosen. It gets no warning,
+   * because the caller has not asked for that code.
+   */
+  CompletionStage<Shortened> createGenerated(
+      LinkKey key, LinkContent content, Supplier<CompletionStage<Shortened>> save) {
+    if (visible.isEmpty()) {
+      return save.get();
+    }
+    Link link = unsaved(key, content);
+    return Blocking.start(
+            () -> takeovers.takesFromHiddenLink(plan(Optional.empty(), link, List.of(key)), key))
+        .thenApply(takes -> Optional.<Shortened>of(new LinkStore.Taken(link)).filter(_ -> takes))
+        .exceptionally(failure -> Optional.of(Unsaved.unreachable(failure)))
+        .thenCompose(refusal -> refusal.isPresent() ? completedFuture(refusal.get()) : save.get());
   }
 
   private Verdict checkNew(Link link) {
@@ -195,9 +217,12 @@ public final class UrlGuard {
     PlannedWrite write = plan(Optional.empty(), unsaved(key, content), List.of(key));
     // A row whose code is taken, even in another spelling, creates no link with that code.
     Optional<Link> holder =
-        write.find(key, false).or(() -> await(SeparatorRules.holder(store, key, content)));
+        write
+            .find(key, false)
+            .or(() -> await(SeparatorRules.holder(store, key, content)))
+            .filter(link -> !link.settings().isUndone());
     if (holder.isEmpty()) {
-      return takeover(write, key, counts);
+      return takeovers.ofActiveLink(write, key, counts);
     }
     return replaces ? ofReplacing(holder.get(), content, counts) : Optional.empty();
   }
@@ -209,14 +234,20 @@ public final class UrlGuard {
       return Optional.empty();
     }
     PlannedWrite write = plan(Optional.of(link), after, List.of());
-    return link.allKeys().flatMap(key -> takeover(write, key, counts).stream()).findFirst();
+    return link.allKeys()
+        .flatMap(key -> takeovers.ofActiveLink(write, key, counts).stream())
+        .findFirst();
   }
 
   /**
    * Returns whether the link's existing codes may match requests that they did not match before.
    */
   private static boolean isWider(Link before, Link after) {
-    return before.settings().trashed() || !after.settings().hasSamePathsAs(before.settings());
+    // Other domains serve only the public links of the default domain.
+    boolean isPublished = before.settings().isPrivate() && !after.settings().isPrivate();
+    return isPublished
+        || before.settings().trashed()
+        || !after.settings().hasSamePathsAs(before.settings());
   }
 
   private static Link unsaved(LinkKey key, LinkContent content) {
@@ -224,20 +255,24 @@ public final class UrlGuard {
   }
 
   private PlannedWrite plan(Optional<Link> before, Link after, List<LinkKey> gained) {
-    return new PlannedWrite(store, store.domains().current(), urls.base(), before, after, gained);
+    return new PlannedWrite(
+        store, store.domains().current(), urls.base(), before, after, gained, !visible.isEmpty());
   }
 
   /** Looks for a reason to refuse the write, and then for what these keys take over. */
   private Verdict check(
       PlannedWrite write, List<LinkKey> keys, Supplier<Optional<Edited>> refusal) {
     try {
-      Optional<Edited> refused = refusal.get();
+      Optional<Edited> refused = refusal.get().or(() -> hiddenTakeover(write, keys));
       if (refused.isPresent()) {
         return new Verdict(refused, List.of());
       }
       List<Warning> found = new ArrayList<>();
       for (LinkKey key : keys) {
-        takeover(write, key, _ -> true).map(this::warning).ifPresent(found::add);
+        takeovers
+            .ofActiveLink(write, key, visible::passes)
+            .map(this::warning)
+            .ifPresent(found::add);
       }
       if (write.hasSkippedSpellings()) {
         found.add(UNCHECKED);
@@ -248,37 +283,36 @@ public final class UrlGuard {
     }
   }
 
-  private Optional<Takeover> takeover(PlannedWrite write, LinkKey key, Predicate<Link> counts) {
-    DomainList domains = write.domains();
-    Stream<NamedDomain> borrowers =
-        key.domain() != DomainKey.DEFAULT_NUMBER
-            ? Stream.empty()
-            : domains.all().stream()
-                .filter(each -> DomainRules.borrows(domains, each.number(), urls.base()))
-                .filter(each -> visible.canPass(LinkKey.ofStored(each.domain(), key.code())))
-                .limit(MAX_BORROWERS);
-    return Takeover.find(
-        write,
-        key,
-        Stream.concat(domains.of(key.domain()).stream(), borrowers).toList(),
-        takeover -> {
-          Link link = takeover.visit().link();
-          // Any visitor can see that a URL has a link, unless its domain is private.
-          return counts.test(link)
-              && new LinkState.LinkStates(Instant.now(), store::visits).of(link) == LinkState.ACTIVE
-              && (!takeover.domain().isPrivate() || visible.passes(link));
-        });
+  /**
+   * Refuses a takeover from a hidden link as if the code were taken, which reveals no more of it.
+   */
+  private Optional<Edited> hiddenTakeover(PlannedWrite write, List<LinkKey> keys) {
+    if (visible.isEmpty()) {
+      return Optional.empty();
+    }
+    return keys.stream()
+        .filter(key -> !isLeftToStore(write, key) && takeovers.takesFromHiddenLink(write, key))
+        .findFirst()
+        .map(key -> taken(write, key, write.after()));
+  }
+
+  /** The store refuses a code that another link has, unless it recognizes a repeated request. */
+  private static boolean isLeftToStore(PlannedWrite write, LinkKey key) {
+    return write.find(key, false).filter(link -> !write.isOwn(link)).isPresent();
+  }
+
+  private static Edited taken(PlannedWrite write, LinkKey key, Link holder) {
+    return key.equals(write.after().key()) ? new LinkStore.Taken(holder) : new Aliases.Taken(key);
   }
 
   private Warning warning(Takeover takeover) {
-    Link link = takeover.visit().link();
     return new Warning(
         takeover.kind().code(),
         "This takes over %s%s, which has so far redirected to the target of %s."
             .formatted(
                 urls.baseOf(takeover.domain()).shortUrl(takeover.code()),
                 takeover.isBelow() ? "/*" : "",
-                visible.passes(link) ? urls.shortUrl(link.key()) : "another link"));
+                urls.shortUrl(takeover.visit().link().key())));
   }
 
   /** Refuses a loop, unless the link has one already and must stay editable. */
@@ -298,10 +332,7 @@ public final class UrlGuard {
     for (LinkKey key : keys) {
       Optional<Link> holder = holder(write, key);
       if (holder.isPresent()) {
-        return Optional.of(
-            key.equals(write.after().key())
-                ? new LinkStore.Taken(holder.get())
-                : new Aliases.Taken(key));
+        return Optional.of(taken(write, key, holder.get()));
       }
     }
     return Optional.empty();

@@ -56,7 +56,13 @@ class UnambiguousCodesTest {
     CodeFormat format = new CodeFormat(OptionalInt.of(10), "10-");
     for (int i = 0; i < 300; i++) {
       LinkKey key =
-          key(shortener.shortenAccepted(domain, LinkContent.to(URL), format, AddOptions.DEFAULT));
+          key(
+              shortener.shortenAccepted(
+                  domain,
+                  LinkContent.to(URL),
+                  format,
+                  AddOptions.DEFAULT,
+                  shortener.anonymousGuard()));
       assertThat(key.code()).matches("10-[2-9a-km-z]{10}");
     }
   }

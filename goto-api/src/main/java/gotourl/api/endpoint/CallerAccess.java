@@ -144,7 +144,9 @@ public final class CallerAccess {
     return links;
   }
 
-  /** Returns a guard for one write, whose warnings name only links that the caller may read. */
+  /**
+   * Returns a guard for one write, which takes over only URLs of links that the caller may read.
+   */
   public UrlGuard guard(boolean isDryRun) {
     return links.guard(mayRead(), isDryRun);
   }
@@ -342,7 +344,7 @@ public final class CallerAccess {
     Function<AddOptions, CompletionStage<Shortened>> add =
         each ->
             code == null
-                ? shortener.shortenAccepted(domain, content, format, each)
+                ? shortener.shortenAccepted(domain, content, format, each, guard(false))
                 : shortener.shortenAccepted(domain, content, code, each);
     if (mayRead() || !options.reuses()) {
       return add.apply(options);

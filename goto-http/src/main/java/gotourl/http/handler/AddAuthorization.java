@@ -154,6 +154,12 @@ final class AddAuthorization {
 
   /** Returns the user who adds a link although no API key is needed, so that they own it. */
   Optional<Credential> user(Request request) {
+    return identify(request)
+        .filter(who -> access(who).user().isUser() && CreationAuthorization.mayCreate(who));
+  }
+
+  /** Returns the valid API key or session of a request that needs neither. */
+  Optional<Credential> identify(Request request) {
     if (authorization == null || cookies == null) {
       return Optional.empty();
     }
@@ -163,9 +169,7 @@ final class AddAuthorization {
     Optional<RemoteUser> proxyUser = isPost ? cookies.user(request) : Optional.empty();
     return header.isEmpty() && session.isEmpty() && proxyUser.isEmpty()
         ? Optional.empty()
-        : authorization
-            .identify(header, session, proxyUser)
-            .filter(who -> access(who).user().isUser() && CreationAuthorization.mayCreate(who));
+        : authorization.identify(header, session, proxyUser);
   }
 
   /**

@@ -250,6 +250,7 @@ final class AddPage {
       long began) {
     UrlGuard guard =
         creator
+            .or(() -> authorization.identify(request))
             .map(who -> authorization.access(who).guard(false))
             .orElseGet(shortener::anonymousGuard);
     CompletionStage<Shortened> saving =

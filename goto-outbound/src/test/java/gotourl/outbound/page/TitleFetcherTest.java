@@ -281,7 +281,13 @@ class TitleFetcherTest {
     List<Supplier<CompletionStage<Shortener.Shortened>>> requests =
         List.of(
             () -> shortener.shortenAccepted(store.domain(), content, "docs", REUSE),
-            () -> shortener.shortenAccepted(store.domain(), content, CodeFormat.DEFAULT, REUSE));
+            () ->
+                shortener.shortenAccepted(
+                    store.domain(),
+                    content,
+                    CodeFormat.DEFAULT,
+                    REUSE,
+                    shortener.anonymousGuard()));
     for (var request : requests) {
       assertThat(join(request.get())).isInstanceOf(Saved.class);
       fetchAll();

@@ -24,11 +24,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that every way of creating or changing a link warns if the link takes over URLs that
- * another link used to serve. Also checks that a change is refused if it would create a redirect
- * loop.
+ * another link used to serve. A change is refused if the caller cannot see that link, or if it
+ * would create a redirect loop.
  */
 class UrlGuardTest {
 
@@ -131,22 +132,141 @@ class UrlGuardTest {
   }
 
   @Test
-  void aWarningNamesOnlyLinksThatTheCallerMayRead() throws IOException {
-    ApiClient tagged = new ApiClient(server, secrets.ofTags(Set.of("t"), Scope.READ, Scope.CREATE));
-    String body = link("'shortCode': 'summerfest', 'tags': ['t']");
-    String start =
-        SIMILAR
-            + "=\"This takes over "
-            + OWN
-            + "summerfest, which has so far redirected to the target of ";
+  void aWarningNamesBothLinks() throws IOException {
+    assertThat(warnings(create("", "'shortCode': 'summerfest'")))
+        .containsExactly(
+            "%s=\"This takes over %ssummerfest, which has so far redirected to the target of %2$sSummerFest.\""
+                .formatted(SIMILAR, OWN));
+  }
 
-    assertThat(warnings(api.send("POST", LINKS + "?dryRun=true", body, JSON)))
-        .containsExactly(start + OWN + "SummerFest.\"");
-    assertThat(warnings(tagged.send("POST", LINKS + "?dryRun=true", body, JSON)))
-        .containsExactly(start + "another link.\"");
+  @Test
+  void aRestoreWarnsIfItMakesASpellingAmbiguous() throws IOException {
+    create("", "'shortCode': 'plan', 'aliases': ['wiki']");
+    edit("plan", "'newDomain': 'shop.example'");
+    api.delete(LINKS + "/plan?domain=shop.example");
+    create("", "'shortCode': 'Wiki'");
 
-    api.patch("/-/api/v1/domains/DEFAULT", json("{'private': true}"));
-    assertThat(warnings(tagged.post(body))).isEmpty();
+    assertThat(warnings(api.send("POST", LINKS + "/plan/restore?domain=shop.example", "")))
+        .singleElement()
+        .asString()
+        .contains(OWN + "WIKI,", OWN + "Wiki.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"summerfest", "SummerFest.", "docs/login", "repo/a/b", "onsale", "off"})
+  void noEntranceLetsACallerTakeOverAUrlOfAHiddenLink(String code) throws IOException {
+    String key = secrets.ofTags(Set.of("t"), Scope.READ, Scope.CREATE, Scope.WRITE);
+    String creator = secrets.of(Scope.CREATE);
+    ApiClient tagged = new ApiClient(server, key);
+    String named = link("'tags': ['t'], 'shortCode': '%s'".formatted(code));
+    String aliased = "'tags': ['t'], 'aliases': ['%s']".formatted(code);
+    String renamed = json("{'shortCode': 'own', 'newShortCode': '%s'}".formatted(code));
+    String slug =
+        json(
+            "{'longUrl': 'https://b.example/', 'tags': ['t'], 'customSlug': '%s'}".formatted(code));
+    assertThat(tagged.post(link("'tags': ['t'], 'shortCode': 'own'")).status()).isEqualTo(201);
+
+    List<Reply> replies =
+        List.of(
+            tagged.post(named),
+            tagged.send("POST", LINKS + "?dryRun=true", named, JSON),
+            tagged.post(link(aliased)),
+            tagged.patch(LINKS + "/own", json("{" + aliased + "}")),
+            tagged.patch(LINKS + "/own", json("{'shortCode': '%s'}".formatted(code))),
+            new ApiClient(server, creator).post(link("'shortCode': '%s'".formatted(code))));
+
+    assertThat(replies).extracting(Reply::status).containsOnly(409);
+    assertThat(replies)
+        .allSatisfy(reply -> assertThat(reply.response().body()).contains("code-taken", code));
+    assertThat(results(tagged.postRows(named))).containsExactly("409 []");
+    assertThat(results(tagged.send("POST", CHANGES, renamed, "Content-Type: " + ApiClient.ROWS)))
+        .containsExactly("409 []");
+    assertThat(server.get("/add?url=https://b.example/&code=" + code).status()).isEqualTo(409);
+    assertThat(shlink(key, slug).body()).contains("non-unique-slug");
+    assertThat(yourls(creator, code).body()).contains("error:keyword");
+    assertThat(api.get(LINKS + "/" + code.replace("/", "%2F")).status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          DEFAULT      | 'shortCode': 'summerfest'                  | 201
+          DEFAULT      | 'shortCode': 'on-sale'                     | 201
+          DEFAULT      | 'shortCode': 'onsale'                      | 409
+          shop.example | 'shortCode': 'onsale.'                     | 201
+          shop.example | 'shortCode': 'mine'                        | 409
+          shop.example | 'shortCode': 'team'                        | 201
+          shop.example | 'shortCode': 'team', 'extraPath': 'append' | 409
+          shop.example | 'codePrefix': 'docs/'                      | 409
+          shop.example | 'codePrefix': 'mine/'                      | 201
+          """)
+  void aCallerWithDomainsTakesOverOnlyUrlsOfTheirLinks(String domain, String fields, int status)
+      throws IOException {
+    create("", "'shortCode': 'team/wiki', 'extraPath': 'append'");
+    ApiClient limited =
+        new ApiClient(server, secrets.ofDomains(Set.of(domain), Scope.READ, Scope.CREATE));
+
+    assertThat(limited.post(link("'domain': '%s', %s".formatted(domain, fields))).status())
+        .isEqualTo(status);
+  }
+
+  @Test
+  void everyDomainThatServesTheDefaultLinksIsProtected() throws IOException {
+    for (int i = 0; i < 20; i++) {
+      api.send(
+          "POST",
+          "/-/api/v1/domains",
+          json("{'name': 'c%d.example', 'useDefaultLinks': true}".formatted(i)),
+          JSON);
+    }
+    create("", "'shortCode': 'Menu', 'domain': 'c19.example'");
+
+    assertThat(server.get("/add?url=https://b.example/&code=menu").status()).isEqualTo(409);
+  }
+
+  @Test
+  void aGeneratedCodeNeverTakesOverAUrlOfAHiddenLink() throws IOException {
+    "abcdefghijklmnopqrstuvwxyz"
+        .chars()
+        .forEach(letter -> store("Men" + (char) letter, LinkContent.to("https://a.example/")));
+    ApiClient creator = new ApiClient(server, secrets.of(Scope.CREATE));
+
+    for (int i = 0; i < 5; i++) {
+      assertThat(creator.post(link("'codePrefix': 'men', 'codeLength': 1")).header("Location"))
+          .matches(".*men\\d");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'shortCode': 'repo/new'                  | 'extraPath': 'append'
+          'shortCode': 'ON-SALE', 'private': true  | 'private': false
+          """)
+  void anEditCannotWidenALinkOverTheUrlsOfAHiddenOne(String fields, String change)
+      throws IOException {
+    ApiClient tagged =
+        new ApiClient(server, secrets.ofTags(Set.of("t"), Scope.READ, Scope.CREATE, Scope.WRITE));
+    Reply created = tagged.post(link("'tags': ['t'], " + fields));
+
+    assertThat(created.status()).isEqualTo(201);
+    assertThat(tagged.patch(created.header("Location"), json("{" + change + "}")).status())
+        .isEqualTo(409);
+  }
+
+  @Test
+  void aCallerWhoCannotReadStillGetsTheirOwnLinkAgain() throws IOException {
+    ApiClient creator = new ApiClient(server, secrets.of(Scope.CREATE));
+    String body = link("'aliases': ['again']");
+
+    assertThat(creator.send("POST", LINKS + "?reuse=true", body, JSON).status()).isEqualTo(201);
+    assertThat(creator.send("POST", LINKS + "?reuse=true", body, JSON).status()).isEqualTo(200);
   }
 
   @Test
@@ -171,19 +291,33 @@ class UrlGuardTest {
     String slug = json("{'longUrl': 'https://b.example/', 'customSlug': 'docs/b'}");
     List<RawClient.Response> responses =
         List.of(
-            server.get("/add?code=docs/a&url=https://b.example/", "Accept: text/html"),
-            server.exchange(
-                "POST /rest/v3/short-urls HTTP/1.1\r\nHost: goto.example\r\nX-Api-Key: %s\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
-                    .formatted(key, JSON, slug.length(), slug)),
             server.get(
-                "/yourls-api.php?action=shorturl&url=https://b.example/c&keyword=summerfest&signature="
-                    + key));
+                "/add?code=docs/a&url=https://b.example/",
+                "Accept: text/html",
+                "Authorization: Bearer " + key),
+            shlink(key, slug),
+            yourls(key, "summerfest"));
 
     assertThat(responses).extracting(RawClient.Response::status).containsOnly(200);
     assertThat(responses)
         .extracting(response -> response.one("Goto-Warning").replaceFirst("=.*", ""))
         .containsExactly("hides-forwarded-path", "hides-forwarded-path", SIMILAR);
-    assertThat(responses.getFirst().body()).contains("redirected to the target of another link.");
+    assertThat(responses.getFirst().body())
+        .contains("redirected to the target of " + OWN + "docs.");
+  }
+
+  private RawClient.Response shlink(String key, String body) throws IOException {
+    return server.exchange(
+        "POST /rest/v3/short-urls HTTP/1.1\r\nHost: goto.example\r\nX-Api-Key: %s\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
+            .formatted(key, JSON, body.length(), body));
+  }
+
+  private RawClient.Response yourls(String key, String code) throws IOException {
+    return server.get(
+        "/yourls-api.php?action=shorturl&format=json&url=https%3A%2F%2Fb.example%2Fc&keyword="
+            + code
+            + "&signature="
+            + key);
   }
 
   @ParameterizedTest
