@@ -1,5 +1,6 @@
 package gotourl.http;
 
+import gotourl.http.message.Header;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.http.message.HandlerResult;
@@ -12,8 +13,8 @@ import io.netty.buffer.ByteBuf;
  * header would cost more than the redirect itself.
  *
  * <pre>
- * HTTP/1.1 302 Found CRLF Content-Length: 0 CRLF Location: TARGET CRLF Date: … CRLF
- * [Connection: … CRLF] CRLF
+ * HTTP/1.1 302 Found CRLF [Cache-Control: no-store CRLF] Content-Length: 0 CRLF
+ * Location: TARGET CRLF Date: … CRLF [Connection: … CRLF] CRLF
  * </pre>
  */
 final class Http1Encoder {
@@ -49,8 +50,11 @@ final class Http1Encoder {
 
   /** Creates an encoder that adds these CRLF-terminated header lines to every response. */
   Http1Encoder(Status redirect, String extraLines) {
-    this.redirectHead =
-        (redirect.line() + extraLines + "Content-Length: 0\r\nLocation: ").getBytes(US_ASCII);
+    StringBuilder head = new StringBuilder(redirect.line()).append(extraLines);
+    for (Header header : HandlerResult.Redirect.usualHeaders(redirect)) {
+      head.append(header.name()).append(": ").append(header.value()).append("\r\n");
+    }
+    this.redirectHead = (head + "Content-Length: 0\r\nLocation: ").getBytes(US_ASCII);
     this.extraLines = extraLines.getBytes(US_ASCII);
   }
 

@@ -49,6 +49,7 @@ public final class NginxProcess implements AutoCloseable {
         pid pid;
         error_log error.log warn;
         worker_processes 1;
+        %s
         events { }
         http {
           access_log off;
@@ -61,7 +62,9 @@ public final class NginxProcess implements AutoCloseable {
           large_client_header_buffers 4 32k;
           include links.conf;
         }
-        """);
+        """
+            // The workers of root would otherwise run as nobody, and could not write a cache.
+            .formatted(System.getProperty("user.name").equals("root") ? "user root;" : ""));
     run(directory);
     // There is no need to wait, because run() returns only after nginx has opened its sockets and
     // become a daemon.

@@ -32,11 +32,11 @@ record RedirectCors(Set<String> origins, Status defaultStatus) {
       return response;
     }
     return switch (response) {
-      case Redirect(String target, var clicked, Response special) -> {
-        Response whole =
-            special != null ? special : Response.empty(defaultStatus).with("Location", target);
-        yield new Redirect(target, clicked, withHeaders(whole, request));
-      }
+      case Redirect redirect ->
+          new Redirect(
+              redirect.target(),
+              redirect.clicked(),
+              withHeaders(redirect.toResponse(defaultStatus), request));
       case Response other ->
           other.header("Location").isPresent() ? withHeaders(other, request) : other;
     };

@@ -81,9 +81,7 @@ record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status default
     return switch (result) {
       case Response response -> response;
       case HandlerResult.Redirect redirect ->
-          Objects.requireNonNullElseGet(
-              redirect.special(),
-              () -> Response.empty(defaultStatus).with("Location", redirect.target()));
+          redirect.toResponse(defaultStatus);
       case HandlerResult.Later<?> later -> responseOf(finish(later));
     };
   }

@@ -1,5 +1,6 @@
 package gotourl.http.message;
 
+import java.util.List;
 import gotourl.link.Link;
 import gotourl.link.rule.Rule;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +58,25 @@ public sealed interface HandlerResult {
    * @param special the complete response if it differs from the server's usual redirect, or {@code
    *     null}
    */
-  record Redirect(String target, ClickedLink clicked, @Nullable Response special) implements Now {}
+  record Redirect(String target, ClickedLink clicked, @Nullable Response special) implements Now {
+
+    /**
+     * Returns the headers of the server's usual redirect, apart from Location. A temporary one must
+     * forbid caching, because CDNs otherwise apply their own defaults.
+     */
+    public static List<Header> usualHeaders(Status status) {
+      return status.isTemporaryRedirect()
+          ? List.of(new Header("Cache-Control", "no-store"))
+          : List.of();
+    }
+
+    /** Returns the complete response, on a server whose usual redirect has this status. */
+    public Response toResponse(Status usual) {
+      return special != null
+          ? special
+          : Response.of(usual, usualHeaders(usual), new byte[0]).with("Location", target);
+    }
+  }
 
   /**
    * A response that is computed when an asynchronous operation completes.

@@ -48,8 +48,7 @@ final class RequiredPreview {
 
   /** Returns the redirect for a program, which a cache must not give to a browser. */
   private Response uncached(HandlerResult.Redirect redirect) {
-    Response special = redirect.special();
-    return Response.empty(special == null ? defaultStatus : special.status())
+    return Response.empty(redirect.toResponse(defaultStatus).status())
         .with("Location", redirect.target())
         .with("Cache-Control", "no-store");
   }

@@ -41,7 +41,8 @@ public class RedirectTest {
     assertThat(response.all("Location")).containsExactly(TARGET);
     assertThat(response.one("Content-Length")).isEqualTo("0");
     assertThat(response.one("Date")).endsWith(" GMT");
-    assertThat(response.fields()).hasSize(3);
+    assertThat(response.one("Cache-Control")).isEqualTo("no-store");
+    assertThat(response.fields()).hasSize(4);
   }
 
   @Test
