@@ -73,6 +73,8 @@ final class MissResponses {
     return redirector
         .base(domain)
         .filter(target -> !isOnRequestedHost(request, target) || !mayLoop(request, target))
+        // A domain that forwards other paths with their query string treats its root alike.
+        .map(target -> template(domain).isEmpty() ? target : PathFallback.withQuery(target, request))
         .<HandlerResult>map(target -> Response.redirectTo(target).clicked(visit))
         .orElseGet(() -> page.answerRoot(request, domain, visit));
   }

@@ -26,11 +26,12 @@ final class PathFallback {
     String target = suffix == null ? null : template.expand(suffix);
     return target == null || target.length() > UrlPolicy.MAX_TARGET_LENGTH
         ? null
-        : withQuery(target, QrMarker.removeFrom(request.query()));
+        : withQuery(target, request);
   }
 
-  /** Adds a query, unless that is too long. The target's own parameters cannot be replaced. */
-  private static String withQuery(String target, String query) {
+  /** Adds the query, unless that is too long. The target's own parameters cannot be replaced. */
+  static String withQuery(String target, Request request) {
+    String query = QrMarker.removeFrom(request.query());
     return !query.isEmpty()
             && ForwardedQuery.merge(target, query) instanceof ForwardedQuery.Target(String merged)
             && ForwardedQuery.merge(merged, query(target))

@@ -82,6 +82,16 @@ public class DomainOptionsTest {
   }
 
   @Test
+  void theRootKeepsItsQueryIfOtherPathsDo() throws IOException {
+    set(CLUB, "baseUrlRedirect", "https://new.example/?v=1#top");
+    assertThat(visit(CLUB, "/?p=7")).isEqualTo("https://new.example/?v=1#top");
+
+    set(CLUB, "unknownRedirect", "https://new.example/{path}");
+    assertThat(visit(CLUB, "/?p=7&v=2")).isEqualTo("https://new.example/?p=7&v=1#top");
+    assertThat(visit(CLUB, "/")).isEqualTo("https://new.example/?v=1#top");
+  }
+
+  @Test
   void aFallbackToAnAliasOfThisServerEndsAfterOneRedirect() throws IOException {
     set("DEFAULT", "unknownRedirect", "https://alias.example/old/{path}");
 
