@@ -26,6 +26,7 @@ const NEVER_NULL = {
     'aliases',
     'archived',
     'cacheSeconds',
+    'confirmVisit',
     'crawlable',
     'enabled',
     'extraPath',
@@ -34,7 +35,7 @@ const NEVER_NULL = {
     'rules',
     'tags',
   ],
-  Domain: ['caseSensitive', 'expiredStatus', 'ignoreSeparators', 'private', 'useDefaultLinks'],
+  Domain: ['caseSensitive', 'expiredStatus', 'ignoreSeparators', 'noIndex', 'noReferrer', 'private', 'useDefaultLinks'],
   Webhook: ['description', 'domains', 'events', 'format', 'tags'],
   WebhookWithSecret: ['description', 'domains', 'events', 'format', 'secret', 'tags'],
   Session: ['tags'],
@@ -42,12 +43,12 @@ const NEVER_NULL = {
 
 /**
  * Response fields that the document marks as optional, although this server always sends them. `callJson`
- * adds a link's `archived`.
+ * adds a link's `archived`, `confirmVisit` and `expiredUrl`.
  *
  * @type {Record<string, string[]>}
  */
 const ALWAYS_PRESENT = {
-  Link: ['archived', 'authorName', 'ownerName'],
+  Link: ['archived', 'authorName', 'confirmVisit', 'expiredUrl', 'ownerName'],
   SecretList: ['revoked'],
   Webhook: ['format', 'headerName'],
   WebhookWithSecret: ['format', 'headerName', 'secret'],

@@ -225,10 +225,12 @@ export async function callJson(method, where, more) {
   return result;
 }
 
-/** The API omits `archived` if it is false. */
+/** The API omits these fields if they have their defaults. */
 function addLinkDefaults(/** @type {any} */ value) {
   if (value?.formerCodes) {
     value.archived ??= false;
+    value.confirmVisit ??= false;
+    value.expiredUrl ??= null;
   } else if (value && typeof value === 'object') {
     Object.values(value).forEach(addLinkDefaults);
   }

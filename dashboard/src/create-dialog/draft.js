@@ -4,6 +4,7 @@ import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
 import { fromLocal, toLocal } from '../ui/format.js';
 import { campaignChanges, inheritUtm } from '../urls/campaign.js';
 import { RulesDraft } from '../fields/rules-draft.js';
+import { confirmsByDefault } from '../fields/link-fields.js';
 import { isList } from '../fields/url-fields.js';
 import { findUrls, unwrap } from '../urls/parse.js';
 import { utmOf, withUtm } from '../fields/utm-builder.js';
@@ -25,6 +26,11 @@ export class Draft {
    *   default
    */
   #extraPath;
+
+  /** @type {boolean | undefined} undefined until the user chooses */
+  #confirmVisit;
+
+  #initial;
 
   #randomCode = randomCode();
 
@@ -53,6 +59,8 @@ export class Draft {
     this.validSince = toLocal(initial.validSince ?? '');
     this.validUntil = toLocal(initial.validUntil ?? '');
     this.maxVisits = String(initial.maxVisits ?? '');
+    this.#initial = initial;
+    this.expiredUrl = initial.expiredUrl ?? '';
     this.#extraPath = initial.extraPath;
     this.template = initial.template ?? null;
     this.private = initial.private ?? false;
@@ -79,6 +87,14 @@ export class Draft {
 
   set extraPath(value) {
     this.#extraPath = value;
+  }
+
+  get confirmVisit() {
+    return !!this.maxVisits && (this.#confirmVisit ?? confirmsByDefault(Number(this.maxVisits), this.#initial));
+  }
+
+  set confirmVisit(value) {
+    this.#confirmVisit = value;
   }
 
   /** The URLs in the destination field, and the text around them that is ignored. */
@@ -142,6 +158,8 @@ export class Draft {
   toRequests() {
     const optional = {
       validSince: fromLocal(this.validSince),
+      confirmVisit: this.confirmVisit,
+      expiredUrl: this.expiredUrl.trim(),
       ogTitle: this.ogTitle.trim(),
       ogDescription: this.ogDescription.trim(),
       ogImage: this.ogImage.trim(),

@@ -59,7 +59,7 @@ export const input = (form, name, { type = 'text', placeholder, keyboard, help =
 
 export const checkbox = (
   /** @type {Form} */ form,
-  /** @type {'private' | 'forwardQuery' | 'crawlable'} */ name,
+  /** @type {'private' | 'confirmVisit' | 'forwardQuery' | 'crawlable'} */ name,
 ) => html`<div class="field">
   <label class="choice"><input type="checkbox" id="new-${name}" .checked=${live(form.draft[name])} aria-describedby="new-${name}-help"
     @change=${() => form.set(name, !form.draft[name])}>${fieldTexts(name).label}</label>

@@ -48,7 +48,7 @@ const SECTIONS = {
     ],
   },
   rules: { icon: 'rules', fields: ['rules'], hasValues: ({ rules }) => rules.rows.length > 0, render: redirectRules },
-  schedule: { icon: 'clock', fields: ['validUntil', 'validSince', 'maxVisits'], render: schedule },
+  schedule: { icon: 'clock', fields: ['validUntil', 'validSince', 'maxVisits', 'expiredUrl'], render: schedule },
   access: {
     icon: 'lock',
     fields: ['password', 'private'],
@@ -163,7 +163,9 @@ function schedule(/** @type {Form} */ form) {
       ${input(form, 'validUntil', { type: 'datetime-local', help: texts.expiryHint })}
       ${input(form, 'validSince', { type: 'datetime-local' })}
     </div>
-    ${input(form, 'maxVisits', { type: 'number' })}`;
+    ${input(form, 'maxVisits', { type: 'number' })}
+    ${form.draft.maxVisits ? checkbox(form, 'confirmVisit') : nothing}
+    ${input(form, 'expiredUrl', { keyboard: 'url' })}`;
 }
 
 function owner(/** @type {Form} */ form) {

@@ -5,7 +5,7 @@ import { t } from '../texts.js';
 
 /**
  * @typedef {'text' | 'textarea' | 'paragraph' | 'url' | 'number' | 'time' | 'checkbox' | 'code' | 'domain' | 'aliases'
- *   | 'tags' | 'visits' | 'status' | 'password' | 'rules' | 'path' | 'owner'} Control
+ *   | 'tags' | 'visits' | 'confirm' | 'status' | 'password' | 'rules' | 'path' | 'owner'} Control
  *
  * @typedef {object} FieldTexts
  * @property {string} [label]
@@ -67,6 +67,8 @@ const ROWS = /** @type {const} */ ({
   owner: { control: 'owner', slot: 'note' },
   private: { control: 'checkbox', slot: 'access' },
   archived: {},
+  confirmVisit: { control: 'confirm', slot: 'limit' },
+  expiredUrl: { control: 'url', slot: 'limit' },
 });
 
 /** @type {Record<FieldName, LinkField>} */
@@ -78,6 +80,14 @@ export const fieldNames = /** @type {FieldName[]} */ (Object.keys(ROWS));
 export const readableNames = /** @type {(FieldName & keyof Api.Link)[]} */ (
   fieldNames.filter((name) => !LINK_FIELDS[name].writeOnly)
 );
+
+/**
+ * Returns whether a link asks for a button press after its visit limit was edited. A new limit of one preselects it.
+ *
+ * @param {number | null} limit
+ * @param {{maxVisits?: number | null, confirmVisit?: boolean | null}} before the link before the user's edits
+ */
+export const confirmsByDefault = (limit, before) => !!before.confirmVisit || (limit === 1 && before.maxVisits !== 1);
 
 export const fieldTexts = (/** @type {FieldName} */ name) =>
   /** @type {Partial<Record<FieldName, FieldTexts>>} */ (t.fields)[name] ?? {};

@@ -4,6 +4,7 @@
 import { callJson, get, path, Problem } from '../api/client.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { placeholderError } from '../fields/path-forwarding.js';
+import { confirmsByDefault } from '../fields/link-fields.js';
 import { redraw } from '../ui/redraw.js';
 import { confirmTakeovers, findTakeovers } from '../api/takeovers.js';
 import { t } from '../texts.js';
@@ -124,6 +125,10 @@ export class Draft {
    * @param {Fields[K]} value
    */
   set(name, value) {
+    if (name === 'maxVisits' && this.value('confirmVisit') === confirmsByDefault(this.value('maxVisits'), this.link)) {
+      // The checkbox follows the limit until the user overrides it.
+      this.set('confirmVisit', confirmsByDefault(/** @type {number | null} */ (value), this.link));
+    }
     const others = { ...this.changes };
     delete others[name];
     this.changes = isSame(value, this.saved(name)) ? others : { ...others, [name]: value };

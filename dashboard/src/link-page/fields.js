@@ -154,6 +154,7 @@ const CONTROLS = {
   checkbox,
   tags,
   visits,
+  confirm: (draft, name) => (draft.value('maxVisits') ? checkbox(draft, name) : nothing),
   password,
   rules,
 };

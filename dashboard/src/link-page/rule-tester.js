@@ -153,7 +153,8 @@ function result() {
   }
   const { leadsTo, needsPassword, obstacle, obstacleCode, decidedBy, rules } = explanation;
   const withoutRule = /[^/]/.test(visitor.path) ? t.rules.byPath : rules.length > 0 ? t.rules.noMatch : t.rules.noRules;
-  const reason = decidedBy === null ? withoutRule : t.rules.decidedBy(decidedBy + 1);
+  const byRules = decidedBy === null ? withoutRule : t.rules.decidedBy(decidedBy + 1);
+  const reason = obstacle === null ? byRules : t.fields.expiredUrl.label;
   return html`${
     leadsTo === null
       ? html`<p><strong>${t.rules.notRedirected(t.rules.obstacles[obstacleCode ?? ''] ?? obstacle ?? '')}</strong></p>`
@@ -161,7 +162,10 @@ function result() {
           <p>${reason} ${needsPassword ? t.rules.needsPassword : nothing}</p>`
   }
     <ol>${rules.map(
-      ({ longUrl, holds, conditions }, index) => html`<li class=${index === decidedBy ? 'decides' : ''}>
+      (
+        { longUrl, holds, conditions },
+        index,
+      ) => html`<li class=${obstacle === null && index === decidedBy ? 'decides' : ''}>
         ${withMarkup((url) => (holds ? t.rules.ruleMatches : t.rules.ruleDoesNotMatch)(index + 1, url), html`<span class="target">${longUrl}</span>`)}
         <ul>${conditions.map(tried)}</ul>
       </li>`,

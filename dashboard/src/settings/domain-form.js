@@ -18,6 +18,7 @@ import { BrandPreview } from './brand-preview.js';
 
 const FALLBACKS = /** @type {const} */ (['baseUrlRedirect', 'unknownRedirect', 'expiredRedirect']);
 const FILES = /** @type {const} */ (['appleAppSiteAssociation', 'assetLinks']);
+const HEADERS = /** @type {const} */ (['noReferrer', 'noIndex']);
 const BRAND_TEXTS = /** @type {const} */ (['brandName', 'brandColor', 'brandText']);
 
 /** The server's limit for a logo. */
@@ -33,6 +34,7 @@ const settings = async (/** @type {FormData} */ data) => ({
   expiredStatus: data.has('expiredStatus') ? 410 : 404,
   ignoreSeparators: data.has('ignoreSeparators'),
   private: data.has('private'),
+  ...Object.fromEntries(HEADERS.map((field) => [field, data.has(field)])),
   useDefaultLinks: data.has('useDefaultLinks'),
   previewOutside: data.has('showsPreview')
     ? textOf(data, 'previewOutside')
@@ -120,12 +122,23 @@ function defaultLinksField(/** @type {Domain | null} */ domain) {
   </div>`;
 }
 
+/** Changes the default of each header's checkbox, which browsers ignore once the user has clicked it. */
+function preselectHeaders(/** @type {Event} */ event) {
+  const { form, checked } = /** @type {HTMLInputElement & {form: HTMLFormElement}} */ (event.target);
+  for (const field of HEADERS) {
+    /** @type {HTMLInputElement} */ (form.elements.namedItem(field)).defaultChecked = checked;
+  }
+}
+
 function redirectFields(/** @type {Form} */ form, /** @type {Domain | null} */ domain) {
   const texts = t.settings.domainForm;
   return html`${FALLBACKS.map((field) => form.input(field, texts[field], { hint: texts[`${field}Hint`], value: domain?.[field], keyboard: 'url' }))}
     ${checkbox('expiredStatus', texts.expiredStatus, { hint: texts.expiredStatusHint, isChecked: domain?.expiredStatus === 410 })}
     ${checkbox('ignoreSeparators', texts.ignoreSeparators, { hint: texts.ignoreSeparatorsHint, isChecked: domain?.ignoreSeparators ?? false })}
-    ${checkbox('private', texts.private, { hint: texts.privateHint, isChecked: domain?.private ?? false })}
+    <div @change=${domain ? nothing : preselectHeaders}>
+      ${checkbox('private', texts.private, { hint: texts.privateHint, isChecked: domain?.private ?? false })}
+    </div>
+    ${HEADERS.map((field) => checkbox(field, texts[field], { isChecked: domain?.[field] ?? false }))}
     ${extraPathField(form, domain)}`;
 }
 

@@ -123,6 +123,8 @@ export const audit = {
       brandColor: 'Accent color',
       brandText: 'Footer text',
       previewOutside: 'Hosts without a preview page',
+      noReferrer: 'Hide the referrer from destinations',
+      noIndex: 'Hide short links from search results',
       defaultExtraPath: 'Path forwarding for new links',
       useDefaultLinks: 'Serve the default domain’s links',
       ignoreSeparators: 'Ignore separators',

@@ -54,5 +54,11 @@ export const fields = {
     owner: { label: 'Owner' },
     private: { label: 'Private: visitors must sign in', turnedOff: 'Made public', turnedOn: 'Made private' },
     archived: { turnedOff: 'Unarchived', turnedOn: 'Archived' },
+    confirmVisit: {
+      label: 'Ask visitors to confirm (stops email scanners)',
+      turnedOff: 'Confirmation turned off',
+      turnedOn: 'Confirmation turned on',
+    },
+    expiredUrl: { label: 'Destination after expiry or limit' },
   },
 };

@@ -346,6 +346,8 @@ export const settings = {
       ignoreSeparatorsHint: '/meeting-notes, /meeting_notes and /meetingnotes open the same link.',
       private: 'Private domain',
       privateHint: 'Only signed-in visitors can open the links of this domain.',
+      noReferrer: 'Hide the referrer from destinations',
+      noIndex: 'Hide short links from search results',
       defaultExtraPath: 'Path forwarding for new links',
       defaultExtraPathHint: 'With “Append”, /handbook/leave opens the page leave below the destination of /handbook.',
       extraPaths: { '': 'Off', append: 'Append the path', ignore: 'Ignore the path' },

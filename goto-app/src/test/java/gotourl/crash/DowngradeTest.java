@@ -62,6 +62,36 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"9946012c", "f712182a"})
+  void aReleaseKeepsTheOptionsAndFieldsThatItKnows(String commit) throws Exception {
+    String domain = "/-/api/v1/domains/DEFAULT";
+    String link =
+        """
+        {"shortCode": "sale", "longUrl": "https://a.example/", "maxVisits": 1, "confirmVisit": true,
+         "expiredUrl": "https://b.example/"}
+        """;
+    serve(
+        Builds.CURRENT,
+        current -> {
+          assertThat(current.send("POST", "/-/api/v1/links", link).status()).isEqualTo(201);
+          String options = "{\"brandName\": \"Club\", \"noIndex\": true}";
+          assertThat(current.send("PATCH", domain, options).status()).isEqualTo(200);
+        });
+    serve(
+        Builds.release(commit),
+        release -> {
+          assertThat(release.send("GET", domain, "").body()).contains("Club");
+          assertThat(release.send("GET", "/sale", "").location()).isEqualTo("https://a.example/");
+        });
+    serve(
+        Builds.CURRENT,
+        current -> {
+          assertThat(current.send("GET", domain, "").body()).contains("\"noIndex\":true");
+          assertThat(current.send("GET", "/sale", "").location()).isEqualTo("https://b.example/");
+        });
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a"})
   void thisBuildServesEveryLinkOfARecentRelease(String commit) throws Exception {
     serve(Builds.release(commit), NewerLinks::create);

@@ -72,6 +72,7 @@ class OpenApiTest {
       "crawlable": true, "ogTitle": "D", "ogDescription": "E", "ogImage": "https://example.org/f.png",
       "password": "x", "aliases": [], "extraPath": "append", "template": "https://example.org/{1}",
       "owner": "group:Marketing", "private": false, "archived": true,
+      "confirmVisit": true, "expiredUrl": "https://example.org/over",
       "rules": [{"longUrl": "https://example.org/", "conditions": [{"type": "query", "name": "a", "value": "b"}]}]}
       """;
 
@@ -618,7 +619,7 @@ class OpenApiTest {
         """
         "baseUrlRedirect": "https://example.org/", "unknownRedirect": "https://example.org/u",
          "expiredRedirect": "https://example.org/e", "expiredStatus": 410,
-         "ignoreSeparators": true, "private": true, "useDefaultLinks": true,
+         "ignoreSeparators": true, "private": true, "useDefaultLinks": true, "noReferrer": true, "noIndex": true,
          "brandName": "Club", "brandLogo": "data:image/png;base64,iVBORw0KGgo=", "brandColor": "#123456",
          "brandText": "Welcome", "previewOutside": ["example.org"], "defaultExtraPath": "append",
          "appleAppSiteAssociation": "{}", "assetLinks": "[]"}

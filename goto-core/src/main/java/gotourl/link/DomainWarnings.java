@@ -105,7 +105,7 @@ public final class DomainWarnings {
   private boolean wasPublic(Link link) {
     return link.number() < nextNumber
         && !DomainRules.isPrivate(before, link)
-        && links.states().of(link) == LinkState.ACTIVE;
+        && links.states().redirects(link);
   }
 
   private boolean hasPublicLinks(NamedDomain domain) {

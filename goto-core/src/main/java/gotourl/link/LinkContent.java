@@ -36,6 +36,7 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
   public int footprint() {
     int bytes = MIN_FOOTPRINT + target.length() + settings.rules().footprint();
     bytes += settings.preview().footprint();
+    bytes += settings.expiredUrl().map(url -> Footprint.of(url)).orElse(0);
     bytes += settings.template().map(template -> Footprint.of(template.text())).orElse(0);
     bytes += Footprint.of(metadata.title()) + Footprint.of(metadata.note());
     bytes += metadata.owner().isNone() ? 0 : Footprint.of(metadata.owner().text());

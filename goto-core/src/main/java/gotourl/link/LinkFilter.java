@@ -205,7 +205,8 @@ public record LinkFilter(List<Condition> conditions) {
   /**
    * Matches links that are due for cleanup. A link in the trash matches if it was trashed before
    * {@code trashedBefore}. Any other link matches if both its expiry and its last change are before
-   * {@code expiredBefore}. Pass {@link Instant#MIN} to turn off either check.
+   * {@code expiredBefore}, unless it still redirects to its expired URL. Pass {@link Instant#MIN}
+   * to turn off either check.
    */
   public record Overdue(Instant trashedBefore, Instant expiredBefore) implements Condition {
 
@@ -215,7 +216,8 @@ public record LinkFilter(List<Condition> conditions) {
       return settings.trashed()
           ? link.changed().isBefore(trashedBefore)
           : settings.validUntil().map(expiredBefore::isAfter).orElse(false)
-              && link.changed().isBefore(expiredBefore);
+              && link.changed().isBefore(expiredBefore)
+              && settings.expiredUrl().isEmpty();
     }
   }
 

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what find and replace does to the target, the rules and the template of each link. It
- * saves nothing.
+ * Decides what find and replace does to the targets and the template of each link. It saves
+ * nothing.
  *
  * @param links the caller's links
  * @param selection the links to search, of which only the editable ones are changed
@@ -57,7 +57,7 @@ public record LinkReplacement(LinkService links, LinkFilter selection, UrlReplac
   public static List<String> urlsOf(Link link) {
     return Stream.of(
             Stream.of(link.target()),
-            link.settings().rules().rules().stream().map(Rule::target),
+            link.settings().otherTargets(),
             link.settings().template().stream().map(UrlTemplate::text))
         .flatMap(each -> each)
         .toList();
@@ -78,10 +78,12 @@ public record LinkReplacement(LinkService links, LinkFilter selection, UrlReplac
       String target = target(link.target());
       Rules rules = rules(link.settings().rules());
       Optional<UrlTemplate> template = link.settings().template().map(this::template);
+      Optional<String> expiredUrl = link.settings().expiredUrl().map(this::target);
       if (refusal != null || firstBefore == null) {
         return refusal;
       }
-      LinkSettings settings = link.settings().withRules(rules).withTemplate(template);
+      LinkSettings settings =
+          link.settings().withRules(rules).withTemplate(template).withExpiredUrl(expiredUrl);
       return new Change(
           link, firstBefore, firstAfter, link.content().withTarget(target).withSettings(settings));
     }

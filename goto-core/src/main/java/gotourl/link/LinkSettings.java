@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.code.CodeReference;
+import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlTemplate;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings that decide whether and how a link redirects. Nearly all links have none and share
@@ -25,6 +27,8 @@ import java.util.Optional;
  * @param cacheSeconds how long a response may be cached, or 0 to forbid caching
  * @param crawlable whether crawlers may index the link
  * @param maxVisits the visit limit across all versions, or {@link #NO_VISIT_LIMIT}
+ * @param confirmsVisit whether visitors of a link with a visit limit must press a button
+ * @param expiredUrl the target after the link has expired or reached its visit limit
  * @param password the hash of the password that visitors must enter
  * @param rules the redirect rules, which can choose a different target
  * @param preview the card that link preview bots get instead of the redirect
@@ -48,6 +52,8 @@ public record LinkSettings(
     int cacheSeconds,
     boolean crawlable,
     int maxVisits,
+    boolean confirmsVisit,
+    Optional<String> expiredUrl,
     Optional<PasswordHash> password,
     Rules rules,
     SocialPreview preview,
@@ -90,6 +96,8 @@ public record LinkSettings(
           0,
           false,
           NO_VISIT_LIMIT,
+          false,
+          Optional.empty(),
           Optional.empty(),
           Rules.NONE,
           SocialPreview.NONE,
@@ -101,6 +109,8 @@ public record LinkSettings(
 
   public LinkSettings {
     isUndone &= trashed;
+    expiredUrl =
+        expiredUrl.isPresent() && expiredUrl.get().isEmpty() ? Optional.empty() : expiredUrl;
     if (!isStatus(redirectStatus)) {
       throw new IllegalArgumentException("invalid redirect status: " + redirectStatus);
     }
@@ -137,6 +147,20 @@ public record LinkSettings(
   /** Returns whether these are the settings of a link, not of an alias or a previous code. */
   public boolean isCurrentCode() {
     return movedTo.isEmpty();
+  }
+
+  public boolean hasVisitLimit() {
+    return maxVisits != NO_VISIT_LIMIT;
+  }
+
+  /** Returns whether {@link #confirmsVisit} takes effect. */
+  public boolean requiresConfirmation() {
+    return confirmsVisit && hasVisitLimit();
+  }
+
+  /** Returns the complete URLs that can replace the link's own target. A template is not one. */
+  public Stream<String> otherTargets() {
+    return Stream.concat(rules.rules().stream().map(Rule::target), expiredUrl.stream());
   }
 
   public boolean hasExpiredAt(Instant at) {

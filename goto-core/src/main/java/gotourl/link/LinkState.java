@@ -56,6 +56,12 @@ public enum LinkState {
     return start.isPresent() && at.isBefore(start.get()) ? SCHEDULED : ACTIVE;
   }
 
+  /** Returns whether a link in this state redirects, to its target or to its expired URL. */
+  public boolean redirects(LinkSettings settings) {
+    return this == ACTIVE
+        || ((this == EXPIRED || this == USED_UP) && settings.expiredUrl().isPresent());
+  }
+
   private static boolean isUsedUp(LinkSettings settings, long number, LongToIntFunction visits) {
     return settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT
         && visits.applyAsInt(number) >= settings.maxVisits();
@@ -71,6 +77,10 @@ public enum LinkState {
     /** Returns the state of the link that has these settings and this number. */
     public LinkState of(LinkSettings settings, long number) {
       return LinkState.of(settings, number, at, visits);
+    }
+
+    public boolean redirects(Link link) {
+      return of(link).redirects(link.settings());
     }
 
     /** Returns whether the link has reached its visit limit, even if another state comes first. */

@@ -61,8 +61,10 @@ final class RedirectLoops {
     if (settings.trashed() || !link.isCurrentCode()) {
       return Stream.empty();
     }
-    return IntStream.rangeClosed(0, settings.rules().rules().size())
-        .mapToObj(rule -> link.targetFor(rule, suffix))
-        .filter(Objects::nonNull);
+    return Stream.concat(
+        IntStream.rangeClosed(0, settings.rules().rules().size())
+            .mapToObj(rule -> link.targetFor(rule, suffix))
+            .filter(Objects::nonNull),
+        settings.expiredUrl().stream());
   }
 }

@@ -36,8 +36,7 @@ record TakeoverSearch(LinkStore store, BaseUrl base, LinkFilter visible) {
 
   /** Finds a URL that now redirects by one of the links that {@code counts} selects. */
   Optional<Takeover> ofActiveLink(PlannedWrite write, LinkKey key, Predicate<Link> counts) {
-    Predicate<Link> isActive =
-        link -> new LinkState.LinkStates(Instant.now(), store::visits).of(link) == LinkState.ACTIVE;
+    Predicate<Link> isActive = new LinkState.LinkStates(Instant.now(), store::visits)::redirects;
     return serving(write, key)
         .filter(domain -> visible.canPass(LinkKey.ofStored(domain.domain(), key.code())))
         .limit(1 + MAX_WARNED_DOMAINS)

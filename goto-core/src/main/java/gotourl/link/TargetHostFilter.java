@@ -4,7 +4,7 @@ import gotourl.link.url.HostSet;
 import gotourl.link.url.TargetHost;
 import java.util.List;
 
-/** Selects links whose target, template or a rule's target is on a host or its subdomains. */
+/** Selects links that have a target or a template on a host or its subdomains. */
 public final class TargetHostFilter implements LinkFilter.Condition {
 
   private final TargetHost host;
@@ -26,7 +26,7 @@ public final class TargetHostFilter implements LinkFilter.Condition {
   public boolean isMetBy(Link link) {
     return hosts.covers(link.target())
         || link.settings().template().filter(each -> hosts.covers(each.origin())).isPresent()
-        || link.settings().rules().rules().stream().anyMatch(rule -> hosts.covers(rule.target()));
+        || link.settings().otherTargets().anyMatch(hosts::covers);
   }
 
   @Override

@@ -184,7 +184,11 @@ public final class UrlGuard {
             && !isWider(before, after);
     boolean keepsTargets =
         after.target().equals(before.target())
-            && after.settings().rules().equals(before.settings().rules());
+            && after
+                .settings()
+                .otherTargets()
+                .toList()
+                .equals(before.settings().otherTargets().toList());
     if (after.settings().trashed() || (keepsUrls && keepsTargets)) {
       return Verdict.ALLOWED;
     }

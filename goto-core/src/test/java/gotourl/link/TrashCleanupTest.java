@@ -81,6 +81,17 @@ class TrashCleanupTest {
   }
 
   @Test
+  void anExpiredLinkThatStillRedirectsIsKept() throws Exception {
+    add(
+        "sale",
+        LinkSettings.NONE
+            .withValidUntil(Optional.of(START))
+            .withExpiredUrl(Optional.of("https://example.org/over")));
+    now = START.plus(MONTH).plusMillis(1);
+    assertThat(round(MONTH, MONTH)).isEqualTo(new Round(0, 0, true));
+  }
+
+  @Test
   void aZeroPeriodDisablesTheCleanup() throws Exception {
     add("binned", LinkSettings.NONE.withTrashed(true));
     add("ended", LinkSettings.NONE.withValidUntil(Optional.of(START)));

@@ -87,7 +87,10 @@ public final class RandomLinkContent {
                 ? Optional.empty()
                 : Optional.of(
                     UrlTemplate.of("https://example.org/{1}?q={path}#" + random.nextInt(100))))
-        .withPreview(random.nextBoolean() ? SocialPreview.NONE : preview(random));
+        .withPreview(random.nextBoolean() ? SocialPreview.NONE : preview(random))
+        .withConfirmsVisit(random.nextBoolean())
+        .withExpiredUrl(
+            random.nextBoolean() ? Optional.empty() : Optional.of("https://example.org/over"));
   }
 
   private static SocialPreview preview(Random random) {

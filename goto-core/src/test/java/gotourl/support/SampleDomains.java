@@ -36,6 +36,8 @@ public final class SampleDomains {
               AppLinkFile.ANDROID,
               "[{}]"),
           true,
+          true,
+          true,
           Map.of(
               DomainOption.BRAND_NAME, "Stadt Köln",
               DomainOption.BRAND_LOGO, "data:image/png;base64,iVBORw0KGgo=",

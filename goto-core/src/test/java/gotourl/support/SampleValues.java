@@ -29,7 +29,7 @@ public final class SampleValues {
           switch (type.format()) {
             case OWNER -> "group:Marketing";
             case ANY -> "sample";
-            case URL -> "https://example.org/sample.png";
+            case URL, TARGET -> "https://example.org/sample.png";
             case TEMPLATE -> "https://example.org/{1}?q={path}";
           };
       case TIME -> Instant.parse("2031-02-03T04:05:06.789Z");

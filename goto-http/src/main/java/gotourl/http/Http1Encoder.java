@@ -1,9 +1,9 @@
 package gotourl.http;
 
-import gotourl.http.message.Header;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.http.message.HandlerResult;
+import gotourl.http.message.Header;
 import gotourl.http.message.Response;
 import gotourl.http.message.Status;
 import io.netty.buffer.ByteBuf;

@@ -24,8 +24,11 @@ import gotourl.http.compat.YourlsActionsTest;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.page.AddTest;
 import gotourl.http.page.BrandingTest;
+import gotourl.http.redirect.ConfirmedVisitTest;
 import gotourl.http.redirect.CorrectedCodeTest;
+import gotourl.http.redirect.DomainHeadersTest;
 import gotourl.http.redirect.DomainOptionsTest;
+import gotourl.http.redirect.ExpiredUrlTest;
 import gotourl.http.redirect.GoLinksTest;
 import gotourl.http.redirect.LinkSettingsRedirectTest;
 import gotourl.http.redirect.LinkWithRulesTest;
@@ -70,6 +73,21 @@ abstract class HttpSuites {
 
   @Nested
   class LimitedVisits extends VisitLimitRedirectTest {}
+
+  @Nested
+  class ConfirmedVisits extends ConfirmedVisitTest {
+    ConfirmedVisits() throws IOException {}
+  }
+
+  @Nested
+  class ExpiredUrls extends ExpiredUrlTest {
+    ExpiredUrls() throws IOException {}
+  }
+
+  @Nested
+  class DomainHeaders extends DomainHeadersTest {
+    DomainHeaders() throws IOException {}
+  }
 
   @Nested
   class Rules extends LinkWithRulesTest {}

@@ -50,7 +50,7 @@ public final class SampleLinkFields {
       case LINE, TEXT ->
           switch (type.format()) {
             case ANY -> "é" + LinkField.ALL.indexOf(field);
-            case URL -> "https://example.org/a.png";
+            case URL, TARGET -> "https://example.org/a.png";
             case TEMPLATE -> "https://example.org/{1}";
             case OWNER -> "group:Sales";
           };

@@ -90,12 +90,14 @@ final class ChainedLinks {
   private boolean leavesServer(Valid row, LinkContent content, PathSuffix suffix, int hops) {
     LinkSettings settings = content.settings();
     boolean appends = !suffix.isEmpty() && settings.extraPath() == LinkSettings.ExtraPath.APPEND;
-    // A visitor chooses where a template leads, so no chain through one can be checked.
-    return settings.template().filter(template -> isOwn(template.directory())).isEmpty()
-        && Stream.concat(
+    Stream<String> targets =
+        Stream.concat(
                 Stream.of(content.target()), settings.rules().rules().stream().map(Rule::target))
             .filter(this::isOwn)
-            .map(url -> appends ? Objects.requireNonNull(suffix.appendTo(url)) : url)
+            .map(url -> appends ? Objects.requireNonNull(suffix.appendTo(url)) : url);
+    // A visitor chooses where a template leads, so no chain through one can be checked.
+    return settings.template().filter(template -> isOwn(template.directory())).isEmpty()
+        && Stream.concat(targets, settings.expiredUrl().filter(this::isOwn).stream())
             .allMatch(url -> hops < MAX_HOPS && ++lookups <= MAX_LOOKUPS && follow(row, url, hops));
   }
 

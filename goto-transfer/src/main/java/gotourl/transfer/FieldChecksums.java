@@ -54,7 +54,9 @@ final class FieldChecksums {
           LinkField.EXTRA_PATH,
           LinkField.TEMPLATE,
           LinkField.PRIVATE,
-          LinkField.ARCHIVED);
+          LinkField.ARCHIVED,
+          LinkField.CONFIRM_VISIT,
+          LinkField.EXPIRED_URL);
 
   /** The checksum of a field with its default value. All other values have odd checksums. */
   static final int DEFAULT = 0;

@@ -195,15 +195,11 @@ final class LinkValidator {
         };
     // An alias or previous code has only a copy of the target, which may be out of date.
     boolean isCopy = !link.settings().isCurrentCode();
+    UrlPolicy.Checked checked = isCopy ? chainPolicy.check(link.target()) : check(link.target());
     String target =
-        switch (isCopy ? chainPolicy.check(link.target()) : check(link.target())) {
-          case UrlPolicy.Accepted(String accepted) -> accepted;
-          case UrlPolicy.Refused _ when isCopy -> "";
-          case UrlPolicy.Refused(String reason, _) ->
-              throw new InvalidRowException(
-                  named(link) + " with target " + QuotedText.of(link.target()) + ": " + reason,
-                  Code.INVALID_URL.of(link.target()));
-        };
+        isCopy && checked instanceof UrlPolicy.Refused
+            ? ""
+            : accepted(link, "target", link.target(), checked);
     LinkMetadata metadata = metadata(named, key, link);
     LinkSettings settings = settings(link);
     if (isCopy) {
@@ -289,10 +285,11 @@ final class LinkValidator {
   }
 
   /**
-   * Returns the link with a title, note and tags that fit. They only describe it, so a fault in
-   * them is a warning.
+   * Returns the link with a title, note and tags that fit, and without an invalid expired URL. The
+   * link works without them, so a fault in them is a warning.
    */
-  SourceLink repair(SourceLink link, BiConsumer<String, Diagnostic> warnings) {
+  SourceLink repair(SourceLink source, BiConsumer<String, Diagnostic> warnings) {
+    SourceLink link = withValidExpiredUrl(source, warnings);
     String title = link.title();
     for (int i = 0; i < title.length(); i++) {
       if (Character.isISOControl(title.charAt(i))) {
@@ -305,6 +302,17 @@ final class LinkValidator {
     return title.equals(link.title()) && note.equals(link.note()) && tags.equals(link.tags())
         ? link
         : link.withTitle(title).withNote(note).withTags(tags);
+  }
+
+  private SourceLink withValidExpiredUrl(SourceLink link, BiConsumer<String, Diagnostic> warnings) {
+    String url = link.settings().expiredUrl().orElse(null);
+    if (url != null && chainPolicy.check(url) instanceof UrlPolicy.Refused(String reason, _)) {
+      warnings.accept(
+          "ignored the expiredUrl " + QuotedText.of(url) + ": " + reason,
+          Code.IGNORED_VALUE.of("expiredUrl"));
+      return link.withSettings(link.settings().withExpiredUrl(Optional.empty()));
+    }
+    return link;
   }
 
   private static String fitted(
@@ -444,22 +452,38 @@ final class LinkValidator {
               + " segments cannot have a template or extraPath",
           Code.INVALID_CODE.of());
     }
-    UrlTemplate template = link.settings().template().orElse(null);
-    if (template != null
-        && check(template.directory()) instanceof UrlPolicy.Refused(String reason, _)) {
-      throw new InvalidRowException(
-          named(link) + " with template " + QuotedText.of(template.text()) + ": " + reason,
-          Code.INVALID_URL.of(template.text()));
+    LinkSettings settings = link.settings();
+    UrlTemplate template = settings.template().orElse(null);
+    if (template != null) {
+      var _ = accepted(link, "template", template.text(), check(template.directory()));
+    }
+    String expiredUrl = settings.expiredUrl().orElse(null);
+    if (expiredUrl != null) {
+      String url = accepted(link, "expiredUrl", expiredUrl, check(expiredUrl));
+      settings = settings.withExpiredUrl(Optional.of(url));
     }
     if (link.rules().isEmpty()) {
-      return link.settings();
+      return settings;
     }
     return switch (RulesReader.parse(link.rules(), this::check)) {
-      case Rules.Valid(Rules rules) -> link.settings().withRules(rules);
+      case Rules.Valid(Rules rules) -> settings.withRules(rules);
       case Rules.Invalid(List<RuleFault> faults) ->
           throw refused(
               link,
               QuotedText.escaped(faults.getFirst().place() + ": " + faults.getFirst().reason()));
+    };
+  }
+
+  /** Returns the checked URL, or refuses the row because of the {@code text} in this field. */
+  private static String accepted(
+      SourceLink link, String field, String text, UrlPolicy.Checked checked)
+      throws InvalidRowException {
+    return switch (checked) {
+      case UrlPolicy.Accepted(String url) -> url;
+      case UrlPolicy.Refused(String reason, _) ->
+          throw new InvalidRowException(
+              named(link) + " with " + field + " " + QuotedText.of(text) + ": " + reason,
+              Code.INVALID_URL.of(text));
     };
   }
 

@@ -90,7 +90,8 @@ final class ExplainResource {
             .field("needsPassword", FLAG, each -> each.decision() instanceof Locked)
             .doc("Whether the visitor must enter a password.")
             .field("obstacle", TEXT.from(InactiveReason::message).asOptional(), Explained::obstacle)
-            .doc("Why the link does not redirect. Null if it does.")
+            .doc(
+                "Why the link is inactive. Null if it is active. An inactive link redirects only to its expiredUrl.")
             .optional(
                 "obstacleCode", TEXT.from(ExplainResource::code).asOptional(), Explained::obstacle)
             .doc(

@@ -95,11 +95,15 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
   }
 
   Rules.Parsed rules(List<RuleText> texts) {
-    return RulesReader.parse(texts, url -> check(url, link -> hasRuleFor(link, url)));
+    return RulesReader.parse(texts, this::checkOtherTarget);
   }
 
-  private static boolean hasRuleFor(Link link, String url) {
-    return link.settings().rules().rules().stream().anyMatch(rule -> rule.target().equals(url));
+  String expiredUrl(String url) throws InvalidValueException {
+    return accepted(checkOtherTarget(url));
+  }
+
+  private UrlPolicy.Checked checkOtherTarget(String url) {
+    return check(url, link -> link.settings().otherTargets().anyMatch(url::equals));
   }
 
   static String password(String password) throws InvalidValueException {

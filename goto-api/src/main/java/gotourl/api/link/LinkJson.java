@@ -170,9 +170,11 @@ final class LinkJson {
                             : view.values().get(row, view.link()));
             case ALL_FORMER_CODES ->
                 link.optional(name, type(row), view -> view.values().get(row, view.link()));
-            case ARCHIVED ->
+            case ARCHIVED, CONFIRM_VISIT, EXPIRED_URL ->
                 link.optional(
-                    name, type(row), view -> view.link().metadata().archived() ? true : null);
+                    name,
+                    type(row),
+                    view -> row.getUnlessDefault(view.link().settings(), view.link().metadata()));
             case CLICKS ->
                 link.field(name, CLICK_COUNTS.readOnly(), view -> view).doc(row.description());
             default -> link.field(name, type(row), view -> view.values().get(row, view.link()));
@@ -313,6 +315,11 @@ final class LinkJson {
       case RULES -> {
         Rules parsed = RuleJson.read(json, rules);
         input.changeSettings(settings -> settings.withRules(parsed));
+      }
+      case EXPIRED_URL -> {
+        String text = json == null ? "" : TEXT.parse(json);
+        String url = text.isEmpty() ? null : rules.expiredUrl(text);
+        input.changeSettings(settings -> row.set(settings, url));
       }
       case PASSWORD -> {
         input.password = json == null ? null : FieldValidation.password(TEXT.parse(json));

@@ -103,7 +103,8 @@ public final class LinkOption {
   private String hint() {
     return switch (attribute) {
       case SHORT_CODE -> "; generated for a new link if omitted";
-      case REDIRECT_OLD_CODE, ENABLED, PRIVATE, ARCHIVED -> "; add \"off\" to turn this off";
+      case REDIRECT_OLD_CODE, ENABLED, PRIVATE, ARCHIVED, CONFIRM_VISIT ->
+          "; add \"off\" to turn this off";
       case TAGS, ALIASES -> ", separated by commas";
       case VALID_SINCE -> ": 2027-06-30, \"2027-06-30 18:00\", or 12h or 30d from now";
       case VALID_UNTIL -> "; a date without a time means the end of that day";

@@ -36,7 +36,9 @@ final class DomainColumns {
           new Column(DomainOption.BRAND_COLOR, "x_brand_color"),
           new Column(DomainOption.BRAND_TEXT, "x_brand_text"),
           new Column(DomainOption.PREVIEW_OUTSIDE, "x_preview_outside"),
-          new Column(DomainOption.DEFAULT_EXTRA_PATH, "x_default_extra_path"));
+          new Column(DomainOption.DEFAULT_EXTRA_PATH, "x_default_extra_path"),
+          new Column(DomainOption.NO_REFERRER, "y_no_referrer"),
+          new Column(DomainOption.NO_INDEX, "y_no_index"));
 
   /** All columns of a domain except its key. */
   static final String NAMES =

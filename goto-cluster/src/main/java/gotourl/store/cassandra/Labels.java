@@ -176,7 +176,7 @@ final class Labels {
     addWords(labels, SearchWords.ofText(link.metadata().title()), MAX_TITLE_LABELS);
     addHost(labels, link.target());
     link.settings().template().ifPresent(template -> addHost(labels, template.origin()));
-    link.settings().rules().rules().forEach(rule -> addHost(labels, rule.target()));
+    link.settings().otherTargets().forEach(target -> addHost(labels, target));
     WithImportedVisits.THRESHOLDS.stream()
         .filter(threshold -> threshold <= link.metadata().importedVisits())
         .forEach(threshold -> labels.add(imported(threshold)));

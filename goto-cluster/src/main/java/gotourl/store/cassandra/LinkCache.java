@@ -84,6 +84,7 @@ final class LinkCache {
     int bytes = link.target().length() + metadata.title().length() + 2 * metadata.note().length();
     bytes += PART_BYTES * metadata.otherCodes().size();
     bytes += link.settings().preview().footprint();
+    bytes += link.settings().expiredUrl().map(url -> PART_BYTES + url.length()).orElse(0);
     bytes += link.settings().template().map(each -> PART_BYTES + each.text().length()).orElse(0);
     bytes += link.settings().password().map(hash -> PART_BYTES + hash.text().length()).orElse(0);
     for (RuleText rule : link.settings().rules().texts()) {

@@ -38,7 +38,9 @@ final class LinkColumns {
           entry(LinkField.ALIASES, "with_aliases"),
           entry(LinkField.OWNER, "with_owner"),
           entry(LinkField.PRIVATE, "withheld_private"),
-          entry(LinkField.ARCHIVED, "x_is_archived"));
+          entry(LinkField.ARCHIVED, "x_is_archived"),
+          entry(LinkField.CONFIRM_VISIT, "y_confirm_visit"),
+          entry(LinkField.EXPIRED_URL, "y_expired_url"));
 
   /** The columns that {@link LinkRowCodec} reads and writes itself. */
   private static final String OTHERS =

@@ -130,7 +130,7 @@ final class LinkHints {
     Instant changed = link.changed();
     if (settings.trashed()) {
       hints.add(new Hint(TRASHED, changed));
-    } else if (settings.validUntil().isPresent()) {
+    } else if (settings.validUntil().isPresent() && settings.expiredUrl().isEmpty()) {
       Instant expiry = settings.validUntil().get();
       hints.add(new Hint(EXPIRED, expiry.isAfter(changed) ? expiry : changed));
     }

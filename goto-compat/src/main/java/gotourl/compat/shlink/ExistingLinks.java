@@ -95,6 +95,7 @@ final class ExistingLinks {
         && !settings.trashed()
         && !settings.isPrivate()
         && settings.password().isEmpty()
+        && !settings.requiresConfirmation()
         && LinkFilter.PRIMARY_CODES.passes(link);
   }
 }

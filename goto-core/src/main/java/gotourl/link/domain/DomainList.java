@@ -23,6 +23,7 @@ public final class DomainList {
   private final Set<Integer> ignoringSeparators = new HashSet<>();
   private final Map<Integer, PreviewHosts> previewHosts = new HashMap<>();
   private final boolean hasPrivate;
+  private final boolean hasRedirectHeaders;
 
   /** Creates a snapshot. {@code others} holds all non-default domains, ordered by number. */
   public DomainList(NamedDomain ofDefault, Collection<NamedDomain> others) {
@@ -43,10 +44,16 @@ public final class DomainList {
       }
     }
     this.hasPrivate = isAnyPrivate;
+    this.hasRedirectHeaders = all.stream().anyMatch(each -> each.options().hasRedirectHeaders());
   }
 
   public boolean hasOnlyDefault() {
     return all.size() == 1;
+  }
+
+  /** Returns whether any domain adds headers to its redirects. */
+  public boolean hasRedirectHeaders() {
+    return hasRedirectHeaders;
   }
 
   public NamedDomain ofDefault() {

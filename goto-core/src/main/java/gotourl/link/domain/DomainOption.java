@@ -95,7 +95,17 @@ public enum DomainOption {
       "defaultExtraPath",
       Kind.TEXT,
       "The extraPath of new links that do not name one: append or ignore. It does not apply to imports. Null means none.",
-      OptionTexts::extraPath);
+      OptionTexts::extraPath),
+  NO_REFERRER(
+      "noReferrer",
+      Kind.FLAG,
+      option(DomainOptions::noReferrer, DomainOptions::withNoReferrer),
+      "Whether redirects have Referrer-Policy: no-referrer, so that the target does not learn which page linked to it. Null means false."),
+  NO_INDEX(
+      "noIndex",
+      Kind.FLAG,
+      option(DomainOptions::noIndex, DomainOptions::withNoIndex),
+      "Whether redirects have X-Robots-Tag: noindex, so that search engines do not list the short URLs. Null means false.");
 
   /** The kinds of values. A value is a {@code Boolean}, or a {@code String} that may be unset. */
   public enum Kind {

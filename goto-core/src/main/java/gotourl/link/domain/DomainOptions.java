@@ -1,6 +1,7 @@
 package gotourl.link.domain;
 
 import gotourl.link.url.UrlTemplate;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,18 +18,24 @@ import java.util.Optional;
  * @param files the content of each file that the domain serves
  * @param usesDefaultLinks whether the default domain's public links are served where this domain
  *     has no link of its own
+ * @param noReferrer whether redirects tell browsers to send no referrer
+ * @param noIndex whether redirects tell search engines not to index them
  * @param texts the value of each {@linkplain DomainOption#isText text option} that is set
  */
+@RecordBuilder
 public record DomainOptions(
     Optional<UrlTemplate> unknownTemplate,
     boolean ignoresSeparators,
     boolean isPrivate,
     Map<AppLinkFile, String> files,
     boolean usesDefaultLinks,
-    Map<DomainOption, String> texts) {
+    boolean noReferrer,
+    boolean noIndex,
+    Map<DomainOption, String> texts)
+    implements DomainOptionsBuilder.With {
 
   public static final DomainOptions NONE =
-      new DomainOptions(Optional.empty(), false, false, Map.of(), false, Map.of());
+      new DomainOptions(Optional.empty(), false, false, Map.of(), false, false, false, Map.of());
 
   public DomainOptions {
     files = Map.copyOf(files);
@@ -39,21 +46,12 @@ public record DomainOptions(
     return Optional.ofNullable(files.get(file));
   }
 
-  public DomainOptions withUnknownTemplate(Optional<UrlTemplate> other) {
-    return new DomainOptions(other, ignoresSeparators, isPrivate, files, usesDefaultLinks, texts);
-  }
-
-  public DomainOptions withIgnoresSeparators(boolean other) {
-    return new DomainOptions(unknownTemplate, other, isPrivate, files, usesDefaultLinks, texts);
-  }
-
   public DomainOptions withPrivate(boolean other) {
-    return new DomainOptions(
-        unknownTemplate, ignoresSeparators, other, files, usesDefaultLinks, texts);
+    return withIsPrivate(other);
   }
 
-  public DomainOptions withUsesDefaultLinks(boolean other) {
-    return new DomainOptions(unknownTemplate, ignoresSeparators, isPrivate, files, other, texts);
+  public boolean hasRedirectHeaders() {
+    return noReferrer || noIndex;
   }
 
   public Optional<String> text(DomainOption option) {
@@ -63,8 +61,7 @@ public record DomainOptions(
   DomainOptions withText(DomainOption option, Optional<String> value) {
     Map<DomainOption, String> others = new HashMap<>(texts);
     others.compute(option, (_, _) -> value.orElse(null));
-    return new DomainOptions(
-        unknownTemplate, ignoresSeparators, isPrivate, files, usesDefaultLinks, others);
+    return withTexts(others);
   }
 
   /** Returns whether any part of a brand is set. */
@@ -75,16 +72,23 @@ public record DomainOptions(
         || texts.containsKey(DomainOption.BRAND_TEXT);
   }
 
-  /** Returns the options that version 0.3.0 knows. It ignores a record that has any other. */
-  public DomainOptions withoutLaterOptions() {
-    return new DomainOptions(unknownTemplate, ignoresSeparators, isPrivate, files, false, Map.of());
+  /**
+   * Returns these options without the newest that are set, because a release ignores a record with
+   * an option that it does not know. Version 0.5.0 lacks the headers, and 0.3.0 also lacks the
+   * texts and the default links. The result is empty if 0.3.0 knows all that are set.
+   */
+  public Optional<DomainOptions> forEarlierRelease() {
+    DomainOptions earlier =
+        hasRedirectHeaders()
+            ? withNoReferrer(false).withNoIndex(false)
+            : withUsesDefaultLinks(false).withTexts(Map.of());
+    return earlier.equals(this) ? Optional.empty() : Optional.of(earlier);
   }
 
   public DomainOptions withFile(AppLinkFile file, Optional<String> content) {
     Map<AppLinkFile, String> others = new EnumMap<>(AppLinkFile.class);
     others.putAll(files);
     content.ifPresentOrElse(text -> others.put(file, text), () -> others.remove(file));
-    return new DomainOptions(
-        unknownTemplate, ignoresSeparators, isPrivate, others, usesDefaultLinks, texts);
+    return withFiles(others);
   }
 }

@@ -238,6 +238,16 @@ public enum LinkField {
       BOOLEAN,
       metadata(LinkMetadata::archived, LinkMetadata::withArchived),
       "Whether the link is hidden from the dashboard's default list. An archived link keeps redirecting and counting clicks. API responses omit this field if it is false."),
+  CONFIRM_VISIT(
+      "confirmVisit",
+      BOOLEAN,
+      setting(LinkSettings::confirmsVisit, LinkSettings::withConfirmsVisit),
+      "Whether visitors must press a button, so that email scanners do not use up the visit limit. It has no effect without maxVisits. API responses omit this field if it is false."),
+  EXPIRED_URL(
+      "expiredUrl",
+      ValueType.target(),
+      setting(LinkSettings::expiredUrl, LinkSettings::withExpiredUrl),
+      "The target after the link has expired or reached its visit limit. It takes precedence over the domain's expiredRedirect. API responses omit this field if it is null."),
   CODE_LENGTH(
       "codeLength",
       integer(1, 10),

@@ -1,6 +1,7 @@
 package gotourl.link.field;
 
 import gotourl.link.LinkMetadata;
+import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.link.url.WebUrl;
 import gotourl.owner.Owner;
@@ -50,6 +51,9 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
     /** An http or https URL. */
     URL,
 
+    /** A target of a link. Only the server's URL policy can validate it. */
+    TARGET,
+
     /** A {@link UrlTemplate}. */
     TEMPLATE,
 
@@ -89,6 +93,10 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
   /** Returns a URL type, whose limit also applies after percent-encoding. */
   static ValueType url(long maxLength) {
     return new ValueType(Kind.LINE, 0, maxLength, List.of(), Format.URL);
+  }
+
+  static ValueType target() {
+    return new ValueType(Kind.LINE, 0, UrlPolicy.MAX_TARGET_LENGTH, List.of(), Format.TARGET);
   }
 
   static ValueType template() {
@@ -141,7 +149,7 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
       return Optional.of("must be a single line without control characters");
     }
     return switch (text.isEmpty() ? Format.ANY : format) {
-      case ANY -> Optional.empty();
+      case ANY, TARGET -> Optional.empty();
       case OWNER ->
           Owner.parse(text).isPresent()
               ? Optional.empty()

@@ -42,7 +42,7 @@ public enum InactiveReason implements Redirector.Decision {
     return this != BINNED && this != PATH_NOT_TAKEN && this != REFUSED;
   }
 
-  /** Returns whether a domain may respond that the link is gone. */
+  /** Returns whether the link has ended, so that its expired URL or the status 410 applies. */
   boolean isGone() {
     return this == EXPIRED || this == USED_UP;
   }

@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Redirector {
 
   /** What a visit to a link gets: a target, or the reason why it gets none. */
-  public sealed interface Decision permits Allowed, InactiveReason {}
+  public sealed interface Decision permits Allowed, Ended, InactiveReason {}
+
+  /** The link has expired or reached its visit limit, and has its own {@code target} for that. */
+  public record Ended(InactiveReason reason, String target) implements Decision {}
 
   /** A decision that leads to a target, possibly after a password or a counted visit. */
   public sealed interface Allowed extends Decision {
@@ -112,12 +115,20 @@ public final class Redirector {
 
     /** Returns the visitor's target, or empty if the link does not redirect. */
     public Optional<String> target() {
-      return decision instanceof Allowed allowed ? Optional.of(allowed.target()) : Optional.empty();
+      return switch (decision) {
+        case Allowed allowed -> Optional.of(allowed.target());
+        case Ended ended -> Optional.of(ended.target());
+        case InactiveReason _ -> Optional.empty();
+      };
     }
 
-    /** Returns why the link does not redirect, or empty if it does. */
+    /** Returns why the link is inactive, or empty if it is active. */
     public Optional<InactiveReason> obstacle() {
-      return decision instanceof InactiveReason reason ? Optional.of(reason) : Optional.empty();
+      return switch (decision) {
+        case Allowed _ -> Optional.empty();
+        case Ended ended -> Optional.of(ended.reason());
+        case InactiveReason reason -> Optional.of(reason);
+      };
     }
   }
 
@@ -180,7 +191,7 @@ public final class Redirector {
     LinkSettings settings = link.settings();
     InactiveReason inactive = InactiveReason.of(LinkState.of(settings, link.number(), now, visits));
     if (inactive != null) {
-      return inactive;
+      return decideInactive(link, suffix, inactive);
     }
     String chosen = link.targetFor(rule, suffix);
     if (chosen == null) {
@@ -196,7 +207,7 @@ public final class Redirector {
     int cacheSeconds = cacheSeconds(settings, now);
     // A shared cache would give the redirect to preview bots, which must get the social preview.
     boolean isPersonal = !settings.rules().isEmpty() || !settings.preview().isEmpty();
-    boolean isCharged = settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT;
+    boolean isCharged = settings.hasVisitLimit();
     if (settings.password().isPresent()) {
       FollowWithSettings unlocked =
           new FollowWithSettings(target, rule, settings.redirectStatus(), 0, isPersonal);
@@ -205,6 +216,15 @@ public final class Redirector {
     FollowWithSettings follow =
         new FollowWithSettings(target, rule, settings.redirectStatus(), cacheSeconds, isPersonal);
     return isCharged ? new Charge(follow) : follow;
+  }
+
+  /** Decides a visit to a link that is inactive for this reason. */
+  public Decision decideInactive(Link link, PathSuffix suffix, InactiveReason reason) {
+    return link.settings()
+        .expiredUrl()
+        .filter(url -> reason.isGone() && link.settings().takes(suffix) && policy.permits(url))
+        .<Decision>map(url -> new Ended(reason, url))
+        .orElse(reason);
   }
 
   /** Returns the 1-based number of the first matching rule, or 0 if none matches. */
@@ -296,9 +316,7 @@ public final class Redirector {
    * Returns the cache lifetime, capped at the time until the link expires or a date rule changes.
    */
   private static int cacheSeconds(LinkSettings settings, Instant now) {
-    if (settings.cacheSeconds() == 0
-        || settings.isPrivate()
-        || settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
+    if (settings.cacheSeconds() == 0 || settings.isPrivate() || settings.hasVisitLimit()) {
       return 0;
     }
     Instant until = settings.rules().nextChange(now);

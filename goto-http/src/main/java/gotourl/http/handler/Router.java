@@ -21,6 +21,8 @@ import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
+import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BasePath;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -43,6 +45,7 @@ public final class Router extends RequestHandler {
   private final RedirectHandler redirects;
   private final FastRedirects fastRedirects;
   private final RedirectCors cors;
+  private final DomainHeaders domainHeaders;
   private final ClientRateLimiter rateLimiter;
   private final PrivateVisits privateVisits;
   private final VisitSimulator simulator;
@@ -96,6 +99,7 @@ public final class Router extends RequestHandler {
     this.redirects = redirects;
     this.fastRedirects = fastRedirects;
     this.cors = cors;
+    this.domainHeaders = new DomainHeaders(cors.defaultStatus());
     this.rateLimiter = rateLimiter;
     this.privateVisits = privateVisits;
     this.simulator = simulator;
@@ -241,7 +245,7 @@ public final class Router extends RequestHandler {
       String path, String query, HeaderLookup fields, Peer peer) {
     try {
       HandlerResult.Redirect redirect = fastRedirects.redirect(path, query, fields, peer);
-      return redirect == null ? null : cors.allowNow(redirect, fields);
+      return redirect == null ? null : withHeaders(redirect, DomainKey.DEFAULT_NUMBER, fields);
     } catch (RuntimeException | Error e) {
       return failed(e);
     }
@@ -252,14 +256,31 @@ public final class Router extends RequestHandler {
       DomainKey domain, String path, String query, HeaderLookup fields, Peer peer) {
     try {
       HandlerResult.Redirect redirect = fastRedirects.redirect(domain, path, query, fields, peer);
-      return redirect == null ? null : cors.allowNow(redirect, fields);
+      return redirect == null ? null : withHeaders(redirect, domain.number(), fields);
     } catch (RuntimeException | Error e) {
       return failed(e);
     }
   }
 
+  private HandlerResult.Now withHeaders(
+      HandlerResult.Redirect redirect, int domain, HeaderLookup fields) {
+    HandlerResult.Now allowed = cors.allowNow(redirect, fields);
+    DomainList domains = domains();
+    return domains.hasRedirectHeaders()
+        ? domainHeaders.addNow(
+            allowed, domains.of(domain).map(NamedDomain::options).orElse(DomainOptions.NONE))
+        : allowed;
+  }
+
   @Override
   public HandlerResult route(Request request) {
+    HandlerResult result = dispatch(request);
+    return domains().hasRedirectHeaders()
+        ? domainHeaders.add(result, domainResolver.of(request).options())
+        : result;
+  }
+
+  private HandlerResult dispatch(Request request) {
     HandlerResult challenge = challenge(request);
     if (challenge != null) {
       return challenge;

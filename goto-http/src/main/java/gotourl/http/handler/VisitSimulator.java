@@ -19,7 +19,6 @@ import gotourl.link.redirect.SimulatedVisit;
 import gotourl.link.url.RequestUrl;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -80,8 +79,7 @@ record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status default
   private Response responseOf(HandlerResult result) {
     return switch (result) {
       case Response response -> response;
-      case HandlerResult.Redirect redirect ->
-          redirect.toResponse(defaultStatus);
+      case HandlerResult.Redirect redirect -> redirect.toResponse(defaultStatus);
       case HandlerResult.Later<?> later -> responseOf(finish(later));
     };
   }

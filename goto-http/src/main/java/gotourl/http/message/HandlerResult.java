@@ -1,8 +1,8 @@
 package gotourl.http.message;
 
-import java.util.List;
 import gotourl.link.Link;
 import gotourl.link.rule.Rule;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

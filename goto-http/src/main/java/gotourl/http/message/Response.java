@@ -110,6 +110,12 @@ public final class Response implements HandlerResult.Now {
     return new Response(status, more, body, last, streamed, clicked, new Encoded());
   }
 
+  /** Returns a copy in which this is the only value of the header. */
+  public Response replacing(String name, String value) {
+    List<Header> others = fields.stream().filter(field -> !field.name().equals(name)).toList();
+    return new Response(status, others, body, last, streamed, clicked, encoded).with(name, value);
+  }
+
   private static List<Header> plus(List<Header> fields, Header one) {
     List<Header> more = new ArrayList<>(fields.size() + 1);
     more.addAll(fields);

@@ -1,7 +1,9 @@
 package gotourl.http.redirect;
 
+import gotourl.click.Orphan;
 import gotourl.http.limit.PasswordAttemptLimiter;
 import gotourl.http.message.HandlerResult;
+import gotourl.http.message.HandlerResult.ClickedLink;
 import gotourl.http.message.Request;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
@@ -18,16 +20,21 @@ import gotourl.link.LinkStore.VisitCounted;
 import gotourl.link.ShortUrls;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.redirect.InactiveReason;
+import gotourl.link.redirect.Redirector;
 import gotourl.link.redirect.Redirector.Allowed;
 import gotourl.link.redirect.Redirector.Charge;
+import gotourl.link.redirect.Redirector.Decision;
+import gotourl.link.redirect.Redirector.Ended;
 import gotourl.link.redirect.Redirector.Follow;
 import gotourl.link.redirect.Redirector.FollowWithSettings;
 import gotourl.link.redirect.Redirector.Locked;
+import io.netty.handler.codec.http.HttpMethod;
 
-/** Responds to a visit that a link allows, with a redirect, a preview or a password form. */
+/** Responds to a visit to a link, with a redirect, a preview or a form. */
 final class LinkResponses {
 
   private final LinkStore store;
+  private final Redirector redirector;
   private final RedirectBuilder redirects;
   private final PreviewPage preview;
   private final RequiredPreview requiredPreview;
@@ -44,6 +51,7 @@ final class LinkResponses {
       Site site,
       MissResponses misses) {
     this.store = store;
+    this.redirector = services.redirector();
     this.redirects = new RedirectBuilder(options.status());
     this.preview = new PreviewPage(urls, site, options.abuseContact());
     this.requiredPreview =
@@ -56,7 +64,16 @@ final class LinkResponses {
     this.misses = misses;
   }
 
-  HandlerResult answer(Request request, NamedDomain domain, Match match, Allowed decision) {
+  HandlerResult answer(Request request, NamedDomain domain, Match match, Decision decision) {
+    return switch (decision) {
+      case Allowed allowed -> allowed(request, domain, match, allowed);
+      case Ended ended -> ended(request, domain, match, ended.target());
+      case InactiveReason reason -> misses.inactive(request, domain, match, reason);
+    };
+  }
+
+  private HandlerResult allowed(
+      Request request, NamedDomain domain, Match match, Allowed decision) {
     Link link = match.link();
     if (!match.isPreview() && request.isGetOrHead() && SocialPreviewPage.isFor(link, request)) {
       // This is a click by a bot, but it needs no password and never uses up a visit.
@@ -69,16 +86,67 @@ final class LinkResponses {
           follow(request, match, RedirectBuilder.plain(link, target), redirects.defaultStatus());
       case FollowWithSettings settings -> follow(request, match, settings);
       case Charge(FollowWithSettings settings) ->
-          countVisit(request, domain, match, follow(request, match, settings));
+          needsConfirmation(request, link, settings.target(), match.isPreview())
+              ? confirm(request, domain, match, settings)
+              : countVisit(request, domain, match, follow(request, match, settings));
       case Locked locked ->
-          passwordChallenge.answer(
-              request,
-              locked,
-              () -> {
-                HandlerResult.Now response = unlocked(request, match, locked.unlocked());
-                return locked.isCharged() ? countVisit(request, domain, match, response) : response;
-              });
+          passwordChallenge.answer(request, locked, () -> unlocked(request, domain, match, locked));
     };
+  }
+
+  /**
+   * Returns whether only a POST may use one of the link's visits and see its target. A domain's
+   * preview page would show the target to a scanner, so such a domain requires this of every
+   * request except that of a program, which gets a redirect that uses a visit.
+   */
+  boolean needsConfirmation(Request request, Link link, String target, boolean isPreview) {
+    return link.settings().requiresConfirmation()
+        || (link.settings().hasVisitLimit()
+            && requiredPreview.appliesTo(request, link, target)
+            && (isPreview || request.prefersHtml() || uncounted.includes(request)));
+  }
+
+  /** Asks for a POST, and counts that as a visit and a click whoever sends it. */
+  private HandlerResult confirm(
+      Request request, NamedDomain domain, Match match, FollowWithSettings decision) {
+    if (OfficeCheck.matches(request)) {
+      return OfficeCheck.answer(request);
+    }
+    if (!HttpMethod.POST.equals(request.method())) {
+      return passwordChallenge.askToConfirm(request);
+    }
+    ClickedLink clicked = RedirectBuilder.clicked(match.link(), decision);
+    return useVisit(
+        request,
+        domain,
+        match,
+        match.isPreview()
+            ? preview
+                .answer(request, match.link(), decision.target())
+                .clicked(clicked.withReferrer(PasswordChallenge.referrer(request)))
+            : proceed(request, match, decision, clicked));
+  }
+
+  /** Returns the response to a correct password. */
+  private HandlerResult unlocked(Request request, NamedDomain domain, Match match, Locked locked) {
+    FollowWithSettings decision = locked.unlocked();
+    if (needsConfirmation(request, match.link(), decision.target(), match.isPreview())) {
+      return confirm(request, domain, match, decision);
+    }
+    HandlerResult.Now response =
+        proceed(request, match, decision, RedirectBuilder.clicked(match.link(), decision));
+    return locked.isCharged() ? countVisit(request, domain, match, response) : response;
+  }
+
+  /** Redirects to a link's expired URL. A POST may be the form of a link that has just ended. */
+  private HandlerResult ended(Request request, NamedDomain domain, Match match, String target) {
+    return request.isGetOrHead() || HttpMethod.POST.equals(request.method())
+        ? proceed(
+            request,
+            match,
+            new FollowWithSettings(target, 0, Status.FOUND.code(), 0, false),
+            MissResponses.orphan(Orphan.INACTIVE, domain))
+        : StandardResponses.READ_ONLY;
   }
 
   private HandlerResult.Now follow(Request request, Match match, FollowWithSettings decision) {
@@ -101,29 +169,29 @@ final class LinkResponses {
   }
 
   /**
-   * Returns the response to a correct password. After a form submission, the browser must fetch the
-   * target with GET so that it does not forward the password. A redirect cannot be used for this,
-   * because the form page's {@code form-action 'self'} policy also blocks redirects to other sites.
+   * Leads a visitor to the target. After a form submission, the browser must fetch the target with
+   * GET so that it does not forward the password. A redirect cannot be used for this, because the
+   * form page's {@code form-action 'self'} policy also blocks redirects to other sites.
    */
-  private HandlerResult.Now unlocked(Request request, Match match, FollowWithSettings decision) {
+  private HandlerResult.Now proceed(
+      Request request, Match match, FollowWithSettings decision, ClickedLink clicked) {
     Link link = match.link();
     if (match.isPreview()) {
       return preview.answer(request, link, decision.target());
     }
     if (request.isGetOrHead()) {
-      return requiredPreview.answer(request, link, redirects.withSettings(link, decision));
+      return requiredPreview.answer(request, link, redirects.withSettings(decision, clicked));
     }
     HandlerResult.Redirect redirect =
         redirects.withSettings(
             decision.withStatus(Status.SEE_OTHER.code()),
-            RedirectBuilder.clicked(link, decision)
-                .withReferrer(PasswordChallenge.referrer(request)));
-    return request.prefersHtml() && !requiredPreview.appliesTo(request, link, redirect)
+            clicked.withReferrer(PasswordChallenge.referrer(request)));
+    return request.prefersHtml() && !requiredPreview.appliesTo(request, link, decision.target())
         ? passwordChallenge.continueTo(request, redirect)
         : requiredPreview.answer(request, link, redirect);
   }
 
-  /** Counts a visit toward the link's limit. Another visitor may have taken the last one by now. */
+  /** Counts a visit toward the link's limit, unless the request is exempt. */
   private HandlerResult countVisit(
       Request request, NamedDomain domain, Match match, HandlerResult.Now response) {
     if (OfficeCheck.matches(request)) {
@@ -134,12 +202,24 @@ final class LinkResponses {
         || uncounted.includes(request)) {
       return response;
     }
+    return useVisit(request, domain, match, response);
+  }
+
+  /** Responds once a visit is saved. Another visitor may have taken the last one by now. */
+  private HandlerResult useVisit(
+      Request request, NamedDomain domain, Match match, HandlerResult.Now response) {
     return new HandlerResult.Later<>(
         store.countVisit(match.link().key(), match.link().number()),
         charged ->
             switch (charged) {
               case VisitCounted _ -> response;
-              case UsedUp _ -> misses.inactive(request, domain, match, InactiveReason.USED_UP);
+              case UsedUp _ ->
+                  answer(
+                      request,
+                      domain,
+                      match,
+                      redirector.decideInactive(
+                          match.link(), match.suffix(), InactiveReason.USED_UP));
               case Missing _ -> misses.unknown(request, domain, Miss.UNKNOWN_CODE);
               case Unsaved unsaved -> StandardResponses.visitNotCounted(unsaved).plain();
             });

@@ -20,6 +20,7 @@ import gotourl.link.redirect.Redirector;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlTemplate;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,7 +75,8 @@ final class MissResponses {
         .base(domain)
         .filter(target -> !isOnRequestedHost(request, target) || !mayLoop(request, target))
         // A domain that forwards other paths with their query string treats its root alike.
-        .map(target -> template(domain).isEmpty() ? target : PathFallback.withQuery(target, request))
+        .map(
+            target -> template(domain).isEmpty() ? target : PathFallback.withQuery(target, request))
         .<HandlerResult>map(target -> Response.redirectTo(target).clicked(visit))
         .orElseGet(() -> page.answerRoot(request, domain, visit));
   }
@@ -119,8 +121,10 @@ final class MissResponses {
       Redirector.FallbackDecision fallback,
       boolean isPreview,
       @Nullable Orphan kind) {
-    // An existing link would reject this method too, so the response reveals nothing.
-    if (!request.isGetOrHead() && !defaultStatus.keepsMethod()) {
+    // An existing link would reject this method too, so the response reveals nothing. A person who
+    // submits the form of a link that has just ended must get a page instead.
+    boolean isForm = HttpMethod.POST.equals(request.method()) && request.prefersHtml();
+    if (!request.isGetOrHead() && !defaultStatus.keepsMethod() && !isForm) {
       return StandardResponses.READ_ONLY;
     }
     Optional<HandlerResult> file = appLinkFile(request, domain);
@@ -131,7 +135,7 @@ final class MissResponses {
     if (kind == null || isPreview) {
       return response;
     }
-    // Another method may be the password form of a link that has just become inactive.
+    // Another method may be the form of a link that has just become inactive.
     ClickedLink visit = orphan(kind, domain);
     return response.clicked(
         request.isGetOrHead() ? visit : visit.withReferrer(PasswordChallenge.referrer(request)));
@@ -142,7 +146,7 @@ final class MissResponses {
     return path == null ? Optional.empty() : AppLinkFiles.answer(domain, path).map(file -> file);
   }
 
-  private static ClickedLink orphan(Orphan kind, NamedDomain domain) {
+  static ClickedLink orphan(Orphan kind, NamedDomain domain) {
     return ClickedLink.ofOrphan(kind.number(domain.number()));
   }
 

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for the password of a protected link and checks it. Browsers get a form, because they would
- * remember HTTP Basic credentials and resend them without asking. Other clients get HTTP Basic.
+ * remember HTTP Basic credentials and resend them without asking. Other clients get HTTP Basic. The
+ * same form without its field asks a visitor to confirm a visit.
  */
 final class PasswordChallenge {
 
@@ -50,6 +51,12 @@ final class PasswordChallenge {
       new Notice(Status.FORBIDDEN, "This link is password protected.");
 
   private static final Notice WRONG = new Notice(Status.FORBIDDEN, "The password is incorrect.");
+
+  private static final Response POST_TO_CONFIRM =
+      Response.plain(
+              Status.FORBIDDEN,
+              "This link has a visit limit. To use one of its visits, send a POST request to this URL.")
+          .with("Cache-Control", "no-store");
 
   private static final String NO_ERROR = "";
 
@@ -101,7 +108,21 @@ final class PasswordChallenge {
         });
   }
 
-  /** Returns a page that forwards the browser to the target after it has posted the password. */
+  /** Responds to a request other than the POST that confirms a visit. */
+  Response askToConfirm(Request request) {
+    if (!request.isGetOrHead()) {
+      return StandardResponses.ADD_METHODS;
+    }
+    String title = PageLanguage.of(request).text("confirm.title");
+    return request.prefersHtml()
+        ? form.translated(
+            request,
+            Status.OK,
+            Map.of("confirm", "true", "title", title, REFERRER_FIELD, referrer(request)))
+        : POST_TO_CONFIRM;
+  }
+
+  /** Returns a page that forwards the browser to the target after it has posted the form. */
   Response continueTo(Request request, HandlerResult.Redirect redirect) {
     String target = redirect.target();
     return continuePage

@@ -19,7 +19,6 @@ import gotourl.link.ShortUrls;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.redirect.InactiveReason;
 import gotourl.link.redirect.Redirector;
-import gotourl.link.redirect.Redirector.Allowed;
 import gotourl.link.url.UrlTemplate;
 import gotourl.visitor.VisitorFactory;
 import io.netty.handler.codec.http.HttpMethod;
@@ -105,10 +104,7 @@ public final class RedirectHandler {
   private HandlerResult decide(Request request, NamedDomain domain, Match match) {
     RequestContext context =
         new RequestContext(visitors, request.peer(), request, request.query(), match.suffix());
-    return switch (redirector.decide(match.link(), context)) {
-      case InactiveReason reason -> misses.inactive(request, domain, match, reason);
-      case Allowed allowed -> links.answer(request, domain, match, allowed);
-    };
+    return links.answer(request, domain, match, redirector.decide(match.link(), context));
   }
 
   /** A visitor to a private domain is already admitted, unless the link has moved to another. */
@@ -151,7 +147,7 @@ public final class RedirectHandler {
     RequestContext context =
         new RequestContext(visitors, request.peer(), request, "", match.suffix());
     return needsAdmission(domain, match.link())
-        || redirector.decide(match.link(), context) instanceof Allowed;
+        || !(redirector.decide(match.link(), context) instanceof InactiveReason);
   }
 
   private HandlerResult admitToDomain(
@@ -165,8 +161,8 @@ public final class RedirectHandler {
   }
 
   /**
-   * Returns whether the body may be a password form: the request is a POST to a link that has a
-   * password or is not in memory yet. Private links always count, so that this reveals nothing.
+   * Returns whether the body may be a link's form: the request is a POST to a link that has a form
+   * or is not in memory yet. Private links always count, so that this reveals nothing.
    */
   public boolean readsBody(Request request) {
     String path = request.path();
@@ -179,7 +175,9 @@ public final class RedirectHandler {
     }
     return switch (lookup.peek(request, domain, path)) {
       case Match(Link link, _, _) ->
-          link.settings().password().isPresent() || link.settings().isPrivate();
+          link.settings().password().isPresent()
+              || link.settings().isPrivate()
+              || links.needsConfirmation(request, link, link.target(), false);
       case Miss _ -> false;
       case Pending _ -> true;
     };

@@ -22,11 +22,10 @@ final class RequiredPreview {
     this.defaultStatus = defaultStatus;
   }
 
-  boolean appliesTo(Request request, Link link, HandlerResult.Redirect redirect) {
+  boolean appliesTo(Request request, Link link, String target) {
     return domainResolver
         .domains()
-        .requiresPreview(
-            domainResolver.of(request).number(), link.key().domain(), redirect.target());
+        .requiresPreview(domainResolver.of(request).number(), link.key().domain(), target);
   }
 
   /**
@@ -34,7 +33,7 @@ final class RequiredPreview {
    * links straight to the target, so there is no second request that could be used to skip it.
    */
   HandlerResult.Now answer(Request request, Link link, HandlerResult.Redirect redirect) {
-    if (!appliesTo(request, link, redirect)) {
+    if (!appliesTo(request, link, redirect.target())) {
       return redirect;
     }
     // Office would follow the redirect itself, and open the target in the browser.

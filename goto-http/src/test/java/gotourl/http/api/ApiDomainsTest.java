@@ -113,6 +113,8 @@ public class ApiDomainsTest {
     fields.put("brandText", null);
     fields.put("previewOutside", null);
     fields.put("defaultExtraPath", null);
+    fields.put("noReferrer", false);
+    fields.put("noIndex", false);
     return fields;
   }
 

@@ -205,17 +205,6 @@ public class BrandingTest {
   }
 
   @Test
-  void aRequiredPreviewIsOneClickAndUsesOneVisit() throws IOException {
-    set(CITY, "'previewOutside': []");
-    add(CITY, "twice", ", 'maxVisits': 2");
-
-    assertPreview(get(CITY, "/twice", HTML), "https://a.example/twice");
-    assertThat(clicks.take()).hasSize(1);
-    assertPreview(get(CITY, "/twice", HTML), "https://a.example/twice");
-    assertThat(get(CITY, "/twice", HTML).status()).isEqualTo(404);
-  }
-
-  @Test
   void thePreviewShowsTheTargetThatARuleOrATemplateChooses() throws IOException {
     set(CITY, "'previewOutside': ['a.example']");
     String rule =

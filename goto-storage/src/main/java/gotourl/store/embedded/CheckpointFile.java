@@ -26,11 +26,12 @@ final class CheckpointFile implements AutoCloseable {
   static final String TEMPORARY_SUFFIX = ".tmp";
 
   /** The magic number. Its last byte is the format version, and unknown versions are ignored. */
-  static final long MAGIC = 0x474F544F_43484B08L;
+  static final long MAGIC = 0x474F544F_43484B09L;
 
   /**
-   * The magic number of version 0.3.0, which has the same layout. Its checkpoints are complete,
-   * because it writes none if the journal has a frame that it does not understand.
+   * The magic number of version 0.3.0. It and all later ones have the same layout. Their
+   * checkpoints are complete, because they write none if the journal has a frame that they do not
+   * understand.
    */
   private static final long RELEASED_MAGIC = 0x474F544F_43484B07L;
 
@@ -75,7 +76,7 @@ final class CheckpointFile implements AutoCloseable {
     long length = Integer.toUnsignedLong(trailer.getInt());
     int check = trailer.getInt();
     long magic = trailer.getLong();
-    boolean isKnown = magic == MAGIC || magic == RELEASED_MAGIC;
+    boolean isKnown = magic >= RELEASED_MAGIC && magic <= MAGIC;
     if (!isKnown && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE) {
       throw new DamagedException("it was written by another version of Goto");
     }

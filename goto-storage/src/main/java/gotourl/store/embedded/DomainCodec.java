@@ -38,6 +38,9 @@ final class DomainCodec {
   /** The kind for options of which version 0.3.0 does not know all. It has the same layout. */
   static final int LATER_OPTIONS = 20;
 
+  /** The kind for options with redirect headers, which 0.5.0 lacks. It has the same layout. */
+  static final int HEADER_OPTIONS = 21;
+
   /** The minimum size of a removal frame: checksum, length, kind, time and number. */
   static final int MIN_FRAME_BYTES = 4 + 1 + 1 + 1 + 1;
 
@@ -56,7 +59,11 @@ final class DomainCodec {
   private DomainCodec() {}
 
   static boolean isDomain(int kind) {
-    return kind == SET || kind == REMOVED || kind == OPTIONS || kind == LATER_OPTIONS;
+    return kind == SET
+        || kind == REMOVED
+        || kind == OPTIONS
+        || kind == LATER_OPTIONS
+        || kind == HEADER_OPTIONS;
   }
 
   static int maxBytes() {
@@ -84,7 +91,10 @@ final class DomainCodec {
       }
       case JournalRecord.DomainOptionsSet(int _, DomainOptions options, Instant _) -> {
         encode(out, options);
-        yield options.equals(options.withoutLaterOptions()) ? OPTIONS : LATER_OPTIONS;
+        if (options.hasRedirectHeaders()) {
+          yield HEADER_OPTIONS;
+        }
+        yield options.forEarlierRelease().isEmpty() ? OPTIONS : LATER_OPTIONS;
       }
       case JournalRecord.DomainRemoved _ -> REMOVED;
     };
@@ -112,7 +122,7 @@ final class DomainCodec {
     JournalRecord.OfDomain record =
         switch (kind) {
           case SET -> new JournalRecord.DomainSet(decodeSet(in, (int) number), time);
-          case OPTIONS, LATER_OPTIONS ->
+          case OPTIONS, LATER_OPTIONS, HEADER_OPTIONS ->
               new JournalRecord.DomainOptionsSet((int) number, decodeOptions(in), time);
           default -> new JournalRecord.DomainRemoved((int) number, time);
         };

@@ -30,12 +30,12 @@ record EmbeddedDomains(
     Function<ListRequest, PendingPage> list)
     implements Domains {
 
-  /** The maximum size of a domain change. Its three records are written twice for redundancy. */
+  /** The maximum size of a domain change. Its four records are written twice for redundancy. */
   private static final int MAX_BYTES =
-      6 * (DomainCodec.maxBytes() + RecordCodec.FRAME_OVERHEAD_BYTES);
+      8 * (DomainCodec.maxBytes() + RecordCodec.FRAME_OVERHEAD_BYTES);
 
   private static final int MAX_OPTIONS_BYTES =
-      4 * (DomainCodec.maxOptionsBytes() + RecordCodec.FRAME_OVERHEAD_BYTES);
+      6 * (DomainCodec.maxOptionsBytes() + RecordCodec.FRAME_OVERHEAD_BYTES);
 
   private static final int MAX_REMOVAL_BYTES = 2 * RecordCodec.FRAME_OVERHEAD_BYTES;
 

@@ -8,6 +8,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.NamedDomain;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -160,12 +161,17 @@ sealed interface JournalRecord {
   record DomainOptionsSet(int number, DomainOptions options, Instant time) implements OfDomain {
 
     /**
-     * Returns the records to write. If version 0.3.0 would ignore this one, it is preceded by one
-     * with the options that it knows, so that a private domain stays private after a downgrade.
+     * Returns the records to write. If an earlier release would ignore this one, it is preceded by
+     * one with the options that it knows, so that a private domain stays private after a downgrade.
      */
     List<DomainOptionsSet> forAllReleases() {
-      DomainOptionsSet known = new DomainOptionsSet(number, options.withoutLaterOptions(), time);
-      return known.equals(this) ? List.of(this) : List.of(known, this);
+      List<DomainOptionsSet> records = new ArrayList<>();
+      options
+          .forEarlierRelease()
+          .ifPresent(
+              known -> records.addAll(new DomainOptionsSet(number, known, time).forAllReleases()));
+      records.add(this);
+      return records;
     }
   }
 

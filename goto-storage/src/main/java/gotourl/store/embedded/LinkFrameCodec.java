@@ -129,6 +129,11 @@ record LinkFrameCodec(
   /** Marks an archived link. Older versions may ignore it. */
   static final int ARCHIVED = 67;
 
+  // Older versions may ignore these two. They then redirect without a button, and treat an expired
+  // link like any other.
+  private static final int CONFIRM_VISIT = 68;
+  private static final int EXPIRED_URL = 69;
+
   private static final int APPENDS = 1;
   private static final int IGNORES = 2;
 
@@ -211,6 +216,8 @@ record LinkFrameCodec(
     int bytes = MAX_NUMBERS_BYTES + (metadata.aliases().isEmpty() ? 0 : ALIASES_FIELD_BYTES);
     bytes += settings.isUndone() ? 3 : 0;
     bytes += metadata.archived() ? 3 : 0;
+    bytes += settings.confirmsVisit() ? 3 : 0;
+    bytes += settings.expiredUrl().map(url -> 4 + maxBytes(url)).orElse(0);
     bytes += metadata.baseline().isNone() ? 0 : 3 + metadata.baseline().size();
     bytes += metadata.fetchedTitle().isEmpty() ? 0 : 2 + FetchedTitle.BYTES;
     bytes += lineage.equals(Lineage.NONE) ? 0 : 3 + lineage.toBytes().length;
@@ -309,6 +316,8 @@ record LinkFrameCodec(
     writeBytes(out, UNDONE, settings.isUndone() ? new byte[] {1} : NO_BYTES);
     writeBytes(out, IMPORT_BASELINE, metadata.baseline().toBytes());
     writeBytes(out, ARCHIVED, metadata.archived() ? new byte[] {1} : NO_BYTES);
+    writeBytes(out, CONFIRM_VISIT, settings.confirmsVisit() ? new byte[] {1} : NO_BYTES);
+    writeText(out, EXPIRED_URL, settings.expiredUrl().orElse(""));
     out.put(unknown);
     byte[] block = new byte[out.position()];
     out.get(0, block);
@@ -469,6 +478,8 @@ record LinkFrameCodec(
     private int redirectStatus = LinkSettings.DEFAULT_STATUS;
     private int cacheSeconds;
     private int maxVisits = LinkSettings.NO_VISIT_LIMIT;
+    private boolean confirmsVisit;
+    private Optional<String> expiredUrl = Optional.empty();
     private Optional<PasswordHash> password = Optional.empty();
     private Rules rules = Rules.NONE;
     private SocialPreview preview = SocialPreview.NONE;
@@ -519,6 +530,8 @@ record LinkFrameCodec(
                 cacheSeconds,
                 (flags & CRAWLABLE) != 0,
                 maxVisits,
+                confirmsVisit,
+                expiredUrl,
                 password,
                 rules,
                 preview,
@@ -598,6 +611,8 @@ record LinkFrameCodec(
         case LINEAGE -> lineage = Lineage.read(value);
         case NOTE -> note = text(value);
         case MAX_VISITS -> maxVisits = upTo(Integer.MAX_VALUE, Varint.read(value));
+        case CONFIRM_VISIT -> confirmsVisit = value.get() == 1;
+        case EXPIRED_URL -> expiredUrl = Optional.of(text(value));
         case PASSWORD -> password = Optional.of(new PasswordHash(text(value)));
         case RULES -> rules = RulesCodec.read(value);
         case WITHHELD_RULES -> {

@@ -298,7 +298,8 @@ class DomainsTest {
     compact(store);
     assertThat(frames(DomainCodec.SET)).as("older releases read only these").isEqualTo(2);
     assertThat(frames(DomainCodec.OPTIONS)).as("version 0.3.0 reads these too").isEqualTo(4);
-    assertThat(frames(DomainCodec.LATER_OPTIONS)).isEqualTo(4);
+    assertThat(frames(DomainCodec.LATER_OPTIONS)).as("version 0.5.0 reads these too").isEqualTo(4);
+    assertThat(frames(DomainCodec.HEADER_OPTIONS)).isEqualTo(4);
     store.close();
 
     for (boolean checkpoint : new boolean[] {true, false}) {

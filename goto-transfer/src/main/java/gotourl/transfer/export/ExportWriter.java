@@ -254,9 +254,9 @@ public final class ExportWriter {
       options.compute(option, (_, _) -> option.get(domain));
     }
     domain(new SourceDomain(domain.name(), domain.domain().foldsCase(), options));
-    // Version 0.3.0 rejects a line with a later option, and would then create a public domain.
-    DomainOptions known = domain.options().withoutLaterOptions();
-    if (domain.isPrivate() && !known.equals(domain.options())) {
+    // A release rejects a line with a later option, and would then create a public domain.
+    DomainOptions known = domain.options().forEarlierRelease().orElse(null);
+    if (domain.isPrivate() && known != null) {
       domain(domain.withOptions(known));
     }
   }

@@ -235,7 +235,7 @@ final class TableColumn implements Comparable<TableColumn> {
           FileKind.ANY,
           Necessity.OPTIONAL,
           TableColumn::warnOfTargeting,
-          "targeting geo ios iosUrl iphoneUrl android androidUrl splitUrl testVariants expiredUrl cloaking");
+          "targeting geo ios iosUrl iphoneUrl android androidUrl splitUrl testVariants cloaking");
 
   static final TableColumn MATCH_TYPE =
       add(

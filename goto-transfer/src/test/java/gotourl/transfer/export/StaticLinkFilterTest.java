@@ -63,6 +63,20 @@ class StaticLinkFilterTest {
   }
 
   @Test
+  void anExpiredLinkRedirectsToItsExpiredUrlUnlessItIsPrivate() throws IOException {
+    String over = "https://example.com/over";
+    LinkSettings ended =
+        LinkSettings.NONE.withValidUntil(Optional.of(NOW)).withExpiredUrl(Optional.of(over));
+    listed.add("a", TARGET, ended.withRedirectStatus(301));
+    listed.add("b", TARGET, ended.withPrivate(true));
+
+    assertThat(judged())
+        .containsExactly(
+            new StaticLink(
+                MAIN, "a", over, 302, false, ExtraPath.NONE, Optional.empty(), List.of()));
+  }
+
+  @Test
   void linksThatNeedAServerAreOmittedAndReported() throws IOException {
     listed.add("p", TARGET, LinkSettings.NONE.withPassword(Optional.of(password())));
     listed.add("m", TARGET, LinkSettings.NONE.withMaxVisits(3));

@@ -353,6 +353,17 @@ class UrlGuardTest {
   }
 
   @Test
+  void anExpiredUrlCannotCloseALoop() throws IOException {
+    LinkSettings toB = LinkSettings.NONE.withExpiredUrl(Optional.of(OWN + "b"));
+    store("a", LinkContent.to("https://a.example/").withSettings(toB));
+    assertThat(edit("a", "'aliases': ['b']").status()).isEqualTo(422);
+
+    edit("a", "'expiredUrl': null");
+    store("b", LinkContent.to(OWN + "a"));
+    assertThat(api.send("POST", LINKS + "/a/history/1/restore", "").status()).isEqualTo(422);
+  }
+
+  @Test
   void aRestoreThatClosesALoopIsRefused() throws IOException {
     store("a", LinkContent.to(OWN + "b"));
     edit("a", "'longUrl': 'https://a.example/'");
