@@ -139,10 +139,7 @@ browserTest(
       page.waitForEvent('download'),
       page.getByRole('button', { name: t.transfer.saveReport }).click(),
     ]);
-    assert.match(
-      await readFile(await saved.path(), 'utf8'),
-      /"Zeile 4","post","abgelehnt","[^"]*URL[^"]*","code ""post""/,
-    );
+    assert.match(await readFile(await saved.path(), 'utf8'), /Zeile 4,post,abgelehnt,"?[^"]*URL[^"]*"?,"code ""post""/);
     await page.getByRole('button', { name: t.transfer.undoImport }).click();
     await waitForText(page, many(2, t.transfer.undoCounts.binned, ''));
     await page.getByRole('link', { name: t.transfer.back }).click();

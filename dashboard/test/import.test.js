@@ -176,9 +176,9 @@ browserTest('refused rows are listed with the reason, and saved for a spreadshee
     page.getByRole('button', { name: 'Download report' }).click(),
   ]);
   const report = await readFile(await saved.path(), 'utf8');
-  assert.match(report, /^\uFEFF"Row","Short code","Result","Details"\r\n/);
-  assert.match(report, /"line 3","mail","rejected","[^\n]*mailto/);
-  assert.match(report, /"'=1\+1"/, 'spreadsheets do not calculate codes');
+  assert.match(report, /^\uFEFFRow,Short code,Result,Details\r\n/);
+  assert.match(report, /line 3,mail,rejected,[^\n]*mailto/);
+  assert.match(report, /,'=1\+1,/, 'spreadsheets do not calculate codes');
 });
 
 browserTest('an import continues in another view, which then shows its links', async ({ page, server }) => {

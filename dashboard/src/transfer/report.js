@@ -1,6 +1,7 @@
 // Reads the NDJSON report of a job, and saves it as CSV.
 
 import { call, path } from '../api/client.js';
+import { csvLine, csvOf } from '../ui/csv.js';
 import { save } from '../ui/files.js';
 import { isTranslated, t } from '../texts.js';
 
@@ -73,9 +74,6 @@ export async function readReport(id) {
   return { rows };
 }
 
-/** Quotes a CSV cell, and escapes text that a spreadsheet would run as a formula. */
-const cell = (/** @type {string} */ text) => `"${text.replace(/^(?=[=+\-@\t\r＝＋－＠])/, "'").replaceAll('"', '""')}"`;
-
 /**
  * Saves the whole report as a CSV file.
  *
@@ -84,14 +82,11 @@ const cell = (/** @type {string} */ text) => `"${text.replace(/^(?=[=+\-@\t\r＝
  */
 export async function saveReport(id, kind = 'import') {
   const columns = [...t.transfer.reportColumns, ...(isTranslated ? [t.problems.details] : [])];
-  const lines = ['\uFEFF', columns.map(cell).join(','), '\r\n'];
+  const lines = [csvOf([columns])];
   for await (const row of rowsOf(id)) {
     const cells = [positionOf(row), row.shortCode ?? '', row.outcome ? t.transfer.outcomes[row.outcome] : ''];
     // The server's message is the most detailed one, so the file always has it.
-    lines.push(
-      [...cells, ...(isTranslated ? [t.transfer.rowMessage(row)] : []), row.words].map(cell).join(','),
-      '\r\n',
-    );
+    lines.push(csvLine([...cells, ...(isTranslated ? [t.transfer.rowMessage(row)] : []), row.words]));
   }
   save(`goto-${kind}-${id}.csv`, 'text/csv', lines);
 }

@@ -10,6 +10,7 @@ function cell(/** @type {string | number} */ value) {
   return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
+export const csvLine = (/** @type {(string | number)[]} */ row) => `${row.map(cell).join(',')}\r\n`;
+
 /** Returns an RFC 4180 file. The byte order mark tells Excel that it is UTF-8. */
-export const csvOf = (/** @type {(string | number)[][]} */ rows) =>
-  `\uFEFF${rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`;
+export const csvOf = (/** @type {(string | number)[][]} */ rows) => `\uFEFF${rows.map(csvLine).join('')}`;

@@ -1,21 +1,13 @@
 package gotourl.transfer.click;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
 import gotourl.click.Click;
 import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
 import gotourl.json.JsonWriter;
-import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.Row.SourceClick;
+import gotourl.transfer.model.SpreadsheetWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.util.Arrays;
 import java.util.List;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -23,14 +15,9 @@ import tools.jackson.core.JsonGenerator;
 /** Writes clicks to a file that an import can read. Leaves its stream open. */
 public abstract sealed class ClickWriter {
 
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
-
   private static final List<ClickFileColumn> COLUMNS = List.of(ClickFileColumn.values());
 
-  /**
-   * Returns a writer for CSV that spreadsheets can open: with a byte order mark, a header, CRLF
-   * line endings, and an apostrophe before any cell that looks like a formula.
-   */
+  /** Returns a writer for CSV that spreadsheets can open. */
   public static ClickWriter csv(OutputStream out) throws IOException {
     return new Csv(out);
   }
@@ -65,39 +52,21 @@ public abstract sealed class ClickWriter {
 
   private static final class Csv extends ClickWriter {
 
-    private final Writer text;
-    private final CsvWriter rows;
+    private final SpreadsheetWriter rows;
 
     Csv(OutputStream out) throws IOException {
-      text = new OutputStreamWriter(out, UTF_8);
-      text.write(BYTE_ORDER_MARK);
-      rows = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF).build(text);
-      write(COLUMNS.stream().map(ClickFileColumn::label).toArray(String[]::new));
+      rows = new SpreadsheetWriter(out);
+      rows.write(COLUMNS.stream().map(ClickFileColumn::label).toList());
     }
 
     @Override
     void write(SourceClick click) throws IOException {
-      String[] cells = new String[COLUMNS.size()];
-      Arrays.setAll(cells, i -> FormulaGuard.on(COLUMNS.get(i).value(click)));
-      write(cells);
-    }
-
-    private void write(String[] cells) throws IOException {
-      try {
-        rows.writeRecord(cells);
-      } catch (UncheckedIOException e) {
-        throw new IOException(e.getMessage(), e);
-      }
+      rows.write(COLUMNS.stream().map(column -> column.value(click)).toList());
     }
 
     @Override
     public void flush() throws IOException {
-      try {
-        rows.flush();
-      } catch (UncheckedIOException e) {
-        throw new IOException(e.getMessage(), e);
-      }
-      text.flush();
+      rows.flush();
     }
   }
 

@@ -1,9 +1,5 @@
 package gotourl.transfer.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import de.siegmar.fastcsv.writer.CsvWriter;
-import de.siegmar.fastcsv.writer.LineDelimiter;
 import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
@@ -11,13 +7,10 @@ import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.transfer.model.FormatWriter;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
-import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.SpreadsheetWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -31,9 +24,6 @@ import java.util.stream.Stream;
 /**
  * Writes links as CSV (RFC 4180) for spreadsheets. Columns are named after the API's fields. {@link
  * CsvSource} can read the file back, even if a spreadsheet has reordered its columns.
- *
- * <p>The file starts with a UTF-8 byte order mark, because Excel otherwise assumes the system
- * charset. LibreOffice ignores the mark.
  *
  * <p>Redirect rules and passwords are not exported. Their columns only show whether a link has
  * them. An import rejects the rows of such links, because the imported link would redirect
@@ -51,8 +41,6 @@ public final class CsvLinkWriter implements FormatWriter {
 
   /** The value of the state column for links in the trash. */
   static final String BINNED = LinkState.BINNED.label();
-
-  private static final char MARK = '\uFEFF';
 
   /** The columns. The clicks follow {@code private}, so that later fields do not move them. */
   private static final List<LinkField> COLUMNS =
@@ -93,33 +81,26 @@ public final class CsvLinkWriter implements FormatWriter {
   @Override
   public long write(ExportedLinks links) throws IOException {
     long[] count = {0};
-    Writer text = new OutputStreamWriter(out, UTF_8);
-    text.write(MARK);
-    try {
-      // The CSV writer is never closed, because that would also close the caller's stream.
-      CsvWriter rows = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF).build(text);
-      rows.writeRecord(COLUMNS.stream().map(LinkField::label).toList());
-      Set<String> privateDomains = new HashSet<>();
-      links.forEach((link, domain) -> {
-        if (domain.isPrivate() && privateDomains.add(domain.name())) {
-          omissions.accept(
-              "domain "
-                  + QuotedText.of(domain.name())
-                  + " is private, which the file does not record");
-        }
-        write(rows, link);
-        count[0]++;
-      });
-      rows.flush();
-    } catch (UncheckedIOException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-    text.flush();
+    SpreadsheetWriter rows = new SpreadsheetWriter(out);
+    rows.write(COLUMNS.stream().map(LinkField::label).toList());
+
+    Set<String> privateDomains = new HashSet<>();
+    links.forEach((link, domain) -> {
+      if (domain.isPrivate() && privateDomains.add(domain.name())) {
+        omissions.accept(
+            "domain "
+                + QuotedText.of(domain.name())
+                + " is private, which the file does not record");
+      }
+      write(rows, link);
+      count[0]++;
+    });
+    rows.flush();
     return count[0];
   }
 
-  private void write(CsvWriter rows, Link link) {
-    rows.writeRecord(COLUMNS.stream().map(column -> FormulaGuard.on(cell(column, link))).toList());
+  private void write(SpreadsheetWriter rows, Link link) throws IOException {
+    rows.write(COLUMNS.stream().map(column -> cell(column, link)).toList());
     if (link.settings().password().isPresent()) {
       omissions.accept(named(link) + "its password was not exported");
     }

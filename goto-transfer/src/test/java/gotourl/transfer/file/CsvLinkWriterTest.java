@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
+import gotourl.click.Click;
+import gotourl.click.ClickStore;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -26,8 +28,10 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.rule.RulesReader;
 import gotourl.link.url.BaseUrl;
+import gotourl.support.JsonTree;
 import gotourl.support.MemoryStore;
 import gotourl.support.Seed;
+import gotourl.transfer.click.ClickWriter;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
 import gotourl.transfer.model.RowText;
@@ -38,10 +42,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -84,6 +92,26 @@ class CsvLinkWriterTest {
                 + "abc,http://other.example/abc,https://example.com/,other.example,\"A, title\",,"
                 + "\"2024,news\",true,,2030-01-01T00:00:00.000Z,false,301,0,false,5,,false,2,"
                 + "2024-02-01T12:00:00.123Z,2024-06-01T00:00:00.000Z,active,3,7,,,,,,none,,,,false,12,false,false,\r\n");
+  }
+
+  /** The dashboard's csv.test.js reads the same cases. */
+  @Test
+  void noTextBecomesAFormulaOrAnotherCellInAnyFile() throws IOException {
+    String cases = Files.readString(Path.of("goto-transfer/src/test/resources/csv-cells.json"));
+    for (Object each : (List<?>) Objects.requireNonNull(JsonTree.parse(cases))) {
+      String text = String.valueOf(((Map<?, ?>) each).get("text"));
+      String cell = "," + ((Map<?, ?>) each).get("cell") + ",";
+      ByteArrayOutputStream clicks = new ByteArrayOutputStream();
+      ClickWriter writer = ClickWriter.csv(clicks);
+      writer.write(
+          new ClickStore.LinkName("", "a"),
+          Click.at(1, NOW).campaign(new Click.Campaign(text, "", "")).build());
+      writer.flush();
+
+      assertThat(clicks.toString(UTF_8)).contains(cell);
+      assertThat(export(link(0, key(MAIN, "a"), LinkSettings.NONE, new LinkMetadata("", text))))
+          .contains(cell);
+    }
   }
 
   @Test
