@@ -189,7 +189,7 @@ final class AddAuthorization {
    */
   long clientId(Request request) {
     return hasLimit
-        ? ClientRateLimiter.networkId(request.client().address())
+        ? ClientRateLimiter.siteId(request.client().address())
         : ClientRateLimiter.NOT_COUNTED;
   }
 

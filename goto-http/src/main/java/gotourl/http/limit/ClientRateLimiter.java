@@ -3,6 +3,7 @@ package gotourl.http.limit;
 import gotourl.http.message.HeaderLookup;
 import gotourl.http.proxy.Peer;
 import gotourl.http.proxy.Peer.ClientAddress;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -218,8 +219,16 @@ public final class ClientRateLimiter {
         : networkId(address);
   }
 
-  /** Returns an ID that is never exempt. Local clients share one. */
-  public static long networkId(@Nullable InetAddress address) {
+  /**
+   * Returns an ID that is never exempt. For IPv6 it is the /48 prefix, the largest network that
+   * providers usually assign to one customer. Local clients share one ID.
+   */
+  public static long siteId(@Nullable InetAddress address) {
+    return networkId(address)
+        | (address instanceof Inet6Address && !address.isLoopbackAddress() ? 0xffff : 0);
+  }
+
+  private static long networkId(@Nullable InetAddress address) {
     if (address == null || address.isLoopbackAddress()) {
       return LOCAL;
     }

@@ -43,6 +43,7 @@ class OpenServerTest {
   @CsvSource({
     "203.0.113.9, 203.0.113.9",
     "2001:db8::1, 2001:db8::2",
+    "2001:db8:0:1::1, 2001:db8:0:ffff::1",
     "10.0.0.1, 10.0.0.1",
     "::1, 127.0.0.1"
   })
@@ -55,7 +56,8 @@ class OpenServerTest {
       assertThat(Integer.parseInt(refused.one("Retry-After"))).isBetween(1, 43_200);
       assertThat(refused.body()).contains("created too many links", "https://example.org/kept");
       assertThat(server.store().size()).isEqualTo(2);
-      assertThat(server.get(ADD, from("198.51.100.1")).status()).isEqualTo(200);
+      assertThat(server.get(ADD, from("203.0.113.10")).status()).isEqualTo(200);
+      assertThat(server.get(ADD, from("2001:db8:1::1")).status()).isEqualTo(200);
     }
   }
 
