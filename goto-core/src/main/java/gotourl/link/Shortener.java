@@ -229,7 +229,7 @@ public final class Shortener implements AutoCloseable {
     boolean ignoresTitle = titles.isEnabled() && requested.metadata().title().isEmpty();
     LinkMetadata metadata = ignoresTitle ? link.metadata().withTitle("") : link.metadata();
     return options.reusable(requested).stream()
-        .anyMatch(link.content().withMetadata(metadata)::hasSameContentAs);
+        .anyMatch(link.content().withMetadata(metadata)::isReusableFor);
   }
 
   private CompletionStage<Shortened> requestingTitle(CompletionStage<Shortened> adding) {

@@ -242,7 +242,7 @@ public class MemoryStore implements TestStore {
       Optional<Link> equal =
           manner.reusable(draft).stream()
               .flatMap(content ->
-                  byKey.values().stream().filter(link -> link.content().hasSameContentAs(content)))
+                  byKey.values().stream().filter(link -> link.content().isReusableFor(content)))
               .filter(link -> link.key().domain() == key.domain())
               .findFirst();
       if (equal.isPresent()) {

@@ -26,11 +26,11 @@ final class CreationQuery {
           "reuse",
           """
           If true and an identical link exists, that link is returned with status 200. A single \
-          server needs the setting -reuse-index. All fields are compared, including the owner and \
-          a fetched title, but shortCode only if the request has one. If an editor or admin names \
-          no owner, a link without an owner matches too. A key without the read scope reuses only \
-          links that it has saved. Only the first 16 links with the same target are compared. Of \
-          several identical requests at once, only one creates a link.\
+          server needs the setting -reuse-index. All fields except archived are compared, including \
+          the owner and a fetched title, but shortCode only if the request has one. If an editor or \
+          admin names no owner, a link without an owner matches too. A key without the read scope \
+          reuses only links that it has saved. Only the first 16 links with the same target are \
+          compared. Of several identical requests at once, only one creates a link.\
           """,
           JsonType.FLAG.withDefault(false));
 

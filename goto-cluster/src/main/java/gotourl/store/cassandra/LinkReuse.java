@@ -104,7 +104,7 @@ final class LinkReuse {
     }
 
     private boolean isIdentical(Link link) {
-      return link.key().domain() == key.domain() && link.content().hasSameContentAs(content);
+      return link.key().domain() == key.domain() && link.content().isReusableFor(content);
     }
 
     Added run() {

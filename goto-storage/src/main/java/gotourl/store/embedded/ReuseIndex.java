@@ -100,7 +100,8 @@ final class ReuseIndex {
   }
 
   private static Content content(int domain, LinkContent content) {
-    return new Content(domain, content.withoutAuthor());
+    return new Content(
+        domain, content.withoutAuthor().withMetadata(content.metadata().withArchived(false)));
   }
 
   /**
@@ -121,7 +122,7 @@ final class ReuseIndex {
               boolean fits =
                   link != null
                       && link.key().domain() == domain
-                      && link.content().hasSameContentAs(content);
+                      && link.content().isReusableFor(content);
               if (fits) {
                 found[0] = link;
               }

@@ -156,6 +156,19 @@ public class ApiRetryTest {
   }
 
   @Test
+  void anArchivedLinkIsReused() throws IOException {
+    String withCode = "{\"longUrl\":\"https://example.org/a\",\"shortCode\":\"old\"}";
+    client.post(withCode);
+    Reply archived = client.patch(LINKS + "/old", "{\"archived\":true}");
+
+    for (String body : new String[] {withCode, BODY}) {
+      Reply again = reuse(body);
+      assertThat(again.status()).as(body).isEqualTo(200);
+      assertThat(again.json()).isEqualTo(archived.json());
+    }
+  }
+
+  @Test
   void aCustomCodeReusesOnlyTheLinkWithThatCode() throws IOException {
     client.post("{\"longUrl\":\"https://example.org/a\",\"shortCode\":\"a\"}");
     assertThat(reuse("{\"longUrl\":\"https://example.org/a\",\"shortCode\":\"a\"}").status())
