@@ -48,8 +48,13 @@ public final class LinkLookup {
     this.urls = urls;
   }
 
-  /** Returns a filter that also matches the links that its text leads to, as an address. */
-  public TextFilter extend(TextFilter text, Optional<NamedDomain> domain) {
+  /**
+   * Returns a filter that also matches the links that its text leads to, as a URL.
+   *
+   * @param completesUrls whether a text that leads nowhere matches the short URLs that begin with
+   *     it. This suits people, but a script that searches for one URL must not get other links.
+   */
+  public TextFilter extend(TextFilter text, Optional<NamedDomain> domain, boolean completesUrls) {
     // The address bar does not read a space as a slash, and each word of a search must match.
     if (SEVERAL_WORDS.matcher(text.given()).lookingAt()) {
       return text;
@@ -59,18 +64,17 @@ public final class LinkLookup {
     // A list that has a row for each code already shows the alias that matches.
     List<Link> listed =
         found.stream().filter(link -> text.isMetBy(link) || !withCodes.isMetBy(link)).toList();
-    return text.withResolved(listed, found.isEmpty() ? asUrlStart(text) : Optional.empty());
+    return text.withResolved(
+        listed, completesUrls && found.isEmpty() ? asUrlStart(text) : Optional.empty());
   }
 
   /**
-   * Reads the text as the beginning of short URLs. A script that searches for a whole URL must not
-   * get other links, and a host with {@code www.} is usually the website that links point to.
+   * Reads the text as the beginning of short URLs. A host with {@code www.} is usually the website
+   * that links point to.
    */
   private Optional<TypedPath> asUrlStart(TextFilter text) {
-    String typed = text.given().toLowerCase(Locale.ROOT);
-    String address = typed.replaceFirst("^https?://", "");
+    String address = text.given().toLowerCase(Locale.ROOT).replaceFirst("^https?://", "");
     return asUrl(text.given())
-        .filter(_ -> text.coversOtherCodes() || address.equals(typed))
         .filter(path ->
             !address.startsWith("www.") || urls.baseOf(path.domain()).host().startsWith("www."));
   }

@@ -47,7 +47,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       (text, query) -> query.search = search(text),
       "Filters by words, in any order and ignoring case and accents. Each word must be in a link's shortCode, "
           + "longUrl, title, note or tags, or be its short URL. Tags match by a part of their name. "
-          + "A link also matches if the text redirects to it, or is the beginning of its short URL. More than "
+          + "A link also matches if the text redirects to it or, with groupCodes, is the beginning of its short URL. More than "
           + TextFilter.MAX_WORDS
           + " different words are matched as one phrase. See searchExact for the limits of a cluster.",
       JsonType.text(1, TextFilter.MAX_CHARS)),

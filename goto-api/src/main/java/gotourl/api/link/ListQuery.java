@@ -173,7 +173,10 @@ final class ListQuery {
       conditions.add(
           links
               .lookup()
-              .extend(isGrouped ? text.withOtherCodes(links.restrictions()) : text, named));
+              .extend(
+                  isGrouped ? text.withOtherCodes(links.restrictions()) : text,
+                  named,
+                  groupsCodes));
     }
     if (codePrefix != null) {
       conditions.add(new LinkFilter.WithPrefix(codePrefix));

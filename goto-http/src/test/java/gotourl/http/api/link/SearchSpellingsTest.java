@@ -93,9 +93,19 @@ public class SearchSpellingsTest {
   }
 
   @Test
-  void aWholeUrlOrTheWebsitesHostDoesNotMatchOtherLinks() throws IOException {
-    assertThat(admin.get(LINKS + "?search=" + encode("http://goto.example/org-c")).list("links"))
-        .isEmpty();
+  void theBeginningOfAShortUrlMatchesOnlyWithGroupCodes() throws IOException {
+    for (String text : List.of("http://goto.example/org-c", "goto.example/org-c", "goto.example")) {
+      assertThat(found(admin, text)).contains("org-chart");
+      for (String order : List.of("newest", "visits")) {
+        assertThat(admin.get(LINKS + "?order=" + order + "&search=" + encode(text)).list("links"))
+            .as("%s by %s", text, order)
+            .isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void theWebsitesHostDoesNotMatchOtherLinks() throws IOException {
     assertThat(found(admin, "www.goto.example")).isEmpty();
   }
 
