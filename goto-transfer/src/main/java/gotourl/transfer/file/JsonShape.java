@@ -1,6 +1,7 @@
 package gotourl.transfer.file;
 
 import static gotourl.transfer.file.TableColumn.PASSWORD;
+import static gotourl.transfer.file.TableColumn.TAGS;
 import static gotourl.transfer.file.TableColumn.TARGET;
 
 import gotourl.transfer.file.Table.TableRow;
@@ -186,11 +187,11 @@ final class JsonShape {
 
   /** Locates the links once all fields are recorded, and returns whether there are any. */
   boolean findLinks(TableOptions options) {
-    find(root, options);
+    find(root, false, options);
     return !columns.isEmpty();
   }
 
-  private void find(Node node, TableOptions options) {
+  private void find(Node node, boolean isListed, TableOptions options) {
     if (node.isMap) {
       if (node.items != null) {
         addEntries(node.items, options);
@@ -199,17 +200,41 @@ final class JsonShape {
     }
     int generation = hasMaps ? NO_LINK : generation(textFields(node), options);
     int before = links;
-    if (generation > 0) {
-      node.names.forEach(name -> find(node.member(name), options));
-      if (node.items != null) {
-        find(node.items, options);
-      }
+    if (generation == NO_LINK) {
+      node.names.forEach(name -> find(node.member(name), false, options));
+      findInItems(node, options);
+    } else if (generation > 0) {
+      // A later name does not turn the wrapper of a list or map into a link.
+      findInCollections(node, !isListed, options);
     }
-    // A later name does not turn the wrapper of a list into a link.
     if (generation != NO_LINK && links == before) {
       links++;
       node.isLink = true;
       addColumns(node, "");
+    }
+  }
+
+  /**
+   * Searches the lists within an object that may be a link. A single inner object, such as its
+   * creator, only describes that link, and so do its tags.
+   *
+   * @param readsMaps whether an object that contains only objects counts as a map of links
+   */
+  private void findInCollections(Node node, boolean readsMaps, TableOptions options) {
+    for (String name : node.names) {
+      Node member = node.member(name);
+      if (readsMaps && member.objects > 0 && member.objects == member.names.size()) {
+        find(member, false, options);
+      } else if (TableColumn.named(name, false).filter(TAGS::equals).isEmpty()) {
+        findInCollections(member, readsMaps, options);
+      }
+    }
+    findInItems(node, options);
+  }
+
+  private void findInItems(Node node, TableOptions options) {
+    if (node.items != null) {
+      find(node.items, true, options);
     }
   }
 

@@ -67,10 +67,32 @@ class ColumnChoiceTest {
         "{'a': {'url': 'http://t/', 'origin': 'api'}}",
         "links:\n  a: {url: 'http://t/', shortName: Handbook}\n",
         "{'7': {'fromUrl': '/a', 'toUrl': 'http://t/'}}",
-        "{'origin': 'api', 'url': 'http://s/', 'links': [{'code': 'a', 'url': 'http://t/'}]}"
+        "{'origin': 'api', 'url': 'http://s/', 'links': [{'code': 'a', 'url': 'http://t/'}]}",
+        "{'origin': 'api', 'url': 'http://s/', 'data': {'n': 1, 'links': [{'code': 'a', 'url': 'http://t/'}]}}",
+        "{'origin': 'api', 'url': 'http://s/', 'links': {'7': {'code': 'a', 'url': 'http://t/'}}}"
       })
   void aLaterNameDoesNotDisplaceAKeyOrAList(String file) throws IOException {
     assertThat(rows(file)).filteredOn(row -> row.contains("->")).containsExactly("a -> http://t/");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[{'code': 'a', 'url': 'http://t/', 'creator': ADA}]",
+        "[{'shortName': 'a', 'url': 'http://t/', 'creator': ADA}]",
+        "[{'shortcut': 'a', 'url': 'http://t/', 'creator': ADA}]",
+        "[{'fromUrl': '/a', 'toUrl': 'http://t/', 'creator': ADA}]",
+        "[{'shortName': 'a', 'url': 'http://t/', 'related': {'creator': ADA, 'editor': ADA}}]",
+        "[{'shortName': 'a', 'url': 'http://t/', 'tags': [ADA]}]",
+        "{'links': [{'shortName': 'a', 'url': 'http://t/', 'creator': ADA}]}",
+        "{'shortName': 'a', 'url': 'http://t/', 'creator': ADA}"
+      })
+  void anObjectInsideALinkDoesNotTakeItsPlace(String file) throws IOException {
+    assertThat(rows(file.replace("ADA", "{'slug': 'ada', 'url': 'http://people/ada'}")))
+        .filteredOn(row -> row.contains("->"))
+        .singleElement()
+        .asString()
+        .startsWith("a -> http://t/");
   }
 
   @Test
