@@ -103,6 +103,7 @@ const CODES = {
     `Links with an expiry date but no time, such as ${quoted(date)}, expire at the start of that day. You can change this in the import options.`,
   'expiry-end-of-day': (date) =>
     `Links with an expiry date but no time, such as ${quoted(date)}, expire at the end of that day.`,
+  'assumed-utc': (time) => `Times without a time zone, such as ${quoted(time)}, are read as UTC.`,
   'ignored-directives': (names) => `These directives are ignored because they do not redirect: ${quoted(names)}`,
   'ignored-columns': (names) => `These columns are ignored: ${quoted(names)}`,
   'doubtful-column': (name) =>

@@ -29,7 +29,7 @@ public record ImportOptions(
     DomainChoice domains,
     HostOptions hosts,
     Optional<Charset> charset,
-    ZoneId zone,
+    Optional<ZoneId> zone,
     TableOptions table,
     TargetSite site,
     boolean visitsAsClicks) {
@@ -42,7 +42,7 @@ public record ImportOptions(
           new DomainChoice.Default(),
           HostOptions.DEFAULT,
           Optional.empty(),
-          ZoneOffset.UTC,
+          Optional.empty(),
           TableOptions.DEFAULT,
           TargetSite.NONE,
           true);
@@ -63,7 +63,7 @@ public record ImportOptions(
   }
 
   public TextOptions textOptions() {
-    return new TextOptions(charset, zone, table, site);
+    return new TextOptions(charset, zone.orElse(ZoneOffset.UTC), table, site, zone.isEmpty());
   }
 
   /** The policy for a row whose code already exists with a different target. */

@@ -13,7 +13,6 @@ import gotourl.transfer.redirects.TargetSite;
 import java.nio.charset.Charset;
 import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -138,13 +137,13 @@ public final class ImportOptionsParser {
     }
   }
 
-  private ZoneId zone(List<Fault> faults) {
+  private Optional<ZoneId> zone(List<Fault> faults) {
     String word = text(ImportOption.ZONE);
     try {
-      return word.isEmpty() ? ZoneOffset.UTC : ZoneId.of(word);
+      return word.isEmpty() ? Optional.empty() : Optional.of(ZoneId.of(word));
     } catch (DateTimeException e) {
       faults.add(new Fault(ImportOption.ZONE, "must be a time zone, such as Europe/Berlin"));
-      return ZoneOffset.UTC;
+      return Optional.empty();
     }
   }
 

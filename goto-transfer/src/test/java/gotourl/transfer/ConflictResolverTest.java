@@ -23,7 +23,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -202,7 +201,7 @@ class ConflictResolverTest {
             new DomainChoice.Named("DEFAULT"),
             HostOptions.DEFAULT,
             Optional.empty(),
-            ZoneOffset.UTC,
+            Optional.empty(),
             TableOptions.DEFAULT,
             ImportOptions.DEFAULT.site(),
             true),

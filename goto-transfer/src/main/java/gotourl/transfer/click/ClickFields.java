@@ -42,6 +42,7 @@ public final class ClickFields {
   private final ZoneId zone;
   private final ClickBuilder click = Click.at(0, Instant.EPOCH);
   private Optional<Instant> time = Optional.empty();
+  private String timeText = "";
   private String code = "";
   private String domain = "";
   private Optional<Orphan> orphan = Optional.empty();
@@ -57,6 +58,11 @@ public final class ClickFields {
     this.zone = zone;
   }
 
+  /** Returns the time as the source has written it. */
+  public String timeText() {
+    return timeText;
+  }
+
   /** Sets the value of a column. Empty values are ignored. */
   public void set(ClickFileColumn column, String cell) throws InvalidRowException {
     String value =
@@ -69,7 +75,10 @@ public final class ClickFields {
       return;
     }
     switch (column) {
-      case TIME -> time = SourceTime.read(value, zone);
+      case TIME -> {
+        time = SourceTime.read(value, zone);
+        timeText = value;
+      }
       case SHORT_CODE -> code = value;
       case DOMAIN -> domain = value;
       case ORPHAN -> orphan = Optional.of(orphan(value));

@@ -15,9 +15,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,8 @@ final class ClickCsvSource implements Source {
 
   private final InputStream in;
   private final TextOptions options;
+  private final AssumedZone assumedZone = new AssumedZone();
+  private final Queue<Row> warnings = new ArrayDeque<>();
   private @Nullable Table table;
 
   /** The column at each cell index, or empty if that column is ignored. */
@@ -78,6 +82,9 @@ final class ClickCsvSource implements Source {
 
   @Override
   public @Nullable Row next() throws IOException {
+    if (!warnings.isEmpty()) {
+      return warnings.remove();
+    }
     Table rows = table;
     if (rows == null) {
       return begin();
@@ -136,6 +143,9 @@ final class ClickCsvSource implements Source {
           fields.set(columns.get(i).get(), FormulaGuard.off(cells.get(i)));
         }
       }
+      assumedZone
+          .warning(row.place(), fields.timeText(), options, Optional.empty())
+          .ifPresent(warnings::add);
       return new Row.OfClick(row.place(), fields.click(false));
     } catch (InvalidRowException fault) {
       return new Row.UnreadableClick(row.place(), fault.reason());

@@ -10,8 +10,9 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.Source;
 import java.io.IOException;
-import java.time.ZoneId;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -26,17 +27,16 @@ final class ClickLinesSource implements Source {
   static final int LOOKAHEAD_BYTES = MAX_ROW_BYTES + 1;
 
   private final LookaheadBuffer window;
-  private final ZoneId zone;
+  private final TextOptions options;
+  private final AssumedZone assumedZone = new AssumedZone();
+  private final Queue<Row> warnings = new ArrayDeque<>();
   private long line;
-
-  /** An unknown field that has yet to be reported, or an empty string. */
-  private String unread = "";
 
   private boolean hasReported;
 
-  ClickLinesSource(LookaheadBuffer window, ZoneId zone) {
+  ClickLinesSource(LookaheadBuffer window, TextOptions options) {
     this.window = window;
-    this.zone = zone;
+    this.options = options;
   }
 
   /** Returns whether the first line looks like a click, even an invalid one. */
@@ -47,10 +47,8 @@ final class ClickLinesSource implements Source {
 
   @Override
   public @Nullable Row next() throws IOException {
-    if (!unread.isEmpty() && !hasReported) {
-      hasReported = true;
-      return new Row.Warning(
-          place(), "ignored field: " + QuotedText.of(unread), Code.IGNORED_COLUMNS.of(unread));
+    if (!warnings.isEmpty()) {
+      return warnings.remove();
     }
     while (window.has(1)) {
       line++;
@@ -102,7 +100,7 @@ final class ClickLinesSource implements Source {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
       throw new InvalidRowException("not a JSON object");
     }
-    ClickFields fields = new ClickFields(zone);
+    ClickFields fields = new ClickFields(options.zone());
     while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = parser.currentName();
       JsonToken value = parser.nextToken();
@@ -112,13 +110,21 @@ final class ClickLinesSource implements Source {
       } else if (column.isPresent()) {
         throw new InvalidRowException(name + " must not be an array or an object");
       } else {
-        unread = ClickFileColumn.isDerived(name) ? unread : name;
+        if (!hasReported && !name.isEmpty() && !ClickFileColumn.isDerived(name)) {
+          hasReported = true;
+          warnings.add(
+              new Row.Warning(
+                  place(), "ignored field: " + QuotedText.of(name), Code.IGNORED_COLUMNS.of(name)));
+        }
         parser.skipChildren();
       }
     }
     if (parser.nextToken() != null) {
       throw new InvalidRowException("unexpected text after the JSON object");
     }
+    assumedZone
+        .warning(place(), fields.timeText(), options, Optional.empty())
+        .ifPresent(warnings::add);
     return new Row.OfClick(place(), fields.click(false));
   }
 }

@@ -87,7 +87,7 @@ public enum ImportFormat {
     return switch (this) {
       case GOTO ->
           ExportDocument.beginsAt(window) ? new ExportDocument(window) : new ExportSource(window);
-      case CLICKS -> new ClickLinesSource(window, options.zone());
+      case CLICKS -> new ClickLinesSource(window, options);
       case CLICKS_CSV -> new ClickCsvSource(new WindowStream(window), options);
       case GOB -> new GobSource(window);
       case JSON_LINES -> {

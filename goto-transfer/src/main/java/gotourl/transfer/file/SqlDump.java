@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class SqlDump implements Source {
 
   private final InputStream in;
   private final TextOptions options;
+  private final AssumedZone assumedZone = new AssumedZone();
   private final PastVisits visits = new PastVisits();
   private final Queue<Row> ready = new ArrayDeque<>();
   private final ReportedNames skipped = new ReportedNames();
@@ -103,7 +105,7 @@ final class SqlDump implements Source {
     switch (content(row.table())) {
       case YOURLS_LINKS -> {
         hasLinks = true;
-        new YourlsRow(row).addLink(from.zone(), ready);
+        read(row, YourlsColumn.TIMESTAMP, from.options()).addLink(from.options().zone(), ready);
       }
       case YOURLS_VISITS -> addVisit(row);
       case LINKS -> {
@@ -155,16 +157,22 @@ final class SqlDump implements Source {
   /** Starts reading a table, whose column names become its header row. */
   private void open(SqlTable table, long line, SqlRows from, Table body) {
     Queue<TableRow> header = new ArrayDeque<>(List.of(new TableRow(line, table.columns(), "")));
-    links =
-        new TableSource(
-            () -> header.isEmpty() ? body.next() : header.remove(),
-            new TextOptions(options.charset(), from.zone(), options.table(), options.site()));
+    links = new TableSource(() -> header.isEmpty() ? body.next() : header.remove(), from.options());
+  }
+
+  /** Reads a row of YOURLS, and reports if the zone of its time is assumed. */
+  private YourlsRow read(SqlRow row, YourlsColumn time, TextOptions zoned) {
+    YourlsRow read = new YourlsRow(row);
+    assumedZone
+        .warning(at(row.line()), read.value(time), zoned, Optional.empty())
+        .ifPresent(ready::add);
+    return read;
   }
 
   /** Skips visits that follow the links, because the links' totals already include them. */
   private void addVisit(SqlRow row) {
     if (!hasLinks) {
-      ready.add(new YourlsRow(row).visit(options.zone(), visits));
+      ready.add(read(row, YourlsColumn.CLICK_TIME, options).visit(options.zone(), visits));
     } else if (!hasLateVisits) {
       hasLateVisits = true;
       ready.add(

@@ -91,8 +91,8 @@ final class SqlRows {
   private final Map<String, SqlTable> definitions = new HashMap<>();
   private int definitionChars;
 
-  /** The time zone that the database has converted timestamps to. */
-  private ZoneId zone;
+  /** The options, in the time zone that the database has converted timestamps to. */
+  private TextOptions options;
 
   /** The table whose rows are being read, or null between statements. */
   private @Nullable SqlTable table;
@@ -111,7 +111,7 @@ final class SqlRows {
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
     this.isStandard = STANDARD.matcher(FileKind.latin(head)).find();
     this.tokens = new SqlTokens(new TextReader(whole, options), isStandard);
-    this.zone = options.zone();
+    this.options = options;
     this.isWanted = isWanted;
   }
 
@@ -134,8 +134,8 @@ final class SqlRows {
     return TABLES.matcher(FileKind.latin(window.head(LOOKAHEAD_BYTES))).find() && beginsAt(window);
   }
 
-  ZoneId zone() {
-    return zone;
+  TextOptions options() {
+    return options;
   }
 
   /** Returns the tables that the dump has created so far. */
@@ -217,7 +217,7 @@ final class SqlRows {
       if (isZone && tokens.is('=')) {
         tokens.advance();
         if (tokens.kind() == Kind.TEXT) {
-          zone = zoneOf(tokens.text());
+          options = inZone(tokens.text());
         }
       }
     }
@@ -227,11 +227,11 @@ final class SqlRows {
    * Parses a time zone. Keeps the current zone for names that only the database server can resolve,
    * such as SYSTEM.
    */
-  private ZoneId zoneOf(String name) {
+  private TextOptions inZone(String name) {
     try {
-      return ZoneId.of(name);
+      return options.inZone(ZoneId.of(name));
     } catch (DateTimeException e) {
-      return zone;
+      return options;
     }
   }
 

@@ -66,6 +66,7 @@ final class TableSource implements Source {
 
   private final Table table;
   private final TextOptions options;
+  private final AssumedZone assumedZone = new AssumedZone();
 
   private final Optional<NumberedColumns> numbered;
 
@@ -392,6 +393,9 @@ final class TableSource implements Source {
       requireNumberedTarget(row);
       for (Map.Entry<TableColumn, Integer> column : columns) {
         String cell = readCell(row, column, head, link);
+        if (DATES.contains(column.getKey())) {
+          assumedZone.warning(row.place(), cell, options, dates).ifPresent(pending::add);
+        }
         if (column.getKey() == TableColumn.VALID_UNTIL && SourceTime.isDateOnly(cell)) {
           interpretExpiryDate(row, cell, link);
         }

@@ -13,19 +13,28 @@ import java.util.Optional;
  * @param charset the encoding, or empty to detect it
  * @param zone the time zone for times that do not specify one
  * @param site the site that relative targets belong to
+ * @param assumesZone whether the zone is only the default, which the report then mentions
  */
 public record TextOptions(
-    Optional<Charset> charset, ZoneId zone, TableOptions table, TargetSite site) {
+    Optional<Charset> charset,
+    ZoneId zone,
+    TableOptions table,
+    TargetSite site,
+    boolean assumesZone) {
 
   public static final TextOptions DEFAULT = new TextOptions(Optional.empty(), ZoneOffset.UTC);
 
   /** Returns these options for text that has already been converted to UTF-8. */
   TextOptions inUtf8() {
-    return new TextOptions(Optional.of(StandardCharsets.UTF_8), zone, table, site);
+    return new TextOptions(Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone);
+  }
+
+  TextOptions inZone(ZoneId stated) {
+    return new TextOptions(charset, stated, table, site, false);
   }
 
   public TextOptions(Optional<Charset> charset, ZoneId zone, TableOptions table) {
-    this(charset, zone, table, TargetSite.NONE);
+    this(charset, zone, table, TargetSite.NONE, false);
   }
 
   public TextOptions(Optional<Charset> charset, ZoneId zone) {

@@ -58,7 +58,7 @@ final class YourlsRow {
         + Plural.of(columns, "column");
   }
 
-  private String value(YourlsColumn column) {
+  String value(YourlsColumn column) {
     return values.getOrDefault(column, "");
   }
 

@@ -116,6 +116,8 @@ public record Diagnostic(Code code, List<String> values) {
     EXPIRY_START_OF_DAY,
     /** The value is the first expiry date without a time. */
     EXPIRY_END_OF_DAY,
+    /** The value is the first time without a time zone. */
+    ASSUMED_UTC,
     /** The values are the short code and the restrictions that its link loses. */
     MORE_PUBLIC,
     /** The values are the short code and the row's restrictions that its link does not get. */

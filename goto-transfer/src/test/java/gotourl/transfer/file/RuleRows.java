@@ -28,7 +28,7 @@ final class RuleRows {
 
   private static final TextOptions OPTIONS =
       new TextOptions(
-          Optional.empty(), UTC, TableOptions.DEFAULT, new TargetSite("https://site.test"));
+          Optional.empty(), UTC, TableOptions.DEFAULT, new TargetSite("https://site.test"), false);
 
   private RuleRows() {}
 
