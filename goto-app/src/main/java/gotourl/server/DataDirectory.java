@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
+import gotourl.io.EmptyDirectory;
 import gotourl.journal.DirectoryLock;
 import gotourl.replica.ReplicaLocation;
 import gotourl.replica.ReplicaMarker;
@@ -69,8 +70,10 @@ public final class DataDirectory {
 
   /** Returns whether a directory is missing or empty. */
   public static boolean isUnused(Path directory) {
-    String[] files = directory.toFile().list((_, name) -> !name.equals("lost+found"));
-    return files == null ? Files.notExists(directory) : files.length == 0;
+    String[] files = directory.toFile().list();
+    return files == null
+        ? Files.notExists(directory)
+        : EmptyDirectory.firstOther(List.of(files), _ -> false).isEmpty();
   }
 
   /** Opens an empty store in a temporary directory, in place of an unused data directory. */

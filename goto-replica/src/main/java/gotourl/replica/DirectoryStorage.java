@@ -2,6 +2,7 @@ package gotourl.replica;
 
 import gotourl.crypto.Sha256;
 import gotourl.io.AtomicFile;
+import gotourl.io.EmptyDirectory;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.FileDisk;
 import gotourl.journal.Journal;
@@ -16,13 +17,12 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Stores each object as a file. A lock on the directory makes conditional writes atomic. */
 record DirectoryStorage(Path root) implements ObjectStorage {
 
   private static final Pattern OWN_FILE =
-      Pattern.compile("LOCK|lost\\+found|data|states|probe-.*|" + Replica.HEAD + ".*");
+      Pattern.compile("LOCK|data|states|probe-.*|" + Replica.HEAD + ".*");
 
   /**
    * Checks the directory for a replica that is to be written, and creates it if it is missing. Its
@@ -34,18 +34,13 @@ record DirectoryStorage(Path root) implements ObjectStorage {
       throw new IOException("the directory " + parent + " does not exist; create or mount it");
     }
     FileDisk.open(root).close();
-    try (Stream<Path> files = Files.list(root)) {
-      Optional<String> other =
-          files
-              .map(file -> file.getFileName().toString())
-              .filter(OWN_FILE.asMatchPredicate().negate())
-              .findAny();
-      if (other.isPresent() && Files.notExists(root.resolve(Replica.HEAD))) {
-        throw new IOException(
-            "the directory is not a replica and contains other files, such as \""
-                + other.get()
-                + "\"; use a new or empty directory");
-      }
+    Optional<String> other =
+        EmptyDirectory.firstOther(EmptyDirectory.names(root), OWN_FILE.asMatchPredicate());
+    if (other.isPresent() && Files.notExists(root.resolve(Replica.HEAD))) {
+      throw new IOException(
+          "the directory is not a replica and contains other files, such as \""
+              + other.get()
+              + "\"; use a new or empty directory");
     }
   }
 

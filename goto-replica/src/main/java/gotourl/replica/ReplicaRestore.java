@@ -1,5 +1,6 @@
 package gotourl.replica;
 
+import gotourl.io.EmptyDirectory;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.FileDisk;
 import gotourl.journal.IncompleteMarker;
@@ -9,14 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Restores an empty data directory from its replica, before a server opens it. */
 public final class ReplicaRestore {
 
-  /** The files that a data directory may have although it is empty. */
-  private static final Set<String> IGNORED =
-      Set.of(DirectoryLock.NAME, "lost+found", ReplicaMarker.DIRECTORY, "unfinished.tmp");
+  /** Goto's files that a data directory may have although it is empty. */
+  private static final Set<String> OWN_FILES =
+      Set.of(DirectoryLock.NAME, ReplicaMarker.DIRECTORY, "unfinished.tmp");
 
   private ReplicaRestore() {}
 
@@ -67,19 +67,14 @@ public final class ReplicaRestore {
 
   private static void requireEmpty(Path data) throws IOException {
     if (Files.isDirectory(data) && !isInterrupted(data)) {
-      try (Stream<Path> files = Files.list(data)) {
-        Optional<String> other =
-            files
-                .map(file -> file.getFileName().toString())
-                .filter(name -> !IGNORED.contains(name))
-                .findAny();
-        if (other.isPresent()) {
-          throw ReplicaException.refused(
-              data
-                  + " has no links, but contains other files, such as \""
-                  + other.get()
-                  + "\"; restore into a new or empty directory");
-        }
+      Optional<String> other =
+          EmptyDirectory.firstOther(EmptyDirectory.names(data), OWN_FILES::contains);
+      if (other.isPresent()) {
+        throw ReplicaException.refused(
+            data
+                + " has no links, but contains other files, such as \""
+                + other.get()
+                + "\"; restore into a new or empty directory");
       }
     }
   }

@@ -1,11 +1,13 @@
 package gotourl.journal;
 
+import gotourl.io.EmptyDirectory;
 import gotourl.journal.SegmentScan.TornTail;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyDirectory implements Closeable {
 
-  /** The files that an otherwise empty target may contain. */
-  private static final Set<String> IGNORED_FILES =
-      Set.of(DirectoryLock.NAME, "lost+found", IncompleteMarker.FILE);
+  /** Goto's files that an otherwise empty target may contain. */
+  private static final Set<String> OWN_FILES = Set.of(DirectoryLock.NAME, IncompleteMarker.FILE);
 
   /** Temporary files that an interrupted process leaves in a copy. */
   private static final Pattern TEMPORARY_FILE =
@@ -74,13 +75,13 @@ final class CopyDirectory implements Closeable {
   }
 
   private static void requireEmpty(List<String> files) throws CopyRefusedException {
-    for (String file : files) {
-      if (!IGNORED_FILES.contains(file) && !TEMPORARY_FILE.matcher(file).matches()) {
-        throw new CopyRefusedException(
-            "the directory is not a backup and contains other files, such as \""
-                + file
-                + "\"; use a new or empty directory");
-      }
+    Optional<String> other =
+        EmptyDirectory.firstOther(files, TEMPORARY_FILE.asMatchPredicate().or(OWN_FILES::contains));
+    if (other.isPresent()) {
+      throw new CopyRefusedException(
+          "the directory is not a backup and contains other files, such as \""
+              + other.get()
+              + "\"; use a new or empty directory");
     }
   }
 

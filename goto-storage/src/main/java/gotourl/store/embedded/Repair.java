@@ -1,5 +1,6 @@
 package gotourl.store.embedded;
 
+import gotourl.io.EmptyDirectory;
 import gotourl.journal.CopyDetector;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
@@ -14,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -31,9 +33,6 @@ import java.util.stream.Collectors;
  * @param disabled the number of those links that were restored and disabled
  */
 public record Repair(long links, int skipped, int damages, long unreadable, int disabled) {
-
-  /** The names of files that are ignored when checking that the target directory is empty. */
-  private static final Set<String> IGNORED_FILES = Set.of(DirectoryLock.NAME, "lost+found");
 
   /**
    * Creates the repaired copy.
@@ -60,8 +59,12 @@ public record Repair(long links, int skipped, int damages, long unreadable, int 
   public static Repair repair(
       Disk damaged, Disk clean, Consumer<String> findings, RandomGenerator random)
       throws IOException, OpenException {
-    if (!IGNORED_FILES.containsAll(clean.list())) {
-      throw new OpenException("the repaired copy must be written to a new or empty directory");
+    Optional<String> other = EmptyDirectory.firstOther(clean.list(), DirectoryLock.NAME::equals);
+    if (other.isPresent()) {
+      throw new OpenException(
+          "the repaired copy must be written to a new or empty directory, but this one contains \""
+              + other.get()
+              + "\"");
     }
     try (Segments segments = new Segments()) {
       return repair(damaged, segments, clean, findings, random);

@@ -1,5 +1,6 @@
 package gotourl.store.embedded;
 
+import gotourl.io.EmptyDirectory;
 import gotourl.journal.Batch;
 import gotourl.journal.CopyDetector;
 import gotourl.journal.DirectoryLock;
@@ -21,11 +22,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Locks and recovers a data directory, or creates a new store if the directory is empty. */
@@ -35,9 +35,6 @@ public final class StoreOpener {
 
   /** The save queue's size limit, which fits several batches without straining a small heap. */
   private static final long MAX_SAVE_QUEUE_BYTES = 16L << 20;
-
-  /** File names that identify a Goto data directory or an empty file system. */
-  private static final Set<String> OURS = Set.of(DirectoryLock.NAME, "lost+found");
 
   private static final String CLICKS = "clicks";
 
@@ -76,15 +73,15 @@ public final class StoreOpener {
 
   /** Rejects a directory that contains unrelated files, since it was probably chosen by mistake. */
   public static void rejectUnrelatedDirectory(Path directory) throws IOException, OpenException {
-    try (Stream<Path> files = Files.list(directory)) {
-      List<String> names = files.map(file -> file.getFileName().toString()).toList();
-      boolean ours =
-          names.stream().anyMatch(name -> OURS.contains(name) || Journal.isSegment(name));
-      if (!names.isEmpty() && !ours) {
-        throw new OpenException(
-            directory
-                + " is not empty and is not a Goto data directory; choose a new or empty directory");
-      }
+    List<String> names = EmptyDirectory.names(directory);
+    if (names.contains(DirectoryLock.NAME) || names.stream().anyMatch(Journal::isSegment)) {
+      return;
+    }
+    Optional<String> other = EmptyDirectory.firstOther(names, _ -> false);
+    if (other.isPresent()) {
+      throw new OpenException(
+          "%s is not empty and is not a Goto data directory, since it contains \"%s\"; choose a new or empty directory"
+              .formatted(directory, other.get()));
     }
   }
 
