@@ -45,6 +45,10 @@ const CHECKS = {
     'Alle Kurz-URLs führen zu ihrem Link.',
     'Einige Kurzcodes gibt es in der Standarddomain und in der Domain von -host. Benennen Sie die Links der Standarddomain um.',
   ],
+  reload: [
+    'Alle Dateien wurden geladen.',
+    'Eine Datei konnte nicht neu geladen oder geöffnet werden. Details stehen im Log.',
+  ],
   proxy: [
     'Der Reverse-Proxy ist richtig eingerichtet.',
     'Die Einstellungen für den Reverse-Proxy passen nicht zu den eingehenden Anfragen.',

@@ -51,6 +51,7 @@ final class HealthMessages {
       case CertificateReport.CHECK ->
           finding("certificates", check, "All certificates are valid.", sentence(detail));
       case ServerHealth.PROXY -> finding("proxy", check, "", sentence(detail));
+      case ServerHealth.RELOAD -> finding("reload", check, "", sentence(detail));
       case MainHostCheck.CHECK -> finding("host", check, "", sentence(detail));
       case CopyReport.BACKUP -> backup(check);
       case CopyReport.STANDBY -> standby(check);
@@ -162,6 +163,8 @@ final class HealthMessages {
   static String sentence(String text) {
     return text.isEmpty()
         ? ""
-        : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
+        : text.substring(0, 1).toUpperCase(Locale.ROOT)
+            + text.substring(1)
+            + (text.endsWith(".") ? "" : ".");
   }
 }

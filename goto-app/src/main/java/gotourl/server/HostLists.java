@@ -1,41 +1,48 @@
 package gotourl.server;
 
 import gotourl.console.CommandException;
+import gotourl.io.ReloadStatus;
 import gotourl.link.url.HostListReader;
+import gotourl.link.url.HostListReader.Faulty;
 import gotourl.link.url.HostSet;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.WatchedFile.InvalidLineException;
 import gotourl.text.Plural;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Loads the lists of target hosts, and reloads them when they change. */
 public final class HostLists implements AutoCloseable {
 
-  private static final Logger LOG = System.getLogger(HostLists.class.getName());
-
   /** The maximum file size, which is enough for the longest allowed list. */
   private static final long MAX_FILE_BYTES = 48L << 20;
+
+  private static final String BLOCKLIST = "blocklist";
 
   /** The configured files, by the name of their setting. */
   private final Map<String, WatchedFile> files = new LinkedHashMap<>();
 
+  private interface Use {
+
+    /** Applies a list and returns a summary for the log. */
+    String apply(HostSet hosts) throws InvalidLineException;
+  }
+
   private HostLists() {}
 
-  /** Applies the lists to the policy. An invalid file is a startup error. */
+  /** Applies the lists to the policy. A list that is rejected is a startup error. */
   static HostLists open(Optional<Path> blocklist, Optional<Path> allowlist, UrlPolicy policy)
       throws CommandException {
     HostLists lists = new HostLists();
-    lists.add("blocklist", blocklist, in -> block(read(in), policy));
-    lists.add("allowlist", allowlist, in -> allow(read(in), policy));
+    lists.add(BLOCKLIST, blocklist, hosts -> block(hosts, policy));
+    lists.add("allowlist", allowlist, hosts -> allow(hosts, policy));
     return lists;
   }
 
@@ -44,32 +51,40 @@ public final class HostLists implements AutoCloseable {
     add(
         "check-exempt",
         file,
-        in -> {
-          HostSet hosts = read(in);
+        hosts -> {
           checks.accept(hosts);
           return "links to " + Plural.of(hosts.size(), "host") + " are not checked";
         });
   }
 
-  private void add(String name, Optional<Path> file, WatchedFile.Content content)
-      throws CommandException {
+  private void add(String name, Optional<Path> file, Use use) throws CommandException {
     if (file.isPresent()) {
-      files.put(name, WatchedFile.open(file.get(), MAX_FILE_BYTES, content));
+      Path path = file.get();
+      files.put(
+          name, WatchedFile.open(path, MAX_FILE_BYTES, in -> use.apply(read(name, path, in))));
     }
   }
 
-  private static HostSet read(BufferedReader in) throws IOException, InvalidLineException {
-    return switch (HostListReader.read(in)) {
-      case HostListReader.Read(HostSet hosts, var invalid, int count) -> {
-        invalid.ifPresent(first ->
-            LOG.log(
-                Level.WARNING,
-                "a list of hosts has %s; the first is in line %d: %s"
-                    .formatted(Plural.of(count, "invalid name"), first.line(), first.reason())));
+  /**
+   * Reads a list. Only the blocklist skips invalid lines, because the other lists would then stop
+   * or check links that the operator meant to spare. A reload rejects a file in which every line is
+   * invalid, such as an error page.
+   */
+  private HostSet read(String name, Path path, InputStream in)
+      throws IOException, InvalidLineException {
+    return switch (HostListReader.read(in, name.equals(BLOCKLIST))) {
+      case HostListReader.Read(HostSet hosts, List<Faulty> invalid, int count) -> {
+        boolean isReload = files.containsKey(name);
+        if (isReload && hosts.isEmpty() && count > 0) {
+          throw new InvalidLineException(invalid.getFirst().line(), invalid.getFirst().reason());
+        }
+        WatchedFile.warn(
+            path,
+            invalid.stream().map(each -> "line " + each.line() + ": " + each.reason()).toList(),
+            count);
         yield hosts;
       }
-      case HostListReader.Faulty(int line, String reason) ->
-          throw new InvalidLineException(line, reason);
+      case Faulty(int line, String reason) -> throw new InvalidLineException(line, reason);
     };
   }
 
@@ -95,6 +110,10 @@ public final class HostLists implements AutoCloseable {
   /** Reloads each file that has changed and is no longer being written. */
   void poll() {
     files.values().forEach(WatchedFile::poll);
+  }
+
+  Stream<ReloadStatus> reloads() {
+    return files.values().stream().map(WatchedFile::reloads);
   }
 
   List<ReloadOnSignal.Part> reloadable() {

@@ -4,6 +4,7 @@ import gotourl.config.Configuration;
 import gotourl.config.OutboundSettings;
 import gotourl.console.CommandException;
 import gotourl.console.Version;
+import gotourl.io.ReloadStatus;
 import gotourl.link.AutoTitles;
 import gotourl.link.BrokenLinks;
 import gotourl.link.SiteIcons;
@@ -21,6 +22,7 @@ import gotourl.visitor.CountryLookup;
 import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles the outbound client and the features that use it. A feature that is off is null. */
@@ -112,6 +114,11 @@ final class OutboundFeatures implements OutboundSetup {
   @Override
   public CountryLookup countries() {
     return geoip == null ? CountryLookup.UNKNOWN : geoip.countries();
+  }
+
+  @Override
+  public Stream<ReloadStatus> reloads() {
+    return Stream.ofNullable(geoip).map(GeoIpUpdater::reloads);
   }
 
   @Override

@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.config.Configuration;
 import gotourl.config.OutboundSettings;
 import gotourl.console.CommandException;
+import gotourl.io.ReloadStatus;
 import gotourl.link.AutoTitles;
 import gotourl.link.BrokenLinks;
 import gotourl.link.SiteIcons;
@@ -12,6 +13,7 @@ import gotourl.metrics.Metrics;
 import gotourl.visitor.CountryLookup;
 import gotourl.webhook.Webhooks;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The features that send requests to other sites. Each default method describes a server without
@@ -52,6 +54,10 @@ interface OutboundSetup extends AutoCloseable {
   /** Returns the lookup in the database from {@code -geoip-url}. */
   default CountryLookup countries() {
     return CountryLookup.UNKNOWN;
+  }
+
+  default Stream<ReloadStatus> reloads() {
+    return Stream.empty();
   }
 
   default void measure(Metrics metrics) {}

@@ -30,6 +30,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the server from the components of all packages, and closes them in reverse order. */
@@ -162,7 +163,18 @@ public final class ServerAssembly implements AutoCloseable {
                 accessLog,
                 configuration.clicks().isRecorded() ? clicks.rings() : null,
                 certificates.forServer());
-        reporter.include(() -> certificates.report(configuration.base(), http), http::proxyWarning);
+        reporter.include(
+            () -> certificates.report(configuration.base(), http),
+            http::proxyWarning,
+            Stream.of(
+                    hostLists.reloads(),
+                    userScopes.reloads(),
+                    http.reloads(),
+                    outbound.reloads(),
+                    Stream.of(visitorSetup.reloads()),
+                    Stream.ofNullable(accessLog).map(AccessLog::reloads))
+                .flatMap(each -> each)
+                .toList());
         try {
           InetSocketAddress admin =
               Monitoring.serve(

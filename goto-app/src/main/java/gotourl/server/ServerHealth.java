@@ -23,6 +23,7 @@ final class ServerHealth implements Health {
 
   static final String DISK = "disk:free";
   static final String PROXY = "proxy:trust";
+  static final String RELOAD = "files:reload";
 
   private final String version;
   private final Supplier<List<Check>> engine;

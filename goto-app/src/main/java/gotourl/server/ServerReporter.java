@@ -8,6 +8,7 @@ import gotourl.config.EffectiveSetting;
 import gotourl.console.Version;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
+import gotourl.io.ReloadStatus;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
   private volatile Supplier<CertificateReport> certificates;
 
   private volatile Supplier<Optional<String>> proxyWarning = Optional::empty;
+  private volatile List<ReloadStatus> reloads = List.of();
 
   ServerReporter(
       Configuration configuration, StorageEngine engine, ServerClicks clicks, Webhooks webhooks) {
@@ -53,6 +55,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
                   .warning()
                   .ifPresent(text ->
                       checks.add(ServerHealth.check(MainHostCheck.CHECK, Verdict.WARN, text)));
+              failedReloads().ifPresent(checks::add);
               return checks;
             },
             new DiskUsage(directory),
@@ -62,9 +65,21 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
   }
 
   /** Adds the checks that need the HTTP server. */
-  void include(Supplier<CertificateReport> report, Supplier<Optional<String>> warning) {
+  void include(
+      Supplier<CertificateReport> report,
+      Supplier<Optional<String>> warning,
+      List<ReloadStatus> files) {
     certificates = report;
     proxyWarning = warning;
+    reloads = files;
+  }
+
+  /** A failed reload is only a warning, because the file's previous content stays active. */
+  private Optional<Check> failedReloads() {
+    return reloads.stream()
+        .flatMap(each -> each.failure().stream())
+        .reduce((first, second) -> first + "; " + second)
+        .map(text -> ServerHealth.check(ServerHealth.RELOAD, Verdict.WARN, text));
   }
 
   /** Starts the checks that run in the background. */

@@ -1,19 +1,25 @@
 package gotourl.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import gotourl.access.RemoteUsers;
 import gotourl.access.UserScopes;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.http.proxy.TrustedProxies;
+import gotourl.io.ReloadStatus;
 import gotourl.server.WatchedFile.InvalidLineException;
 import gotourl.text.Plural;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reloads the scopes of proxy-authenticated users whenever the {@code -user-scopes} file changes.
@@ -22,9 +28,6 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
 
   /** The maximum file size, which is enough for ten thousand users. */
   private static final long MAX_FILE_BYTES = 1L << 20;
-
-  /** The maximum number of warnings, so that a repeated mistake does not flood the log. */
-  private static final int MAX_WARNINGS = 20;
 
   private static final Logger LOG = System.getLogger(UserScopesFile.class.getName());
 
@@ -56,11 +59,12 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
   }
 
   private static String permit(
-      Path path, BufferedReader in, String separators, RemoteUsers users, SettingsAudit audit)
+      Path path, InputStream in, String separators, RemoteUsers users, SettingsAudit audit)
       throws IOException, InvalidLineException {
-    return switch (UserScopes.read(in, separators)) {
+    BufferedReader text = new BufferedReader(new InputStreamReader(in, UTF_8.newDecoder()));
+    return switch (UserScopes.read(text, separators)) {
       case UserScopes.Valid(UserScopes scopes, List<String> warnings) -> {
-        warn(path, warnings);
+        WatchedFile.warn(path, warnings, warnings.size());
         users.permit(scopes);
         audit.compareScopes(scopes.describe());
         yield Plural.of(scopes.size(), "scope entry", "scope entries") + " for proxy users";
@@ -70,18 +74,13 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
     };
   }
 
-  private static void warn(Path path, List<String> warnings) {
-    warnings.stream()
-        .limit(MAX_WARNINGS)
-        .forEach(warning -> LOG.log(Level.WARNING, path + ", " + warning));
-    if (warnings.size() > MAX_WARNINGS) {
-      LOG.log(Level.WARNING, path + " has " + (warnings.size() - MAX_WARNINGS) + " more warnings");
-    }
-  }
-
   UserScopesFile watch() {
     file.ifPresent(watched -> watched.watch("goto-user-scopes"));
     return this;
+  }
+
+  Stream<ReloadStatus> reloads() {
+    return file.stream().map(WatchedFile::reloads);
   }
 
   /** Returns the SIGHUP action, if a file is configured. */

@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
+import gotourl.io.ReloadStatus;
 import gotourl.io.TemporaryFile;
 import gotourl.visitor.CountryLookup;
 import gotourl.visitor.GeoIpFile;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the GeoIP database, or {@code null} if none is configured
  */
-record VisitorSetup(VisitorFactory visitors, @Nullable GeoIpFile file) {
+record VisitorSetup(VisitorFactory visitors, @Nullable GeoIpFile file, ReloadStatus reloads) {
 
   private static final Logger LOG = System.getLogger("gotourl.cli");
 
@@ -36,7 +37,7 @@ record VisitorSetup(VisitorFactory visitors, @Nullable GeoIpFile file) {
     Path geoip = configuration.geoip();
     GeoIpFile file = geoip == null ? null : open(geoip, configuration);
     CountryLookup countries = file == null ? downloaded : file;
-    return new VisitorSetup(new VisitorFactory(countries, shares), file);
+    return new VisitorSetup(new VisitorFactory(countries, shares), file, new ReloadStatus(LOG));
   }
 
   private static GeoIpFile open(Path geoip, Configuration configuration) throws CommandException {
@@ -88,9 +89,9 @@ record VisitorSetup(VisitorFactory visitors, @Nullable GeoIpFile file) {
     }
     try {
       file.reload();
-      LOG.log(Level.INFO, "reloaded the GeoIP database");
+      reloads.succeeded("reloaded the GeoIP database");
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "-geoip: keeping the previous database: " + e.getMessage());
+      reloads.failed("-geoip: keeping the previous database: " + e.getMessage());
     }
   }
 }

@@ -3,25 +3,27 @@ package gotourl.server;
 import gotourl.concurrent.CriticalThread;
 import gotourl.console.CommandException;
 import gotourl.io.FileStamp;
-import java.io.BufferedReader;
+import gotourl.io.ReloadStatus;
+import gotourl.link.url.HostListReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A text file that is reloaded whenever it changes. If the new content is invalid, the previous
- * content stays active and the reason is logged once.
+ * content stays active, and {@link #reloads} has the reason.
  *
  * <p>{@link #poll} runs periodically. It loads a changed file only after two consecutive checks
  * find it unchanged, because an editor may still be writing it.
@@ -38,9 +40,13 @@ final class WatchedFile implements AutoCloseable {
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+  /** The maximum number of warnings, so that a repeated mistake does not flood the log. */
+  private static final int MAX_WARNINGS = HostListReader.MAX_REPORTED;
+
   private final Path file;
   private final long maxBytes;
   private final Content content;
+  private final ReloadStatus reloads = new ReloadStatus(LOG);
   private Optional<FileStamp> tried;
   private Optional<FileStamp> seen;
   private volatile boolean closed;
@@ -53,7 +59,7 @@ final class WatchedFile implements AutoCloseable {
      *
      * @throws InvalidLineException if the content is invalid, in which case nothing has changed
      */
-    String load(BufferedReader in) throws IOException, InvalidLineException;
+    String load(InputStream in) throws IOException, InvalidLineException;
   }
 
   /** An error in a line of the file. Line numbers start at 1. */
@@ -108,9 +114,25 @@ final class WatchedFile implements AutoCloseable {
   synchronized void reload() {
     tried = FileStamp.of(file);
     try {
-      LOG.log(Level.INFO, "loaded the new list: " + load());
+      reloads.succeeded("loaded the new list: " + load());
     } catch (CommandException mistake) {
-      LOG.log(Level.WARNING, "keeping the previous list: " + mistake.getMessage());
+      reloads.failed("keeping the previous list: " + mistake.getMessage());
+    }
+  }
+
+  ReloadStatus reloads() {
+    return reloads;
+  }
+
+  /**
+   * Logs the first warnings about a file's lines. {@code total} includes any that are not given.
+   */
+  static void warn(Path file, List<String> warnings, int total) {
+    warnings.stream()
+        .limit(MAX_WARNINGS)
+        .forEach(each -> LOG.log(Level.WARNING, file + ", " + each));
+    if (total > MAX_WARNINGS) {
+      LOG.log(Level.WARNING, file + " has " + (total - MAX_WARNINGS) + " more warnings");
     }
   }
 
@@ -119,10 +141,7 @@ final class WatchedFile implements AutoCloseable {
       if (Files.size(file) > maxBytes) {
         throw new CommandException(file + " is larger than " + maxBytes + " bytes");
       }
-      try (BufferedReader in =
-          new BufferedReader(
-              new InputStreamReader(
-                  Files.newInputStream(file), StandardCharsets.UTF_8.newDecoder()))) {
+      try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
         return content.load(in);
       }
     } catch (InvalidLineException e) {

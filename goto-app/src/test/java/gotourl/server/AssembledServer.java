@@ -99,6 +99,11 @@ final class AssembledServer implements AutoCloseable {
     assertThat(created.status()).as(created.text).isEqualTo(201);
   }
 
+  /** Reloads all files, as SIGHUP does. */
+  void reload() {
+    assembly.reloadable().forEach(part -> part.reload().run());
+  }
+
   String health() throws IOException {
     return send(Objects.requireNonNull(assembly.admin()), "GET /-/health", "Host: localhost", "")
         .text;

@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.console.CommandException;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.support.LogLines;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostListsTest {
 
@@ -68,11 +73,11 @@ class HostListsTest {
   }
 
   @Test
-  void anInvalidFileLeavesTheOldListActive() throws Exception {
+  void aFileWithOnlyInvalidLinesLeavesTheOldListActive() throws Exception {
     HostLists list = open();
     for (byte[] bytes :
         new byte[][] {
-          "good.example\nhttp://x/\n".getBytes(StandardCharsets.UTF_8), {(byte) 0xff, '\n'}
+          "http://good.example/\n".getBytes(StandardCharsets.UTF_8), {(byte) 0xff, '\n'}
         }) {
       Files.write(file, bytes);
       list.poll();
@@ -99,20 +104,57 @@ class HostListsTest {
   }
 
   @Test
-  void anInvalidListFailsStartupWithOneLineGivingLocationAndReason() throws IOException {
-    Files.writeString(file, "good.example\n\nevil.example/path\n");
-    assertThatThrownBy(this::open)
-        .isInstanceOf(CommandException.class)
-        .hasMessageContaining(file + ", line 3: ")
-        .hasMessageNotContaining("\n");
+  void aBlocklistSkipsAndReportsEveryInvalidLine() throws Exception {
+    String invalid =
+        "https://spam.example/page\n0.0.0.0 a..b\ncaf\u00e9.example\n" + "a".repeat(5_000);
+    Files.writeString(file, invalid + "\nevil.example # caf\u00e9\n", StandardCharsets.ISO_8859_1);
+
+    try (LogLines log = LogLines.of(WatchedFile.class)) {
+      HostLists list = open();
+      assertThat(policy.permits(EVIL)).isFalse();
+      for (int line = 1; line <= 4; line++) {
+        String place = file + ", line " + line + ": ";
+        assertThat(log.lines()).anyMatch(each -> each.contains(place));
+      }
+
+      Files.writeString(file, invalid + "\nother.example\n", StandardCharsets.ISO_8859_1);
+      list.reloadable().forEach(part -> part.reload().run());
+      assertThat(policy.permits(OTHER)).isFalse();
+    }
+  }
+
+  @Test
+  void aBlocklistWithOnlyInvalidLinesDoesNotPreventTheStart() throws Exception {
+    Files.writeString(file, "http://other.example/\n");
+    open();
+    assertThat(policy.permits(OTHER)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkSelectsTheEncoding(String charset) throws Exception {
+    Files.writeString(file, "\uFEFFevil.example\r\n", Charset.forName(charset));
+    open();
+    assertThat(policy.permits(EVIL)).isFalse();
+  }
+
+  @Test
+  void anInvalidAllowlistFailsStartupWithOneLineGivingLocationAndReason() throws IOException {
+    for (String line : List.of("evil.example/path", "caf\u00e9.example")) {
+      Files.writeString(file, "good.example\n\n" + line, StandardCharsets.ISO_8859_1);
+      assertThatThrownBy(() -> HostLists.open(Optional.empty(), Optional.of(file), policy))
+          .isInstanceOf(CommandException.class)
+          .hasMessageContaining(file + ", line 3: ")
+          .hasMessageNotContaining("\n");
+    }
+  }
+
+  @Test
+  void aMissingListFailsStartup() throws IOException {
     Files.delete(file);
     assertThatThrownBy(this::open)
         .isInstanceOf(CommandException.class)
         .hasMessageContaining("not exist");
-    Files.write(file, new byte[] {(byte) 0xff});
-    assertThatThrownBy(this::open)
-        .isInstanceOf(CommandException.class)
-        .hasMessageContaining("UTF-8");
   }
 
   private HostLists open() throws CommandException {

@@ -250,11 +250,11 @@ class ServeCommandTest {
   }
 
   @Test
-  void anInvalidBlocklistGivesAOneLineError() throws Exception {
-    Files.writeString(dir.resolve("blocked"), "http://example.com/\n");
+  void anInvalidAllowlistGivesAOneLineError() throws Exception {
+    Files.writeString(dir.resolve("allowed"), "http://example.com/\n");
     try (GotoProcess server =
-        GotoProcess.start(dir, "-http", "127.0.0.1:0", "-blocklist", "blocked")) {
-      assertThat(refusal(server)).contains("blocked, line 1: ");
+        GotoProcess.start(dir, "-http", "127.0.0.1:0", "-allowlist", "allowed")) {
+      assertThat(refusal(server)).contains("allowed, line 1: ");
     }
   }
 

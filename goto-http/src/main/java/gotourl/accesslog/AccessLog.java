@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import gotourl.accesslog.RequestRing.Entry;
+import gotourl.io.ReloadStatus;
 import gotourl.text.Plural;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -91,7 +92,7 @@ public final class AccessLog implements AutoCloseable {
   /** Used by the writer thread only. */
   private @Nullable WritableByteChannel channel;
 
-  private boolean failing;
+  private final ReloadStatus reloads = new ReloadStatus(LOG);
 
   /** The number of dropped lines reported so far. Used by the watch thread only. */
   private long droppedLogged;
@@ -124,6 +125,11 @@ public final class AccessLog implements AutoCloseable {
     reopens = true;
   }
 
+  /** Returns the result of opening the file and writing to it. */
+  public ReloadStatus reloads() {
+    return reloads;
+  }
+
   /** Returns the number of lines written. Thread-safe. */
   public long lines() {
     return lines.get();
@@ -138,7 +144,7 @@ public final class AccessLog implements AutoCloseable {
     try {
       while (!closing) {
         if (!writeOnce()) {
-          Thread.sleep(failing ? RETRY : PAUSE);
+          Thread.sleep(reloads.failure().isPresent() ? RETRY : PAUSE);
         }
       }
       while (writeOnce()) {
@@ -181,9 +187,8 @@ public final class AccessLog implements AutoCloseable {
       fail(e);
       return false;
     }
-    if (failing) {
-      failing = false;
-      LOG.log(Level.INFO, "writing to the access log has resumed");
+    if (reloads.failure().isPresent()) {
+      reloads.succeeded("writing to the access log has resumed");
     }
     return true;
   }
@@ -210,9 +215,8 @@ public final class AccessLog implements AutoCloseable {
   }
 
   private void fail(IOException e) {
-    if (!failing) {
-      failing = true;
-      LOG.log(Level.ERROR, "cannot write the access log, so lines are being dropped: " + e);
+    if (reloads.failure().isEmpty()) {
+      reloads.failed("cannot write the access log, so lines are being dropped: " + e);
     }
     closeChannel();
   }

@@ -30,6 +30,7 @@ import gotourl.http.tls.IssuedCertificates;
 import gotourl.http.tls.NettyDefaults;
 import gotourl.http.tls.ServerCertificates;
 import gotourl.http.tls.Tls;
+import gotourl.io.ReloadStatus;
 import gotourl.link.LinkStore;
 import gotourl.link.Shortener;
 import gotourl.link.url.BaseUrl;
@@ -47,6 +48,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP server: accepts connections until it is drained and closed. */
@@ -384,6 +386,10 @@ public final class HttpServer implements AutoCloseable {
     if (certificates instanceof Certificate certificate) {
       certificate.reload(Instant.now());
     }
+  }
+
+  public Stream<ReloadStatus> reloads() {
+    return certificates instanceof Certificate each ? Stream.of(each.reloads()) : Stream.empty();
   }
 
   /** Returns the validity period of each certificate, or an empty list without TLS. */

@@ -86,8 +86,10 @@ class AccessLogTest {
       assertThat(log.writeOnce()).isFalse();
       assertThat(log.writeOnce()).isFalse();
       assertThat(said.lines()).singleElement().asString().contains("cannot write the access log");
+      assertThat(log.reloads().failure()).isPresent();
       Files.createDirectory(dir.resolve("missing"));
       assertThat(log.writeOnce()).isTrue();
+      assertThat(log.reloads().failure()).isEmpty();
       assertThat(said.lines().getLast()).contains("has resumed");
     }
     assertThat(agents("missing/access.log")).containsExactly("a");

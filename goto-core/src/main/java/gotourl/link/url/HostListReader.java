@@ -1,8 +1,16 @@
 package gotourl.link.url;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import gotourl.visitor.IpAddressParser;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,7 +22,10 @@ import java.util.regex.Pattern;
  */
 public final class HostListReader {
 
-  /** The maximum length of a line, which fits any host plus a comment. */
+  /** The number of invalid entries that are described. Further ones are only counted. */
+  public static final int MAX_REPORTED = 20;
+
+  /** The maximum length of a line without its comment. */
   private static final int MAX_LINE_CHARS = 4_096;
 
   private static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -25,13 +36,15 @@ public final class HostListReader {
   private static final Pattern PUNCTUATION = Pattern.compile("[,;\"']");
 
   private final Reader in;
-  private Optional<Faulty> invalid = Optional.empty();
+  private final boolean skipsLines;
+  private final List<Faulty> invalid = new ArrayList<>();
   private int invalidCount;
   private int line;
   private boolean isAfterCarriageReturn;
 
-  private HostListReader(Reader in) {
+  private HostListReader(Reader in, boolean skipsLines) {
     this.in = in;
+    this.skipsLines = skipsLines;
   }
 
   public sealed interface Lines {}
@@ -39,34 +52,44 @@ public final class HostListReader {
   /**
    * The list is usable.
    *
-   * @param invalid the first name that contains a separator or quote, or that was skipped in a
-   *     hosts file. Such files are usually downloaded, so one invalid entry does not reject the
-   *     whole list.
-   * @param invalidCount the number of those names
+   * @param invalid the first entries that were skipped, or that contain a separator or quote. An
+   *     invalid name in a hosts file is always skipped, because such files are usually downloaded.
+   * @param invalidCount the number of all those entries
    */
-  public record Read(HostSet hosts, Optional<Faulty> invalid, int invalidCount) implements Lines {}
+  public record Read(HostSet hosts, List<Faulty> invalid, int invalidCount) implements Lines {}
 
   /** The host list has an error. {@code line} is the line number, starting at 1. */
   public record Faulty(int line, String reason) implements Lines {}
 
-  /** Reads the whole list. This can be slow, so it must not run on an event loop. */
-  public static Lines read(Reader in) throws IOException {
-    return new HostListReader(in).read();
+  /**
+   * Reads the whole list, in UTF-8 unless it has the byte order mark of UTF-16. Malformed bytes
+   * make only their own entry invalid. This can be slow, so it must not run on an event loop.
+   *
+   * @param in a stream that supports {@link InputStream#mark}
+   * @param skipsLines whether an invalid line is skipped instead of rejecting the list
+   */
+  public static Lines read(InputStream in, boolean skipsLines) throws IOException {
+    in.mark(2);
+    int start = in.read() << 8 | in.read();
+    in.reset();
+    Charset charset = start == 0xFEFF || start == 0xFFFE ? UTF_16 : UTF_8;
+    return new HostListReader(new BufferedReader(new InputStreamReader(in, charset)), skipsLines)
+        .read();
   }
 
   private Lines read() throws IOException {
     HostSet hosts = new HostSet();
     StringBuilder text = new StringBuilder();
     while (next(text)) {
-      if (text.length() > MAX_LINE_CHARS) {
-        return new Faulty(line, "The line is too long.");
-      }
-      String entry = withoutComment(text.toString());
-      Optional<List<String>> mapped = namesInHostsLine(entry);
+      boolean isTooLong = text.length() > MAX_LINE_CHARS && text.indexOf("#") < 0;
+      String entry = isTooLong ? text.toString() : withoutComment(text.toString());
+      Optional<List<String>> mapped = isTooLong ? Optional.empty() : namesInHostsLine(entry);
       for (String name : mapped.orElse(entry.isEmpty() ? List.of() : List.of(entry))) {
-        switch (TargetHost.parse(name)) {
+        switch (isTooLong
+            ? new TargetHost.Invalid("The line is too long.")
+            : TargetHost.parse(name)) {
           case TargetHost.Invalid(String reason) -> {
-            if (mapped.isEmpty()) {
+            if (mapped.isEmpty() && !skipsLines) {
               return fault(name, reason);
             }
             report(name, reason);
@@ -86,8 +109,8 @@ public final class HostListReader {
   }
 
   private void report(String name, String reason) {
-    if (invalidCount++ == 0) {
-      invalid = Optional.of(fault(name, reason));
+    if (invalidCount++ < MAX_REPORTED) {
+      invalid.add(fault(name, reason));
     }
   }
 
@@ -121,9 +144,7 @@ public final class HostListReader {
         || name.equalsIgnoreCase("localhost.localdomain");
   }
 
-  /**
-   * Reads the next line, stopping early if it is too long. Returns false at the end of the input.
-   */
+  /** Reads the next line, and cuts it off if it is too long. Returns false at the end. */
   private boolean next(StringBuilder text) throws IOException {
     text.setLength(0);
     line++;
@@ -132,8 +153,8 @@ public final class HostListReader {
       c = in.read();
     }
     boolean hasMore = c >= 0;
-    while (c >= 0 && c != '\n' && c != '\r' && text.length() <= MAX_LINE_CHARS) {
-      if (!text.isEmpty() || c != BYTE_ORDER_MARK) {
+    while (c >= 0 && c != '\n' && c != '\r') {
+      if (text.length() <= MAX_LINE_CHARS && (!text.isEmpty() || c != BYTE_ORDER_MARK)) {
         text.append((char) c);
       }
       c = in.read();

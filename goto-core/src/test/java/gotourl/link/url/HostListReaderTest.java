@@ -1,11 +1,12 @@
 package gotourl.link.url;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.url.HostListReader.Faulty;
 import gotourl.link.url.HostListReader.Lines;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -54,10 +55,11 @@ class HostListReaderTest {
   void aNameWithSeparatorsOrQuotesIsReported() throws IOException {
     for (String line :
         List.of("a.example,b.example", "a.example;", "\"a.example\"", "0.0.0.0 'a.example'")) {
-      assertThat(((HostListReader.Read) read(line)).invalid().map(Faulty::reason))
+      assertThat(((HostListReader.Read) read(line)).invalid())
+          .map(Faulty::reason)
           .as(line)
-          .hasValueSatisfying(
-              reason -> assertThat(reason).contains("a.example", "one host per line"));
+          .singleElement()
+          .satisfies(reason -> assertThat(reason).contains("a.example", "one host per line"));
     }
   }
 
@@ -128,6 +130,6 @@ class HostListReaderTest {
   }
 
   private static Lines read(String text) throws IOException {
-    return HostListReader.read(new StringReader(text));
+    return HostListReader.read(new ByteArrayInputStream(text.getBytes(UTF_8)), false);
   }
 }

@@ -3,6 +3,7 @@ package gotourl.http.tls;
 import gotourl.concurrent.CriticalThread;
 import gotourl.concurrent.StopSignal;
 import gotourl.io.FileStamp;
+import gotourl.io.ReloadStatus;
 import gotourl.json.Timestamp;
 import gotourl.link.SingleLabelHosts;
 import io.netty.buffer.ByteBufAllocator;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The server's certificate, loaded from files and reloaded when they change. Only new connections
- * use a new certificate. If the new files are unusable, the old certificate stays active and the
- * reason is logged once.
+ * use a new certificate. If the new files are unusable, the old certificate stays active, and
+ * {@link #reloads} has the reason.
  *
  * <p>{@link #refresh} must be called every few seconds. It waits until the files are unchanged
  * between two calls, because the certificate and key are written one after the other.
@@ -45,6 +46,7 @@ public final class Certificate implements ServerCertificates {
   private final CertificateFiles files;
   private final String name;
   private final Tls tls;
+  private final ReloadStatus reloads = new ReloadStatus(LOG);
   private final SessionTicketKeys tickets = new SessionTicketKeys();
 
   /** Guards the fields used to create TLS handlers. This lock is never held during file I/O. */
@@ -182,18 +184,21 @@ public final class Certificate implements ServerCertificates {
     load(now);
   }
 
+  public ReloadStatus reloads() {
+    return reloads;
+  }
+
   private void load(Instant now) {
     loaded = Stamps.of(files);
     try {
       TlsIdentity identity = TlsIdentity.read(files);
       Set<String> nextHosts = hosts(identity);
       replace(context(identity), validity(identity), nextHosts);
-      LOG.log(
-          Level.INFO,
+      reloads.succeeded(
           "loaded the new certificate, valid until " + Timestamp.of(identity.validUntil()));
       warn(identity, now);
     } catch (InvalidCertificateException mistake) {
-      LOG.log(Level.WARNING, "keeping the previous certificate: " + mistake.getMessage());
+      reloads.failed("keeping the previous certificate: " + mistake.getMessage());
     }
   }
 

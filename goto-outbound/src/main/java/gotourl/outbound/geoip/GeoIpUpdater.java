@@ -2,6 +2,7 @@ package gotourl.outbound.geoip;
 
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.StopSignal;
+import gotourl.io.ReloadStatus;
 import gotourl.link.url.RequestUrl;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
@@ -47,6 +48,7 @@ public final class GeoIpUpdater implements AutoCloseable {
   private final InstantSource clock;
   private final DownloadedGeoIp database;
   private final Path recordFile;
+  private final ReloadStatus reloads = new ReloadStatus(LOG);
   private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
   private volatile DownloadRecord last;
@@ -71,6 +73,10 @@ public final class GeoIpUpdater implements AutoCloseable {
     return database;
   }
 
+  public ReloadStatus reloads() {
+    return reloads;
+  }
+
   public void start() {
     loop.start(Thread.ofPlatform().daemon().name("goto-geoip").unstarted(this::run));
   }
@@ -91,6 +97,9 @@ public final class GeoIpUpdater implements AutoCloseable {
     }
     try {
       update(urls);
+      if (reloads.failure().isPresent()) {
+        reloads.succeeded("-geoip-url: the database is up to date again");
+      }
       retryDelay = FIRST_RETRY;
       return CHECK_INTERVAL;
     } catch (IOException | RuntimeException e) {
@@ -98,8 +107,7 @@ public final class GeoIpUpdater implements AutoCloseable {
       retryDelay = Collections.min(List.of(wait.multipliedBy(4), LAST_RETRY));
       if (!(e instanceof OutboundException failure
           && failure.kind() == OutboundException.Kind.CANCELLED)) {
-        LOG.log(
-            Level.WARNING,
+        reloads.failed(
             "-geoip-url: cannot update the database from %s, retrying in %d min: %s"
                 .formatted(urls.getFirst(), wait.toMinutes(), e.getMessage()));
       }

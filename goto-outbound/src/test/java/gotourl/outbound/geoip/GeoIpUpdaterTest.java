@@ -74,6 +74,18 @@ class GeoIpUpdaterTest {
   }
 
   @Test
+  void aFailureIsKeptUntilAnUpdateSucceeds() throws IOException {
+    GeoIpUpdater updater = updater("/db");
+    site.on("/db", status(503));
+    updater.updateIfDue();
+    assertThat(updater.reloads().failure().orElseThrow()).contains("status 503");
+
+    site.on("/db", respond(200, database("DE")));
+    updater.updateIfDue();
+    assertThat(updater.reloads().failure()).isEmpty();
+  }
+
+  @Test
   void sendsTheUserAndPasswordOnlyToTheOriginOfTheUrl() throws IOException {
     site.on("/download", status(302, "Location", "/latest"));
     site.on("/latest", status(302, "Location", site.url("store.test", "/db")));
