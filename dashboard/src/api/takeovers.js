@@ -31,12 +31,9 @@ export async function findTakeovers(method, where, { query, body }) {
   }
 }
 
-/**
- * Describes a takeover. The message has its URL and, if the user may see it, the other link's, each before a
- * punctuation mark.
- */
+/** Describes a takeover. The message has its URL and the other link's, each before a punctuation mark. */
 export function describeTakeover(/** @type {Warning} */ { message }) {
-  const [url = '', other] = [...message.matchAll(/https?:\/\/(\S+)[,.]/g)].map(([, text = '']) => decodeURI(text));
+  const [url = '', other = ''] = [...message.matchAll(/https?:\/\/(\S+)[,.]/g)].map(([, text = '']) => decodeURI(text));
   return t.common.takeover.text(url, other);
 }
 

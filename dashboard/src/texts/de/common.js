@@ -24,7 +24,7 @@ export const common = {
     notLoaded: 'Ein Teil des Dashboards konnte nicht geladen werden. Laden Sie die Seite neu.',
     takeover: {
       title: (count) => (count === 1 ? 'Bereits genutzte URL übernehmen?' : 'Bereits genutzte URLs übernehmen?'),
-      text: (url, other) => `${url} öffnet derzeit ${other ? `den Link ${other}` : 'einen anderen Link'}.`,
+      text: (url, other) => `${url} öffnet derzeit den Link ${other}.`,
       consequence:
         'Wenn Sie fortfahren, erreichen diese Besucher stattdessen Ihr Ziel. Andere Schreibweisen funktionieren dann möglicherweise nicht mehr.',
       action: 'Übernehmen',

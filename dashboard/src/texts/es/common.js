@@ -26,7 +26,7 @@ export const common = {
     notLoaded: 'No se ha podido cargar una parte del panel de control. Vuelve a cargar la página.',
     takeover: {
       title: (n) => (n === 1 ? '¿Ocupar una URL que ya está en uso?' : '¿Ocupar varias URL que ya están en uso?'),
-      text: (url, other) => `${url} abre actualmente ${other ? `el enlace ${other}` : 'otro enlace'}.`,
+      text: (url, other) => `${url} abre actualmente el enlace ${other}.`,
       consequence:
         'Si continúas, esos visitantes llegarán a tu destino, y puede que otras formas de escribirla dejen de funcionar.',
       action: 'Ocupar',

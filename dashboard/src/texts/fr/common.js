@@ -26,7 +26,7 @@ export const common = {
     notLoaded: 'Une partie du tableau de bord n’a pas pu être chargée. Actualisez la page.',
     takeover: {
       title: (n) => (n === 1 ? 'Reprendre une URL déjà utilisée ?' : 'Reprendre des URL déjà utilisées ?'),
-      text: (url, other) => `${url} ouvre actuellement ${other ? `le lien ${other}` : 'un autre lien'}.`,
+      text: (url, other) => `${url} ouvre actuellement le lien ${other}.`,
       consequence:
         'Si vous continuez, ces visiteurs arriveront sur votre destination, et d’autres orthographes pourraient ne plus fonctionner.',
       action: 'Reprendre',

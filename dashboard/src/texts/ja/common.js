@@ -24,7 +24,7 @@ export const common = {
     notLoaded: 'ダッシュボードの一部を読み込めませんでした。ページを再読み込みしてください。',
     takeover: {
       title: (_count) => '使用中のURLを引き継ぎますか？',
-      text: (url, other) => `${url} は現在、${other ? `リンク ${other} ` : '別のリンク'}を開きます。`,
+      text: (url, other) => `${url} は現在、リンク ${other} を開きます。`,
       consequence:
         '続行すると、これらの訪問者は新しいリンク先に移動します。別の表記のURLが使えなくなる場合があります。',
       action: '引き継ぐ',

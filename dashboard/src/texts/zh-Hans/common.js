@@ -23,7 +23,7 @@ export const common = {
     notLoaded: '管理面板的部分内容加载失败，请刷新页面。',
     takeover: {
       title: (_count) => '要接管已在使用的网址吗？',
-      text: (url, other) => `${url} 目前打开的是${other ? `链接 ${other}` : '另一个链接'}。`,
+      text: (url, other) => `${url} 目前打开的是链接 ${other}。`,
       consequence: '如果继续，这些访客将改为跳转到您的目标网址，其他拼写形式可能会失效。',
       action: '接管',
     },

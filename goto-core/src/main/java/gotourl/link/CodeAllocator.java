@@ -187,8 +187,7 @@ final class CodeAllocator {
         }
         case Taken _, Reserved _ -> {
           hasCollided = true;
-          // All codes with a prefix are taken if a hidden link forwards the paths below it.
-          skip(format.prefix().isEmpty() ? new NoFreeCode() : outcome);
+          skip();
         }
         default -> result.complete(outcome);
       }
@@ -222,7 +221,7 @@ final class CodeAllocator {
           add(key);
           return;
         }
-        skip(new NoFreeCode());
+        skip();
       }
     }
 
@@ -260,10 +259,10 @@ final class CodeAllocator {
               });
     }
 
-    private void skip(Shortened failure) {
+    private void skip() {
       skips++;
       if (skips > MAX_SKIPS) {
-        result.complete(failure);
+        result.complete(new NoFreeCode());
       }
     }
 

@@ -105,8 +105,11 @@ public record Takeover(NamedDomain domain, String code, boolean isBelow, Match v
     return Optional.empty();
   }
 
-  /** Finds a URL of a link with a longer code that the write takes over by forwarding paths. */
-  static Optional<Takeover> ofLongerCode(
+  /**
+   * Finds a URL that the write takes over from another code of the default domain. The domain's own
+   * lenient matches come first, so this includes the code at the end of a sentence.
+   */
+  static Optional<Takeover> ofBorrowedCode(
       PlannedWrite write, String code, NamedDomain domain, Predicate<Takeover> counts) {
     return Stream.concat(
             Stream.of(compare(write, domain, code + ".", PathSuffix.NONE)),

@@ -1,13 +1,18 @@
 package gotourl.link;
 
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.GeneratedCodes;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -26,6 +31,9 @@ record TakeoverSearch(LinkStore store, BaseUrl base, LinkFilter visible) {
    * The limit on hidden links with longer codes that are checked. The first nearly always decides.
    */
   private static final int MAX_LONGER_CODES = 16;
+
+  /** Keeps the rows of a bulk request from filling the store's search queue. */
+  private static final Semaphore SEARCHES = new Semaphore(2, true);
 
   private record Hidden(LinkFilter visible) implements LinkFilter.Condition {
     @Override
@@ -55,9 +63,40 @@ record TakeoverSearch(LinkStore store, BaseUrl base, LinkFilter visible) {
     return serving(write, key)
         .anyMatch(domain ->
             Takeover.find(write, key.code(), domain, isHidden).isPresent()
-                || longerCodes(write, key).stream()
-                    .anyMatch(
-                        code -> Takeover.ofLongerCode(write, code, domain, isHidden).isPresent()));
+                || borrowedCodes(write, key)
+                    .anyMatch(code ->
+                        Takeover.ofBorrowedCode(write, code, domain, isHidden).isPresent()));
+  }
+
+  /**
+   * Returns the codes of the default domain that a code may hide, although no lookup of it finds
+   * them.
+   */
+  private Stream<String> borrowedCodes(PlannedWrite write, LinkKey key) {
+    if (!DomainRules.borrows(write.domains(), key.domain(), base)) {
+      return Stream.empty();
+    }
+    Generator state = store.generator();
+    GeneratedCodes generated =
+        new GeneratedCodes(
+            new CodeGenerator(state.secret(), store.domain().foldsCase()),
+            state.next()::get,
+            store::nextNumber);
+    String bare =
+        write.domains().ignoresSeparators(key.domain())
+            ? SeparatorRules.canonical(key).code()
+            : key.code();
+    List<String> longer = write.after().settings().takesPaths() ? longerCodes(key) : List.of();
+    return Stream.of(List.of(bare), generated.inAnyCase(bare), longer).flatMap(List::stream);
+  }
+
+  /** Returns whether any domain serves the links of the default domain. Does not block. */
+  boolean hasBorrowers() {
+    return borrowers(store.domains().current()).findAny().isPresent();
+  }
+
+  private Stream<NamedDomain> borrowers(DomainList domains) {
+    return domains.all().stream().filter(each -> DomainRules.borrows(domains, each.number(), base));
   }
 
   private static Predicate<Takeover> losing(Predicate<Link> links) {
@@ -66,32 +105,31 @@ record TakeoverSearch(LinkStore store, BaseUrl base, LinkFilter visible) {
 
   private Stream<NamedDomain> serving(PlannedWrite write, LinkKey key) {
     Stream<NamedDomain> borrowers =
-        key.domain() == DomainKey.DEFAULT_NUMBER
-            ? write.domains().all().stream()
-                .filter(each -> DomainRules.borrows(write.domains(), each.number(), base))
-            : Stream.empty();
+        key.domain() == DomainKey.DEFAULT_NUMBER ? borrowers(write.domains()) : Stream.empty();
     return Stream.concat(write.domains().of(key.domain()).stream(), borrowers);
   }
 
-  /** Returns the hidden codes of the default domain below a code of a domain that serves them. */
-  private List<String> longerCodes(PlannedWrite write, LinkKey key) {
-    if (!write.after().settings().takesPaths()
-        || !DomainRules.borrows(write.domains(), key.domain(), base)) {
-      return List.of();
-    }
+  /** Returns the hidden codes of the default domain that are below this one. */
+  private List<String> longerCodes(LinkKey key) {
     LinkFilter below =
         LinkFilter.of(
             new LinkFilter.OfDomain(DomainKey.DEFAULT_NUMBER),
             new LinkFilter.WithPrefix(key.code() + "/"),
             new Hidden(visible));
     List<String> codes = new ArrayList<>();
-    Optional<LinkStore.Unlisted> failed =
-        new LinkWalk(store::list, below)
-            .withOtherCodes()
-            .pageSize(MAX_LONGER_CODES)
-            .forEach(() -> codes.size() >= MAX_LONGER_CODES, link -> codes.add(link.key().code()));
-    if (failed.isPresent()) {
-      throw new UnreachableException(failed.get().reason().message(), failed.get().retryAfter());
+    SEARCHES.acquireUninterruptibly();
+    try {
+      Optional<LinkStore.Unlisted> failed =
+          new LinkWalk(store::list, below)
+              .withOtherCodes()
+              .pageSize(MAX_LONGER_CODES)
+              .forEach(
+                  () -> codes.size() >= MAX_LONGER_CODES, link -> codes.add(link.key().code()));
+      if (failed.isPresent()) {
+        throw new UnreachableException(failed.get().reason().message(), failed.get().retryAfter());
+      }
+    } finally {
+      SEARCHES.release();
     }
     return codes;
   }

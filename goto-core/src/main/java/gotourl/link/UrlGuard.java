@@ -10,6 +10,7 @@ import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.Shortened;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
@@ -82,13 +83,15 @@ public final class UrlGuard {
    * Guards the creation of a link. Its target cannot be on this server, so it cannot close a loop.
    *
    * @param code the custom code as the caller sent it, or empty for a generated one
+   * @param prefix the prefix of a generated code
    */
   public CompletionStage<Shortened> create(
       DomainKey domain,
       String code,
+      String prefix,
       LinkContent content,
       Supplier<CompletionStage<Shortened>> save) {
-    if (code.isEmpty() && content.metadata().aliases().isEmpty() && !isDryRun) {
+    if (code.isEmpty() && prefix.isEmpty() && content.metadata().aliases().isEmpty() && !isDryRun) {
       return save.get();
     }
     LinkKey key = LinkKey.ofStored(domain, "");
@@ -102,7 +105,7 @@ public final class UrlGuard {
     }
     Link link = unsaved(key, content);
     // On the caller's thread, the links of a bulk request are queued in order.
-    return Blocking.startIf(mayBlock(link), () -> checkNew(link))
+    return Blocking.startIf(mayBlock(), () -> checkNew(link, prefix))
         .thenCompose(verdict -> {
           if (verdict.refusal.isPresent()) {
             return completedFuture((Shortened) verdict.refusal.get());
@@ -113,11 +116,14 @@ public final class UrlGuard {
         });
   }
 
-  /** Returns whether the check may wait for a database, the index of spellings, or a search. */
-  private boolean mayBlock(Link link) {
+  /**
+   * Returns whether the check may wait for a database, the index of spellings, or the checks of
+   * other domains.
+   */
+  private boolean mayBlock() {
     CompletableFuture<Boolean> indexed = store.hasIndexedSpellings().toCompletableFuture();
     boolean isIndexed = indexed.state() == Future.State.SUCCESS && indexed.resultNow();
-    return !store.isLocal() || !isIndexed || (!visible.isEmpty() && link.settings().takesPaths());
+    return !store.isLocal() || !isIndexed || (!visible.isEmpty() && takeovers.hasBorrowers());
   }
 
   /**
@@ -130,17 +136,30 @@ public final class UrlGuard {
       return save.get();
     }
     Link link = unsaved(key, content);
-    return Blocking.start(
-            () -> takeovers.takesFromHiddenLink(plan(Optional.empty(), link, List.of(key)), key))
+    return Blocking.start(() -> takesFromHiddenLink(link))
         .thenApply(takes -> Optional.<Shortened>of(new LinkStore.Taken(link)).filter(_ -> takes))
         .exceptionally(failure -> Optional.of(Unsaved.unreachable(failure)))
         .thenCompose(refusal -> refusal.isPresent() ? completedFuture(refusal.get()) : save.get());
   }
 
-  private Verdict checkNew(Link link) {
+  private Verdict checkNew(Link link, String prefix) {
     List<LinkKey> keys = link.allKeys().filter(each -> !each.code().isEmpty()).toList();
     PlannedWrite write = plan(Optional.empty(), link, keys);
-    return check(write, keys, () -> conflict(write, keys));
+    return check(write, keys, () -> conflict(write, keys).or(() -> hiddenPrefix(link, prefix)));
+  }
+
+  /** Refuses a prefix below which a hidden link forwards all paths, by trying one long code. */
+  private Optional<Edited> hiddenPrefix(Link link, String prefix) {
+    LinkKey sample = link.key().withCode(prefix + "0".repeat(CodeGenerator.MAX_LENGTH));
+    return !prefix.isEmpty() && takesFromHiddenLink(link.withKey(sample))
+        ? Optional.of(new LinkStore.Taken(link.withKey(sample.withCode(prefix))))
+        : Optional.empty();
+  }
+
+  private boolean takesFromHiddenLink(Link link) {
+    return !visible.isEmpty()
+        && takeovers.takesFromHiddenLink(
+            plan(Optional.empty(), link, List.of(link.key())), link.key());
   }
 
   /** Guards the creation of a link without settings in the default domain. */
@@ -149,7 +168,7 @@ public final class UrlGuard {
     LinkContent content =
         DomainRules.withDefaultExtraPath(
             store.domains().current(), store.domain(), LinkContent.to(target), List.of(code));
-    return create(store.domain(), code, content, save);
+    return create(store.domain(), code, "", content, save);
   }
 
   /** Guards an edit. {@code after} has the new key and content. */
@@ -169,7 +188,8 @@ public final class UrlGuard {
       return checkEdit(before, after, List.of());
     }
     // An alias or previous code has no target of its own, so only its return is checked.
-    if (before.isActiveAlias() || !after.isActiveAlias()) {
+    boolean leavesTrash = before.settings().trashed() && !after.settings().trashed();
+    if (!leavesTrash && (before.isActiveAlias() || !after.isActiveAlias())) {
       return Verdict.ALLOWED;
     }
     Link link = LinkWithCodes.linkOf(before, awaiting(store::findLatest));

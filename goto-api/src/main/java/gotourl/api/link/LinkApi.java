@@ -246,7 +246,7 @@ public final class LinkApi {
       linkChange("POST", LINK + "/restore", "unbinLink", "Restore a link from the trash")
           .describe("This has no effect if the link is not in the trash.")
           .returns(200, "Link", ETAG, WARNING)
-          .problems(Problem.REFUSED)
+          .problems(Problem.REFUSED, Problem.CODE_TAKEN)
           .handler((api, call) -> api.link.restoreFromTrash(call));
       route("POST", "/changes", "changeLinks", "Update or delete many links")
           .describe(
@@ -295,7 +295,7 @@ public final class LinkApi {
               password, the response has the warning more-public.\
               """)
           .returns(200, "Link", ETAG, WARNING)
-          .problems(Problem.REFUSED)
+          .problems(Problem.REFUSED, Problem.CODE_TAKEN)
           .handler((api, call) -> api.versions.restore(call));
       linkChange("POST", LINK + "/broken/dismissal", "dismissBrokenMark", "Dismiss a broken mark")
           .describe(

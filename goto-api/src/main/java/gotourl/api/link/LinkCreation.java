@@ -128,6 +128,7 @@ final class LinkCreation {
     return guard.create(
         domain,
         Objects.requireNonNullElse(input.code, ""),
+        input.format().prefix(),
         content,
         () -> access.create(domain, content, input.code, input.format(), request.options));
   }

@@ -1,5 +1,7 @@
 package gotourl.link.code;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 
@@ -56,6 +58,26 @@ public final class GeneratedCodes {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns the generated codes that differ from this one at most in the case of their generated
+   * part.
+   */
+  public List<String> inAnyCase(String code) {
+    List<String> spellings = new ArrayList<>(List.of(code));
+    for (int at = Math.max(0, code.length() - CodeGenerator.MAX_LENGTH); at < code.length(); at++) {
+      char letter = code.charAt(at);
+      if (letter < 0x80 && Character.isLetter(letter)) {
+        for (String spelling : List.copyOf(spellings)) {
+          spellings.add(
+              spelling.substring(0, at)
+                  + (char) (letter ^ ('a' - 'A'))
+                  + spelling.substring(at + 1));
+        }
+      }
+    }
+    return spellings.stream().filter(this::isGenerated).toList();
   }
 
   private boolean hasGenerated(int sequence) {

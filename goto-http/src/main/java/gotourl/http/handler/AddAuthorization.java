@@ -154,17 +154,23 @@ final class AddAuthorization {
 
   /** Returns the user who adds a link although no API key is needed, so that they own it. */
   Optional<Credential> user(Request request) {
-    return identify(request)
+    return identify(request, request.header(HttpHeaderNames.AUTHORIZATION))
         .filter(who -> access(who).user().isUser() && CreationAuthorization.mayCreate(who));
   }
 
   /** Returns the valid API key or session of a request that needs neither. */
   Optional<Credential> identify(Request request) {
+    String secret = Form.secret(request);
+    return identify(
+        request,
+        secret.isEmpty() ? request.header(HttpHeaderNames.AUTHORIZATION) : "Bearer " + secret);
+  }
+
+  private Optional<Credential> identify(Request request, String header) {
     if (authorization == null || cookies == null) {
       return Optional.empty();
     }
     boolean isPost = HttpMethod.POST.equals(request.method());
-    String header = request.header(HttpHeaderNames.AUTHORIZATION);
     String session = isPost ? cookies.token(request) : "";
     Optional<RemoteUser> proxyUser = isPost ? cookies.user(request) : Optional.empty();
     return header.isEmpty() && session.isEmpty() && proxyUser.isEmpty()

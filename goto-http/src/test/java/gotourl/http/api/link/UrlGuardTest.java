@@ -18,6 +18,7 @@ import gotourl.support.Keys;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -200,6 +201,7 @@ class UrlGuardTest {
           shop.example | 'shortCode': 'mine'                        | 409
           shop.example | 'shortCode': 'team'                        | 201
           shop.example | 'shortCode': 'team', 'extraPath': 'append' | 409
+          shop.example | 'shortCode': 'do-cs'                       | 409
           shop.example | 'codePrefix': 'docs/'                      | 409
           shop.example | 'codePrefix': 'mine/'                      | 201
           """)
@@ -209,8 +211,42 @@ class UrlGuardTest {
     ApiClient limited =
         new ApiClient(server, secrets.ofDomains(Set.of(domain), Scope.READ, Scope.CREATE));
 
-    assertThat(limited.post(link("'domain': '%s', %s".formatted(domain, fields))).status())
-        .isEqualTo(status);
+    String body = link("'domain': '%s', %s".formatted(domain, fields));
+
+    assertThat(limited.send("POST", LINKS + "?dryRun=true", body, JSON).status())
+        .isEqualTo(status == 201 ? 204 : status);
+    assertThat(limited.post(body).status()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aGeneratedCodeIsProtectedOnTheDomainsThatServeIt(boolean isCaseSensitive)
+      throws IOException {
+    String domain = "{'name': 'b.example', 'useDefaultLinks': true, 'caseSensitive': %s}";
+    api.send("POST", "/-/api/v1/domains", json(domain.formatted(isCaseSensitive)), JSON);
+    String code =
+        create("", "'codeLength': 10")
+            .header("Location")
+            .replaceFirst(".*/", "")
+            .toUpperCase(Locale.ROOT);
+    ApiClient limited =
+        new ApiClient(server, secrets.ofDomains(Set.of("b.example"), Scope.READ, Scope.CREATE));
+
+    assertThat(
+            limited.post(link("'domain': 'b.example', 'shortCode': '%s'".formatted(code))).status())
+        .isEqualTo(409);
+  }
+
+  @Test
+  void aDisabledAliasCannotReturnFromTheTrashOverAHiddenLink() throws IOException {
+    ApiClient tagged =
+        new ApiClient(server, secrets.ofTags(Set.of("t"), Scope.READ, Scope.CREATE, Scope.WRITE));
+    tagged.post(link("'tags': ['t'], 'aliases': ['menu']"));
+    tagged.patch(LINKS + "/menu", json("{'enabled': false}"));
+    tagged.delete(LINKS + "/menu");
+    create("", "'shortCode': 'Menu'");
+
+    assertThat(tagged.send("POST", LINKS + "/menu/restore", "").status()).isEqualTo(409);
   }
 
   @Test
