@@ -22,7 +22,9 @@ public record LinkCount(LinkService links, Consumer<PendingPage> searches) {
   /** Returns a page that has only a total, or the failure. */
   public Listed of(LinkFilter filter) {
     if (!filter.has(PrimaryCode.class)) {
-      return filter.has(TextFilter.class) ? withMatchingCodes(filter) : stored(filter);
+      return filter.has(TextFilter.class) || links.countsHiddenAliases()
+          ? withMatchingCodes(filter)
+          : stored(filter);
     }
     // The stores count these two selections without reading links, but include all codes.
     LinkFilter records = filter.without(PrimaryCode.class);
@@ -35,9 +37,11 @@ public record LinkCount(LinkService links, Consumer<PendingPage> searches) {
     return count.isPresent() ? Page.of(new Total(count.get(), true)) : stored(filter);
   }
 
-  /** Reads the matching aliases and previous codes, whose stored targets may be out of date. */
+  /**
+   * Reads the matching aliases and previous codes, which may be hidden or have outdated targets.
+   */
   private Listed withMatchingCodes(LinkFilter filter) {
-    Listed listed = stored(filter.and(LinkFilter.PRIMARY_CODES));
+    Listed listed = of(filter.and(LinkFilter.PRIMARY_CODES));
     if (!(listed instanceof Page page)) {
       return listed;
     }
