@@ -5,6 +5,7 @@ import static gotourl.webhook.WebhookBench.join;
 import static gotourl.webhook.WebhookBench.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -12,6 +13,8 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkWrites;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
+import gotourl.link.code.LinkKey;
+import gotourl.link.domain.Fallbacks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.webhook.FakeReceiver.Request;
@@ -161,6 +164,45 @@ class LinkEventsTest {
     }
     bench.add("a");
     assertThat(bench.deliver()).extracting(Request::path).containsExactly("/DEFAULT");
+  }
+
+  @Test
+  void aDomainFilterHidesOtherDomainsWhenALinkMoves() throws IOException {
+    var saved =
+        (Domains.Saved) join(bench.store.domains().create("b.example", false, Fallbacks.NONE));
+    Link link = bench.add("old");
+    bench.subscribe(settings("/all"));
+    for (String domain : List.of("DEFAULT", "b.example")) {
+      bench.subscribe(
+          new WebhookSettings(
+              "https://receiver.example/" + domain,
+              "",
+              WebhookEventType.DEFAULTS,
+              Set.of(domain),
+              Set.of(),
+              true));
+    }
+    LinkKey key = LinkKey.ofStored(saved.domain().domain(), "new");
+    LinkContent content =
+        LinkContent.to("https://example.org/new")
+            .withMetadata(
+                LinkMetadata.EMPTY.withPreviousCodes(List.of(key.referenceTo(link.key()))));
+    join(bench.links().move(link.key(), link.version(), key, content, true));
+    join(bench.links().purge(key, LinkStore.ANY_VERSION));
+
+    Map<String, List<Request>> requests =
+        bench.deliver().stream().collect(Collectors.groupingBy(Request::path));
+    assertThat(requests.get("/all"))
+        .hasSize(2)
+        .allSatisfy(request -> assertThat(request.body()).contains("DEFAULT:old", "b.example/new"));
+    assertThat(requests.get("/b.example"))
+        .allSatisfy(request -> assertThat(request.body()).doesNotContain("old", "go.example"))
+        .extracting(Request::summary)
+        .containsExactlyInAnyOrder("link.updated new", "link.deleted new");
+    assertThat(requests.get("/DEFAULT"))
+        .allSatisfy(request -> assertThat(request.body()).doesNotContain("new", "b.example"))
+        .extracting(Request::summary)
+        .containsExactly("link.deleted old");
   }
 
   @Test

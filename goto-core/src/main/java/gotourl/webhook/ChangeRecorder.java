@@ -12,7 +12,7 @@ import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -49,7 +49,7 @@ final class ChangeRecorder {
         content.footprint(),
         write,
         (_, outcome) ->
-            outcome instanceof LinkStore.Saved(Link link) ? events.created(link) : Optional.empty(),
+            outcome instanceof LinkStore.Saved(Link link) ? events.created(link) : List.of(),
         unsaved -> unsaved);
   }
 
@@ -74,7 +74,7 @@ final class ChangeRecorder {
                     (intent, outcome) ->
                         outcome instanceof LinkStore.Saved(Link link)
                             ? events.changed(((Intent.Change) intent).before(), link)
-                            : Optional.empty(),
+                            : List.of(),
                     refused));
   }
 
@@ -92,7 +92,7 @@ final class ChangeRecorder {
                 (intent, outcome) ->
                     outcome instanceof LinkStore.Deleted(Link last, _)
                         ? events.deleted(events.snapshot(last), ((Intent.Deletion) intent).time())
-                        : Optional.empty(),
+                        : List.of(),
                 unsaved -> unsaved));
   }
 
@@ -115,7 +115,7 @@ final class ChangeRecorder {
       Supplier<Intent> intent,
       int heldBytes,
       Supplier<CompletionStage<O>> write,
-      BiFunction<Intent, O, Optional<WebhookEvent>> event,
+      BiFunction<Intent, O, List<WebhookEvent>> event,
       Function<Unsaved, O> refused) {
     return log.begin(intent, heldBytes)
         .<CompletionStage<O>>handle((ticket, failure) ->
@@ -128,7 +128,7 @@ final class ChangeRecorder {
   private <O> CompletionStage<O> save(
       EventLog.Ticket ticket,
       Supplier<CompletionStage<O>> write,
-      BiFunction<Intent, O, Optional<WebhookEvent>> event) {
+      BiFunction<Intent, O, List<WebhookEvent>> event) {
     return completedFuture(ticket)
         .thenCompose(_ -> write.get())
         .whenComplete((_, failure) -> {
@@ -146,10 +146,12 @@ final class ChangeRecorder {
         });
   }
 
-  /** Finds the event of an unconfirmed write. Settling keeps the write from applying afterwards. */
-  private Optional<WebhookEvent> settle(EventLog.Ticket ticket, Unsaved unsaved) {
+  /**
+   * Finds the events of an unconfirmed write. Settling keeps the write from applying afterwards.
+   */
+  private List<WebhookEvent> settle(EventLog.Ticket ticket, Unsaved unsaved) {
     boolean mayBeApplied = unsaved.write().map(write -> await(write.settle())).orElse(true);
-    return mayBeApplied ? events.resolve(ticket.intent()) : Optional.empty();
+    return mayBeApplied ? events.resolve(ticket.intent()) : List.of();
   }
 
   private static Unsaved unsaved(Throwable failure) {

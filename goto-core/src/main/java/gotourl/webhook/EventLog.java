@@ -77,14 +77,14 @@ final class EventLog implements AutoCloseable {
   /** A change whose intent is in the log. */
   record Ticket(long number, Intent intent, int footprint) {}
 
-  /** A record that is created on the log's thread, because that is too slow for the caller's. */
+  /** Records that are created on the log's thread, because that is too slow for the caller's. */
   private record Entry(
-      Supplier<EventRecord> record, boolean sync, CompletableFuture<EventRecord> written) {}
+      Supplier<List<EventRecord>> records, boolean sync, CompletableFuture<EventRecord> written) {}
 
   @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
   private record Encoded(Entry entry, EventRecord record, byte[] bytes) {}
 
-  private record Unfinished(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {}
+  private record Unfinished(Ticket ticket, Supplier<List<WebhookEvent>> outcome) {}
 
   private final WebhookStore store;
   private final InstantSource clock;
@@ -134,7 +134,7 @@ final class EventLog implements AutoCloseable {
       wasBusy.set(true);
     }
     long number = numbers.incrementAndGet();
-    return append(intents, () -> new EventRecord.Begun(number, intent.get()), true)
+    return append(intents, () -> List.of(new EventRecord.Begun(number, intent.get())), true)
         .whenComplete((_, failed) -> {
           if (failed != null) {
             stopSaving(number);
@@ -145,11 +145,11 @@ final class EventLog implements AutoCloseable {
   }
 
   /** Records the outcome of a change. The stage never fails, because a failure is retried later. */
-  CompletionStage<Void> finish(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {
+  CompletionStage<Void> finish(Ticket ticket, Supplier<List<WebhookEvent>> outcome) {
     stopSaving(ticket.number);
     // An import's result cannot be derived from the stored links.
     boolean sync = ticket.intent instanceof Intent.Fallback;
-    return append(outcomes, () -> new EventRecord.Finished(ticket.number, outcome.get()), sync)
+    return append(outcomes, () -> finishing(ticket.number, outcome.get()), sync)
         .<@Nullable Throwable>handle((_, failed) -> failed)
         .thenAccept(failed -> {
           if (failed == null) {
@@ -158,6 +158,16 @@ final class EventLog implements AutoCloseable {
             finishLater(ticket, outcome);
           }
         });
+  }
+
+  /** Only the last record finishes the intent, so that a crash before it repeats all events. */
+  private static List<EventRecord> finishing(long intent, List<WebhookEvent> events) {
+    List<EventRecord> records = new ArrayList<>();
+    for (WebhookEvent event : events) {
+      long number = records.size() == events.size() - 1 ? intent : EventRecord.NO_INTENT;
+      records.add(new EventRecord.Finished(number, Optional.of(event)));
+    }
+    return events.isEmpty() ? List.of(new EventRecord.Finished(intent, Optional.empty())) : records;
   }
 
   private void release(int footprint) {
@@ -171,7 +181,7 @@ final class EventLog implements AutoCloseable {
   }
 
   /** Leaves a change to {@link #finishRemaining}. Its outcome may block. */
-  void finishLater(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {
+  void finishLater(Ticket ticket, Supplier<List<WebhookEvent>> outcome) {
     stopSaving(ticket.number);
     unfinished.add(new Unfinished(ticket, outcome));
     loop.wake();
@@ -184,21 +194,19 @@ final class EventLog implements AutoCloseable {
   /** Finishes the changes whose outcome was unknown or not written. Blocks, on one thread only. */
   void finishRemaining() {
     for (int left = unfinished.size(); left > 0; left--) {
-      Optional<WebhookEvent> event = unfinished.element().outcome.get();
-      var _ = finish(unfinished.remove().ticket, () -> event);
+      List<WebhookEvent> events = unfinished.element().outcome.get();
+      var _ = finish(unfinished.remove().ticket, () -> events);
     }
   }
 
   /** Durably records an event that has no intent. */
   CompletionStage<?> publish(WebhookEvent event) {
-    return append(
-        outcomes, () -> new EventRecord.Finished(EventRecord.NO_INTENT, Optional.of(event)), true);
+    return append(outcomes, () -> finishing(EventRecord.NO_INTENT, List.of(event)), true);
   }
 
   /** Makes all earlier records and the open intents durable in the current segment. */
   CompletionStage<?> sync() {
-    return append(
-        outcomes, () -> new EventRecord.Finished(EventRecord.NO_INTENT, Optional.empty()), true);
+    return append(outcomes, () -> finishing(EventRecord.NO_INTENT, List.of()), true);
   }
 
   /** Returns an ID that the log of no other process has. */
@@ -212,8 +220,8 @@ final class EventLog implements AutoCloseable {
   }
 
   private CompletableFuture<EventRecord> append(
-      Queue<Entry> queue, Supplier<EventRecord> record, boolean sync) {
-    Entry entry = new Entry(record, sync, new CompletableFuture<>());
+      Queue<Entry> queue, Supplier<List<EventRecord>> records, boolean sync) {
+    Entry entry = new Entry(records, sync, new CompletableFuture<>());
     queue.add(entry);
     if (isClosing && queue.remove(entry)) {
       entry.written.completeExceptionally(new IOException("the server is shutting down"));
@@ -249,13 +257,14 @@ final class EventLog implements AutoCloseable {
         break;
       }
       try {
-        EventRecord record = entry.record.get();
-        byte[] encoded = record.encode();
-        batch.add(new Encoded(entry, record, encoded));
-        bytes += encoded.length;
-        if (record instanceof EventRecord.Begun(long number, _)) {
-          saving.put(number, encoded.length);
-          savingBytes.addAndGet(encoded.length);
+        for (EventRecord record : entry.records.get()) {
+          byte[] encoded = record.encode();
+          batch.add(new Encoded(entry, record, encoded));
+          bytes += encoded.length;
+          if (record instanceof EventRecord.Begun(long number, _)) {
+            saving.put(number, encoded.length);
+            savingBytes.addAndGet(encoded.length);
+          }
         }
       } catch (RuntimeException e) {
         report(e);

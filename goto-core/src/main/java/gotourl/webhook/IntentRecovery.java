@@ -57,7 +57,7 @@ final class IntentRecovery {
         // Only a write has failed. The operation goes on, and needs its intent in a new segment.
         writes.add(log.sync());
       } else {
-        events.resolve(intent).map(log::publish).ifPresent(writes::add);
+        events.resolve(intent).forEach(event -> writes.add(log.publish(event)));
       }
     }
     writes.forEach(write -> await(write));

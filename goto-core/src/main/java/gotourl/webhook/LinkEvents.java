@@ -12,13 +12,15 @@ import gotourl.link.field.LinkValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the events about a link. Each method returns empty if no webhook wants the event. */
+/** Creates the events about a link. Each method returns none if no webhook wants them. */
 final class LinkEvents {
   /** How much earlier than its intent a link may seem to be created, if the clock was set back. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -40,37 +42,37 @@ final class LinkEvents {
         link, new LinkValues(urls, new LinkStates(clock.instant(), links::visits)));
   }
 
-  Optional<WebhookEvent> created(Link saved) {
+  List<WebhookEvent> created(Link saved) {
     LinkSnapshot link = snapshot(saved);
-    return event(
+    return events(
         WebhookEventType.LINK_CREATED, link.identity(), saved.changed(), link, link, Map.of());
   }
 
-  /** Returns the event for a new version. Moving a link to the trash counts as deleting it. */
-  Optional<WebhookEvent> changed(LinkSnapshot before, Link saved) {
+  /** Returns the events for a new version. Moving a link to the trash counts as deleting it. */
+  List<WebhookEvent> changed(LinkSnapshot before, Link saved) {
     LinkSnapshot after = snapshot(saved);
     // After a bulk change, titles arrive one by one for days, and each would be a chat message.
     boolean isTitleUpdate = saved.editedVersion() <= before.version();
     return after.isTrashed() && !before.isTrashed()
-        ? event(
+        ? events(
             WebhookEventType.LINK_DELETED,
             after.identity(),
             saved.changed(),
             before,
             after,
             Map.of("permanent", false))
-        : event(
+        : events(
             WebhookEventType.LINK_UPDATED,
             after.identity(),
             saved.changed(),
             before,
             after,
-            Map.of("previous", before.changedBy(after)),
+            Map.of(),
             !isTitleUpdate);
   }
 
-  Optional<WebhookEvent> deleted(LinkSnapshot last, Instant time) {
-    return event(
+  List<WebhookEvent> deleted(LinkSnapshot last, Instant time) {
+    return events(
         WebhookEventType.LINK_DELETED,
         last.identity() + " permanent",
         time,
@@ -79,14 +81,14 @@ final class LinkEvents {
         Map.of("permanent", true));
   }
 
-  Optional<WebhookEvent> broken(Link checked, BrokenLinks.Broken broken) {
+  List<WebhookEvent> broken(Link checked, BrokenLinks.Broken broken) {
     LinkSnapshot link = snapshot(checked);
     Map<String, @Nullable Object> details = new LinkedHashMap<>();
     details.put("since", broken.since());
     details.put("checkedAt", broken.checkedAt());
     details.put("reason", broken.reason().label());
     details.put("status", broken.status() == 0 ? null : broken.status());
-    return event(
+    return events(
         WebhookEventType.LINK_BROKEN,
         link.identity() + " " + broken.since(),
         broken.checkedAt(),
@@ -97,21 +99,25 @@ final class LinkEvents {
 
   /**
    * Finds out from the stored link whether an intended change happened. If the link has changed
-   * again since, the event shows its latest version. This method blocks.
+   * again since, the events show its latest version. This method blocks.
    */
-  Optional<WebhookEvent> resolve(Intent intent) {
+  List<WebhookEvent> resolve(Intent intent) {
     return switch (intent) {
       case Intent.Creation(LinkKey key, Instant time) ->
           find(key)
               .filter(link -> link.created().isAfter(time.minus(CLOCK_TOLERANCE)))
-              .flatMap(this::created);
+              .map(this::created)
+              .orElse(List.of());
       case Intent.Change(LinkKey key, LinkSnapshot before) ->
-          find(key).filter(link -> follows(link, before)).flatMap(link -> changed(before, link));
+          find(key)
+              .filter(link -> follows(link, before))
+              .map(link -> changed(before, link))
+              .orElse(List.of());
       case Intent.Deletion(LinkKey key, LinkSnapshot last, Instant time) ->
           await(links.findLatest(key)).filter(link -> link.number() == last.number()).isPresent()
-              ? Optional.empty()
+              ? List.of()
               : deleted(last, time);
-      case Intent.Fallback(WebhookEvent event, _) -> Optional.of(event);
+      case Intent.Fallback(WebhookEvent event, _) -> List.of(event);
     };
   }
 
@@ -127,18 +133,22 @@ final class LinkEvents {
                 key.code().equals(before.code()) && urls.domainName(key).equals(before.domain()));
   }
 
-  private Optional<WebhookEvent> event(
+  private List<WebhookEvent> events(
       WebhookEventType type,
       String identity,
       Instant time,
       LinkSnapshot before,
       LinkSnapshot link,
       Map<String, Object> more) {
-    return event(type, identity, time, before, link, more, true);
+    return events(type, identity, time, before, link, more, true);
   }
 
-  /** A webhook gets the event if the link passes its filters before or after the change. */
-  private Optional<WebhookEvent> event(
+  /**
+   * Returns one event for each set of domains that webhooks are limited to, with what an API key
+   * for those domains sees. For such a key, a link that has left them is permanently deleted. A
+   * webhook gets the event if the link passes its filters before or after the change.
+   */
+  private List<WebhookEvent> events(
       WebhookEventType type,
       String identity,
       Instant time,
@@ -146,18 +156,30 @@ final class LinkEvents {
       LinkSnapshot link,
       Map<String, Object> more,
       boolean isForChat) {
-    List<String> recipients =
-        subscriptions.recipients(
-            type,
-            settings ->
-                (isForChat || !settings.format().isChat())
-                    && (link.passes(settings) || before.passes(settings)));
-    if (recipients.isEmpty()) {
-      return Optional.empty();
+    List<WebhookEvent> events = new ArrayList<>();
+    for (Set<String> domains :
+        subscriptions.all().stream().map(each -> each.settings().domains()).distinct().toList()) {
+      Optional<LinkSnapshot> after = link.within(domains);
+      WebhookEventType seen = after.isPresent() ? type : WebhookEventType.LINK_DELETED;
+      List<String> recipients =
+          subscriptions.recipients(
+              seen,
+              settings ->
+                  settings.domains().equals(domains)
+                      && (isForChat || !settings.format().isChat())
+                      && (link.passes(settings) || before.passes(settings)));
+      if (!recipients.isEmpty()) {
+        Optional<LinkSnapshot> earlier = before.within(domains);
+        LinkSnapshot shown = after.orElseGet(earlier::orElseThrow);
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("link", shown.fields());
+        data.putAll(after.isPresent() ? more : Map.of("permanent", true));
+        if (seen == WebhookEventType.LINK_UPDATED) {
+          data.put("previous", earlier.orElse(shown).changedBy(shown));
+        }
+        events.add(WebhookEvent.of(seen, identity, time, before.number(), recipients, data));
+      }
     }
-    Map<String, Object> data = new LinkedHashMap<>();
-    data.put("link", link.fields());
-    data.putAll(more);
-    return Optional.of(WebhookEvent.of(type, identity, time, before.number(), recipients, data));
+    return events;
   }
 }

@@ -1,11 +1,13 @@
 package gotourl.webhook;
 
+import gotourl.access.CredentialLimits;
 import gotourl.json.JsonField;
 import gotourl.json.JsonTree;
 import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
 import gotourl.link.TagName;
+import gotourl.link.code.CodeReference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +42,9 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
           .collect(Collectors.toUnmodifiableSet());
 
   private static final JsonField<List<String>> TAGS = StoredFields.texts(LinkField.TAGS.label());
+
+  private static final JsonField<List<String>> ALL_FORMER_CODES =
+      StoredFields.texts(LinkField.ALL_FORMER_CODES.label());
 
   static LinkSnapshot of(Link link, LinkValues values) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -76,6 +82,25 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
         Long.toString(number),
         text(LinkField.VERSION),
         text(LinkField.CHANGED_AT));
+  }
+
+  /** Returns this version as an API key for these domains sees it, or empty if it is hidden. */
+  Optional<LinkSnapshot> within(Set<String> domains) {
+    CredentialLimits limits = CredentialLimits.ofDomains(domains);
+    if (!limits.allowsDomain(domain())) {
+      return Optional.empty();
+    }
+    Map<String, @Nullable Object> visible = new LinkedHashMap<>(fields);
+    if (fields.containsKey(ALL_FORMER_CODES.name())) {
+      List<String> codes =
+          ALL_FORMER_CODES.in(fields).stream()
+              .filter(
+                  code -> limits.allowsDomain(CodeReference.parse(code).domain().orElse(domain())))
+              .toList();
+      visible.put(ALL_FORMER_CODES.name(), codes);
+      visible.remove(ALL_FORMER_CODES.name(), fields.get(LinkField.FORMER_CODES.label()));
+    }
+    return Optional.of(new LinkSnapshot(number, visible));
   }
 
   boolean passes(WebhookSettings settings) {

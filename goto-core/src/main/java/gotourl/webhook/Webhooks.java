@@ -132,7 +132,7 @@ public final class Webhooks implements AutoCloseable {
   /** Durably records that a link has become broken. Blocks, and throws if that fails. */
   public void linkBroken(Link link, BrokenLinks.Broken broken) {
     if (subscriptions.anyWants(WebhookEventType.LINK_BROKEN)) {
-      runtime().events.broken(link, broken).ifPresent(event -> await(runtime().log.publish(event)));
+      runtime().events.broken(link, broken).forEach(event -> await(runtime().log.publish(event)));
     }
   }
 
@@ -151,7 +151,7 @@ public final class Webhooks implements AutoCloseable {
           await(log.begin(() -> new Intent.Fallback(importEvent(ifInterrupted), log.run()), 0));
       return result -> {
         WebhookEvent event = importEvent(result);
-        await(log.finish(ticket, () -> Optional.of(event)));
+        await(log.finish(ticket, () -> List.of(event)));
       };
     } catch (CompletionException | EventLog.FullException | UnreachableException e) {
       throw new IOException("cannot save the webhook event for this import", e);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ class DispatcherTest {
     IntStream.range(0, count)
         .mapToObj(_ -> log.begin(() -> new Intent.Creation(key("a"), bench.now()), 0))
         .toList()
-        .forEach(begun -> WebhookBench.join(log.finish(WebhookBench.join(begun), Optional::empty)));
+        .forEach(begun -> WebhookBench.join(log.finish(WebhookBench.join(begun), List::of)));
   }
 
   @Test
