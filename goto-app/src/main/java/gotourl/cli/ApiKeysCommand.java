@@ -44,6 +44,11 @@ final class ApiKeysCommand implements Command {
           "scopes", "LIST", "comma-separated scopes of the API key: create, read, write, admin");
   private static final CommandOption TAGS =
       new CommandOption("tags", "LIST", "restrict the API key to links with one of these tags");
+  private static final CommandOption DOMAINS =
+      new CommandOption(
+          "domains",
+          "LIST",
+          "restrict the API key to these domains (DEFAULT for the default domain)");
   private static final CommandOption QUOTA =
       new CommandOption(
           "creations-per-hour",
@@ -126,7 +131,8 @@ final class ApiKeysCommand implements Command {
 
   @Override
   public List<CommandOption> options() {
-    List<CommandOption> options = new ArrayList<>(List.of(SCOPES, TAGS, QUOTA, EXPIRES, REVOKED));
+    List<CommandOption> options =
+        new ArrayList<>(List.of(SCOPES, TAGS, DOMAINS, QUOTA, EXPIRES, REVOKED));
     options.addAll(CompatibilityApiKeyOptions.ALL);
     options.add(ResultPrinter.JSON);
     return options;
@@ -197,9 +203,11 @@ final class ApiKeysCommand implements Command {
           "\"goto secrets new NAME\" requires -scopes: create, read, write or admin");
     }
     secret.put("scopes", scopes);
-    List<String> tags = LinkOption.items(input.all(TAGS.name()));
-    if (!tags.isEmpty()) {
-      secret.put("tags", tags);
+    input.refuseEmpty(TAGS, DOMAINS);
+    for (CommandOption limit : List.of(TAGS, DOMAINS)) {
+      if (input.has(limit)) {
+        secret.put(limit.name(), LinkOption.items(input.all(limit.name())));
+      }
     }
     if (input.has(QUOTA)) {
       secret.put("creationsPerHour", LinkOption.json("-" + QUOTA.name(), input.last(QUOTA).get()));

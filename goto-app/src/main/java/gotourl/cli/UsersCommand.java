@@ -36,7 +36,7 @@ final class UsersCommand extends RemoteCommandGroup {
       new CommandOption(
           "domains",
           "LIST",
-          "limit the user to these domains (DEFAULT for the default domain; '' for all)");
+          "limit the user to these domains (DEFAULT for the default domain; '' in an edit for all)");
   private static final CommandOption REVOKE =
       CommandOption.flag(
           "revoke", "immediately revoke the user's password, passkeys, sessions and API keys");
@@ -135,6 +135,7 @@ final class UsersCommand extends RemoteCommandGroup {
       throw CommandException.usageError(
           "\"goto users invite\" requires -name and -role (viewer, member, editor or admin)");
     }
+    input.refuseEmpty(DOMAINS);
     Map<String, @Nullable Object> profile = profile(input);
     profile.put("email", input.at(1));
     warnOfSimilarGroups(api, input, results);
@@ -143,6 +144,7 @@ final class UsersCommand extends RemoteCommandGroup {
 
   private void addProxyUser(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
+    input.refuseEmpty(DOMAINS);
     Map<String, @Nullable Object> user = profile(input);
     user.put("subject", input.at(1));
     printDetails(api.post("proxy-users", user), results);

@@ -45,9 +45,10 @@ final class WebhooksCommand extends RemoteCommandGroup {
       new CommandOption(
           "domains",
           "LIST",
-          "only links on these domains (DEFAULT for the default domain; '' for all)");
+          "only links on these domains (DEFAULT for the default domain; '' in an edit for all)");
   private static final CommandOption TAGS =
-      new CommandOption("tags", "LIST", "only links with one of these tags ('' for all)");
+      new CommandOption(
+          "tags", "LIST", "only links with one of these tags ('' in an edit for all)");
   private static final CommandOption FORMAT =
       new CommandOption(
           "format",
@@ -122,6 +123,7 @@ final class WebhooksCommand extends RemoteCommandGroup {
 
   private void add(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
+    input.refuseEmpty(DOMAINS, TAGS);
     Map<String, @Nullable Object> webhook = settings(input, results);
     webhook.put("url", input.at(1));
     chooseFormat(webhook, results::note);

@@ -52,6 +52,16 @@ public record CommandInput(List<String> arguments, Map<String, List<String>> opt
     return last(option).isPresent();
   }
 
+  /** Refuses an empty list of limits, which an unset shell variable would turn into no limit. */
+  public void refuseEmpty(CommandOption... limits) throws CommandException {
+    for (CommandOption limit : limits) {
+      if (all(limit.name()).stream().anyMatch(list -> list.replace(',', ' ').isBlank())) {
+        throw CommandException.usageError(
+            "-%1$s must not be empty; omit it to allow all %1$s".formatted(limit.name()));
+      }
+    }
+  }
+
   /** Returns the values of these options as query parameters, which the server validates. */
   public Map<String, List<String>> query(List<CommandOption> forwarded) {
     Map<String, List<String>> parameters = new LinkedHashMap<>();
