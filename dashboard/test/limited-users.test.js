@@ -36,6 +36,20 @@ browserTest('an admin restricts a user to domains, and lifts the restriction', a
   await eventually(() => row.getByText('Only links on').count(), 0);
 });
 
+browserTest('a share of a tag keeps the domain filter, and can cover further domains', async ({ page, server }) => {
+  await page.goto('/-/#/statistics?tag=ours&domain=ours.example');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('dialog').getByLabel('rival.example').check();
+  await page.getByRole('button', { name: 'Create URL' }).click();
+  await page.getByRole('dialog').getByText('ours.example, rival.example').waitFor();
+  const [share] = (await server.call('GET', 'shares')).shares;
+  assert.deepEqual([share.tag, share.domains], ['ours', ['ours.example', 'rival.example']]);
+
+  await page.keyboard.press('Escape');
+  await page.goto('/-/#/settings?part=shares');
+  await page.getByText('Only links on ours.example or rival.example').waitFor();
+});
+
 browserTest(
   'a limited editor works in their own domain, and sees no other',
   async ({ page, server }) => {
@@ -75,7 +89,7 @@ browserTest(
     assert.doesNotMatch(await page.content(), /rival/);
     await page.getByRole('button', { name: 'Share' }).click();
     await page.locator('#shared-subject').waitFor();
-    assert.deepEqual(await page.locator('#shared-subject option').allTextContents(), ['ours.example']);
+    assert.deepEqual(await page.locator('#shared-subject option').allTextContents(), ['ours', 'ours.example']);
     await page.keyboard.press('Escape');
 
     await page.goto('/-/#/settings');

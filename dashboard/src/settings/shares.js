@@ -7,7 +7,7 @@ import { domainName } from '../api/domains.js';
 import { copy } from '../ui/copy.js';
 import { confirm } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
-import { day, readable } from '../ui/format.js';
+import { anyOf, day, readable } from '../ui/format.js';
 import { iconTile, tagLabel } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { Remote } from '../api/remote.js';
@@ -23,14 +23,14 @@ import { readableUrl } from '../urls/international.js';
 /** @type {Remote<Share[]>} */
 const shares = new Remote(async () => (await get('shares')).shares);
 
-const subjectOf = (/** @type {Share} */ { tag, utmCampaign, shortUrl, shortCode, domain }) =>
+const subjectOf = (/** @type {Share} */ { tag, utmCampaign, shortUrl, shortCode, domain, domains }) =>
   tag ??
   utmCampaign ??
   (shortUrl
     ? readable(readableUrl(shortUrl))
     : shortCode
       ? shortLinkText(domain, shortCode)
-      : domainName(domain ?? ''));
+      : (domains ?? []).map(domainName).join(', '));
 
 const nameOf = (/** @type {Share} */ share) => share.name ?? subjectOf(share);
 
@@ -51,19 +51,21 @@ async function revoke(/** @type {Share} */ share) {
 
 function row(/** @type {Share} */ share, /** @type {number} */ index) {
   const texts = t.settings.shares;
-  const { tag, utmCampaign, shortCode: code, domain } = share;
+  const { tag, utmCampaign, shortCode: code, domains } = share;
+  const domain = code || domains?.length !== 1 ? share.domain : domains[0];
   const name = nameOf(share);
   const label = html`<bdi>${subjectOf(share)}</bdi>`;
   const href = code ? share.shortUrl && link('link', { code, domain }) : link('statistics', { utmCampaign, domain });
   const linkTitle = href ? html`<a href=${href}>${label}</a>` : label;
-  const reason = code ? texts.inactiveHint : domain ? t.statistics.limits.private : '';
+  const reason = code ? texts.inactiveHint : tag || utmCampaign ? '' : t.statistics.limits.private;
   const creator = share.createdByName ?? (share.createdBy && texts.apiKey);
   return item({
     picture: iconTile(tag ? 'tag' : utmCampaign ? 'campaign' : code ? 'links' : 'globe'),
     title: html`${share.name ? html`<strong><bdi>${share.name}</bdi></strong>` : nothing}
-      ${tag ? tagLabel(tag, link('statistics', { tag })) : linkTitle}
+      ${tag ? tagLabel(tag, link('statistics', { tag, domain })) : linkTitle}
       ${share.active ? nothing : html`<span class="badge warning" title=${`${reason} ${texts.outsideHint}`.trim()}>${texts.inactive}</span>`}`,
     details: facts(
+      domains && (tag || utmCampaign) && t.settings.limits.onlyDomains(anyOf(domains.map(domainName))),
       share.period && sharedPeriodName(share.period),
       share.hasPassword && t.statistics.sharing.hasPassword,
       texts.created(day(share.createdAt)),

@@ -54,7 +54,7 @@ export function groupSharingLimit(/** @type {import('./compared.js').Reference} 
   if (!mayChangeAll()) {
     return writeLimit() || words.member;
   }
-  if (((tag || utmCampaign) && isLimitedToDomains()) || ((domain || utmCampaign) && isLimitedToTags())) {
+  if (!tag && (domain || utmCampaign) && isLimitedToTags()) {
     return words.limitedKey;
   }
   return domain && isPrivateDomain(domain) ? words.private : '';

@@ -57,15 +57,12 @@ export function shareButton(choice, shown, query) {
  * @returns {Reference | null}
  */
 function subjectOf(choice, query) {
-  const { code, domain, tag } = choice;
+  const { code, domain = null, tag } = choice;
   const utmCampaign = campaignOf(query);
   if (code) {
     return choice;
   }
-  if (domain) {
-    return tag ? null : { domain };
-  }
-  return tag ? { tag } : utmCampaign ? { utmCampaign } : null;
+  return tag ? { tag, domain } : utmCampaign ? { utmCampaign, domain } : domain ? { domain } : null;
 }
 
 /** Explains what can be shared, and offers the domains, and the tags and campaigns that the user may share. */
@@ -109,12 +106,13 @@ async function askForSubject(/** @type {URLSearchParams} */ query) {
 }
 
 /** Says what a share covers, and which links its readers see. */
-function describe(/** @type {Reference} */ { code, domain, tag, utmCampaign }) {
+function describe(/** @type {Reference} */ { code, domain, tag, utmCampaign }, /** @type {string[]} */ domains) {
   if (code) {
     return [words.ofLink(shortLinkText(domain, code)), words.revealsLink];
   }
-  if (domain) {
-    return [words.ofDomain(domain === DEFAULT_DOMAIN ? defaultHost() : domainName(domain)), words.revealsDomain];
+  if (!tag && !utmCampaign) {
+    const hosts = domains.map((name) => (name === DEFAULT_DOMAIN ? defaultHost() : domainName(name)));
+    return [words.ofDomain(hosts.join(', ')), words.revealsDomain];
   }
   return utmCampaign
     ? [words.ofCampaign(utmCampaign), words.revealsCampaign]
@@ -128,18 +126,42 @@ function periodChoice(/** @type {URLSearchParams} */ query) {
   const isFixed = !relative || isCalendarPeriod(relative);
   const radio = (/** @type {string} */ value, /** @type {string} */ label, /** @type {boolean} */ isDefault) =>
     html`<label><input type="radio" name="period" value=${value} ?checked=${isDefault}> ${label}</label>`;
-  return html`<fieldset class="field period-choice"><legend>${words.opensOn}</legend>
+  return html`<fieldset class="field share-choice"><legend>${words.opensOn}</legend>
     ${radio(fixed, words.fixedDates(periodName(fixed)), isFixed)}
     ${relative ? radio(relative, words.movingPeriod(periodName(relative)), !isFixed) : nothing}
     <p class="hint">${relative ? words.movingHint : nothing} ${words.anyPeriod}</p>
   </fieldset>`;
 }
 
+/**
+ * Offers the domains that a share can be restricted to, if there are several.
+ *
+ * @param {Set<string>} chosen is updated by the checkboxes
+ * @param {string | null | undefined} required the domain whose links are shared
+ */
+function domainChoice(chosen, required) {
+  const names = (allDomains.value ?? []).filter((domain) => !domain.private).map(({ name }) => name);
+  function toggle(/** @type {string} */ name) {
+    if (!chosen.delete(name)) {
+      chosen.add(name);
+    }
+    redraw();
+  }
+  const box = (/** @type {string} */ name) =>
+    html`<label><input type="checkbox" ?checked=${chosen.has(name)} ?disabled=${name === required}
+      @change=${() => toggle(name)}> ${domainName(name)}</label>`;
+  return names.length < 2
+    ? nothing
+    : html`<fieldset class="field share-choice"><legend>${required ? t.statistics.domains : words.restrict}</legend>
+      <div class="share-domains">${names.map(box)}</div></fieldset>`;
+}
+
 /** @param {Reference} subject @param {URLSearchParams} query */
 function openShareDialog(subject, query) {
   const { code, domain, tag, utmCampaign } = subject;
-  const selected = !code && domain ? { domain } : parametersOf(subject);
-  const [covers, revealsLinks] = describe(subject);
+  const isOfDomain = !code && !tag && !utmCampaign;
+  const selected = isOfDomain ? { domain } : parametersOf(subject);
+  const domains = new Set(!code && domain ? [domain] : []);
   const dropsFilters =
     query.has('bots') ||
     (!code && !domain && query.has('domain')) ||
@@ -179,7 +201,8 @@ function openShareDialog(subject, query) {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const fields = new FormData(form);
     const body = {
-      ...(code ? { shortCode: code, domain } : selected),
+      ...(code ? { shortCode: code, domain } : { tag, utmCampaign }),
+      ...(domains.size > 0 && { domains: [...domains] }),
       name: fields.get('name'),
       period: fields.get('period'),
       password: fields.get('password') || null,
@@ -211,7 +234,7 @@ function openShareDialog(subject, query) {
     <input readonly aria-label=${words.url} .value=${share.url}
       @focus=${(/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select()}>
     <button type="button" id="copy-share-${share.id}" @click=${() => copyUrl(share)}>${icon('copy')} ${t.common.copy}</button>
-    <span class="hint">${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? `${words.hasPassword} · ` : nothing}${words.createdOn(day(share.createdAt))}
+    <span class="hint">${share.domains && !share.domain && !code ? `${share.domains.map(domainName).join(', ')} · ` : nothing}${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? `${words.hasPassword} · ` : nothing}${words.createdOn(day(share.createdAt))}
       ${share.active ? nothing : html`<span class="badge warning">${t.settings.shares.inactive}</span>`}</span>
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
@@ -223,16 +246,17 @@ function openShareDialog(subject, query) {
   void openDialog(
     words.title,
     () => html`<div class="share-dialog">
-    <p>${covers}</p>
+    <p>${describe(subject, [...domains])[0]}</p>
     <ul class="reveals">
       <li>${icon('check')} ${words.reveals}</li>
-      <li>${icon('check')} ${revealsLinks}</li>
+      <li>${icon('check')} ${describe(subject, [])[1]}</li>
       <li>${icon('lock')} ${words.hides}</li>
     </ul>
     ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
     <form @submit=${create}>
       <div class="field"><label for="share-name">${words.name}</label>
         <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
+      ${code ? nothing : domainChoice(domains, isOfDomain ? domain : null)}
       ${periodChoice(query)}
       <div class="field"><label for="share-password">${words.password}</label>
         <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password"

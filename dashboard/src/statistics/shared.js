@@ -65,13 +65,13 @@ const sharedGroups = (/** @type {Subject} */ shown) =>
     .map((group) => group.filter((dimension) => DIMENSIONS.includes(dimension)))
     .filter((group) => group.length > 0);
 
-const describe = (/** @type {Subject} */ { shortUrl, tag, utmCampaign, domain }) =>
+const describe = (/** @type {Subject} */ { shortUrl, tag, utmCampaign, domain, domains }) =>
   tag
     ? words.tag(tag)
     : utmCampaign
       ? words.campaign(utmCampaign)
-      : domain
-        ? words.domain(readableHost(domain))
+      : domain || domains
+        ? words.domain((domains ?? [domain ?? '']).map(readableHost).join(', '))
         : readable(readableUrl(shortUrl ?? ''));
 
 const nameOf = (/** @type {Subject} */ shown) => shown.name ?? shown.title ?? describe(shown);

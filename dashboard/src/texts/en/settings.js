@@ -426,7 +426,8 @@ export const settings = {
       apiKey: 'API key',
       inactive: 'Inactive',
       outsideHint: 'A share is inactive while its creator is restricted to domains that do not cover it.',
-      inactiveHint: 'The link is private, deleted or has another owner. The URL works again if that changes.',
+      inactiveHint:
+        'The link is private or deleted, or has another owner or domain. The URL works again if that changes.',
       zone: (/** @type {string} */ zone) => `Time zone: ${zone}`,
       copyOne: (/** @type {string} */ name) => `Copy the shared URL for ${name}`,
       copied: 'Shared URL copied.',

@@ -272,6 +272,7 @@ export const statistics = {
         `Anyone with the URL can view the statistics of all links on ${name} without signing in.`,
       revealsDomain:
         'They see the short links and their titles, including links that are created later. Private links are left out, and a link that moves to another domain may take its clicks with it.',
+      restrict: 'Restrict to domains (optional)',
       opensOn: 'The report opens on',
       fixedDates: (/** @type {string} */ dates) => `Fixed dates: ${dates}`,
       movingPeriod: (/** @type {string} */ name) => `Moving period: ${name}`,

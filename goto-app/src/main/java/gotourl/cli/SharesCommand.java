@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.LinkOption;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto shares}: lists, creates and revokes the public URLs of statistics. */
@@ -34,7 +36,13 @@ final class SharesCommand extends RemoteCommandGroup {
       new CommandOption(
           "domain",
           "HOST",
-          "share all links of this domain instead of one link; DEFAULT is the default domain");
+          "share all links of this domain, or only its part of -tag or -campaign; DEFAULT is the default domain");
+
+  private static final CommandOption DOMAINS =
+      new CommandOption(
+          "domains",
+          "LIST",
+          "like -domain, for several domains; defaults to those that you are limited to");
 
   private static final CommandOption PASSWORD =
       CommandOption.flag("password", "require a password from readers; the command prompts for it");
@@ -69,7 +77,7 @@ final class SharesCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(TAG, CAMPAIGN, DOMAIN, TITLE, PERIOD, PASSWORD, CREATORS, DETAILS);
+    return List.of(TAG, CAMPAIGN, DOMAIN, DOMAINS, TITLE, PERIOD, PASSWORD, CREATORS, DETAILS);
   }
 
   @Override
@@ -82,7 +90,7 @@ final class SharesCommand extends RemoteCommandGroup {
         .add(
             "add [LINK]: prints a new URL at which anyone can see the click totals. Days use the local time zone (TZ).",
             this::add)
-        .accepting(List.of(TAG, CAMPAIGN, DOMAIN, TITLE, PERIOD, PASSWORD))
+        .accepting(List.of(TAG, CAMPAIGN, DOMAIN, DOMAINS, TITLE, PERIOD, PASSWORD))
         .shownAs("add LINK, add -tag TAG, add -campaign NAME, or add -domain HOST")
         .add("revoke ID: makes the URL of a share invalid.", this::revoke)
         .withUsageError(_ -> USAGE);
@@ -103,10 +111,17 @@ final class SharesCommand extends RemoteCommandGroup {
     Map<String, Object> body = new LinkedHashMap<>();
     input.last(TAG).ifPresent(tag -> body.put("tag", tag));
     input.last(CAMPAIGN).ifPresent(campaign -> body.put("utmCampaign", campaign));
-    input.last(DOMAIN).ifPresent(domain -> body.put("domain", domain));
     boolean hasLink = !input.at(1).isEmpty();
-    if (body.size() != (hasLink ? 0 : 1)) {
+    int selections = body.size() + (hasLink ? 1 : 0);
+    if (selections > 1
+        || (selections == 0 && !input.has(DOMAIN) && !input.has(DOMAINS))
+        || (hasLink && input.has(DOMAIN))) {
       throw CommandException.usageError(USAGE);
+    }
+    input.refuseEmpty(DOMAINS);
+    input.last(DOMAIN).ifPresent(domain -> body.put("domain", domain));
+    if (input.has(DOMAINS)) {
+      body.put("domains", LinkOption.items(input.all(DOMAINS.name())));
     }
     input.last(TITLE).ifPresent(name -> body.put("name", name));
     input.last(PERIOD).ifPresent(period -> body.put("period", period));
@@ -150,12 +165,17 @@ final class SharesCommand extends RemoteCommandGroup {
 
   private static String subject(Map<String, @Nullable Object> share) {
     String subject = first(share, "shortUrl", "shortCode");
+    String domains =
+        share.get("domains") instanceof List<?> names
+            ? names.stream().map(String::valueOf).collect(Collectors.joining(","))
+            : JsonTree.text(share, "domain");
+    String within = domains.isEmpty() ? "" : " on " + domains;
     if (share.get("utmCampaign") instanceof String campaign) {
-      subject = "campaign " + campaign;
+      subject = "campaign " + campaign + within;
     } else if (share.get("tag") instanceof String tag) {
-      subject = "tag " + tag;
+      subject = "tag " + tag + within;
     } else if (subject.isEmpty()) {
-      subject = "domain " + JsonTree.text(share, "domain");
+      subject = "domain " + domains;
     }
     subject += Boolean.TRUE.equals(share.get("hasPassword")) ? " (password)" : "";
     return Boolean.FALSE.equals(share.get("active")) ? subject + " (inactive)" : subject;

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands that manage links and API keys on a server. */
 class RemoteCommandTest {
@@ -528,6 +530,36 @@ class RemoteCommandTest {
     String url =
         server.runWithInput("right\n", "shares", "add", "-domain=DEFAULT", "-password").line();
     assertThat(server.run("shares").line()).endsWith("  domain DEFAULT (password)  " + url);
+  }
+
+  @Test
+  void aShareAndAnApiKeyCanBeLimitedToDomains() throws CommandException {
+    String url = server.run("shares", "add", "-campaign=sale", "-domains=DEFAULT").line();
+    assertThat(server.run("shares").line()).endsWith("  campaign sale on DEFAULT  " + url);
+
+    assertThat(
+            server.run("secrets", "new", "crm", "-scopes=read", "-domains=DEFAULT", "-json").out())
+        .singleElement()
+        .asString()
+        .contains("\"domains\":[\"DEFAULT\"]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "users invite a@example.org -name=A -role=editor -domains=",
+        "users add-proxy a -domains=",
+        "secrets new crm -scopes=read -domains=",
+        "secrets new crm -scopes=read -tags=,",
+        "webhooks add https://a.example/ -domains=",
+        "webhooks add https://a.example/ -tags=",
+        "shares add -campaign=sale -domains="
+      })
+  void anEmptyLimitNeverCreatesUnlimitedAccess(String command) throws CommandException {
+    var result = server.run(command.split(" ", -1));
+
+    assertThat(result.code()).isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(result.err()).anyMatch(line -> line.contains("must not be empty"));
   }
 
   @Test

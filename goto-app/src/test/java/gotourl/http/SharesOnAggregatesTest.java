@@ -1,6 +1,7 @@
 package gotourl.http;
 
 import gotourl.http.click.ApiReportsTest;
+import gotourl.http.click.ShareDomainsTest;
 import gotourl.http.click.SharePrivacyTest;
 import gotourl.http.fixture.TestServer;
 import gotourl.support.ClusterLikeStore;
@@ -26,6 +27,11 @@ class SharesOnAggregatesTest {
   @Nested
   class Privacy extends SharePrivacyTest {
     Privacy() throws IOException {}
+  }
+
+  @Nested
+  class Domains extends ShareDomainsTest {
+    Domains() throws IOException {}
   }
 
   @Nested

@@ -18,6 +18,7 @@ import gotourl.http.api.link.SearchSpellingsTest;
 import gotourl.http.api.transfer.ApiImportHostsTest;
 import gotourl.http.click.ApiReportsTest;
 import gotourl.http.click.ApiSharesTest;
+import gotourl.http.click.ShareDomainsTest;
 import gotourl.http.click.SharePrivacyTest;
 import gotourl.http.compat.ShlinkAccessTest;
 import gotourl.http.compat.YourlsActionsTest;
@@ -185,6 +186,11 @@ abstract class HttpSuites {
   @Nested
   class Shares extends ApiSharesTest {
     Shares() throws IOException {}
+  }
+
+  @Nested
+  class ShareDomains extends ShareDomainsTest {
+    ShareDomains() throws IOException {}
   }
 
   @Nested

@@ -11,13 +11,11 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Documents;
-import gotourl.link.document.Share;
+import gotourl.link.document.Shares;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.webhook.Webhook;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,11 +32,6 @@ final class ServerStateImport {
   private final boolean wasEmpty;
   private final AuthorMapping authors;
   private final UserImport users;
-
-  /** The shares that this import has added. An export lists them before their creators. */
-  private final List<AddedShare> addedShares = new ArrayList<>();
-
-  private record AddedShare(RowPosition place, String document, String creator) {}
 
   ServerStateImport(
       LinkStore store,
@@ -111,40 +104,24 @@ final class ServerStateImport {
           subject
               + " was skipped, because only a server without links imports shares, webhooks and signatures",
           Diagnostic.NONE);
-    } else if (trySaveDocument(place, name, body)) {
-      Share.parse(body)
-          .ifPresent(share -> addedShares.add(new AddedShare(place, name, share.creator().id())));
+    } else {
+      saveDocument(place, name, body);
     }
   }
 
-  /**
-   * Imports a user. If a user who is limited to domains is refused, so are their shares, because
-   * only that limit keeps them from showing the links of other domains.
-   */
+  /** Imports a user. An export lists users after their shares. */
   void user(RowPosition place, User user) {
-    if (!users.tryAdd(place, user) && user.profile().isLimited()) {
-      addedShares.stream()
-          .filter(share -> share.creator.equals(user.id().text()))
-          .forEach(share -> withdraw(share, user));
-    }
-  }
-
-  private void withdraw(AddedShare share, User creator) {
-    if (pipeline.saveItem(() -> store.documents().delete(share.document))
-        instanceof Unsaved unsaved) {
+    if (!users.tryAdd(place, user)
+        && pipeline.retrying(
+                () -> Shares.keepLimit(store.documents(), user.id(), user.profile().domains()))
+            instanceof Unsaved unsaved) {
       throw pipeline.stopped(unsaved.message());
     }
-    pipeline.refuse(
-        share.place,
-        "document %s: its creator %s is limited to domains and was not imported; create the share again"
-            .formatted(QuotedText.of(share.document), QuotedText.of(creator.profile().label())));
   }
 
-  private boolean trySaveDocument(RowPosition place, String name, String body) {
+  private void saveDocument(RowPosition place, String name, String body) {
     switch (pipeline.saveItem(() -> store.documents().put(name, body))) {
-      case DocumentStore.Done _ -> {
-        return true;
-      }
+      case DocumentStore.Done _ -> {}
       case DocumentStore.NoRoom _ ->
           pipeline.refuse(
               place,
@@ -153,7 +130,6 @@ final class ServerStateImport {
                   + ": there is no room for more shares and UTM templates");
       case Unsaved unsaved -> throw pipeline.stopped(unsaved.message());
     }
-    return false;
   }
 
   void generator(RowPosition place, Generator generator, int nextSecret) {

@@ -130,9 +130,9 @@ class UserImportTest {
 
     assertThat(target.run(source.export(true)))
         .isEqualTo(announced)
-        .satisfiesExactly(
-            user -> assertThat(user).contains("the limit to a.example was not applied"),
-            share -> assertThat(share).contains("its creator \"anna@example.org\""));
+        .singleElement()
+        .asString()
+        .contains("the limit to a.example was not applied", "their shares that exceed it");
     assertThat(Share.all(target.store.documents()))
         .map(share -> share.creator().id())
         .containsExactly(ben.id().text());

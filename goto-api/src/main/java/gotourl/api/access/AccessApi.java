@@ -26,7 +26,6 @@ import gotourl.audit.AuditLog;
 import gotourl.json.JsonType;
 import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
-import gotourl.link.document.Shares;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
 import java.time.InstantSource;
@@ -65,7 +64,7 @@ public final class AccessApi {
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, services.remoteUsers(), quotas, audit);
     this.secrets = new ApiKeysResource(services.keys(), links.documents());
-    this.users = new UsersResource(services.users(), new Shares(links, services.owners()), base);
+    this.users = new UsersResource(services.users(), links.documents(), base);
     this.account =
         new AccountResource(services.users(), sessions, new CodeCheck(services.twoFactor(), audit));
     this.passkeys = new PasskeysResource(services.passkeys(), account, base);

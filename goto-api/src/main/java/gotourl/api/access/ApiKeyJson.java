@@ -15,7 +15,6 @@ import gotourl.access.StoredCredential;
 import gotourl.api.message.ApiTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
-import gotourl.api.message.ValueJson;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
@@ -53,7 +52,7 @@ final class ApiKeyJson {
   private static final JsonField<Set<String>> TAGS =
       JsonField.of(
           "tags",
-          limitTo(JsonType.text(1, NewCredential.MAX_TAG_LENGTH))
+          ApiTypes.limitTo(JsonType.text(1, NewCredential.MAX_TAG_LENGTH))
               .orNull()
               .parsedBy(ApiKeyJson::tags),
           "Limits the API key to links with one of these tags. An empty array or null allows all links.");
@@ -64,12 +63,10 @@ final class ApiKeyJson {
               .check(quota -> quota.intValue() >= 1, "must be at least 1, or null for no limit")
               .nullFor(CredentialLimits.NO_QUOTA),
           "The number of links that the API key can create per hour. Null means no limit.");
-  static final JsonType<Set<String>> DOMAIN_NAMES =
-      limitTo(TEXT).parsedBy(ApiKeyJson::domains).nullFor(Set.of());
   static final JsonField<Set<String>> DOMAINS =
       JsonField.of(
           "domains",
-          DOMAIN_NAMES,
+          ApiTypes.DOMAIN_NAMES,
           "Limits the API key to the links of these domains. Use DEFAULT for the default domain. Null allows all domains.");
   private static final JsonField<Instant> EXPIRES_AT =
       JsonField.of(
@@ -163,21 +160,7 @@ final class ApiKeyJson {
     return FieldError.value(field, fault.reason());
   }
 
-  private static JsonType<Set<String>> limitTo(JsonType<String> name) {
-    return name.list()
-        .with("maxItems", NewCredential.MAX_LIMITED_TO)
-        .from(names -> names.stream().sorted().toList());
-  }
-
   private static Set<String> tags(@Nullable Object json) throws InvalidValueException {
     return ApiTypes.tags(json).names().stream().map(TagName::text).collect(Collectors.toSet());
-  }
-
-  private static Set<String> domains(@Nullable Object json) throws InvalidValueException {
-    if (!(json instanceof List<?> items) || items.isEmpty()) {
-      throw InvalidValueException.shape(
-          "must be a non-empty array of domain names, or null for all domains");
-    }
-    return Set.copyOf(ValueJson.strings(items));
   }
 }

@@ -67,7 +67,7 @@ final class UserJson {
   static final JsonField<Set<String>> DOMAINS =
       JsonField.of(
           ApiKeyJson.DOMAINS.name(),
-          ApiKeyJson.DOMAIN_NAMES,
+          ApiTypes.DOMAIN_NAMES,
           "Limits the user and their personal API keys to the links of these domains. Use DEFAULT for the default domain. Null allows all domains, and responses then omit the field. An admin cannot be limited.");
 
   /** Null is an error, because it must not enable a user by accident. */

@@ -26,6 +26,7 @@ import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
+import gotourl.link.DocumentStore;
 import gotourl.link.code.Accents;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
@@ -46,7 +47,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Serves {@code users}: admins invite, list, edit and delete users. */
-record UsersResource(UserService users, Shares shares, BaseUrl base) {
+record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
 
   private static final int DEFAULT_LIMIT = 50;
 
@@ -82,7 +83,7 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
 
   /** See {@link UserService#onlyWhile}. */
   UsersResource onlyWhile(BooleanSupplier isAuthorized) {
-    return new UsersResource(users.onlyWhile(isAuthorized), shares, base);
+    return new UsersResource(users.onlyWhile(isAuthorized), documents, base);
   }
 
   ApiResponse list(ApiRequest call) throws ApiException {
@@ -268,7 +269,8 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
 
   ApiResponse delete(String number) throws ApiException {
     return attempt(() -> {
-      StoreFailures.requireDone(shares.revokeOutsideDomainsOf(users.get(number(number)).id()));
+      User user = users.get(number(number));
+      StoreFailures.requireDone(Shares.keepLimit(documents, user.id(), user.profile().domains()));
       users.delete(number(number));
       return ApiResponse.empty(204).uncached();
     });

@@ -33,7 +33,7 @@ public final class ClickApi {
 
   /** Creates the API. {@code shareReaders} returns the access of a visitor to a share. */
   public ClickApi(
-      Function<Share.Subject, CallerAccess> shareReaders,
+      Function<Share, CallerAccess> shareReaders,
       LinkClicks totals,
       Shares shared,
       Passwords passwords,
@@ -162,12 +162,12 @@ public final class ClickApi {
               "Share the statistics of a link, tag, campaign or domain")
           .describe(
               """
-              This also needs the read scope, and access to every link that the share covers. The \
-              share stays valid until it is revoked, even if its creator's key is revoked. It \
-              follows a link to a new code and a tag to a new name, and deleting the tag revokes \
-              it. A campaign share counts the clicks with exactly that utm_campaign, except on \
-              private or permanently deleted links. A domain without a short code shares all links \
-              of that domain that are not private, and deleting the domain revokes the share.\
+              This also needs the read scope. A share selects a link, a tag or a campaign within its \
+              domains, or all links of those domains if it has no selection. It leaves out links \
+              that are private, in the trash or permanently deleted. It stays valid until it is \
+              revoked, even if its creator's key is revoked. It follows a link to a new code and a \
+              tag to a new name. Deleting its tag or its last domain revokes it. A campaign share \
+              counts the clicks with exactly that utm_campaign.\
               """)
           .needs(WRITE)
           .guard(CAN_READ)
@@ -181,6 +181,7 @@ public final class ClickApi {
               "tag",
               "utmCampaign",
               "domain",
+              "domains",
               "hasPassword")
           .handler((api, call) -> api.shares.create(call));
       route("DELETE", "/shares/{id}", "revokeShare", "Revoke a share")

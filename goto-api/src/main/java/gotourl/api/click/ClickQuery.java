@@ -87,12 +87,7 @@ final class ClickQuery {
    * @param domain the domain name as the client sent it
    */
   record Selection(
-      Optional<String> code, Optional<String> domain, Optional<TagName> tag, boolean orphans) {
-
-    boolean isEverything() {
-      return code.isEmpty() && domain.isEmpty() && tag.isEmpty() && !orphans;
-    }
-  }
+      Optional<String> code, Optional<String> domain, Optional<TagName> tag, boolean orphans) {}
 
   Selection choice() {
     boolean orphans = value(ClickParameter.ORPHANS, false, ClickQuery::flag);

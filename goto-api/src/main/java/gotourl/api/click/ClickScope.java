@@ -13,8 +13,6 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter.Links;
-import gotourl.click.ClickStore;
-import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.link.CodeKind;
 import gotourl.link.Link;
@@ -72,33 +70,6 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
     return links(call, choice, memory, LinkSelection::clicked);
   }
 
-  /**
-   * Selects the existing links that are {@link #isShown}.
-   *
-   * @param mayUseAggregate whether a cluster may use its aggregate if all selected links are shown
-   */
-  Links shown(ApiRequest call, Selection choice, boolean mayUseAggregate, Reservation memory)
-      throws ApiException {
-    LinkSelection selection =
-        new LinkSelection(access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd)
-            .only(isShown);
-    LinkFilter filter = filter(choice);
-    if (!totals.clicks().hasGroups()) {
-      return selected(selection.clicked(filter), memory);
-    }
-    Links shown = selected(selection.all(filter), memory);
-    Optional<Links> aggregate = access.clicks().aggregate(choice.tag(), domain(choice));
-    if (aggregate.isPresent() && mayUseAggregate && !selection.hasExcluded()) {
-      return aggregate.get();
-    }
-    if (shown instanceof LinkNumbers numbers && numbers.size() > ClickStore.MAX_CLUSTER_LINKS) {
-      throw new UnsupportedQueryException(
-          "A cluster can count at most 1,000 links and aliases for this share. Ask its creator to "
-              + "share fewer links.");
-    }
-    return shown;
-  }
-
   /** Finds all selected links, for a live stream that has to notice a link's first click. */
   Links allLinks(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
     return links(call, choice, memory, LinkSelection::all);
@@ -140,7 +111,7 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
     return new LinkFilter(conditions);
   }
 
-  private static Links selected(Outcome outcome, Reservation memory) throws ApiException {
+  static Links selected(Outcome outcome, Reservation memory) throws ApiException {
     return switch (outcome) {
       case LinkSelection.Selected(LinkNumbers numbers) -> numbers;
       case LinkSelection.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));

@@ -29,6 +29,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
+import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
 import java.io.IOException;
@@ -131,18 +132,19 @@ final class ClicksResource {
   ApiResponse sharedStatistics(
       ApiRequest call,
       CallerAccess reader,
+      Share share,
       Selection choice,
       Shares shares,
       ClickFilter filter,
       StatisticsOptions options,
       StatisticsResponse.Subject subject)
       throws ApiException {
-    ClickScope scope = new ClickScope(reader, totals, shares::isShareable);
+    ClickScope scope = new ClickScope(reader, totals, shares::isShown);
     Timespan time = options.time();
     Periods both = Periods.one(time.previous().from().toInstant(), time.until().toInstant());
     try (Reservation memory = queries.reservation(call)) {
       Links chosen =
-          new SharedLinks(call, scope, shares, queries, both).select(choice, filter, memory);
+          new SharedLinks(call, scope, shares, queries, both).select(share, choice, filter, memory);
       return statistics(call, scope, filter.on(chosen), options, subject);
     }
   }

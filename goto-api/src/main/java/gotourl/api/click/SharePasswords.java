@@ -7,18 +7,21 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.PasswordAttempts;
 import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField.Spec;
+import gotourl.crypto.Sha256;
 import gotourl.json.JsonType;
 import gotourl.link.PasswordHash;
 import gotourl.link.Passwords;
 import gotourl.link.document.Share;
+import gotourl.link.ranking.ExpiringCache;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Hashes and checks the passwords of shares. Methods block, because hashing is slow. */
-record SharePasswords(Passwords passwords) {
+final class SharePasswords {
 
   static final Spec HEADER =
       new Spec(
@@ -28,6 +31,16 @@ record SharePasswords(Passwords passwords) {
 
   /** Keeps the attempts for shares apart from those for users, whose numbers are smaller. */
   private static final long FIRST_ACCOUNT = 1L << 48;
+
+  private final Passwords passwords;
+
+  /** Fast hashes of recently verified passwords, because one page sends several requests. */
+  private final ExpiringCache<String, Boolean> verified =
+      new ExpiringCache<>(256, Duration.ofMinutes(5), System::nanoTime);
+
+  SharePasswords(Passwords passwords) {
+    this.passwords = passwords;
+  }
 
   PasswordHash hash(String password) throws ApiException {
     return resultOf(passwords.hash(password));
@@ -49,7 +62,7 @@ record SharePasswords(Passwords passwords) {
     attempts.spendOrRefuse(account);
     boolean isWrong = false;
     try {
-      isWrong = !resultOf(passwords.check(share.password().get(), decode(sent)));
+      isWrong = !matches(share.password().get(), decode(sent));
     } finally {
       if (!isWrong) {
         attempts.refund(account);
@@ -58,6 +71,18 @@ record SharePasswords(Passwords passwords) {
     if (isWrong) {
       throw new ApiException(Problem.PASSWORD_REQUIRED, "The password is incorrect.");
     }
+  }
+
+  private boolean matches(PasswordHash stored, String password) throws ApiException {
+    byte[] salted = (stored.text() + " " + password).getBytes(StandardCharsets.UTF_8);
+    String key = HexFormat.of().formatHex(Sha256.of(salted));
+    if (verified.get(key).isEmpty()) {
+      if (!resultOf(passwords.check(stored, password))) {
+        return false;
+      }
+      verified.put(key, true);
+    }
+    return true;
   }
 
   /** Decodes a header value. A malformed one becomes empty, which matches no password. */

@@ -5,9 +5,11 @@ import gotourl.api.endpoint.QueryMemory.Reservation;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
+import gotourl.api.message.StepCancellation;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.Dimension;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -16,13 +18,17 @@ import gotourl.click.Statistics.Breakdown;
 import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
+import gotourl.link.ranking.LinkSelection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Selects the links whose clicks a share counts, which leaves out private links.
+ * Selects the links whose clicks a share counts, which leaves out private links and the trash.
  *
  * <p>A cluster cannot subtract a link from an aggregate. It therefore checks the links that the
  * aggregate names, and reads the clicks of the public ones instead if necessary.
@@ -35,7 +41,7 @@ record SharedLinks(
   /**
    * The links that an aggregate names.
    *
-   * @param shareable those that exist and are not private
+   * @param shareable those that a share may show
    * @param hasAllClicks whether they account for all clicks of the aggregate
    * @param mayLackClicks whether the aggregate itself may be incomplete
    */
@@ -53,20 +59,23 @@ record SharedLinks(
     }
   }
 
-  /** Selects the links. An empty selection stands for the campaign in the filter. */
-  Links select(Selection choice, ClickFilter filter, Reservation memory) throws ApiException {
+  /** Selects the links. The filter has the campaign of a share that selects one. */
+  Links select(Share share, Selection choice, ClickFilter filter, Reservation memory)
+      throws ApiException {
     if (choice.code().isPresent()) {
       return scope.links(call, choice, memory);
     }
-    if (!scope.totals().clicks().hasGroups()) {
-      return scope.shown(call, choice, false, memory);
+    boolean isCampaign = share.subject() instanceof Share.OfCampaign;
+    Optional<Links> aggregate = scope.access().clicks().aggregate(choice.tag(), Optional.empty());
+    if (!scope.totals().clicks().hasGroups()
+        || aggregate.isEmpty()
+        || (isCampaign && !share.domains().isEmpty())) {
+      return search(choice, Optional.empty(), memory);
     }
-    Links aggregate = scope.links(call, choice, memory);
-    Named named = named(filter.on(aggregate));
-    boolean isCampaign = choice.isEverything();
+    Named named = named(filter.on(aggregate.get()));
     if (choice.tag().isEmpty()) {
       if (named.hasAllClicks && named.shareable.size() == named.count) {
-        return aggregate;
+        return aggregate.get();
       }
       // The clicks that a campaign's aggregate lacks can be on any link that was clicked.
       Named candidates =
@@ -77,7 +86,40 @@ record SharedLinks(
         return candidates.shareable;
       }
     }
-    return scope.shown(call, choice, !named.hasPrivate, memory);
+    return search(choice, aggregate.filter(_ -> !named.hasPrivate), memory);
+  }
+
+  /** Searches for the links. A cluster prefers the aggregate, unless it has a private link. */
+  private Links search(Selection choice, Optional<Links> aggregate, Reservation memory)
+      throws ApiException {
+    AtomicBoolean hasPrivate = new AtomicBoolean();
+    LinkSelection selection =
+        new LinkSelection(
+                scope.access().links(),
+                scope.totals(),
+                StepCancellation.ofSearches(call),
+                memory::tryAdd)
+            .only(link -> {
+              hasPrivate.compareAndSet(false, shares.isPrivate(link));
+              return shares.isShown(link);
+            });
+    LinkFilter filter = scope.filter(choice);
+    if (!scope.totals().clicks().hasGroups()) {
+      return ClickScope.selected(selection.clicked(filter), memory);
+    }
+    Links shown = ClickScope.selected(selection.all(filter), memory);
+    boolean isTooLarge =
+        shown instanceof LinkNumbers numbers && numbers.size() > ClickStore.MAX_CLUSTER_LINKS;
+    // A large share keeps counting the trash instead of failing, but does not name its links.
+    if (aggregate.isPresent() && !hasPrivate.get() && (isTooLarge || !selection.hasExcluded())) {
+      return aggregate.get();
+    }
+    if (isTooLarge) {
+      throw new UnsupportedQueryException(
+          "A cluster can count at most 1,000 links and aliases for this share. Ask its creator to "
+              + "share fewer links.");
+    }
+    return shown;
   }
 
   private Named named(ClickFilter filter) throws ApiException {
@@ -95,10 +137,10 @@ record SharedLinks(
     for (Value value : links.values()) {
       long number = Long.parseLong(value.value());
       Optional<Link> link = shares.clickedLink(number);
-      if (link.filter(shares::isShareable).isPresent()) {
+      if (link.filter(shares::isShown).isPresent()) {
         shareable.add(number);
       } else {
-        hasPrivate |= link.isPresent();
+        hasPrivate |= link.filter(shares::isPrivate).isPresent();
       }
     }
     return new Named(

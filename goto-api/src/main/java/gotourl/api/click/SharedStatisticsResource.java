@@ -18,9 +18,9 @@ import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
-import gotourl.link.domain.NamedDomain;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +62,7 @@ final class SharedStatisticsResource {
 
   private final Shares shares;
   private final SharePasswords passwords;
-  private final Function<Share.Subject, CallerAccess> readers;
+  private final Function<Share, CallerAccess> readers;
   private final ClicksResource clicks;
   private final ShortUrls urls;
   private final Semaphore queries = new Semaphore(MAX_QUERIES);
@@ -70,7 +70,7 @@ final class SharedStatisticsResource {
   SharedStatisticsResource(
       Shares shares,
       SharePasswords passwords,
-      Function<Share.Subject, CallerAccess> readers,
+      Function<Share, CallerAccess> readers,
       ClicksResource clicks,
       ShortUrls urls) {
     this.shares = shares;
@@ -84,7 +84,7 @@ final class SharedStatisticsResource {
     Share share =
         shares
             .withToken(call.header(TOKEN.name()))
-            .filter(found -> !shares.exceedsCreatorsDomains(found))
+            .flatMap(shares::withinCreatorsLimit)
             .orElseThrow(SharedStatisticsResource::notShared);
     FieldErrors faults = new FieldErrors();
     ClickQuery query = ClickQuery.read(call, PARAMETERS, Instant.now(), faults);
@@ -98,7 +98,8 @@ final class SharedStatisticsResource {
       Shared shared = select(share, query.filter());
       return clicks.sharedStatistics(
           call,
-          readers.apply(share.subject()),
+          readers.apply(share),
+          share,
           shared.clicks,
           shares,
           shared.filter,
@@ -113,33 +114,35 @@ final class SharedStatisticsResource {
   private record Shared(Selection clicks, ClickFilter filter, StatisticsResponse.Subject subject) {}
 
   private Shared select(Share share, ClickFilter filter) throws ApiException {
+    if (!shares.isActive(share)) {
+      throw notShared();
+    }
+    var everything = new Selection(Optional.empty(), Optional.empty(), Optional.empty(), false);
     return switch (share.subject()) {
-      case Share.OfDomain shared -> {
-        NamedDomain domain =
-            shares.publicDomain(shared).orElseThrow(SharedStatisticsResource::notShared);
-        String host = domain.isDefault() ? urls.base().host() : domain.name();
+      case Share.OfAllLinks _ -> {
+        List<String> hosts =
+            shares.publicDomains(share.domains()).stream()
+                .map(domain -> domain.isDefault() ? urls.base().host() : domain.name())
+                .toList();
         yield new Shared(
-            new Selection(Optional.empty(), Optional.of(domain.name()), Optional.empty(), false),
+            everything,
             filter,
-            new StatisticsResponse.Subject(null, "", null, null, host, share.presentation()));
+            new StatisticsResponse.Subject(null, "", null, null, hosts, share.presentation()));
       }
       case Share.OfCampaign(String name) ->
           new Shared(
-              new Selection(Optional.empty(), Optional.empty(), Optional.empty(), false),
+              everything,
               filter.with(Map.of(Dimension.UTM_CAMPAIGN, Set.of(name))),
-              new StatisticsResponse.Subject(null, "", null, name, null, share.presentation()));
+              new StatisticsResponse.Subject(
+                  null, "", null, name, List.of(), share.presentation()));
       case Share.OfTag(TagName tag) ->
           new Shared(
               new Selection(Optional.empty(), Optional.empty(), Optional.of(tag), false),
               filter,
               new StatisticsResponse.Subject(
-                  null, "", tag.text(), null, null, share.presentation()));
+                  null, "", tag.text(), null, List.of(), share.presentation()));
       case Share.OfLink shared -> {
-        Link link =
-            shares
-                .link(shared)
-                .filter(found -> shares.isActive(shared, found))
-                .orElseThrow(SharedStatisticsResource::notShared);
+        Link link = shares.link(shared).orElseThrow(SharedStatisticsResource::notShared);
         yield new Shared(
             new Selection(
                 Optional.of(link.key().code()),
@@ -152,7 +155,7 @@ final class SharedStatisticsResource {
                 link.metadata().title(),
                 null,
                 null,
-                null,
+                List.of(),
                 share.presentation()));
       }
     };

@@ -5,6 +5,7 @@ import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 import static gotourl.json.JsonType.URL;
 
+import gotourl.access.NewCredential;
 import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerAccess.LinkName;
@@ -12,6 +13,7 @@ import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ApiTypes;
 import gotourl.api.message.ClickDays;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
@@ -36,11 +38,13 @@ import gotourl.link.document.Presentation;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
+import gotourl.text.Utf16;
 import java.security.SecureRandom;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code shares}: creates, lists and revokes the public URLs of statistics. */
@@ -58,7 +62,7 @@ final class SharesResource {
   static final List<Spec> PARAMETERS =
       List.of(CODE, RoutedCall.DOMAIN, TAG_PARAMETER, CAMPAIGN_PARAMETER);
 
-  /** The limit on the shares of one subject that have the same creator. */
+  /** The limit on the shares that have the same subject, domains and creator. */
   private static final int MAX_PER_SUBJECT = 20;
 
   private final Shares shares;
@@ -86,19 +90,20 @@ final class SharesResource {
     if (given.isEmpty()) {
       return shares.all();
     }
+    String code = given.get(CODE);
+    String domain = given.get(RoutedCall.DOMAIN);
     String tag = given.get(TAG_PARAMETER);
-    if (tag != null && given.size() == 1) {
-      return access.shares().withTag(tag);
+    String campaign = given.get(CAMPAIGN_PARAMETER);
+    List<Share> found;
+    if (tag != null && code == null && campaign == null) {
+      found = access.shares().withTag(tag);
+    } else {
+      Share.Subject wanted = subject(access, CODE.name(), code, domain, tag, campaign);
+      found = shares.all().stream().filter(share -> isSame(wanted, share.subject())).toList();
     }
-    Share.Subject wanted =
-        subject(
-            access,
-            CODE.name(),
-            given.get(CODE),
-            given.get(RoutedCall.DOMAIN),
-            tag,
-            given.get(CAMPAIGN_PARAMETER));
-    return shares.all().stream().filter(share -> isSame(wanted, share.subject())).toList();
+    Set<String> domains =
+        domain == null || code != null ? Set.of() : access.shares().domains(Set.of(domain));
+    return found.stream().filter(share -> share.domains().containsAll(domains)).toList();
   }
 
   /** Compares the creation times first, so that most shares need no lookup. */
@@ -127,33 +132,37 @@ final class SharesResource {
               Json.PASSWORD.name(),
               "must be 1 to " + PasswordHash.MAX_PASSWORD_CHARS + " characters long"));
     }
+    String code = body.find(Json.SHORT_CODE).orElse(null);
+    String domain = body.find(Json.DOMAIN).orElse(null);
+    Set<String> chosen = body.find(Json.DOMAINS).orElse(Set.of());
+    if (code == null && domain != null) {
+      if (!chosen.isEmpty()) {
+        faults.add(
+            FieldError.shape(
+                Json.DOMAINS.name(), "cannot be combined with domain, except for a link"));
+      }
+      chosen = Set.of(domain);
+    }
     faults.throwIfAny();
+    CallerAccess access = call.access();
     Share.Subject subject =
         subject(
-            call.access(),
+            access,
             Json.SHORT_CODE.name(),
-            body.find(Json.SHORT_CODE).orElse(null),
-            body.find(Json.DOMAIN).orElse(null),
+            code,
+            code == null ? chosen.stream().findAny().orElse(null) : domain,
             body.find(Json.TAG).orElse(null),
             body.find(Json.CAMPAIGN).orElse(null));
-    if (subject instanceof Share.OfDomain shared && shares.publicDomain(shared).isEmpty()) {
-      throw new ApiException(
-          FieldError.value(
-                  Json.DOMAIN.name(), "is a private domain, whose statistics cannot be shared")
-              .response());
+    Set<String> domains = access.shares().domains(chosen);
+    if (subject instanceof Share.OfAllLinks && shares.publicDomains(domains).isEmpty()) {
+      throw invalid(
+          domain == null ? Json.DOMAINS : Json.DOMAIN,
+          "is a private domain, whose statistics cannot be shared");
     }
-    if (subject instanceof Share.OfLink shared
-        && shares.link(shared).filter(link -> !call.access().links().mayChange(link)).isPresent()) {
-      throw AccessDenied.notOwner();
+    if (subject instanceof Share.OfLink shared) {
+      requireShareable(access, shared, domains);
     }
-    if (subject instanceof Share.OfLink shared
-        && shares.link(shared).filter(shares::isShareable).isEmpty()) {
-      throw new ApiException(
-          FieldError.value(
-                  Json.SHORT_CODE.name(), "is a private link, whose statistics cannot be shared")
-              .response());
-    }
-    CallerAccess access = call.access();
+
     Share.Creator creator =
         Share.Creator.of(access.user(), access.author(), call.credential().name());
     Optional<PasswordHash> hash =
@@ -161,6 +170,7 @@ final class SharesResource {
     Share share =
         Share.create(
             subject,
+            domains,
             zone,
             presentation,
             hash,
@@ -169,7 +179,7 @@ final class SharesResource {
             new SecureRandom());
     if (shares.all().stream()
             .filter(share::hasSameCreatorAs)
-            .filter(each -> isSame(subject, each.subject()))
+            .filter(each -> each.domains().equals(domains) && isSame(subject, each.subject()))
             .count()
         >= MAX_PER_SUBJECT) {
       throw new ApiException(
@@ -185,9 +195,27 @@ final class SharesResource {
         view(call.access(), share).orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())));
   }
 
+  private void requireShareable(CallerAccess access, Share.OfLink shared, Set<String> domains)
+      throws ApiException {
+    Link link = shares.link(shared).orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
+    if (!access.links().mayChange(link)) {
+      throw AccessDenied.notOwner();
+    }
+    if (shares.isPrivate(link)) {
+      throw invalid(Json.SHORT_CODE, "is a private link, whose statistics cannot be shared");
+    }
+    if (!domains.isEmpty() && !domains.contains(shared.domain())) {
+      throw invalid(Json.DOMAINS, "must include the domain of the link");
+    }
+  }
+
+  private static ApiException invalid(JsonField<?> field, String reason) {
+    return new ApiException(FieldError.value(field.name(), reason).response());
+  }
+
   private static Presentation presentation(RequestValues body, FieldErrors faults) {
     String name = body.find(Json.NAME).orElse("").strip();
-    if (name.length() > Presentation.MAX_NAME_CHARS
+    if (!Utf16.fits(name, Presentation.MAX_NAME_CHARS)
         || name.chars().anyMatch(Character::isISOControl)) {
       faults.add(
           FieldError.value(
@@ -214,7 +242,7 @@ final class SharesResource {
     Share share =
         shares
             .withId(call.variable("id"))
-            .filter(found -> call.access().shares().manages(found.subject()))
+            .filter(call.access().shares()::manages)
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
     StoreFailures.requireDone(shares.revoke(share));
     return ApiResponse.empty(204).uncached();
@@ -230,16 +258,15 @@ final class SharesResource {
       @Nullable String campaign)
       throws ApiException {
     if (campaign != null) {
-      if (code != null || domain != null || tag != null) {
+      if (code != null || tag != null) {
         throw new ApiException(
-            FieldError.shape(
-                    Json.CAMPAIGN.name(), "cannot be combined with a link, a domain or a tag")
+            FieldError.shape(Json.CAMPAIGN.name(), "cannot be combined with a link or a tag")
                 .response());
       }
       return campaign(access, campaign);
     }
     if (domain != null && code == null && tag == null) {
-      return access.shares().ofDomain(domain);
+      return access.shares().ofAnyLink(new Share.OfAllLinks());
     }
     if (code != null && tag == null) {
       Link link =
@@ -249,75 +276,58 @@ final class SharesResource {
       String domainName = urls.domains().current().of(link.key().domain()).orElseThrow().name();
       return access.shares().ofLink(link, domainName);
     }
-    if (tag == null || code != null || domain != null) {
+    if (tag == null || code != null) {
       throw new ApiException(
           FieldError.shape(
                   codeField,
-                  "or a tag, campaign or domain is required, and a tag takes no short code or domain")
+                  "or a tag, campaign or domain is required, and a tag takes no short code")
               .response());
     }
     return access.shares().ofTag(tag);
   }
 
-  private static Share.OfCampaign campaign(CallerAccess access, String name) throws ApiException {
-    Share.OfCampaign subject = access.shares().ofCampaign(name);
-    if (name.isBlank() || name.codePointCount(0, name.length()) > Click.Campaign.MAX_CHARS) {
-      throw new ApiException(
-          FieldError.value(
-                  Json.CAMPAIGN.name(),
-                  "must have 1 to " + Click.Campaign.MAX_CHARS + " characters")
-              .response());
+  private static Share.Subject campaign(CallerAccess access, String name) throws ApiException {
+    Share.Subject subject = access.shares().ofAnyLink(new Share.OfCampaign(name));
+    if (name.isBlank() || !Utf16.fits(name, Click.Campaign.MAX_CHARS)) {
+      throw invalid(Json.CAMPAIGN, "must have 1 to " + Click.Campaign.MAX_CHARS + " characters");
     }
     return subject;
   }
 
   /** Returns a share to show, or empty if the caller cannot manage it. */
   private Optional<View> view(CallerAccess access, Share share) {
-    if (!access.shares().manages(share.subject())) {
+    if (!access.shares().manages(share)) {
       return Optional.empty();
     }
     // Only admins can list API keys.
     String creatorName =
         share.creator().isKey() && !access.allows(Scope.ADMIN) ? "" : share.creator().name();
-    boolean isAllowed = !shares.exceedsCreatorsDomains(share);
+    boolean isActive = shares.withinCreatorsLimit(share).filter(shares::isActive).isPresent();
+    LinkKey key =
+        share.subject() instanceof Share.OfLink shared
+            ? shares
+                .linkOfAnyOwner(shared)
+                .filter(access.links()::canAccess)
+                .map(Link::key)
+                .orElse(null)
+            : null;
     return Optional.of(
-        switch (share.subject()) {
-          case Share.OfTag(TagName tag) ->
-              new View(share, urls, null, tag.text(), isAllowed, creatorName);
-          case Share.OfCampaign _ -> new View(share, urls, null, null, isAllowed, creatorName);
-          case Share.OfDomain shared -> {
-            boolean isActive = isAllowed && shares.publicDomain(shared).isPresent();
-            yield new View(share, urls, null, null, isActive, creatorName);
-          }
-          case Share.OfLink shared -> {
-            Optional<Link> link = shares.linkOfAnyOwner(shared);
-            boolean isActive =
-                isAllowed && link.filter(found -> shares.isActive(shared, found)).isPresent();
-            yield new View(
-                share, urls, link.map(Link::key).orElse(null), null, isActive, creatorName);
-          }
-        });
+        new View(access.shares().visiblePart(share), urls, key, isActive, creatorName));
   }
 
   /**
-   * A share, with the current key of its link or the name of its tag. It has neither for a campaign
-   * or a domain, or if its link has been deleted.
+   * A share as the caller sees it.
+   *
+   * @param key the current key of the shared link, unless that link is deleted or hidden
    */
   record View(
-      Share share,
-      ShortUrls urls,
-      @Nullable LinkKey key,
-      @Nullable String tag,
-      boolean isActive,
-      String creatorName) {
+      Share share, ShortUrls urls, @Nullable LinkKey key, boolean isActive, String creatorName) {
 
     /** The token is in the fragment, which browsers send neither to servers nor in a Referer. */
     String url() {
       var domains = urls.domains().current();
       Optional<NamedDomain> domain =
-          share.subject() instanceof Share.OfDomain(String name)
-              ? domains.named(name)
-              : Optional.ofNullable(key).flatMap(link -> domains.of(link.domain()));
+          key == null ? share.onlyDomain().flatMap(domains::named) : domains.of(key.domain());
       String brand = domain.map(ShortUrls::brandQuery).orElse("");
       return urls.base().url() + "/-/" + brand + "#/shared?token=" + share.token();
     }
@@ -329,13 +339,17 @@ final class SharesResource {
       return share.subject() instanceof Share.OfLink shared ? shared.code() : null;
     }
 
+    @Nullable String tag() {
+      return share.subject() instanceof Share.OfTag(TagName tag) ? tag.text() : null;
+    }
+
     @Nullable String campaign() {
       return share.subject() instanceof Share.OfCampaign(String name) ? name : null;
     }
 
     @Nullable String domain() {
       if (!(share.subject() instanceof Share.OfLink shared)) {
-        return share.subject() instanceof Share.OfDomain(String name) ? name : null;
+        return share.wholeDomain().orElse(null);
       }
       String name = key == null ? shared.domain() : urls.domainName(key);
       return name.equals(DomainKey.DEFAULT_NAME) ? null : name;
@@ -348,7 +362,14 @@ final class SharesResource {
     private static final JsonField<String> DOMAIN =
         text(
             "domain",
-            "The domain of the link, where null means the default domain. Without a short code, it is the shared domain, and DEFAULT names the default domain.");
+            "The domain of the link, where null means the default domain. Without a short code, a request can use it instead of domains with one entry, and a response has it if all links of one domain are shared.");
+    private static final JsonField<Set<String>> DOMAINS =
+        JsonField.of(
+            "domains",
+            ApiTypes.DOMAIN_NAMES.check(
+                names -> names.size() <= NewCredential.MAX_LIMITED_TO,
+                "must have at most " + NewCredential.MAX_LIMITED_TO + " entries"),
+            "Limits the share to the links of these domains. Use DEFAULT for the default domain. It defaults to the domains that the caller is limited to. In a response, null means all domains.");
     private static final JsonField<String> TAG = text("tag", "The tag, if no link is shared.");
     private static final JsonField<String> CAMPAIGN =
         text("utmCampaign", "The UTM campaign, if no link or tag is shared.");
@@ -366,7 +387,8 @@ final class SharesResource {
         text("zone", "The IANA time zone of the shared days. Defaults to UTC.");
 
     static final JsonObject<RequestValues> NEW_SHARE =
-        JsonObject.request(AS_SENT, SHORT_CODE, DOMAIN, TAG, ZONE, CAMPAIGN, NAME, PERIOD, PASSWORD)
+        JsonObject.request(
+                AS_SENT, SHORT_CODE, DOMAIN, TAG, ZONE, CAMPAIGN, NAME, PERIOD, PASSWORD, DOMAINS)
             .named("NewShare");
 
     static final JsonObject<View> SHARE =
@@ -391,11 +413,12 @@ final class SharesResource {
             .doc("The creator's name at that time. Only admins get the name of an API key.")
             .field("active", JsonType.FLAG, View::isActive)
             .doc(
-                "False while the link is private, in the trash, deleted or given away, while a shared domain is private, and while the creator is limited to domains that do not cover the share.")
+                "False while the link is private, in the trash, deleted, given away or outside the share's domains, while all shared domains are private, and while the creator is limited to domains that do not cover the share.")
             .field(CAMPAIGN, View::campaign)
             .field(NAME, view -> unlessEmpty(view.share.presentation().name()))
             .field(PERIOD, view -> unlessEmpty(view.share.presentation().period()))
             .field("hasPassword", JsonType.FLAG, view -> view.share.password().isPresent())
+            .field(DOMAINS, view -> view.share.domains())
             .named("Share");
 
     static final JsonObject<List<View>> LIST =

@@ -40,13 +40,13 @@ record StatisticsResponse(
     Totals previous,
     Optional<Trend> trend) {
 
-  /** The link, tag, campaign or domain of shared statistics. */
+  /** The link, tag, campaign or domains of shared statistics. */
   record Subject(
       @Nullable String shortUrl,
       String title,
       @Nullable String tag,
       @Nullable String campaign,
-      @Nullable String domain,
+      List<String> hosts,
       Presentation presentation) {}
 
   private record View(StatisticsResponse result, LinkLabels labels, @Nullable Subject subject) {}
@@ -81,8 +81,14 @@ record StatisticsResponse(
           .field("utmCampaign", TEXT.orNull(), Subject::campaign)
           .field("name", TEXT.nullFor(""), subject -> subject.presentation.name())
           .field("period", TEXT.nullFor(""), subject -> subject.presentation.period())
-          .field("domain", TEXT.orNull(), Subject::domain)
-          .doc("The host, if a whole domain is shared.");
+          .field(
+              "domain",
+              TEXT.orNull(),
+              subject -> subject.hosts.size() == 1 ? subject.hosts.getFirst() : null)
+          .doc("The host, if all links of one domain are shared.")
+          .optional(
+              "domains", TEXT.list(), subject -> subject.hosts.size() > 1 ? subject.hosts : null)
+          .doc("The hosts, if all links of several domains are shared.");
 
   private static final JsonObject<Row> ROW =
       new JsonObject<Row>()

@@ -19,7 +19,6 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.DomainKey;
-import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
@@ -80,7 +79,7 @@ final class DomainsResource {
     faults.throwIfAny();
     if (domains.current().named(input.name()).isEmpty()) {
       // A deleted domain with this name may have left shares behind.
-      StoreFailures.requireDone(shares.revokeAll(new Share.OfDomain(input.name())));
+      StoreFailures.requireDone(shares.removeDomain(input.name()));
     }
     boolean folds =
         input
@@ -185,8 +184,8 @@ final class DomainsResource {
     }
     return switch (await(domains.remove(domain.number()))) {
       case Domains.Gone _ -> {
-        // If this fails, the shares are inactive, and adding the domain again revokes them.
-        var _ = shares.revokeAll(new Share.OfDomain(domain.name()));
+        // If this fails, adding the domain again removes it from the shares.
+        var _ = shares.removeDomain(domain.name());
         yield warn(ApiResponse.empty(204).uncached(), DomainWarnings.ofDeleting(domain));
       }
       case Domains.Missing _ -> noSuchDomain();

@@ -62,12 +62,12 @@ public final class CallerAccess {
       return new CallerAccess(credential, this);
     }
 
-    /** Returns the access of a share's visitor, who reads like a key for its tag or domain. */
-    public CallerAccess ofShare(Share.Subject subject) {
+    /** Returns the access of a share's visitor, who reads like a key for its tag and domains. */
+    public CallerAccess ofShare(Share share) {
       var limits =
           new CredentialLimits(
-              subject instanceof Share.OfDomain(String name) ? Set.of(name) : Set.of(),
-              subject instanceof Share.OfTag(TagName tag) ? Set.of(tag.text()) : Set.of(),
+              share.domains(),
+              share.subject() instanceof Share.OfTag(TagName tag) ? Set.of(tag.text()) : Set.of(),
               CredentialLimits.NO_QUOTA);
       return of(new Credential(LinkContent.NO_AUTHOR, "share", Set.of(Scope.READ), limits));
     }

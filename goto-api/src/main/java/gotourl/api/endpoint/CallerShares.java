@@ -1,19 +1,23 @@
 package gotourl.api.endpoint;
 
+import gotourl.access.CredentialLimits;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.Problem;
 import gotourl.link.Link;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
+import gotourl.link.code.DomainKey;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.owner.Owner;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The shares that one caller may manage. The methods that return a subject throw unless the caller
- * can see all of it. Methods may block.
+ * can see all of it within its domains. Methods may block.
  */
 public record CallerShares(CallerAccess access, CallerLimits limits, Shares shares) {
 
@@ -26,8 +30,11 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
   public Share.OfTag ofTag(String name) throws ApiException {
     TagName tag = CallerTags.parse(name);
     limits.refuseMember();
-    if (!limits.covers(tag)) {
-      throw limits.exceeded();
+    if (!coversSubject(new Share.OfTag(tag))) {
+      throw AccessDenied.limited();
+    }
+    if (limits.hasDomains() && !access.tags().exists(tag, _ -> {})) {
+      throw AccessDenied.noSuchTag();
     }
     return access.links().tags().all().stream()
         .map(TagStore.Tag::name)
@@ -37,43 +44,63 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
         .orElseThrow(AccessDenied::noSuchTag);
   }
 
-  public Share.OfDomain ofDomain(String name) throws ApiException {
+  /** Returns a subject that can select any link. */
+  public Share.Subject ofAnyLink(Share.Subject subject) throws ApiException {
     limits.refuseMember();
     limits.refuseTags();
-    return access
-        .findDomain(name)
-        .map(domain -> new Share.OfDomain(domain.name()))
-        .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such domain."));
+    return subject;
   }
 
-  /** Any link can get clicks with a campaign, so the caller needs access to all links. */
-  public Share.OfCampaign ofCampaign(String name) throws ApiException {
-    limits.refuseMember();
-    limits.refuseTagsOrDomains();
-    return new Share.OfCampaign(name);
-  }
-
-  /** Lists the shares of a tag. A member gets none, and so does not learn which tags exist. */
-  public List<Share> withTag(String name) throws ApiException {
-    if (limits.changesOnlyOwnLinks()) {
-      return List.of();
+  /** Returns the domains of a new share: the chosen ones, or else the caller's limit. */
+  public Set<String> domains(Set<String> chosen) throws ApiException {
+    Set<String> names = new HashSet<>();
+    for (String name : chosen) {
+      names.add(
+          access
+              .findDomain(name)
+              .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such domain."))
+              .name());
     }
-    Share.OfTag subject = ofTag(name);
+    if (chosen.isEmpty() && limits.hasDomains()) {
+      access.domains().forEach(domain -> names.add(domain.name()));
+    }
+    if (!limits.credential().limits().allowsDomains(names)) {
+      throw limits.exceeded(); // All of the caller's domains have been deleted.
+    }
+    return names;
+  }
+
+  /** Lists the shares of a tag, without telling a member or a limited user which tags exist. */
+  public List<Share> withTag(String name) throws ApiException {
+    Share.OfTag subject =
+        limits.changesOnlyOwnLinks() || limits.hasDomains()
+            ? new Share.OfTag(CallerTags.parse(name))
+            : ofTag(name);
     return shares.all().stream().filter(share -> subject.equals(share.subject())).toList();
   }
 
-  /** Returns whether the caller may list and revoke the shares of a subject. */
-  public boolean manages(Share.Subject subject) {
-    return limits.changesAllLinks()
-        || switch (subject) {
-          case Share.OfLink shared ->
-              shares.link(shared).filter(access.links()::mayChange).isPresent();
-          case Share.OfTag(TagName tag) -> !limits.changesOnlyOwnLinks() && limits.covers(tag);
-          case Share.OfDomain(String name) ->
-              !limits.changesOnlyOwnLinks()
-                  && !limits.hasTags()
-                  && access.findDomain(name).isPresent();
-          case Share.OfCampaign _ -> false;
-        };
+  /** Returns whether the caller may list and revoke a share. */
+  public boolean manages(Share share) {
+    CredentialLimits own = limits.credential().limits();
+    return (own.allowsDomains(share.domains()) && coversSubject(share.subject()))
+        || (share.subject() instanceof Share.OfLink shared
+            && share.retainDomains(own::allowsDomain).isPresent()
+            && shares.link(shared).filter(access.links()::mayChange).isPresent());
+  }
+
+  private boolean coversSubject(Share.Subject subject) {
+    return !limits.changesOnlyOwnLinks()
+        && (!limits.hasTags()
+            || (subject instanceof Share.OfTag(TagName tag) && limits.tags().contains(tag)));
+  }
+
+  /** Removes the names and codes of hidden domains from a share that the caller manages. */
+  public Share visiblePart(Share share) {
+    CredentialLimits own = limits.credential().limits();
+    Share visible = share.retainDomains(own::allowsDomain).orElseThrow();
+    return share.subject() instanceof Share.OfLink link && !own.allowsDomain(link.domain())
+        ? visible.withSubject(
+            new Share.OfLink(DomainKey.DEFAULT_NAME, "?", link.created(), link.owner()))
+        : visible;
   }
 }

@@ -3,6 +3,7 @@ package gotourl.api.message;
 import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 
+import gotourl.access.NewCredential;
 import gotourl.access.Scope;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
@@ -41,6 +42,10 @@ public final class ApiTypes {
           .<Set<Scope>>from(scopes -> scopes.stream().sorted().toList())
           .parsedBy(ApiTypes::scopes);
 
+  /** The domains that something is limited to. Null, or an empty set, allows all domains. */
+  public static final JsonType<Set<String>> DOMAIN_NAMES =
+      limitTo(TEXT).parsedBy(ApiTypes::domains).nullFor(Set.of());
+
   /** The member of a page that holds the cursor of the next one. */
   public static final JsonField<String> NEXT =
       JsonField.of(
@@ -56,6 +61,21 @@ public final class ApiTypes {
   /** Returns the type of a page, whose items are in the member with this name. */
   public static <T> JsonObject<Page<T>> page(String name, JsonType<T> item) {
     return new JsonObject<Page<T>>().field(name, item.list(), Page::items).field(NEXT, Page::next);
+  }
+
+  /** Returns the type of the tags or domains that something is limited to. */
+  public static JsonType<Set<String>> limitTo(JsonType<String> name) {
+    return name.list()
+        .with("maxItems", NewCredential.MAX_LIMITED_TO)
+        .from(names -> names.stream().sorted().toList());
+  }
+
+  private static Set<String> domains(@Nullable Object json) throws InvalidValueException {
+    if (!(json instanceof List<?> items) || items.isEmpty()) {
+      throw InvalidValueException.shape(
+          "must be a non-empty array of domain names, or null for all domains");
+    }
+    return Set.copyOf(ValueJson.strings(items));
   }
 
   private static Set<Scope> scopes(@Nullable Object json) throws InvalidValueException {

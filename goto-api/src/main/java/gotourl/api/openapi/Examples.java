@@ -39,7 +39,7 @@ final class Examples {
       {"id": "4f9c2a71d03b", "url": "https://go.example/-/#/shared?token=TOKEN", "shortCode": "docs", "domain": null,
        "shortUrl": "https://go.example/docs", "tag": null, "zone": "Europe/Berlin", "createdAt": "2026-01-31T12:00:00.000Z",
        "createdBy": "user:5d1e0c7a93b4", "createdByName": "Ada Lovelace", "active": true,
-       "utmCampaign": null, "name": "Manual", "period": "90d", "hasPassword": false}\
+       "utmCampaign": null, "name": "Manual", "period": "90d", "hasPassword": false, "domains": null}\
       """;
 
   private static final String UTM_TEMPLATE =

@@ -19,13 +19,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Public, read-only access to the click totals of one link, tag, campaign or domain.
+ * Public, read-only access to the click totals of a selection within a set of domains.
  *
  * @param token the secret part of the share's URL, in hexadecimal. It starts with the {@link #id}.
+ * @param domains the names of the domains, because imports change their numbers, or empty for all
  * @param zone the time zone of the days. It is fixed, because comparing the days of two zones would
  *     reveal the time of a click.
  * @param password the password that readers need in addition to the token
@@ -33,6 +38,7 @@ import java.util.regex.Pattern;
 public record Share(
     String token,
     Subject subject,
+    Set<String> domains,
     ZoneId zone,
     Instant created,
     Creator creator,
@@ -42,16 +48,27 @@ public record Share(
   static final String PREFIX = SharedCode.PREFIX;
 
   /**
-   * Replaces the member {@code token} in a share with a password or of a domain. Versions up to
-   * 0.4.0 do not know these features, and ignore a document without {@code token}.
+   * The members that can hold the token. A version ignores a share whose member it does not know,
+   * so it cannot show a share without its password or outside its domains.
    */
-  private static final String NEWER_TOKEN = "token2";
+  private static final String TOKEN_0_3 = "token";
+
+  private static final String TOKEN_0_5 = "token2";
+  private static final String TOKEN_0_6 = "token3";
+
+  private static final String WHOLE_DOMAIN = "wholeDomain";
+  private static final String DOMAINS = "domains";
 
   private static final int ID_BYTES = 6;
   private static final int SECRET_BYTES = 16;
   private static final Pattern TOKEN =
       Pattern.compile("[0-9a-f]{" + 2 * (ID_BYTES + SECRET_BYTES) + "}");
 
+  public Share {
+    domains = Set.copyOf(domains);
+  }
+
+  /** Selects clicks within the domains of a share. */
   public sealed interface Subject {}
 
   /**
@@ -68,13 +85,13 @@ public record Share(
   public record OfTag(TagName tag) implements Subject {}
 
   /**
-   * The clicks with one {@code utm_campaign}, on all links that are not private. Its document has
-   * neither a tag nor a link, so version 0.3.0 ignores it.
+   * The clicks with one {@code utm_campaign}. Its document has neither a tag nor a link, so version
+   * 0.3.0 ignores it.
    */
   public record OfCampaign(String name) implements Subject {}
 
-  /** The links of a domain that are not private. It has a name, because imports change numbers. */
-  public record OfDomain(String name) implements Subject {}
+  /** All links. A share with this subject always names its domains. */
+  public record OfAllLinks() implements Subject {}
 
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public static List<Share> all(DocumentStore documents) {
@@ -109,6 +126,7 @@ public record Share(
 
   public static Share create(
       Subject subject,
+      Set<String> domains,
       ZoneId zone,
       Presentation presentation,
       Optional<PasswordHash> password,
@@ -120,6 +138,7 @@ public record Share(
     return new Share(
         HexFormat.of().formatHex(token),
         subject,
+        domains,
         zone,
         now.truncatedTo(ChronoUnit.MILLIS),
         creator,
@@ -127,8 +146,45 @@ public record Share(
         password);
   }
 
-  Share withSubject(Subject other) {
-    return new Share(token, other, zone, created, creator, presentation, password);
+  public Share withSubject(Subject other) {
+    return new Share(token, other, domains, zone, created, creator, presentation, password);
+  }
+
+  private Share withDomains(Set<String> names) {
+    return new Share(token, subject, names, zone, created, creator, presentation, password);
+  }
+
+  /** Keeps the named domains that pass a test. Returns empty if the share loses all of them. */
+  public Optional<Share> retainDomains(Predicate<String> test) {
+    Set<String> kept = domains.stream().filter(test).collect(Collectors.toSet());
+    return kept.isEmpty() && !domains.isEmpty() ? Optional.empty() : Optional.of(withDomains(kept));
+  }
+
+  /**
+   * Applies a user's domain limit, where an empty set allows all domains. A link's share works
+   * while the link is within the limit. Any other share is empty unless the limit covers all of it.
+   */
+  Optional<Share> within(Set<String> limit) {
+    if (limit.isEmpty()) {
+      return Optional.of(this);
+    }
+    Optional<Share> narrowed =
+        domains.isEmpty() ? Optional.of(withDomains(limit)) : retainDomains(limit::contains);
+    return subject instanceof OfLink ? narrowed : narrowed.filter(this::equals);
+  }
+
+  public boolean includesDomain(String name) {
+    return domains.isEmpty() || domains.contains(name);
+  }
+
+  /** Returns the name of the domain if the share has exactly one. */
+  public Optional<String> onlyDomain() {
+    return domains.stream().findAny().filter(_ -> domains.size() == 1);
+  }
+
+  /** Returns the name of the domain if this shares all links of exactly one. */
+  public Optional<String> wholeDomain() {
+    return onlyDomain().filter(_ -> subject instanceof OfAllLinks);
   }
 
   public boolean hasSameCreatorAs(Share other) {
@@ -156,7 +212,12 @@ public record Share(
 
   String body() {
     Map<String, Object> members = new LinkedHashMap<>();
-    members.put(password.isPresent() || subject instanceof OfDomain ? NEWER_TOKEN : "token", token);
+    if (domains.isEmpty() || wholeDomain().isPresent()) {
+      members.put(domains.isEmpty() && password.isEmpty() ? TOKEN_0_3 : TOKEN_0_5, token);
+    } else {
+      members.put(TOKEN_0_6, token);
+      members.put(DOMAINS, String.join(",", new TreeSet<>(domains)));
+    }
     password.ifPresent(hash -> members.put("passwordHash", hash.text()));
     switch (subject) {
       case OfLink link -> {
@@ -169,7 +230,7 @@ public record Share(
       }
       case OfTag(TagName tag) -> members.put("tag", tag.text());
       case OfCampaign(String name) -> members.put("utmCampaign", name);
-      case OfDomain(String name) -> members.put("wholeDomain", name);
+      case OfAllLinks _ -> wholeDomain().ifPresent(name -> members.put(WHOLE_DOMAIN, name));
     }
     if (!presentation.name().isEmpty()) {
       members.put("name", presentation.name());
@@ -189,9 +250,14 @@ public record Share(
   /** Returns the share in a document's body, or empty if the body is not a valid share. */
   public static Optional<Share> parse(String body) {
     Map<String, String> texts = JsonReader.stringMembers(body);
-    String token = texts.getOrDefault("token", texts.getOrDefault(NEWER_TOKEN, ""));
+    String token =
+        texts.containsKey(DOMAINS)
+            ? texts.getOrDefault(TOKEN_0_6, "")
+            : texts.getOrDefault(TOKEN_0_3, texts.getOrDefault(TOKEN_0_5, ""));
+    String names = texts.get(texts.containsKey(DOMAINS) ? DOMAINS : WHOLE_DOMAIN);
     try {
-      Subject subject = subject(texts);
+      Set<String> domains = names == null ? Set.of() : Set.of(names.split(",", -1));
+      Subject subject = subject(texts, domains);
       ZoneId zone = ZoneId.of(texts.getOrDefault("zone", ""));
       Instant created = Instant.parse(texts.getOrDefault("createdAt", ""));
       Creator creator =
@@ -200,21 +266,21 @@ public record Share(
           new Presentation(texts.getOrDefault("name", ""), texts.getOrDefault("period", ""));
       var password = Optional.ofNullable(texts.get("passwordHash")).map(PasswordHash::new);
       return TOKEN.matcher(token).matches()
-          ? Optional.of(new Share(token, subject, zone, created, creator, presentation, password))
+          ? Optional.of(
+              new Share(token, subject, domains, zone, created, creator, presentation, password))
           : Optional.empty();
     } catch (DateTimeException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
   }
 
-  private static Subject subject(Map<String, String> texts) {
+  private static Subject subject(Map<String, String> texts, Set<String> domains) {
     String campaign = texts.getOrDefault("utmCampaign", "");
     if (!campaign.isEmpty()) {
       return new OfCampaign(campaign);
     }
-    String domain = texts.getOrDefault("wholeDomain", "");
-    if (!domain.isEmpty()) {
-      return new OfDomain(domain);
+    if (!domains.isEmpty() && !texts.containsKey("tag") && !texts.containsKey(SharedCode.CODE)) {
+      return new OfAllLinks();
     }
     return TagName.parse(texts.getOrDefault("tag", "")) instanceof TagName.Valid(TagName tag)
         ? new OfTag(tag)

@@ -57,39 +57,23 @@ public record Shares(LinkService links, OwnerDirectory owners) {
             current(code).filter(link -> SharedCode.isSameLink(shared.created(), code, link)));
   }
 
-  /** Returns whether a share currently shows the statistics of its link. */
-  public boolean isActive(Share.OfLink shared, Link link) {
-    return hasOwner(shared, link) && !link.settings().trashed() && isShareable(link);
+  /** Applies the current domain limit of a share's creator, which can make the share inactive. */
+  public Optional<Share> withinCreatorsLimit(Share share) {
+    return share.within(Owner.parse(share.creator().id()).map(owners::domainsOf).orElse(Set.of()));
   }
 
-  /**
-   * Returns whether a share would show its creator more than the domains that they are now limited
-   * to. Tags and campaigns span all domains.
-   */
-  public boolean exceedsCreatorsDomains(Share share) {
-    Set<String> domains = Owner.parse(share.creator().id()).map(owners::domainsOf).orElse(Set.of());
-    return !domains.isEmpty() && domainOf(share.subject()).filter(domains::contains).isEmpty();
-  }
-
-  private Optional<String> domainOf(Share.Subject subject) {
-    return switch (subject) {
-      case Share.OfDomain(String name) -> Optional.of(name);
+  /** Returns whether a share that is {@link #withinCreatorsLimit} currently shows statistics. */
+  public boolean isActive(Share share) {
+    return switch (share.subject()) {
       case Share.OfLink shared ->
-          linkOfAnyOwner(shared)
+          link(shared)
+              .filter(this::isShown)
               .flatMap(link -> links.domains().current().of(link.key().domain()))
-              .map(NamedDomain::name);
-      case Share.OfTag _, Share.OfCampaign _ -> Optional.empty();
+              .filter(domain -> share.includesDomain(domain.name()))
+              .isPresent();
+      case Share.OfAllLinks _ -> !publicDomains(share.domains()).isEmpty();
+      case Share.OfTag _, Share.OfCampaign _ -> true;
     };
-  }
-
-  /** Revokes the shares that only this user's limit keeps inactive, before the user is deleted. */
-  public Outcome revokeOutsideDomainsOf(Owner user) {
-    return forEach(
-        all().stream()
-            .filter(
-                share -> share.creator().id().equals(user.text()) && exceedsCreatorsDomains(share))
-            .toList(),
-        this::revoke);
   }
 
   private static boolean hasOwner(Share.OfLink shared, Link link) {
@@ -111,9 +95,11 @@ public record Shares(LinkService links, OwnerDirectory owners) {
         .findFirst();
   }
 
-  /** Returns a shared domain, or empty if it is private or does not exist. */
-  public Optional<NamedDomain> publicDomain(Share.OfDomain shared) {
-    return domain(shared.name()).filter(domain -> !domain.isPrivate());
+  /** Returns the domains with these names that exist and are not private. */
+  public List<NamedDomain> publicDomains(Set<String> names) {
+    return links.domains().current().all().stream()
+        .filter(domain -> names.contains(domain.name()) && !domain.isPrivate())
+        .toList();
   }
 
   /** Returns the link that a click with this number counts for, or empty if it is deleted. */
@@ -121,9 +107,13 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return links.find(number).map(code -> links.linkOf(code));
   }
 
-  /** Returns whether a link's clicks may appear in shared statistics. */
-  public boolean isShareable(Link link) {
-    return !DomainRules.isPrivate(links.domains().current(), link);
+  /** Returns whether a link may appear in shared statistics. */
+  public boolean isShown(Link link) {
+    return !link.settings().trashed() && !isPrivate(link);
+  }
+
+  public boolean isPrivate(Link link) {
+    return DomainRules.isPrivate(links.domains().current(), link);
   }
 
   /** Returns the link that a code belongs to, or empty for a leftover that no link lists. */
@@ -161,9 +151,38 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return await(links.documents().delete(Share.documentName(share.id())));
   }
 
-  /** Revokes the shares of a tag or domain, so that they cannot reveal a later one of that name. */
-  public Outcome revokeAll(Share.Subject subject) {
+  /** Revokes the shares of a tag, so that they cannot reveal a later one of that name. */
+  public Outcome revokeAll(Share.OfTag subject) {
     return forEach(of(subject), this::revoke);
+  }
+
+  /** Removes a domain from all shares, so that they cannot reveal a later one of that name. */
+  public Outcome removeDomain(String name) {
+    return narrow(links.documents(), share -> share.retainDomains(each -> !each.equals(name)));
+  }
+
+  /** Saves a user's domain limit in their shares, so that it still applies without the user. */
+  public static Outcome keepLimit(DocumentStore documents, Owner user, Set<String> limit) {
+    return narrow(
+        documents,
+        share ->
+            share.creator().id().equals(user.text()) ? share.within(limit) : Optional.of(share));
+  }
+
+  /** Replaces each share with a part of it. It is revoked if that part is empty or has no room. */
+  private static Outcome narrow(DocumentStore documents, Function<Share, Optional<Share>> part) {
+    return forEach(
+        Share.all(documents),
+        share -> {
+          String name = Share.documentName(share.id());
+          Optional<Share> kept = part.apply(share);
+          if (kept.equals(Optional.of(share)) || !documents.all().containsKey(name)) {
+            return DONE;
+          }
+          return kept.map(each -> await(documents.put(name, each.body())))
+              .filter(outcome -> !(outcome instanceof DocumentStore.NoRoom))
+              .orElseGet(() -> await(documents.delete(name)));
+        });
   }
 
   /** Makes the shares of a renamed tag follow it. Those that cannot be saved are revoked. */

@@ -148,6 +148,13 @@ public class ApiSharesTest {
   }
 
   @Test
+  void theLengthOfANameCountsCharacters() throws IOException {
+    String name = "x".repeat(99) + "🎉";
+    assertThat(share(admin, "{'tag': 'shop', 'name': '" + name + "'}").field("name"))
+        .isEqualTo(name);
+  }
+
+  @Test
   void anInvalidNameOrPeriodIsRejected() throws IOException {
     for (String period : List.of("ever", "2026-02-30/2026-03-01", "2026-03-02/2026-03-01")) {
       assertThat(share(admin, "{'tag': 'shop', 'period': '" + period + "'}").errors())
@@ -277,7 +284,7 @@ public class ApiSharesTest {
         List.of(
             "{}",
             "{'shortCode': 'docs', 'tag': 'shop'}",
-            "{'tag': 'shop', 'domain': 'DEFAULT'}",
+            "{'tag': 'shop', 'utmCampaign': 'fall'}",
             "{'tag': 1}",
             "{'tag': 'shop', 'zone': 'Mars'}")) {
       assertThat(share(admin, body).problem()).as(body).isEqualTo("invalid");
@@ -328,6 +335,19 @@ public class ApiSharesTest {
   }
 
   @Test
+  void aVerifiedPasswordIsNotHashedAgainAndOpensNoOtherShare() throws IOException {
+    Reply share = share(admin, "{'tag': 'shop', 'password': 'right'}");
+    Reply other = share(admin, "{'tag': 'shop', 'password': 'other'}");
+    assertThat(unlock(share, "right").status()).isEqualTo(200);
+
+    server.stopHashingPasswords();
+
+    assertThat(unlock(share, "right").status()).isEqualTo(200);
+    assertThat(unlock(share, "wrong").problem()).isEqualTo("busy");
+    assertThat(unlock(other, "right").problem()).isEqualTo("busy");
+  }
+
+  @Test
   void onlyWrongPasswordsAreLimited() throws IOException {
     Reply share = share(admin, "{'tag': 'shop', 'password': 'right'}");
     for (int i = 0; i < 25; i++) {
@@ -372,11 +392,12 @@ public class ApiSharesTest {
   void passwordAndDomainSharesSurviveAnExportButLackTheTokenThatOlderVersionsRead()
       throws IOException {
     share(admin, "{'domain': 'DEFAULT'}");
+    share(admin, "{'tag': 'shop', 'domains': ['DEFAULT']}");
     Reply locked = share(admin, "{'shortCode': 'docs', 'password': 'right'}");
     admin.patch(API + "links/docs", "{\"shortCode\": \"manual\"}");
     admin.delete(API + "links/docs?release=true");
     assertThat(server.store().documents().withPrefix("share/").values())
-        .hasSize(2)
+        .hasSize(3)
         .noneMatch(body -> body.contains("\"token\""));
     String export = admin.get(API + "export?sensitive=true").response().body();
 

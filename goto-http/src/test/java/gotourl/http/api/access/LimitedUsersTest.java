@@ -391,7 +391,10 @@ public class LimitedUsersTest {
     assertThat(statusOfShare(own)).isEqualTo(404);
 
     ok(admin.delete(adaPath));
-    assertThat(admin.get("shares").list("shares")).isEmpty();
+    assertThat(column(admin.get("shares"), "shares", "active")).containsExactly("false", "false");
+    for (String token : wider) {
+      assertThat(statusOfShare(token)).isEqualTo(404);
+    }
   }
 
   @Test
