@@ -111,10 +111,10 @@ class LinkMergeTest {
 
   @Test
   void aLinkWithAnotherCreationTimeIsNotOverwritten() throws Exception {
-    load(KEEP, "code,url,created\na,http://t1/,2020-01-01\n");
-    assertThat(load(UPDATE, "code,url,created\na,http://t2/,2021-01-01\n"))
+    load(KEEP, "code,url,created\na,http://t1/,2020-01-01T00:00:00Z\n");
+    assertThat(load(UPDATE, "code,url,created\na,http://t2/,2021-01-01T00:00:00Z\n"))
         .containsExactly("taken code-taken [http://t1/]");
-    assertThat(load(UPDATE, "code,url,created\na,http://t2/,2020-01-01\n"))
+    assertThat(load(UPDATE, "code,url,created\na,http://t2/,2020-01-01T00:00:00Z\n"))
         .containsExactly("replaced");
   }
 
@@ -230,7 +230,7 @@ class LinkMergeTest {
     assertThat(
             load(
                 UPDATE,
-                "code,url,created,clicks\na,http://t2/,2020-01-01,5\nb,http://t2/,2020-01-01,5\n"))
+                "code,url,created,clicks\na,http://t2/,2020-01-01T00:00:00Z,5\nb,http://t2/,2020-01-01T00:00:00Z,5\n"))
         .containsExactly("replaced", "replaced", "update-conflict [b, longUrl]");
 
     assertThat(link("a").target()).isEqualTo("http://t2/");
@@ -244,7 +244,7 @@ class LinkMergeTest {
         KEEP,
         "{'shortCode':'a','longUrl':'http://ours/','version':2,'createdAt':'2020-01-01T00:00:00Z'}");
 
-    assertThat(load(UPDATE, "code,url,created\na,http://t1/,2020-01-01\n"))
+    assertThat(load(UPDATE, "code,url,created\na,http://t1/,2020-01-01T00:00:00Z\n"))
         .containsExactly("same", "update-conflict [a, longUrl]");
   }
 
@@ -314,7 +314,7 @@ class LinkMergeTest {
   void theStoredFormOfABaselineIsStable() throws Exception {
     load(
         KEEP,
-        "code,url,tags,created,expires,private\na,http://t1/,\"b,A\",2020-01-01,2090-01-01T00:00:00Z,true\n");
+        "code,url,tags,created,expires,private\na,http://t1/,\"b,A\",2020-01-01T00:00:00Z,2090-01-01T00:00:00Z,true\n");
 
     assertThat(link("a").metadata().baseline())
         .hasToString("64712af71beb03cfece83b0850ceffa71509087e7d");
