@@ -12,6 +12,7 @@ import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.StandardResponses.Notice;
 import gotourl.http.message.Status;
+import gotourl.http.message.UrlField;
 import gotourl.http.page.Page;
 import gotourl.http.page.Site;
 import gotourl.link.DomainWarnings.Warning;
@@ -25,6 +26,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.LinkReference;
 import gotourl.metrics.Histogram;
 import io.netty.handler.codec.http.HttpMethod;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -264,11 +266,13 @@ final class AddPage {
     return new HandlerResult.Later<>(
         saving,
         shortened -> {
+          List<Warning> warnings = new ArrayList<>(guard.warnings());
           if (shortened instanceof Saved) {
             nanos.record(System.nanoTime() - began);
+            warnings.addAll(UrlField.ADD.warnings(request));
           }
-          Response response = answer(request, visitor, entry, shortened, guard.warnings());
-          for (Warning warning : guard.warnings()) {
+          Response response = answer(request, visitor, entry, shortened, warnings);
+          for (Warning warning : warnings) {
             response =
                 response.with(
                     ApiResponse.WARNING, ApiResponse.warning(warning.code(), warning.message()));

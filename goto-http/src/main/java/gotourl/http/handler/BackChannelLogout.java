@@ -69,7 +69,7 @@ final class BackChannelLogout {
 
   private Response accept(Request request) {
     List<String> tokens =
-        Stream.ofNullable(Form.bodyFields(request))
+        Stream.ofNullable(Form.bodyFields(request, form -> form))
             .flatMap(List::stream)
             .filter(field -> field.getKey().equals("logout_token"))
             .map(Map.Entry::getValue)

@@ -15,6 +15,7 @@ import gotourl.http.message.Form;
 import gotourl.http.message.QueryString;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
+import gotourl.http.message.UrlField;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -34,13 +35,19 @@ final class CompatibleEndpoint implements ApiEndpoint {
 
   private final CompatibleApi api;
   private final List<String> root;
+  private final UrlField url;
   private final boolean readsForms;
   private final ClientRateLimiter wrongKeys;
 
   private CompatibleEndpoint(
-      CompatibleApi api, String root, boolean readsForms, ClientRateLimiter wrongKeys) {
+      CompatibleApi api,
+      String root,
+      UrlField url,
+      boolean readsForms,
+      ClientRateLimiter wrongKeys) {
     this.api = api;
     this.root = List.of(root);
+    this.url = url;
     this.readsForms = readsForms;
     this.wrongKeys = wrongKeys;
   }
@@ -53,11 +60,13 @@ final class CompatibleEndpoint implements ApiEndpoint {
   }
 
   static ApiEndpoint shlink(Api api, ClientRateLimiter wrongKeys) {
-    return new CompatibleEndpoint(new ShlinkApi(api), ApiTarget.SHLINK_ROOT, false, wrongKeys);
+    return new CompatibleEndpoint(
+        new ShlinkApi(api), ApiTarget.SHLINK_ROOT, UrlField.SHLINK, false, wrongKeys);
   }
 
   static ApiEndpoint yourls(Api api, ClientRateLimiter wrongKeys) {
-    return new CompatibleEndpoint(new YourlsApi(api), ApiTarget.YOURLS_ROOT, true, wrongKeys);
+    return new CompatibleEndpoint(
+        new YourlsApi(api), ApiTarget.YOURLS_ROOT, UrlField.YOURLS, true, wrongKeys);
   }
 
   @Override
@@ -68,8 +77,9 @@ final class CompatibleEndpoint implements ApiEndpoint {
   /** Returns the query parameters, followed by the fields of a form if this API reads forms. */
   @Override
   public @Nullable List<Parameter> parameters(Request request) {
-    List<Parameter> query = QueryString.parameters(request.query());
-    List<Map.Entry<String, String>> form = readsForms ? Form.bodyFields(request) : List.of();
+    List<Parameter> query = QueryString.parameters(url.read(request.query()).fields());
+    List<Map.Entry<String, String>> form =
+        readsForms ? Form.bodyFields(request, body -> url.read(body).fields()) : List.of();
     if (query == null || form == null) {
       return null;
     }
@@ -114,7 +124,8 @@ final class CompatibleEndpoint implements ApiEndpoint {
   @Override
   public Response handle(ApiCall call) {
     try {
-      return call.reply(Api.attempt(() -> api.handle(call)));
+      return call.reply(
+          Api.attempt(() -> api.handle(call)).withWarnings(url.warnings(call.request())));
     } catch (ApiException refused) {
       return call.fail(refused.response());
     } catch (IOException e) {

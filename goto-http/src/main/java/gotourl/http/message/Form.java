@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +21,11 @@ public final class Form {
 
   public static final String CODE = "code";
 
+  static final String SECRET = "secret";
+
   public static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
   private static final String MULTIPART = "multipart/form-data";
-  private static final String SECRET = "secret";
-
-  /** Matches a plausible form field name, which contains no slash, question mark or hash sign. */
-  private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");
 
   private Form() {}
 
@@ -60,14 +58,17 @@ public final class Form {
   /**
    * Returns all fields of a form in the request body, or null if the form is malformed. A body that
    * is not a form has no fields.
+   *
+   * @param repair is applied to a URL-encoded form before it is decoded
    */
-  public static @Nullable List<Map.Entry<String, String>> bodyFields(Request request) {
+  public static @Nullable List<Map.Entry<String, String>> bodyFields(
+      Request request, UnaryOperator<String> repair) {
     String body = new String(request.body(), ISO_8859_1);
     if (body.isEmpty()) {
       return List.of();
     }
     return switch (request.contentType()) {
-      case URL_ENCODED -> encodedFields(body);
+      case URL_ENCODED -> encodedFields(repair.apply(body));
       case MULTIPART -> Multipart.fields(body, request.header(HttpHeaderNames.CONTENT_TYPE));
       default -> List.of();
     };
@@ -107,70 +108,18 @@ public final class Form {
    * Reads one field from text of the form {@code name=value&name=value}. Each character of the text
    * represents one byte of the request.
    */
-  private static Read encoded(String fields, String field) {
-    for (int start = 0; start <= fields.length(); ) {
-      int next = fields.indexOf('&', start);
-      int end = next < 0 ? fields.length() : next;
-      int equals = fields.indexOf('=', start, end);
-      if (equals > 0 && field.equals(PercentDecoder.decodeField(fields.substring(start, equals)))) {
-        String raw = fields.substring(equals + 1, end);
-        return field.equals(URL)
-            ? url(raw, fields.substring(end))
-            : value(PercentDecoder.decodeField(raw));
-      }
-      start = end + 1;
-    }
-    return new Value("");
-  }
-
-  /**
-   * Decodes a submitted URL. The first delimiter in the URL shows whether the client form-encoded
-   * it, as in {@code https%3A} rather than {@code https:}. In an unencoded URL, a plus sign does
-   * not mean a space, and what look like further form fields may be the rest of the URL.
-   */
-  private static Read url(String raw, String following) {
-    int delimiter = firstDelimiter(raw);
-    boolean hasDelimiter = delimiter >= 0;
-    boolean isEncoded = hasDelimiter && raw.charAt(delimiter) == '%';
-    if (!isEncoded && !raw.isEmpty() && mayContinue(raw, following)) {
+  private static Read encoded(String text, String field) {
+    UrlField.Reading reading = UrlField.ADD.read(text);
+    if (field.equals(URL) && reading.mayContinue()) {
       return new CutOff();
     }
-    return value(
-        hasDelimiter && !isEncoded
-            ? PercentDecoder.decode(raw, 0, raw.length())
-            : PercentDecoder.decodeField(raw));
-  }
-
-  /** Returns the index of the first literal or percent-encoded URL delimiter, or -1. */
-  private static int firstDelimiter(String raw) {
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      int decoded = c == '%' && i + 2 < raw.length() ? PercentDecoder.hex(raw, i + 1) : c;
-      if (decoded == ':' || decoded == '/' || decoded == '?') {
-        return i;
+    for (String each : reading.fields().split("&", -1)) {
+      String[] parts = each.split("=", 2);
+      if (parts.length == 2 && field.equals(PercentDecoder.decodeField(parts[0]))) {
+        return value(PercentDecoder.decodeField(parts[1]));
       }
     }
-    return -1;
-  }
-
-  /**
-   * Returns whether the text after an ampersand may be part of the unencoded URL before it. If the
-   * URL has a query or fragment, any unknown field could be part of the URL. Otherwise, the text is
-   * treated as part of the URL only if it does not look like a form field, as in {@code /wiki/Q&A}.
-   */
-  private static boolean mayContinue(String url, String following) {
-    boolean hasParameters = url.indexOf('?') >= 0 || url.indexOf('#') >= 0;
-    for (String each : following.split("&", -1)) {
-      int equals = each.indexOf('=');
-      String name = PercentDecoder.decodeField(each.substring(0, Math.max(0, equals)));
-      if (each.isEmpty() || CODE.equals(name) || SECRET.equals(name)) {
-        continue;
-      }
-      if (hasParameters || name == null || !FIELD_NAME.matcher(name).matches()) {
-        return true;
-      }
-    }
-    return false;
+    return new Value("");
   }
 
   /** Decodes a multipart field as UTF-8. Each character of the argument represents one byte. */
