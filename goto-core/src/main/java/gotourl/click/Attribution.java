@@ -3,6 +3,7 @@ package gotourl.click;
 import gotourl.click.SourceTable.Source;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,7 +21,7 @@ public final class Attribution {
   public record Step(Dimension from, UnaryOperator<String> result) {}
 
   /** Increment this when the steps or {@link Channel#ofMedium} change. */
-  private static final int STEPS_VERSION = 2;
+  private static final int STEPS_VERSION = 3;
 
   private static final String WWW = "www.";
 
@@ -28,7 +29,8 @@ public final class Attribution {
       List.of(
           new Step(Dimension.UTM_SOURCE, Attribution::normalizeSource),
           new Step(Dimension.REFERRER, Attribution::normalizeSource),
-          ifQr("QR code"));
+          ifQr("QR code"),
+          new Step(Dimension.BROWSER, value -> app(value).map(Source::name).orElse("")));
 
   static final List<Step> CHANNEL =
       List.of(
@@ -42,9 +44,10 @@ public final class Attribution {
           new Step(
               Dimension.UTM_MEDIUM,
               value -> value.equalsIgnoreCase("organic") ? Channel.SEARCH.apiName() : ""),
-          ifKnown(Dimension.UTM_MEDIUM, Channel.OTHER),
           ifKnown(Dimension.UTM_SOURCE, Channel.OTHER),
           ifKnown(Dimension.REFERRER, Channel.OTHER),
+          new Step(Dimension.BROWSER, value -> app(value).isPresent() ? channel(value) : ""),
+          ifKnown(Dimension.UTM_MEDIUM, Channel.OTHER),
           // Without a browser, no details were recorded, so a missing referrer means nothing.
           ifKnown(Dimension.BROWSER, Channel.DIRECT));
 
@@ -72,6 +75,14 @@ public final class Attribution {
   public static String normalizeSource(String value) {
     String key = key(value);
     return SourceTable.BUILT_IN.find(key).map(Source::name).orElse(key);
+  }
+
+  /**
+   * Returns the social network or messenger whose built-in browser this is. The apps of search
+   * engines do not count, because people use them as ordinary browsers.
+   */
+  private static Optional<Source> app(String browser) {
+    return SourceTable.BUILT_IN.find(browser).filter(known -> known.channel() == Channel.SOCIAL);
   }
 
   private static String channel(String value) {

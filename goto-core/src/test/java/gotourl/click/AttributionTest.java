@@ -116,6 +116,31 @@ class AttributionTest {
     assertAttribution(tagged("poster", "email").isQr(true), "poster", "qr");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "instagram, Instagram, social",
+    "x, X, social",
+    "wechat, WeChat, social",
+    "messenger, Messenger, social",
+    "kakaotalk, KakaoTalk, social",
+    "brave, '', direct",
+    "duckduckgo, '', direct",
+    "google, '', direct",
+    "webview, '', direct"
+  })
+  void aSocialAppIsTheSourceButABrowserIsNot(String browser, String source, String channel) {
+    assertAttribution(click().browser(browser), source, channel);
+  }
+
+  @Test
+  void anAppIsTheSourceOnlyIfNothingElseNamesOne() {
+    assertAttribution(tagged("partner", "").browser("line"), "partner", "other");
+    assertAttribution(click().referrer("a.example").browser("line"), "a.example", "other");
+    assertAttribution(click().isQr(true).browser("line"), "QR code", "qr");
+    assertAttribution(tagged("", "email").browser("line"), "LINE", "email");
+    assertAttribution(tagged("", "cpc").browser("line"), "LINE", "social");
+  }
+
   @Test
   void aClickIsDirectOnlyIfItsDetailsWereRecorded() {
     assertAttribution(click(), "", "direct");

@@ -26,14 +26,10 @@ final class Origins {
 
   private Origins() {}
 
-  /** Returns a click's origin. The browser only matters if nothing else is known. */
+  /** Returns a click's origin. The browser only matters if nothing else names a source. */
   static List<String> of(Click click) {
     Campaign campaign = click.campaign();
-    boolean isKnown =
-        !click.referrer().isEmpty()
-            || !campaign.source().isEmpty()
-            || !campaign.medium().isEmpty()
-            || click.isQr();
+    boolean isKnown = !click.referrer().isEmpty() || !campaign.source().isEmpty() || click.isQr();
     return List.of(
         click.referrer(),
         campaign.source(),

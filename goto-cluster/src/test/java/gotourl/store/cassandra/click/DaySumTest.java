@@ -71,6 +71,18 @@ class DaySumTest {
   }
 
   @Test
+  void anAppIsTheSourceWithAndWithoutAMedium() {
+    DaySum sum = new DaySum();
+    for (String medium : List.of("", "cpc")) {
+      Click.Campaign campaign = new Click.Campaign("", medium, "");
+      sum.add(
+          Click.at(1, Instant.EPOCH).browser("line").campaign(campaign).build(), false, Map.of());
+    }
+    assertThat(counts(reloaded(sum), Dimension.SOURCE)).isEqualTo(Map.of("LINE", 2L));
+    assertThat(counts(reloaded(sum), Dimension.CHANNEL)).isEqualTo(Map.of("social", 2L));
+  }
+
+  @Test
   void aNewerVersionIsRefusedWithAdvice() {
     byte[] values = new DaySum().values();
     values[0]++;
