@@ -6,15 +6,20 @@ import gotourl.http.message.RequestHandler;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
+import gotourl.http.message.StreamingExchange;
 import gotourl.link.SingleLabelHosts;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Redirects plain HTTP requests to HTTPS.
+ * Redirects plain HTTP requests to HTTPS. A request that a trusted proxy has received over HTTPS is
+ * served as on any other listener.
  *
  * <p>Every GET and HEAD gets a permanent redirect to the same path and query. The target host comes
  * only from the configuration, and the Host header merely selects a configured domain. Bytes that a
@@ -25,18 +30,21 @@ import java.util.function.Predicate;
  */
 public final class HttpsRedirectHandler extends RequestHandler {
 
+  private static final Logger LOG = System.getLogger(HttpsRedirectHandler.class.getName());
+
   /** Printable ASCII characters that a browser would not take literally in a path or query. */
   private static final String ESCAPED = "\"#<>[\\]^`{|}";
 
   /** Limits how long caches keep a redirect that was caused by a configuration mistake. */
   private static final String AGE = "max-age=3600";
 
-  private static final char[] HEX = "0123456789ABCDEF".toCharArray();
-
   private final BaseUrl https;
   private final String host;
   private final Router router;
   private final Predicate<String> hasCertificate;
+
+  /** The warning about a loop is logged only once, so that clients cannot fill the log. */
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /**
    * Creates a handler.
@@ -61,7 +69,30 @@ public final class HttpsRedirectHandler extends RequestHandler {
   }
 
   @Override
+  public boolean readsBody(Request request) {
+    return request.client().secure() && router.readsBody(request);
+  }
+
+  @Override
+  public boolean isStreamed(Request request) {
+    return request.client().secure() && router.isStreamed(request);
+  }
+
+  @Override
+  public void stream(Request request, StreamingExchange exchange) {
+    router.stream(request, exchange);
+  }
+
+  @Override
+  public Response refusal(Request request, Response refusal) {
+    return request.client().secure() ? router.refusal(request, refusal) : refusal;
+  }
+
+  @Override
   public HandlerResult route(Request request) {
+    if (request.client().secure()) {
+      return router.route(request);
+    }
     HandlerResult challenge = router.challenge(request);
     if (challenge != null) {
       return challenge;
@@ -126,26 +157,18 @@ public final class HttpsRedirectHandler extends RequestHandler {
     };
   }
 
-  private static Response redirect(Request request, String origin) {
-    StringBuilder location = new StringBuilder(origin);
-    append(location, request.absolutePath());
-    if (!request.query().isEmpty()) {
-      append(location.append('?'), request.query());
+  private Response redirect(Request request, String origin) {
+    boolean mayLoop = request.peer().claimsHttps(request::header);
+    if (mayLoop && hasWarned.compareAndSet(false, true)) {
+      LOG.log(
+          Level.WARNING,
+          "a proxy that is not trusted has forwarded an HTTPS request to the port that redirects"
+              + " to HTTPS, which causes a redirect loop; add your proxy or CDN to -trust-proxy");
     }
+    String target =
+        request.absolutePath() + (request.query().isEmpty() ? "" : "?" + request.query());
     return Response.empty(Status.MOVED_PERMANENTLY)
-        .with("Location", location.toString())
-        .with("Cache-Control", AGE);
-  }
-
-  /** Appends request text with unsafe bytes escaped. Each char is one byte of the request. */
-  private static void append(StringBuilder location, String raw) {
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      if (c <= ' ' || c >= 0x7f || ESCAPED.indexOf(c) >= 0) {
-        location.append('%').append(HEX[c >> 4 & 0xf]).append(HEX[c & 0xf]);
-      } else {
-        location.append(c);
-      }
-    }
+        .with("Location", origin + Request.escape(target, ESCAPED))
+        .with("Cache-Control", mayLoop ? "no-store" : AGE);
   }
 }

@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,8 @@ public final class Request implements HeaderLookup {
   public static final int FIELD_FOOTPRINT = 2 * Footprint.OBJECT;
 
   private static final byte[] NO_BODY = {};
+
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private final HttpMethod method;
   private final HttpHeaders headers;
@@ -85,7 +88,7 @@ public final class Request implements HeaderLookup {
         BasePath.NONE,
         Math.min(start + 1, end),
         end,
-        mark < 0 ? "" : uri.substring(mark + 1),
+        mark < 0 ? "" : escape(uri.substring(mark + 1), ""),
         version,
         peer);
   }
@@ -100,6 +103,23 @@ public final class Request implements HeaderLookup {
         ? this
         : new Request(
             method, headers, uri, base, pathEnd - relative.length(), pathEnd, query, version, peer);
+  }
+
+  /**
+   * Percent-encodes the {@code unsafe} characters and all bytes other than printable ASCII. Each
+   * char of {@code raw} is one byte of a request.
+   */
+  public static String escape(String raw, String unsafe) {
+    StringBuilder escaped = new StringBuilder(raw.length());
+    for (int i = 0; i < raw.length(); i++) {
+      char c = raw.charAt(i);
+      if (c <= ' ' || c >= 0x7f || unsafe.indexOf(c) >= 0) {
+        escaped.append('%').append(HEX.toHexDigits((byte) c));
+      } else {
+        escaped.append(c);
+      }
+    }
+    return escaped.toString();
   }
 
   /** Returns the index at which the path of an absolute-form target begins. */
@@ -196,7 +216,7 @@ public final class Request implements HeaderLookup {
     return basePath.resolve(rawPath());
   }
 
-  /** Returns the undecoded query without the {@code ?}, or an empty string. */
+  /** Returns the undecoded query without the {@code ?}. Bytes that are not ASCII are escaped. */
   public String query() {
     return query;
   }
@@ -239,7 +259,7 @@ public final class Request implements HeaderLookup {
   /** Estimates the request's heap usage in bytes. */
   public int footprint() {
     // The target is also kept as a decoded path and a query.
-    int bytes = 2 * Footprint.of(uri) + body.length;
+    int bytes = Footprint.of(uri) + Math.max(Footprint.of(uri), Footprint.of(query)) + body.length;
     for (var fields = headers.iteratorCharSequence(); fields.hasNext(); ) {
       var field = fields.next();
       bytes += FIELD_FOOTPRINT + field.getKey().length() + field.getValue().length();

@@ -62,7 +62,7 @@ public record Peer(
     if (!trusted) {
       return new ClientAddress(address, secure, isDistinct(address));
     }
-    boolean safe = isSecure(header.apply(FORWARDED_PROTO));
+    boolean safe = claimsHttps(header);
     InetAddress client = clientAddress(header);
     boolean isKnown = client != null && !proxies.contains(client) && !client.isLoopbackAddress();
     return new ClientAddress(client, safe, isKnown);
@@ -183,10 +183,11 @@ public record Peer(
   }
 
   /**
-   * Returns whether X-Forwarded-Proto reports HTTPS. Only the last value is used, because that is
-   * the one that this peer added.
+   * Returns whether this peer says that the client uses HTTPS, which counts only if the peer is
+   * trusted. Only the last value of X-Forwarded-Proto is used, because this peer added that one.
    */
-  private boolean isSecure(String protocols) {
+  public boolean claimsHttps(Function<CharSequence, String> header) {
+    String protocols = header.apply(FORWARDED_PROTO);
     String last = protocols.substring(protocols.lastIndexOf(',') + 1).strip();
     return last.isEmpty() ? secure : last.equalsIgnoreCase("https");
   }

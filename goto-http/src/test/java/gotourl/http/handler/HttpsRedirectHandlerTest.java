@@ -6,9 +6,12 @@ import gotourl.http.Listener;
 import gotourl.http.Listener.Kind;
 import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.RawClient.Response;
+import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestServer;
+import gotourl.http.message.Form;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
+import gotourl.support.LogLines;
 import gotourl.support.Seed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,6 +84,50 @@ class HttpsRedirectHandlerTest {
     assertThat(response.all("Location")).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "PLAIN,    127.0.0.1, https,         302",
+    "TO_HTTPS, 127.0.0.1, https,         302",
+    "TO_HTTPS, 127.0.0.1, 'http, HTTPS', 302",
+    "TO_HTTPS, 127.0.0.1, 'https, http', 301",
+    "TO_HTTPS, 127.0.0.1, '',            301",
+    "TO_HTTPS, 10.0.0.1,  https,         301"
+  })
+  void aRequestThatATrustedProxyReportsAsHttpsIsServed(
+      Kind kind, String trusted, String protocol, int status) throws IOException {
+    String header = "X-Forwarded-Proto: " + protocol;
+    try (TestServer other = new TestServer(setup(kind, TestServer.BASE).proxies(trusted))) {
+      other.link("go", "https://example.org/");
+      assertThat(other.get("/go", header).status()).isEqualTo(status);
+      String form = TestServer.post("/add", Form.URL_ENCODED, "url=e.example&code=new", header);
+      assertThat(other.exchange(form).status()).isEqualTo(status == 302 ? 200 : 405);
+      assertThat(other.get("/new", header).status()).isEqualTo(status);
+    }
+  }
+
+  @Test
+  void theApiWorksThroughATrustedProxy() throws IOException {
+    try (TestAccounts accounts = new TestAccounts()) {
+      accounts.restart(TestAccounts.SETUP.listening(listening(Kind.TO_HTTPS, TestServer.BASE)));
+      TestAccounts.Caller admin = accounts.admin().with("X-Forwarded-Proto: https");
+      assertThat(admin.post("links", "{'longUrl': 'https://e.example/'}").status()).isEqualTo(201);
+      assertThat(admin.page("/-/api/v1/export").body()).contains("https://e.example/");
+    }
+  }
+
+  @Test
+  void aRedirectThatMayLoopIsLoggedOnceAndNotCached() throws IOException {
+    try (LogLines log = LogLines.of(HttpsRedirectHandler.class)) {
+      assertThat(server.get("/go").one("Cache-Control")).isEqualTo("max-age=3600");
+      assertThat(log.lines()).isEmpty();
+      for (int i = 0; i < 2; i++) {
+        assertThat(server.get("/go", "X-Forwarded-Proto: https").one("Cache-Control"))
+            .isEqualTo("no-store");
+      }
+      assertThat(log.lines()).singleElement().asString().contains("-trust-proxy");
+    }
+  }
+
   @Test
   void malformedRequestsAreRefusedAsUsual() throws IOException {
     assertThat(server.exchange("GET /go HTTP/1.1\r\n\r\n").status()).isEqualTo(400);
@@ -145,10 +192,16 @@ class HttpsRedirectHandlerTest {
   }
 
   private static TestServer server(BaseUrl base) {
+    return new TestServer(setup(Kind.TO_HTTPS, base));
+  }
+
+  private static TestServer.Setup setup(Kind kind, BaseUrl base) {
+    return TestServer.Setup.USUAL.listening(listening(kind, base));
+  }
+
+  private static TestServer.Listening listening(Kind kind, BaseUrl base) {
     Listener listener =
-        new Listener(Kind.TO_HTTPS, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    return new TestServer(
-        TestServer.Setup.USUAL.listening(
-            new TestServer.Listening(List.of(listener), null, 0, base)));
+        new Listener(kind, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    return new TestServer.Listening(List.of(listener), null, 0, base);
   }
 }
