@@ -7,21 +7,34 @@ import gotourl.text.Utf16;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A file that tells a mobile operating system which apps may open the URLs of a domain. */
 public enum AppLinkFile {
   /** The file for Universal Links on iOS. */
-  APPLE("appleAppSiteAssociation"),
+  APPLE(
+      "appleAppSiteAssociation",
+      ".well-known/apple-app-site-association",
+      "apple-app-site-association"),
   /** The file for App Links on Android. */
-  ANDROID("assetLinks");
+  ANDROID("assetLinks", ".well-known/assetlinks.json");
 
   /** The size limit in UTF-8, which lets both files fit into one API request. */
   public static final int MAX_BYTES = 16 << 10;
 
   private final String label;
 
-  AppLinkFile(String label) {
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+  private final List<String> paths;
+
+  AppLinkFile(String label, String... paths) {
     this.label = label;
+    this.paths = List.of(paths);
+  }
+
+  /** Returns the paths at which the file is served, without a leading slash. */
+  public List<String> paths() {
+    return paths;
   }
 
   /** Returns the name of the field in the API and in exports. */
@@ -31,12 +44,7 @@ public enum AppLinkFile {
 
   /** Returns the file that is served at this path, which has no leading slash. */
   public static Optional<AppLinkFile> at(String path) {
-    return switch (path) {
-      case ".well-known/apple-app-site-association", "apple-app-site-association" ->
-          Optional.of(APPLE);
-      case ".well-known/assetlinks.json" -> Optional.of(ANDROID);
-      default -> Optional.empty();
-    };
+    return Stream.of(values()).filter(file -> file.paths.contains(path)).findFirst();
   }
 
   /** Returns why the content is invalid, to follow the field's name, or empty if it is valid. */

@@ -3,6 +3,7 @@ package gotourl.link.redirect;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.AppLinkFile;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.PercentEncoding;
 import java.util.Iterator;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Generates the robots.txt of a domain (RFC 9309). It disallows everything below the base path
- * except active, crawlable links.
+ * except active, crawlable links and the domain's app link files.
  */
 public final class RobotsTxt {
 
@@ -76,8 +77,19 @@ public final class RobotsTxt {
     this.end = ownPages + "Disallow: " + root + "\n";
   }
 
-  public String withoutLinks() {
-    return begin + end;
+  /** Returns the robots.txt of a domain without crawlable links. Never blocks. */
+  public String withoutLinks(int domain) {
+    return begin + appLinkFiles(domain) + end;
+  }
+
+  /** Returns the Allow lines of a domain's files. Only a path that can begin a code needs "$". */
+  private String appLinkFiles(int domain) {
+    return store.domains().current().of(domain).stream()
+        .flatMap(named ->
+            Stream.of(AppLinkFile.values()).filter(file -> named.options().file(file).isPresent()))
+        .flatMap(file -> file.paths().stream())
+        .map(path -> "Allow: /" + path + (LinkKey.isReserved(path) ? "\n" : "$\n"))
+        .collect(Collectors.joining());
   }
 
   /**
@@ -89,7 +101,7 @@ public final class RobotsTxt {
 
   /** Builds the current robots.txt. This is slow, because it reads many links. */
   public String text(int domain) {
-    StringBuilder text = new StringBuilder(begin);
+    StringBuilder text = new StringBuilder(begin).append(appLinkFiles(domain));
     try (Stream<Link> links = store.crawlable(domain)) {
       Iterator<Link> examined = links.limit(MAX_LINKS_EXAMINED).iterator();
       while (examined.hasNext()) {

@@ -45,7 +45,7 @@ class RobotsTxtTest {
   void disallowsEverythingWithoutCrawlableLinks() {
     link("go", LinkSettings.NONE);
     assertThat(robots.hasCrawlableLinks(0)).isFalse();
-    assertThat(robots.withoutLinks()).isEqualTo(TO_NONE);
+    assertThat(robots.withoutLinks(0)).isEqualTo(TO_NONE);
     assertThat(robots.text(0)).isEqualTo(TO_NONE);
   }
 

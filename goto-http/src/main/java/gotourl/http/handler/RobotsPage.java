@@ -10,8 +10,10 @@ import gotourl.http.page.Assets;
 import gotourl.link.redirect.RobotsTxt;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -48,8 +50,10 @@ final class RobotsPage {
 
   private final RobotsTxt robots;
   private final LongSupplier nanoTime;
-  private final Assets.Asset withoutLinks;
   private final ThreadPoolExecutor thread;
+
+  /** The pages without links, by their text. There is one for each set of app link files. */
+  private final Map<String, Assets.Asset> withoutLinks = new ConcurrentHashMap<>();
 
   /** The cached pages by domain, oldest first. Guarded by itself. */
   private final LinkedHashMap<Integer, CompletableFuture<CachedPage>> pages = new LinkedHashMap<>();
@@ -58,7 +62,6 @@ final class RobotsPage {
 
   RobotsPage(RobotsTxt robots, LongSupplier nanoTime) {
     this.robots = robots;
-    this.withoutLinks = asset(robots.withoutLinks());
     this.nanoTime = nanoTime;
     this.thread =
         new ThreadPoolExecutor(
@@ -73,7 +76,9 @@ final class RobotsPage {
 
   HandlerResult answer(Request request, int domain) {
     if (!request.isGetOrHead() || !robots.hasCrawlableLinks(domain)) {
-      return withoutLinks.answer(request);
+      return withoutLinks
+          .computeIfAbsent(robots.withoutLinks(domain), RobotsPage::asset)
+          .answer(request);
     }
     CompletableFuture<CachedPage> page = page(domain);
     return page == null

@@ -1,6 +1,8 @@
 package gotourl.http.redirect;
 
 import static gotourl.http.fixture.ApiClient.LINKS;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
@@ -19,6 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the settings of a domain: fallback URL templates, ignored separators in short codes, app
@@ -81,6 +86,26 @@ public class DomainOptionsTest {
     assertThat(visit(CLUB, "/abc")).isEqualTo("404");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/forward?q=café, https://a.example/forward?q=caf%C3%A9",
+    "/unknown?q=café, https://old.example/unknown?q=caf%C3%A9",
+    "/unknown?é=2&q=%C3%A9é, https://old.example/unknown?%C3%A9=2&q=%C3%A9%C3%A9",
+    "/rule?q=café, https://b.example/"
+  })
+  void unescapedUtf8InAQueryMeansTheSameAsEscaped(String path, String target) throws IOException {
+    set(CLUB, "unknownRedirect", "https://old.example/{path}");
+    add(CLUB, "forward", ", \"forwardQuery\": true");
+    add(
+        CLUB,
+        "rule",
+        """
+        , "rules": [{"longUrl": "https://b.example/",
+                     "conditions": [{"type": "query", "name": "q", "value": "caf\\u00e9"}]}]\
+        """);
+    assertThat(visit(CLUB, new String(path.getBytes(UTF_8), ISO_8859_1))).isEqualTo(target);
+  }
+
   @Test
   void theRootKeepsItsQueryIfOtherPathsDo() throws IOException {
     set(CLUB, "baseUrlRedirect", "https://new.example/?v=1#top");
@@ -139,6 +164,23 @@ public class DomainOptionsTest {
     assertThat(visit(OWN, "/.well-known/assetlinks.json")).isEqualTo("404");
     set(CLUB, "assetLinks", null);
     assertThat(visit(CLUB, "/.well-known/assetlinks.json")).isEqualTo("404");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void robotsTxtAllowsTheAppLinkFilesOfItsDomain(boolean hasCrawlableLink) throws IOException {
+    add(CLUB, "a", ", \"crawlable\": " + hasCrawlableLink);
+    String android = "Allow: /.well-known/assetlinks.json\n";
+    String apple =
+        "Allow: /.well-known/apple-app-site-association\nAllow: /apple-app-site-association$\n";
+    String rest =
+        (hasCrawlableLink ? "Allow: /a$\n" : "") + "Disallow: /add\nDisallow: /-/\nDisallow: /\n";
+    set(CLUB, "assetLinks", "[{}]");
+    set(CLUB, "appleAppSiteAssociation", "{}");
+    assertThat(get(CLUB, "/robots.txt").body()).endsWith("*\n" + apple + android + rest);
+    assertThat(get(OWN, "/robots.txt").body()).doesNotContain("well-known");
+    set("DEFAULT", "assetLinks", "[{}]");
+    assertThat(get(OWN, "/robots.txt").body()).contains(android).doesNotContain("apple");
   }
 
   @Test
