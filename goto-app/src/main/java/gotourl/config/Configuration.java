@@ -127,7 +127,8 @@ public record Configuration(
   }
 
   private static Configuration of(SettingValues values, Map<String, String> environment) {
-    BaseUrl base = values.read(Setting.HOST, SettingParsers::host);
+    BaseUrl base =
+        values.read(Setting.HOST, text -> SettingParsers.host(PublicHost.withScheme(text, values)));
     ListenerSettings listening = ListenerSettings.of(values, base);
     Path directory = values.read(Setting.FILE, SettingParsers::path);
     String host = values.read(Setting.HOST, text -> text);

@@ -38,6 +38,16 @@ final class PublicHost {
                 : of(values, Setting.HTTPS, "https://"));
   }
 
+  /** Adds https:// to a host without a scheme whose port is that of an {@code -https} listener. */
+  static String withScheme(String host, SettingValues values) {
+    Matcher address = ADDRESS.matcher(host.split("/", 2)[0]);
+    return address.matches()
+            && values.texts(Setting.HTTPS).stream()
+                .anyMatch(tls -> tls.endsWith(":" + address.group("port")))
+        ? "https://" + host
+        : host;
+  }
+
   private static Optional<ConfiguredValue> of(
       SettingValues values, Setting setting, String scheme) {
     return values.texts(setting).stream()
@@ -45,6 +55,8 @@ final class PublicHost {
         .filter(Matcher::matches)
         .filter(address -> Integer.parseInt(address.group("port")) <= ListenAddress.MAX_PORT)
         .map(address -> scheme + named(address.group("host")) + ":" + address.group("port"))
+        // Without a scheme, port 443 would mean HTTPS.
+        .map(host -> scheme.isEmpty() && host.endsWith(":443") ? "http://" + host : host)
         .filter(PublicHost::isHost)
         .findFirst()
         .map(host -> new ConfiguredValue(host, "-" + setting.key()));

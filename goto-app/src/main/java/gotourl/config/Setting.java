@@ -126,6 +126,7 @@ public enum Setting {
       "localhost:3000",
       "public base of short URLs: host or host:port, optionally with http:// or https://"
           + " and a base path, as in https://example.com/s."
+          + " Without a scheme, port 443 or the port of -https means https."
           + " Defaults to localhost and the port of the first -http address",
       EnumSet.of(SERVE, IMPORT, EXPORT, CLIENT, SECRETS)),
   REDIRECT(

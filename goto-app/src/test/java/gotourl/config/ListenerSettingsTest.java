@@ -7,9 +7,13 @@ import gotourl.http.Listener;
 import gotourl.http.Listener.Kind;
 import gotourl.http.tls.Certificate.CertificateFiles;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the listener settings and their valid combinations. */
 class ListenerSettingsTest {
@@ -92,6 +96,25 @@ class ListenerSettingsTest {
         .containsExactly(
             "-https-redirect: redirects to the host in -host, but localhost:3000 has a plain HTTP port;"
                 + " specify the HTTPS URL instead, such as https://localhost");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "go.example:443,         :3000, https://go.example:443",
+    "[::1]:443/s/,           :3000, https://[::1]:443/s",
+    "http://go.example:443,  :3000, http://go.example:443",
+    "go.example:4430,        :3000, http://go.example:4430",
+    "go.example:8443/s,      :3000, https://go.example:8443/s",
+    "http://go.example:8443, :3000, http://go.example:8443",
+    ",                       :443,  http://localhost:443"
+  })
+  void aHostWithAnHttpsPortNeedsNoScheme(@Nullable String host, String http, String url) {
+    Map<Setting, String> flags = new HashMap<>(TLS);
+    flags.putAll(Map.of(Setting.HTTP, http, Setting.HTTPS, ":8443"));
+    if (host != null) {
+      flags.put(Setting.HOST, host);
+    }
+    assertThat(valid(flags, Map.of()).base().url()).isEqualTo(url);
   }
 
   static Listener listener(Kind kind, String address) {

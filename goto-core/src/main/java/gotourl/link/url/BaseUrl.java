@@ -1,6 +1,7 @@
 package gotourl.link.url;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The base of short URLs, from the setting {@code -host}. Request headers are never used to build
@@ -13,6 +14,8 @@ public record BaseUrl(String scheme, String authority, BasePath path) {
 
   /** Returned by {@link #port} if the base URL has no explicit port. */
   static final int PORT_ABSENT = -1;
+
+  private static final Pattern HTTPS = Pattern.compile("https://|[^/]*:443(/|$)");
 
   /**
    * Throws {@link IllegalArgumentException} with a message for users if the scheme or host is
@@ -41,12 +44,13 @@ public record BaseUrl(String scheme, String authority, BasePath path) {
 
   /**
    * Parses {@code [http://|https://]host[:port][/path][/]}. The spelling of the host is kept.
+   * Without a scheme, port 443 means https, and everything else http.
    *
    * @throws IllegalArgumentException with a message for users
    */
   public static BaseUrl parse(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
-    String scheme = lower.startsWith("https://") ? "https" : "http";
+    String scheme = HTTPS.matcher(lower).lookingAt() ? "https" : "http";
     int start = lower.startsWith(scheme + "://") ? scheme.length() + 3 : 0;
     int end = text.endsWith("/") && text.length() > start ? text.length() - 1 : text.length();
     String rest = text.substring(start, end);
