@@ -24,16 +24,17 @@ import org.jspecify.annotations.Nullable;
  *   <li>The code without surrounding punctuation ({@link CodeSpellings}).
  *   <li>A code that differs only in case or emoji selectors ({@link LinkStore#peekSimilar}), or in
  *       hyphens and underscores if the domain ignores them.
- *   <li>The code without appended parameters, and then a similar one.
+ *   <li>The code without appended parameters, a fragment or other text, and then a similar one.
  *   <li>The longest prefix of whole segments whose link takes the rest of the path.
  *   <li>A code that is similar to the first segment, if its link takes the rest.
+ *   <li>The code of step 4 without surrounding punctuation.
  * </ol>
  *
  * <p>A link in the trash keeps its code, unless an undo has put it there. It then counts as
  * missing, so that every path resolves as it did before the import.
  *
  * <p>If the domain serves the default domain's links, their exact code is tried right after step 1,
- * and their other steps follow step 6. Such a <i>borrowed</i> link is skipped unless {@link
+ * and their other steps follow step 7. Such a <i>borrowed</i> link is skipped unless {@link
  * DomainRules#mayBorrow} allows it.
  *
  * <p>Local and remote lookups share this list, so add any new step to {@link #candidates} only.
@@ -266,20 +267,21 @@ public final class CodeResolver {
       candidates.add(new Candidate(exact, isPreview(path), false, PathSuffix.NONE));
     }
     addSpellings(domain, CodeSpellings.of(path), 0, candidates);
-    String bare = CodeSpellings.withoutParameters(path);
+    String bare = CodeSpellings.beforeOtherText(path);
     if (bare != null) {
       addSpellings(domain, List.of(bare), candidates.size(), candidates);
     }
-    if (path.indexOf('/') < 0) {
-      return candidates;
-    }
-    List<String> all = segments.get();
+    List<String> all = path.indexOf('/') < 0 ? List.of(path) : segments.get();
     boolean isDeep = all.size() > LinkSettings.MAX_PREFIX_SEGMENTS;
     if (isDeep && candidates.size() > 3) {
       // Keeps the first spelling and both lookups of the last one, to leave room for the prefixes.
       candidates.subList(1, candidates.size() - 2).clear();
     }
     addPrefixes(domain, all, candidates);
+    if (bare != null) {
+      // This comes last, so that a link that forwards paths receives all of "tags/#java".
+      addSpellings(domain, CodeSpellings.of(bare), candidates.size(), candidates);
+    }
     return isDeep ? candidates.subList(0, Math.min(candidates.size(), MAX_LOOKUPS)) : candidates;
   }
 

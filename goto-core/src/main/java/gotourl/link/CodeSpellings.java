@@ -15,20 +15,22 @@ final class CodeSpellings {
   /** The maximum number of stray characters. More than this is unlikely to be accidental. */
   static final int MAX_STRAY_CHARS = 16;
 
-  private static final Pattern PARAMETER = Pattern.compile("&[\\w.-]+=");
+  /**
+   * Matches the start of text that follows a code: a query or fragment whose delimiter an app has
+   * encoded once or twice, parameters that were appended with {@code &}, or the rest of a message.
+   */
+  private static final Pattern END =
+      Pattern.compile("[?#|" + UrlsInText.DELIMITERS + "]|%(23|3[Ff])|&[\\w.-]+=");
 
   private CodeSpellings() {}
 
   /**
-   * Returns the path without parameters that were appended with {@code &} instead of {@code ?}, as
-   * in {@code docs&utm_source=x}. Returns null if it has none.
+   * Returns the path without the text that follows its code, as in {@code docs#setup} or {@code
+   * docs&utm_source=x}. Returns null if it has none.
    */
-  static @Nullable String withoutParameters(String path) {
-    if (path.indexOf('&') < 0) {
-      return null;
-    }
-    Matcher parameter = PARAMETER.matcher(path);
-    return parameter.find() ? path.substring(0, parameter.start()) : null;
+  static @Nullable String beforeOtherText(String path) {
+    Matcher end = END.matcher(path);
+    return end.find() ? path.substring(0, end.start()) : null;
   }
 
   /**
@@ -71,7 +73,7 @@ final class CodeSpellings {
   }
 
   /** Returns whether the character may be a stray one after a code, such as a period. */
-  private static boolean isTrailingStray(int c) {
+  static boolean isTrailingStray(int c) {
     return switch (Character.getType(c)) {
       case Character.CONNECTOR_PUNCTUATION,
           Character.DASH_PUNCTUATION,

@@ -18,6 +18,7 @@ import gotourl.http.page.OfficeCheck;
 import gotourl.http.page.PageCache;
 import gotourl.http.page.Site;
 import gotourl.json.JsonWriter;
+import gotourl.link.UrlsInText;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.text.Html;
 import java.io.ByteArrayOutputStream;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,8 +74,6 @@ final class Dashboard {
 
   private static final Executor LOADER =
       task -> Thread.ofVirtual().name("goto-dashboard").start(task);
-
-  private static final Pattern SHARED_URL = Pattern.compile("https?://\\S+");
 
   private static final Pattern BRAND_VALUE = Pattern.compile("\\{\\{(site|logo|icon|brand-text)}}");
 
@@ -165,7 +163,7 @@ final class Dashboard {
       texts.putIfAbsent(parameter.name(), parameter.value().strip());
     }
     String text = texts.getOrDefault("text", "");
-    List<String> urls = SHARED_URL.matcher(text).results().map(MatchResult::group).toList();
+    List<String> urls = UrlsInText.find(text);
     String target = texts.getOrDefault("url", "");
     if (target.isEmpty()) {
       target = urls.isEmpty() ? text : String.join("\n", urls);

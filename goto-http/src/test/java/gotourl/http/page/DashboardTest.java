@@ -13,6 +13,7 @@ import gotourl.support.JsonTree;
 import gotourl.support.KnownSecrets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -167,6 +168,34 @@ class DashboardTest {
     Response response = server.get(PAGE + "?" + query);
     assertThat(response.status()).isEqualTo(302);
     assertThat(response.one("Location")).isEqualTo("/-/#/links?" + state);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          Read https://e.test/a.                      | https://e.test/a
+          Have you seen HTTPS://e.test/a?b=1&c=!?     | HTTPS://e.test/a?b=1&c=
+          It is new (see https://e.test/a/), he said  | https://e.test/a/
+          (https://e.test/Go_(game)).                 | https://e.test/Go_(game)
+          https://e.test/?a[]=1&b=((2))               | https://e.test/?a[]=1&b=((2))
+          https://e.test/a(the new one)               | https://e.test/a
+          Watch 'https://e.test/it's-a_', please      | https://e.test/it's-a_
+          <https://e.test/a>, "https://e.test/b"      | https://e.test/a https://e.test/b
+          „https://e.test/a“ or «https://e.test/b»    | https://e.test/a https://e.test/b
+          [https://e.test/a](https://e.test/a)        | https://e.test/a
+          请看https://e.test/a/，谢谢。               | https://e.test/a/
+          「https://e.test/a」を見て                  | https://e.test/a
+          https://e.test/aとhttps://e.test/b（公式）  | https://e.test/a https://e.test/b
+          https://e.test/a👍                          | https://e.test/a
+          https://e.test/wiki/第2次（歴史）。次       | https://e.test/wiki/第2次（歴史）
+          https://e.test/L’été_1914–18…               | https://e.test/L’été_1914–18
+          """)
+  void aSharedUrlEndsBeforeTheRestOfItsSentence(String text, String urls) throws IOException {
+    assertThat(server.get(PAGE + "?text=" + URLEncoder.encode(text, UTF_8)).one("Location"))
+        .isEqualTo("/-/#/links?url=" + URLEncoder.encode(urls.replace(' ', '\n'), UTF_8));
   }
 
   @ParameterizedTest

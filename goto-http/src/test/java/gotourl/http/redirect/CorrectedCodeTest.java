@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.limit.ClientRateLimiter.Rate;
 import gotourl.link.Domains;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkSettings;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -57,11 +59,30 @@ public class CorrectedCodeTest {
         "/Docs",
         "/DOCS",
         "/Docs.",
-        "/docs/?x=1"
+        "/docs/?x=1",
+        "/docs%23setup",
+        "/docs%3Fref%3Dpdf",
+        "/docs%3fnext=/a/b%23c",
+        "/Docs/%23setup",
+        "/docs%2523setup",
+        "/docs/&ref=pdf",
+        "/docs%7Clabel%3E",
+        "/docs%22%3Elabel",
+        "/docs%E3%80%82%E6%AC%A1"
       })
   void aCorrectedCodeRedirectsToTheIntendedLink(String path) throws IOException {
     server.link("docs", TARGET);
     assertThat(target(path)).contains(TARGET);
+  }
+
+  @Test
+  void aLinkThatForwardsPathsKeepsEncodedDelimiters() throws IOException {
+    LinkSettings forwards = LinkSettings.NONE.withExtraPath(LinkSettings.ExtraPath.APPEND);
+    assertThat(
+            server.store().add(server.key("tags"), LinkContent.to(TARGET).withSettings(forwards)))
+        .isCompleted();
+    assertThat(target("/tags/%23java")).contains(TARGET + "%23java");
+    assertThat(target("/tags%23java")).contains(TARGET);
   }
 
   @Test
