@@ -668,6 +668,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       DOMAIN("the domain is being deleted"),
       DOUBLE_REMOVAL("another request is already deleting the domain"),
       /** Saving the change would create more than {@link TagStore#MAX_TAGS} tags. */
+      TOO_LARGE("the rules and the expiredUrl are too long in total; shorten one of them"),
       TOO_MANY_TAGS("the limit on tags has been reached; delete an unused tag"),
       /** A share must follow its link to a longer code, and there is no room for that. */
       DOCUMENTS_FULL("there is no room to update the link's shares; delete an unused share"),

@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.concurrent.Blocking.awaiting;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.concurrent.Blocking;
 import gotourl.link.LinkChangeService.Edited;
@@ -13,6 +14,8 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.LinkKey;
+import gotourl.link.rule.RulesReader;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -32,6 +35,8 @@ import java.util.function.Supplier;
  */
 public record LinkWriter(LinkStore store, LinkWrites writes) {
 
+  private static final Unsaved TOO_LARGE = new Unsaved(Unsaved.Cause.TOO_LARGE, Duration.ZERO);
+
   /** Creates a link together with the aliases that its content lists. */
   CompletionStage<? extends Shortened> create(
       LinkKey key, LinkContent content, AddOptions options) {
@@ -45,6 +50,9 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * may exist beside another spelling of its code.
    */
   public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
+    if (isTooLarge(content)) {
+      return completedFuture(TOO_LARGE);
+    }
     return options.origin().number() != ImportOrigin.NO_NUMBER
         ? writes.add(key, content, options)
         : SeparatorRules.add(store, key, content, () -> writes.add(key, content, options));
@@ -83,7 +91,18 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
   }
 
   private Replaced write(Link link, LinkContent content) {
-    return following(link, await(writes.replace(link.key(), link.version(), content)));
+    return isTooLarge(content)
+        ? TOO_LARGE
+        : following(link, await(writes.replace(link.key(), link.version(), content)));
+  }
+
+  /**
+   * Each field has its own limit, but a journal frame has no room for these two at their largest.
+   */
+  private static boolean isTooLarge(LinkContent content) {
+    LinkSettings settings = content.settings();
+    return settings.expiredUrl().isPresent()
+        && !RulesReader.hasRoomFor(settings.rules(), settings.expiredUrl().get());
   }
 
   /** Works like {@link #replace}, but adds and deletes aliases to match the content. */
@@ -101,6 +120,9 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
 
   /** Changes the code or domain of a link. See {@link LinkWrites#move}. */
   Moved move(Link link, LinkKey to, LinkContent content, boolean keepsAlias) {
+    if (isTooLarge(content)) {
+      return TOO_LARGE;
+    }
     try {
       Optional<Link> spelling = await(SeparatorRules.holder(store, to, link.key()));
       if (spelling.isPresent()) {

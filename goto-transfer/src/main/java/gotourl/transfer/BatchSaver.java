@@ -125,6 +125,7 @@ final class BatchSaver {
           RETRY_KEYS_FULL,
           DOMAIN,
           DOUBLE_REMOVAL,
+          TOO_LARGE,
           TOO_MANY_TAGS,
           DOCUMENTS_FULL ->
           false;

@@ -79,9 +79,14 @@ public final class StoreFailures {
 
   /** Returns the response to a failed change. The advice is given if its outcome is unknown. */
   public static ApiResponse of(Unsaved unsaved, String advice) {
-    if (unsaved.cause() == Unsaved.Cause.TOO_MANY_TAGS) {
-      return FieldError.value(
-              LinkField.TAGS.label(), "is not allowed: " + unsaved.cause().message())
+    LinkField refused =
+        switch (unsaved.cause()) {
+          case TOO_MANY_TAGS -> LinkField.TAGS;
+          case TOO_LARGE -> LinkField.EXPIRED_URL;
+          default -> null;
+        };
+    if (refused != null) {
+      return FieldError.value(refused.label(), "is not allowed: " + unsaved.cause().message())
           .response();
     }
     return unsaved.mayBeSaved()

@@ -22,7 +22,9 @@ public final class RulesReader {
 
   private static final int MAX_UTF_8_BYTES = 3;
 
-  /** The number of bytes that a journal frame reserves for the texts of rules. */
+  /**
+   * The number of bytes that a journal frame reserves for the texts of rules and the expired URL.
+   */
   private static final int MAX_STORED_BYTES = MAX_UTF_8_BYTES * Rules.MAX_CHARS;
 
   private final Function<String, Checked> targetCheck;
@@ -83,6 +85,11 @@ public final class RulesReader {
       refuse("rules", "the rules are too long in total once their targets are percent-encoded");
     }
     return faults.isEmpty() ? new Valid(new Rules(rules)) : new Invalid(List.copyOf(faults));
+  }
+
+  /** Returns whether valid rules leave room for another target. */
+  public static boolean hasRoomFor(Rules rules, String target) {
+    return storedBytes(rules.rules(), rules.texts()) + target.length() <= MAX_STORED_BYTES;
   }
 
   /** Returns an upper bound for the size of the rules' texts. Targets are stored in ASCII. */

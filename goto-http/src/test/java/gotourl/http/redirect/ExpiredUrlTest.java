@@ -13,6 +13,7 @@ import gotourl.link.url.TargetHost;
 import gotourl.support.Eventually;
 import gotourl.support.ForwardingStore;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,21 @@ public class ExpiredUrlTest {
   @AfterEach
   void close() {
     site.close();
+  }
+
+  @Test
+  void itSharesItsSpaceWithTheRules() throws IOException {
+    String rule =
+        "{'longUrl': 'https://a.example/"
+            + "€".repeat(880)
+            + "', 'conditions': [{'type': 'device', 'value': 'ios'}]}";
+    site.add("sale", "'rules': [" + String.join(",", Collections.nCopies(12, rule)) + "]");
+
+    assertThat(
+            site.send("PATCH", "links/sale", "'expiredUrl': '" + OVER + "x".repeat(8_000) + "'")
+                .status())
+        .isEqualTo(422);
+    site.call("PATCH", "links/sale", EXPIRED_URL);
   }
 
   @ParameterizedTest

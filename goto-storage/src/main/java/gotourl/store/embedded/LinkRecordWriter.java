@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class LinkRecordWriter {
 
   /** The maximum payload size, enough for the longest target, code and fields. */
-  private static final int MAX_PAYLOAD_BYTES = 1 << 18;
+  private static final int MAX_PAYLOAD_BYTES = 1 << 17;
 
   private static final int CACHE_LINE_BYTES = 64;
 

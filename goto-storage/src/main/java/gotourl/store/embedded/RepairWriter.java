@@ -43,7 +43,7 @@ final class RepairWriter implements ReplayListener, Closeable {
    */
   private static final int MAX_CHUNK_BYTES = 1 << 20;
 
-  private static final int MAX_PAYLOAD_BYTES = 1 << 18;
+  private static final int MAX_PAYLOAD_BYTES = 1 << 17;
 
   /**
    * An entry in {@link #written} has the version in its low bits and the segment number above them.

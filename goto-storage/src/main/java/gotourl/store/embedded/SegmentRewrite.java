@@ -22,7 +22,7 @@ final class SegmentRewrite implements AutoCloseable {
   /**
    * An upper bound for the size of any payload, assuming that every varint has its maximum length.
    */
-  private static final int MAX_PAYLOAD_BYTES = 1 << 18;
+  private static final int MAX_PAYLOAD_BYTES = 1 << 17;
 
   /**
    * The size limit of the new segment, so that its offsets stay addressable even if frames grow.

@@ -93,6 +93,8 @@ class RecordCodecTest {
             .withCrawlable(true)
             .withPrivate(true)
             .withMaxVisits(Integer.MAX_VALUE)
+            .withConfirmsVisit(true)
+            .withExpiredUrl(Optional.of("http://a/"))
             .withPassword(Optional.of(new PasswordHash("pbkdf2-sha256$" + "x".repeat(114))))
             .withRules(longest())
             .withExtraPath(ExtraPath.APPEND)
