@@ -189,12 +189,20 @@ final class LinkPartition {
       if (bytes >= LinkStore.MAX_VERSIONS_BYTES) {
         break;
       }
-      if (!row.getBoolean("removed")) {
+      if (isVersion(row)) {
         versions.add(rows.read(row));
         bytes += versions.getLast().footprint();
       }
     }
     return versions;
+  }
+
+  /**
+   * An older server lets only the columns expire that it knows, which leaves the rest of a row
+   * behind.
+   */
+  private static boolean isVersion(Row row) {
+    return !row.getBoolean("removed") && !row.isNull("target");
   }
 
   /** Returns one version of a link, or empty if it is no longer retained. */
@@ -203,7 +211,7 @@ final class LinkPartition {
         versionsOf(link.key(), link.number()),
         found -> {
           for (Row row : found) {
-            if (row.getInt("version") == version && !row.getBoolean("removed")) {
+            if (row.getInt("version") == version && isVersion(row)) {
               return Optional.of(rows.read(row));
             }
           }
