@@ -34,8 +34,12 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
   /** The fields that may have an API key, which must never be published as part of a URL. */
   private static final Set<String> SECRETS = Set.of(Form.SECRET, "apiKey", "signature", "password");
 
-  /** Matches the start of an encoded URL. Some libraries leave the colon of the scheme as it is. */
-  private static final Pattern ENCODED = Pattern.compile("(?i)[^:/?]*:?%(3A|2F|3F)");
+  /**
+   * Matches the start of an encoded URL. Some libraries leave the colon of the scheme as it is, and
+   * others encode only the query.
+   */
+  private static final Pattern ENCODED =
+      Pattern.compile("(?i)[^:/?]*:?%(3A|2F|3F)|[^=?]*\\?(?=[^=]*+$).*%3D");
 
   /** Matches a plausible field name. */
   private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");
@@ -43,7 +47,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
   private static final Warning AMBIGUOUS =
       new Warning(
           "url-not-encoded",
-          "The URL is not encoded, so it may have been cut off at an &. Check the link's"
+          "The URL is not encoded, so it is unclear at which & it ends. Check the link's"
               + " destination, and URL-encode the parameter.");
 
   /**
@@ -51,7 +55,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
    *
    * @param fields all fields, with the URL encoded so that it can be decoded like the others
    * @param mayContinue whether an unknown field after the URL may be part of it
-   * @param isAmbiguous whether the field before which the URL was ended may be part of it
+   * @param isAmbiguous whether the end of the URL is a guess
    */
   public record Reading(String fields, boolean mayContinue, boolean isAmbiguous) {}
 
@@ -89,6 +93,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
       end = i + 1;
     }
     if (end > at + 1) {
+      isAmbiguous = true;
       // A client that leaves an ampersand has encoded nothing, so the escapes are the URL's own.
       url = String.join("&", fields.subList(at, end)).split("=", 2)[1].replace("%", "%25");
       fields.subList(at + 1, end).clear();
@@ -99,7 +104,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
     return new Reading(String.join("&", fields), mayContinue, isAmbiguous);
   }
 
-  /** Returns the warning for a request whose URL may have been cut off. */
+  /** Returns the warning for a request in which the end of the URL is a guess. */
   public List<Warning> warnings(Request request) {
     return read(request.query()).isAmbiguous
             || (request.contentType().equals(Form.URL_ENCODED)

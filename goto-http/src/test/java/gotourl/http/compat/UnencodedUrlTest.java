@@ -75,16 +75,17 @@ class UnencodedUrlTest {
           https://e.test/?a=1&                       | https://e.test/?a=1                     | false | false
           https://e.test/?a=1&KEY                    | https://e.test/?a=1                     | false | false
           https://e.test/?a=1&OWN                    | https://e.test/?a=1                     | true  | false
+          https://e.test/?a%3D1%26b%3D2&client=x     | https://e.test/?a=1&b=2                 | false | false
           https://e.test/a&b=2                       | https://e.test/a                        | true  | false
-          https://e.test/view?doc=7&page=2           | https://e.test/view?doc=7&page=2        | false | true
-          e.test/?a&&b+c                             | https://e.test/?a&&b+c                  | false | true
-          https://e.test/wiki/Q&A&OWN                | https://e.test/wiki/Q&A                 | false | true
-          https://e.test/a&b?c=1&d=2                 | https://e.test/a&b?c=1&d=2              | false | true
-          https://e.test/?a=1&q=b%26c&off=5%         | https://e.test/?a=1&q=b%26c&off=5%      | false | true
-          https://bü.test/?a=1&q=é                   | https://xn--b-eha.test/?a=1&q=%C3%A9    | false | true
-          https://e.test/?a=1&action=edit            | https://e.test/?a=1&action=edit         | false | true
-          https://e.test/?a=1&url=https://b.test/    | https://e.test/?a=1&url=https://b.test/ | false | true
-          https://e.test/?a=1&b=2&KEY&client=x       | https://e.test/?a=1&b=2                 | false | true
+          https://e.test/view?doc=7&page=2           | https://e.test/view?doc=7&page=2        | true  | true
+          e.test/?a&&b+c                             | https://e.test/?a&&b+c                  | true  | true
+          https://e.test/wiki/Q&A&OWN                | https://e.test/wiki/Q&A                 | true  | true
+          https://e.test/a&b?c=1&d=2                 | https://e.test/a&b?c=1&d=2              | true  | true
+          https://e.test/?a=1&q=b%26c&off=5%         | https://e.test/?a=1&q=b%26c&off=5%      | true  | true
+          https://bü.test/?a=1&q=é                   | https://xn--b-eha.test/?a=1&q=%C3%A9    | true  | true
+          https://e.test/?a=1&action=edit            | https://e.test/?a=1&action=edit         | true  | true
+          https://e.test/?a=1&url=https://b.test/    | https://e.test/?a=1&url=https://b.test/ | true  | true
+          https://e.test/?a=1&b=2&KEY&client=x       | https://e.test/?a=1&b=2                 | true  | true
           https://e.test/?a=1&b=2&OWN                | https://e.test/?a=1&b=2                 | true  | true
           https://e.test/?a=1&OWN&b=2                | https://e.test/?a=1                     | true  | true
           """)
