@@ -292,8 +292,10 @@ public final class CodeResolver {
       DomainKey domain, List<String> spellings, int first, List<Candidate> candidates) {
     for (String spelling : spellings) {
       LinkKey key = parse(domain, spelling);
-      if (key != null) {
-        candidates.add(new Candidate(key, isPreview(spelling), false, PathSuffix.NONE));
+      Candidate candidate =
+          key == null ? null : new Candidate(key, isPreview(spelling), false, PathSuffix.NONE);
+      if (candidate != null && !candidates.contains(candidate)) {
+        candidates.add(candidate);
       }
     }
     if (candidates.size() > first) {

@@ -20,7 +20,8 @@ final class CodeSpellings {
    * encoded once or twice, parameters that were appended with {@code &}, or the rest of a message.
    */
   private static final Pattern END =
-      Pattern.compile("[?#|" + UrlsInText.DELIMITERS + "]|%(23|3[Ff])|&[\\w.-]+=");
+      Pattern.compile(
+          "[?#|\\[\\]\\p{Cntrl}\u00A0" + UrlsInText.DELIMITERS + "]|%(23|3[Ff])|&[\\w.-]+=");
 
   private CodeSpellings() {}
 
@@ -29,8 +30,21 @@ final class CodeSpellings {
    * docs&utm_source=x}. Returns null if it has none.
    */
   static @Nullable String beforeOtherText(String path) {
+    if (isOrdinary(path)) {
+      return null; // Forwarded paths come here too, and must not pay for the pattern.
+    }
     Matcher end = END.matcher(path);
     return end.find() ? path.substring(0, end.start()) : null;
+  }
+
+  private static boolean isOrdinary(String path) {
+    for (int i = 0; i < path.length(); i++) {
+      char c = path.charAt(i);
+      if (!Character.isLetterOrDigit(c) && "/-_.".indexOf(c) < 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

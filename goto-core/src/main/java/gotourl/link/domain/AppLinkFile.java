@@ -7,7 +7,6 @@ import gotourl.text.Utf16;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A file that tells a mobile operating system which apps may open the URLs of a domain. */
 public enum AppLinkFile {
@@ -44,7 +43,12 @@ public enum AppLinkFile {
 
   /** Returns the file that is served at this path, which has no leading slash. */
   public static Optional<AppLinkFile> at(String path) {
-    return Stream.of(values()).filter(file -> file.paths.contains(path)).findFirst();
+    for (AppLinkFile file : values()) {
+      if (file.paths.contains(path)) {
+        return Optional.of(file);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns why the content is invalid, to follow the field's name, or empty if it is valid. */
