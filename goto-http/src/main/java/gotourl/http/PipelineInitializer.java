@@ -79,7 +79,10 @@ final class PipelineInitializer {
     EventLoopContext loop = loops.of(channel);
     loop.idle().makeRoom();
     prepare(channel, loop);
-    Peer peer = Peer.of(channel.remoteAddress(), kind == Listener.Kind.TLS, proxies);
+    // A proxy often passes requests to the redirect port without removing a client's user header.
+    TrustedProxies trusted =
+        kind == Listener.Kind.TO_HTTPS ? proxies.withUserHeaders("", "") : proxies;
+    Peer peer = Peer.of(channel.remoteAddress(), kind == Listener.Kind.TLS, trusted);
     Consumer<Peer> setPeer =
         switch (kind) {
           case PLAIN -> servePlain(channel, loop, peer)::peer;

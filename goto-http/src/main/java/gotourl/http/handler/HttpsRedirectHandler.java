@@ -12,6 +12,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -130,7 +131,8 @@ public final class HttpsRedirectHandler extends RequestHandler {
    */
   private HandlerResult servePlain(Request request, Response refusal, boolean maySignIn) {
     String path = request.path();
-    if (!request.isGetOrHead()
+    // A POST is the button of a limited link. Its body is not read, so it cannot send a password.
+    if (!(request.isGetOrHead() || HttpMethod.POST.equals(request.method()))
         || path == null
         || !isPublic(path)
         || !request.header(HttpHeaderNames.AUTHORIZATION).isEmpty()) {

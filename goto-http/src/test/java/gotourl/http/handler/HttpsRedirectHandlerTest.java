@@ -116,6 +116,24 @@ class HttpsRedirectHandlerTest {
   }
 
   @Test
+  void theRedirectPortAcceptsNoUserHeader() throws IOException {
+    try (TestAccounts accounts = new TestAccounts()) {
+      accounts.restart(TestAccounts.SETUP.listening(listening(Kind.TO_HTTPS, TestServer.BASE)));
+
+      assertThat(
+              accounts
+                  .server()
+                  .get(
+                      "/-/api/v1/links",
+                      "X-Forwarded-Proto: https",
+                      "Remote-User: ada",
+                      "Sec-Fetch-Site: same-origin")
+                  .status())
+          .isEqualTo(401);
+    }
+  }
+
+  @Test
   void aRedirectThatMayLoopIsLoggedOnceAndNotCached() throws IOException {
     try (LogLines log = LogLines.of(HttpsRedirectHandler.class)) {
       assertThat(server.get("/go").one("Cache-Control")).isEqualTo("max-age=3600");

@@ -70,6 +70,23 @@ class SingleLabelHostTest {
   }
 
   @Test
+  void theButtonOfALimitedLinkWorksOverPlainHttp() throws IOException {
+    try (TestServer server = server(TestCertificate.LOCALHOST)) {
+      LinkSettings once = LinkSettings.NONE.withMaxVisits(1).withConfirmsVisit(true);
+      server
+          .store()
+          .add(
+              addDomain(server).withCode("once"),
+              LinkContent.to("http://wiki/").withSettings(once));
+      String press =
+          TestServer.post("/once", "application/x-www-form-urlencoded", "", "Accept: text/html");
+
+      assertThat(server.exchange(press.replace("Host: h", "Host: go")).one("Refresh"))
+          .isEqualTo("0;url=http://wiki/");
+    }
+  }
+
+  @Test
   void aPrivateLinkOnPlainHttpSignsItsVisitorInOnTheMainHost() throws IOException {
     try (TestServer server = new TestServer(setup(TestCertificate.LOCALHOST), new KnownSecrets())) {
       LinkKey plans = addDomain(server).withCode("plans");
