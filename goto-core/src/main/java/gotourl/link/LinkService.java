@@ -74,7 +74,7 @@ public final class LinkService {
 
   /** Returns the service that changes links for the same caller. */
   public LinkChangeService changes() {
-    return changes(guard(false, false));
+    return changes(guard(true, false));
   }
 
   /** Returns a service for one change, whose warnings the caller then gets from the guard. */

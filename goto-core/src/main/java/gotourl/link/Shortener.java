@@ -122,7 +122,7 @@ public final class Shortener implements AutoCloseable {
               withDefaults(requested.withTarget(target), format.prefix()),
               format,
               AddOptions.DEFAULT,
-              anonymousGuard());
+              new UrlGuard(store, policy.base(), LinkFilter.ALL, false));
     };
   }
 
