@@ -115,7 +115,8 @@ public final class DomainWarnings {
     LinkFilter active =
         LinkFilter.of(
             new LinkFilter.OfDomain(domain.number()),
-            new LinkFilter.InState(Set.of(LinkState.ACTIVE), links.states()));
+            new LinkFilter.InState(
+                Set.of(LinkState.ACTIVE, LinkState.EXPIRED, LinkState.USED_UP), links.states()));
     LinkWalk walk =
         links
             .walk(active)

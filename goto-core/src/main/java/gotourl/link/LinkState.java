@@ -63,8 +63,7 @@ public enum LinkState {
   }
 
   private static boolean isUsedUp(LinkSettings settings, long number, LongToIntFunction visits) {
-    return settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT
-        && visits.applyAsInt(number) >= settings.maxVisits();
+    return settings.hasVisitLimit() && visits.applyAsInt(number) >= settings.maxVisits();
   }
 
   /** Computes link states at a given time. {@code visits} maps a link number to its visit count. */

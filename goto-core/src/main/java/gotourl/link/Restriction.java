@@ -49,7 +49,9 @@ public enum Restriction {
       case VALID_UNTIL ->
           notBefore(now, after.validUntil(), Instant.MAX)
               .isAfter(notBefore(now, before.validUntil(), Instant.MAX));
-      case MAX_VISITS -> visitLimit(after) > visitLimit(before);
+      case MAX_VISITS ->
+          visitLimit(after) > visitLimit(before)
+              || (before.requiresConfirmation() && !after.requiresConfirmation());
     };
   }
 
@@ -59,9 +61,7 @@ public enum Restriction {
   }
 
   private static long visitLimit(LinkSettings settings) {
-    return settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT
-        ? Long.MAX_VALUE
-        : settings.maxVisits();
+    return !settings.hasVisitLimit() ? Long.MAX_VALUE : settings.maxVisits();
   }
 
   /** Joins the labels for a message. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,5 +45,13 @@ class RestrictionTest {
             Restriction.lost(with(restriction, before), with(restriction, after), NOW)
                 .contains(restriction))
         .isEqualTo(isLost);
+  }
+
+  @Test
+  void aVisitLimitIsRelaxedWithoutItsButton() {
+    LinkSettings once = LinkSettings.NONE.withMaxVisits(1);
+
+    assertThat(Restriction.lost(once.withConfirmsVisit(true), once, NOW))
+        .containsExactly(Restriction.MAX_VISITS);
   }
 }

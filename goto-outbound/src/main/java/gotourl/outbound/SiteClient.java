@@ -39,7 +39,7 @@ public final class SiteClient {
   public static boolean mayRequest(Link link) {
     LinkSettings settings = link.settings();
     return settings.password().isEmpty()
-        && settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT
+        && !settings.hasVisitLimit()
         && !settings.trashed()
         && link.isCurrentCode();
   }

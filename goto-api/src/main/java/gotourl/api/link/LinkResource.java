@@ -64,7 +64,7 @@ final class LinkResource {
     return !brokenLinks.isEnabled()
         && settings.validSince().isEmpty()
         && settings.validUntil().isEmpty()
-        && settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT
+        && !settings.hasVisitLimit()
         && link.metadata().tags().isEmpty()
         && !link.owner().isUser()
         && owners.authorName(link.author()).isEmpty()

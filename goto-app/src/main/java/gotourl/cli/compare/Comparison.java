@@ -6,7 +6,6 @@ import static gotourl.cli.compare.Finding.Result.UNKNOWN;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.compare.PublishedUrls.Probe;
 import gotourl.console.CommandException;
-import gotourl.link.LinkSettings;
 import gotourl.link.url.RequestUrl;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Row;
@@ -184,8 +183,7 @@ public final class Comparison {
   }
 
   private static boolean isLimited(Probe probe, Simulation here) {
-    return probe.link().settings().maxVisits() != LinkSettings.NO_VISIT_LIMIT
-        || here.link().get("maxVisits") != null;
+    return probe.link().settings().hasVisitLimit() || here.link().get("maxVisits") != null;
   }
 
   private Finding compare(Probe probe, Simulation here)

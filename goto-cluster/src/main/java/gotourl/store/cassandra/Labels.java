@@ -228,7 +228,7 @@ final class Labels {
     if (settings.validSince().isPresent()) {
       labels.add(state(LinkState.SCHEDULED));
     }
-    if (settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
+    if (settings.hasVisitLimit()) {
       labels.add(state(LinkState.USED_UP));
     }
   }

@@ -1,7 +1,6 @@
 package gotourl.store.cassandra;
 
 import gotourl.link.Link;
-import gotourl.link.LinkSettings;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkCache.AgedLink;
@@ -135,7 +134,7 @@ public final class RedirectFallback {
         break;
       }
       // Only the cluster knows whether a link with a visit limit is used up.
-      if (link.settings().maxVisits() == LinkSettings.NO_VISIT_LIMIT) {
+      if (!link.settings().hasVisitLimit()) {
         saved.add(new SavedLink(link, NumberedTagSet.numbers(link.metadata().tags())));
       }
     }

@@ -3,7 +3,6 @@ package gotourl.store.cassandra;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.Link;
-import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore.Charged;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.UsedUp;
@@ -155,7 +154,7 @@ final class VisitCounter {
       }
       if (link == null || link.number() != visit.number || !link.isCurrentCode()) {
         visit.result.complete(new Missing());
-      } else if (link.settings().maxVisits() == LinkSettings.NO_VISIT_LIMIT) {
+      } else if (!link.settings().hasVisitLimit()) {
         visit.result.complete(new VisitCounted(Integer.MAX_VALUE));
       } else {
         wanted.add(visit);

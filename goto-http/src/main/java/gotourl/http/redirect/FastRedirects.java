@@ -7,7 +7,6 @@ import gotourl.http.proxy.Peer;
 import gotourl.link.CodeResolver;
 import gotourl.link.CodeResolver.Match;
 import gotourl.link.Link;
-import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.CodeBatch;
@@ -83,7 +82,7 @@ public final class FastRedirects {
   private HandlerResult.@Nullable Redirect decideWithSettings(
       DomainKey domain, Link link, HeaderLookup fields, RequestContext context) {
     return !link.settings().isPrivate()
-            && link.settings().maxVisits() == LinkSettings.NO_VISIT_LIMIT
+            && !link.settings().hasVisitLimit()
             && !SocialPreviewPage.isFor(link, fields)
             && redirector.decide(link, context) instanceof FollowWithSettings decision
             && !domainResolver

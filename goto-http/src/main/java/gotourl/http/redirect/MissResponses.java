@@ -121,8 +121,8 @@ final class MissResponses {
       Redirector.FallbackDecision fallback,
       boolean isPreview,
       @Nullable Orphan kind) {
-    // An existing link would reject this method too, so the response reveals nothing. A person who
-    // submits the form of a link that has just ended must get a page instead.
+    // An existing link would reject this method too. However, a person who submits the form of a
+    // link that has just ended must get a page.
     boolean isForm = HttpMethod.POST.equals(request.method()) && request.prefersHtml();
     if (!request.isGetOrHead() && !defaultStatus.keepsMethod() && !isForm) {
       return StandardResponses.READ_ONLY;

@@ -187,9 +187,9 @@ final class PasswordChallenge {
 
   /** Returns the password in a request, or {@code null} if it is missing or malformed. */
   static @Nullable String password(Request request) {
-    return HttpMethod.POST.equals(request.method())
-        ? posted(request, PASSWORD_FIELD)
-        : basic(request);
+    String posted =
+        HttpMethod.POST.equals(request.method()) ? posted(request, PASSWORD_FIELD) : null;
+    return posted == null ? basic(request) : posted;
   }
 
   private static @Nullable String posted(Request request, String name) {

@@ -43,8 +43,7 @@ final class SocialPreviewPage {
    */
   Response answer(Request request, Link link, PathSuffix suffix, String target) {
     LinkSettings settings = link.settings();
-    boolean isProtected =
-        settings.password().isPresent() || settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT;
+    boolean isProtected = settings.password().isPresent() || settings.hasVisitLimit();
     SocialPreview preview = settings.preview();
     String code = urls.shortUrl(link.key());
     String shortUrl = suffix.isEmpty() ? code : Objects.requireNonNull(suffix.appendTo(code));

@@ -62,6 +62,14 @@ public class ConfirmedVisitTest {
     assertThat(site.call("GET", "links/ticket", "").field("state")).isEqualTo("used-up");
   }
 
+  @Test
+  void aProgramSendsThePasswordWithItsPost() throws IOException {
+    site.add("ticket", ONCE + ", 'password': 'a'");
+
+    assertThat(site.submit("/ticket", "", "Authorization: Basic OmE=").one("Location"))
+        .isEqualTo(TARGET);
+  }
+
   private void assertHidden(String method, String path, String header) throws IOException {
     Response response = site.server.exchange(TestServer.request(method, path, header));
     assertThat(response.status()).as("%s %s %s", method, path, header).isIn(200, 401, 403);

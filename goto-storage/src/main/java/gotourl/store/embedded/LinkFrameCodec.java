@@ -284,7 +284,7 @@ record LinkFrameCodec(
     if (author != LinkContent.NO_AUTHOR) {
       writeNumber(out, AUTHOR, author);
     }
-    if (settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
+    if (settings.hasVisitLimit()) {
       writeNumber(out, MAX_VISITS, settings.maxVisits());
     }
     writeText(out, PASSWORD, password());

@@ -425,7 +425,7 @@ public final class ExportWriter {
 
   /** Returns the visits counted against the limit, or the limit itself if the count is unknown. */
   private static int counted(LinkSettings settings, int visits) {
-    if (settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT) {
+    if (!settings.hasVisitLimit()) {
       return 0;
     }
     return visits == LinkStore.VISITS_UNKNOWN ? settings.maxVisits() : visits;

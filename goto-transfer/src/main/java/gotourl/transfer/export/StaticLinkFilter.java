@@ -106,7 +106,7 @@ final class StaticLinkFilter {
         if (settings.password().isPresent()) {
           yield Optional.of("it has a password");
         }
-        if (settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
+        if (settings.hasVisitLimit()) {
           yield Optional.of("it has a visit limit, which requires a server");
         }
         yield policy.permits(link.target())

@@ -396,7 +396,7 @@ final class ExportLine {
   }
 
   private SourceLink link() throws InvalidRowException {
-    if (visitsCounted > 0 && settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT) {
+    if (visitsCounted > 0 && !settings.hasVisitLimit()) {
       throw new InvalidRowException(QuotedText.code(code) + " has visitsCounted but no maxVisits");
     }
     if (changed.isPresent() && created.map(changed.get()::isBefore).orElse(true)) {

@@ -438,7 +438,7 @@ final class TableLink {
    * assumed to be reached. Other products count all visits.
    */
   private int visitsCounted() {
-    boolean isLimited = settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT;
+    boolean isLimited = settings.hasVisitLimit();
     if (isLimited && !isOurs) {
       return (int) Math.min(metadata.importedVisits(), settings.maxVisits());
     }
