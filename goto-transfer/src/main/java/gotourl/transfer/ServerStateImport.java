@@ -11,12 +11,18 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Documents;
+import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.webhook.Webhook;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Imports the parts of a Goto export other than links and domains: tags, documents, credentials,
@@ -32,6 +38,11 @@ final class ServerStateImport {
   private final boolean wasEmpty;
   private final AuthorMapping authors;
   private final UserImport users;
+
+  /** The shares that this import has added. An export lists them before their creators. */
+  private final Map<Share, AddedShare> addedShares = new LinkedHashMap<>();
+
+  private record AddedShare(RowPosition place, String document) {}
 
   ServerStateImport(
       LinkStore store,
@@ -109,19 +120,35 @@ final class ServerStateImport {
     }
   }
 
-  /** Imports a user. An export lists users after their shares. */
+  /** Imports a user. The limit of a refused user is saved in their shares from this import. */
   void user(RowPosition place, User user) {
-    if (!users.tryAdd(place, user)
-        && pipeline.retrying(
-                () -> Shares.keepLimit(store.documents(), user.id(), user.profile().domains()))
-            instanceof Unsaved unsaved) {
+    if (users.tryAdd(place, user) || !user.profile().isLimited()) {
+      return;
+    }
+    List<Share> shares =
+        addedShares.keySet().stream()
+            .filter(share -> share.creator().id().equals(user.id().text()))
+            .toList();
+    Set<String> limit = user.profile().domains();
+    if (pipeline.retrying(() -> Shares.keepLimit(store.documents(), shares::contains, limit))
+        instanceof Unsaved unsaved) {
       throw pipeline.stopped(unsaved.message());
+    }
+    for (Share share : shares) {
+      AddedShare added = Objects.requireNonNull(addedShares.remove(share));
+      if (!store.documents().all().containsKey(added.document)) {
+        pipeline.refuse(
+            added.place,
+            "document %s: its creator %s is limited to domains and was not imported; create the share again"
+                .formatted(QuotedText.of(added.document), QuotedText.of(user.profile().label())));
+      }
     }
   }
 
   private void saveDocument(RowPosition place, String name, String body) {
     switch (pipeline.saveItem(() -> store.documents().put(name, body))) {
-      case DocumentStore.Done _ -> {}
+      case DocumentStore.Done _ ->
+          Share.parse(body).ifPresent(share -> addedShares.put(share, new AddedShare(place, name)));
       case DocumentStore.NoRoom _ ->
           pipeline.refuse(
               place,

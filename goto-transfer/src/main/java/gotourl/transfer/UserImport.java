@@ -68,7 +68,7 @@ final class UserImport {
   private static String describeRefusal(UserProfile user, String reason) {
     String message = "user " + QuotedText.of(user.label()) + ": " + reason;
     return user.isLimited()
-        ? "%s; the limit to %s was not applied, so set it on their account here; their shares that exceed it were not imported"
+        ? "%s; the limit to %s was not applied, so set it on their account here"
             .formatted(message, String.join(", ", new TreeSet<>(user.domains())))
         : message;
   }

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UserImportTest {
 
@@ -130,12 +131,28 @@ class UserImportTest {
 
     assertThat(target.run(source.export(true)))
         .isEqualTo(announced)
-        .singleElement()
-        .asString()
-        .contains("the limit to a.example was not applied", "their shares that exceed it");
+        .satisfiesExactly(
+            user -> assertThat(user).contains("the limit to a.example was not applied"),
+            share -> assertThat(share).contains("its creator \"anna@example.org\""));
     assertThat(Share.all(target.store.documents()))
         .map(share -> share.creator().id())
         .containsExactly(ben.id().text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRefusedUsersLimitLeavesExistingSharesAlone(boolean hasLinks) throws IOException {
+    source.credentials.users().put(PackedUser.of(TestUsers.limited(anna, "a.example")));
+    if (hasLinks) {
+      target.run("{\"shortCode\":\"b\",\"longUrl\":\"https://example.org/\"}\n");
+    }
+    target.add(user(2, "ANNA@example.org"));
+    target.shareCampaign(anna);
+    List<Share> shares = Share.all(target.store.documents());
+
+    target.run(source.export(true));
+
+    assertThat(Share.all(target.store.documents())).hasSize(1).isEqualTo(shares);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Stores and resolves {@link Share}s. Methods may block on the store.
@@ -163,10 +164,14 @@ public record Shares(LinkService links, OwnerDirectory owners) {
 
   /** Saves a user's domain limit in their shares, so that it still applies without the user. */
   public static Outcome keepLimit(DocumentStore documents, Owner user, Set<String> limit) {
+    return keepLimit(documents, share -> share.creator().id().equals(user.text()), limit);
+  }
+
+  /** Saves a domain limit in the selected shares, and revokes those that it leaves empty. */
+  public static Outcome keepLimit(
+      DocumentStore documents, Predicate<Share> isSelected, Set<String> limit) {
     return narrow(
-        documents,
-        share ->
-            share.creator().id().equals(user.text()) ? share.within(limit) : Optional.of(share));
+        documents, share -> isSelected.test(share) ? share.within(limit) : Optional.of(share));
   }
 
   /** Replaces each share with a part of it. It is revoked if that part is empty or has no room. */
