@@ -29,6 +29,10 @@ public final class HostLists implements AutoCloseable {
   /** The configured files, by the name of their setting. */
   private final Map<String, WatchedFile> files = new LinkedHashMap<>();
 
+  /** Fails while most lines of the active blocklist are invalid. */
+  private final ReloadStatus blocklistLines =
+      new ReloadStatus(System.getLogger(HostLists.class.getName()));
+
   private interface Use {
 
     /** Applies a list and returns a summary for the log. */
@@ -82,10 +86,23 @@ public final class HostLists implements AutoCloseable {
             path,
             invalid.stream().map(each -> "line " + each.line() + ": " + each.reason()).toList(),
             count);
+        if (name.equals(BLOCKLIST)) {
+          reportInvalidLines(path, count, hosts.size());
+        }
         yield hosts;
       }
       case Faulty(int line, String reason) -> throw new InvalidLineException(line, reason);
     };
+  }
+
+  private void reportInvalidLines(Path path, int invalid, int hosts) {
+    if (invalid > hosts) {
+      blocklistLines.failed(
+          "%s: most lines are invalid, so the blocklist has only %s; check that the file is a list of hosts"
+              .formatted(path, Plural.of(hosts, "host")));
+    } else if (blocklistLines.failure().isPresent()) {
+      blocklistLines.succeeded(path + " is a list of hosts again");
+    }
   }
 
   private static String block(HostSet hosts, UrlPolicy policy) {
@@ -113,7 +130,9 @@ public final class HostLists implements AutoCloseable {
   }
 
   Stream<ReloadStatus> reloads() {
-    return files.values().stream().map(WatchedFile::reloads);
+    return Stream.concat(
+        files.values().stream().map(WatchedFile::reloads),
+        files.containsKey(BLOCKLIST) ? Stream.of(blocklistLines) : Stream.empty());
   }
 
   List<ReloadOnSignal.Part> reloadable() {

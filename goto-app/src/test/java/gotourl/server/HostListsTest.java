@@ -130,6 +130,20 @@ class HostListsTest {
     assertThat(policy.permits(OTHER)).isTrue();
   }
 
+  @Test
+  void aMostlyInvalidBlocklistIsReportedUntilItIsFixed() throws Exception {
+    Files.writeString(file, "<html>\n<h1>Bad Gateway</h1>\nnginx\n</html>\n");
+    HostLists list = open();
+    assertThat(list.reloads().flatMap(status -> status.failure().stream()))
+        .singleElement()
+        .asString()
+        .contains(file.toString(), "most lines are invalid");
+
+    Files.writeString(file, "evil.example\nother.example\n<br>\n");
+    list.reloadable().forEach(part -> part.reload().run());
+    assertThat(list.reloads()).allMatch(status -> status.failure().isEmpty());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void aByteOrderMarkSelectsTheEncoding(String charset) throws Exception {
