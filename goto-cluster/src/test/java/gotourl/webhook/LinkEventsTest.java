@@ -206,6 +206,26 @@ class LinkEventsTest {
   }
 
   @Test
+  void aWebhookForDeletionsAloneIsToldWhenALinkLeavesItsDomains() throws IOException {
+    var saved =
+        (Domains.Saved) join(bench.store.domains().create("b.example", false, Fallbacks.NONE));
+    Link link = bench.add("old");
+    bench.subscribe(
+        new WebhookSettings(
+            "https://receiver.example/",
+            "",
+            Set.of(WebhookEventType.LINK_DELETED),
+            Set.of("DEFAULT"),
+            Set.of(),
+            true));
+
+    LinkKey key = LinkKey.ofStored(saved.domain().domain(), "new");
+    join(bench.links().move(link.key(), link.version(), key, link.content(), true));
+
+    assertThat(bench.deliver()).extracting(Request::summary).containsExactly("link.deleted old");
+  }
+
+  @Test
   void everyWriteMethodThatAnEngineImplementsIsRecorded() {
     Set<String> recorded = signatures(RecordingWrites.class);
     for (Class<?> engine : List.of(EmbeddedStore.class, CassandraStore.class)) {

@@ -1,10 +1,12 @@
 package gotourl.webhook;
 
 import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.click.Click;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWithCodes;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.code.DomainKey;
@@ -88,7 +90,10 @@ final class ClickBatcher {
           lookups.add(links.findClicked(unsaved.get(lookups.size()).link()));
         }
         // The clicks of a link that was permanently deleted in the meantime are left out.
-        Optional<Link> link = await(lookups.get(end));
+        // A link that was renamed or moved in the meantime is reported under its new code.
+        Optional<Link> link =
+            await(lookups.get(end))
+                .map(code -> LinkWithCodes.linkOf(code, awaiting(links::findLatest)));
         if (link.isPresent()) {
           batch.add(entry(unsaved.get(end), link.get()));
           chars += batch.getLast().chars;

@@ -97,8 +97,11 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
               .filter(
                   code -> limits.allowsDomain(CodeReference.parse(code).domain().orElse(domain())))
               .toList();
-      visible.put(ALL_FORMER_CODES.name(), codes);
-      visible.remove(ALL_FORMER_CODES.name(), fields.get(LinkField.FORMER_CODES.label()));
+      if (codes.equals(fields.get(LinkField.FORMER_CODES.label()))) {
+        visible.remove(ALL_FORMER_CODES.name());
+      } else {
+        visible.put(ALL_FORMER_CODES.name(), codes);
+      }
     }
     return Optional.of(new LinkSnapshot(number, visible));
   }

@@ -59,7 +59,7 @@ record RecordingWrites(
         write,
         () ->
             subscriptions.anyWants(WebhookEventType.LINK_UPDATED)
-                || (content.settings().trashed()
+                || ((content.settings().trashed() || key.domain() != to.domain())
                     && subscriptions.anyWants(WebhookEventType.LINK_DELETED)),
         recording -> recording.change(key, to, content, write, refused),
         refused);

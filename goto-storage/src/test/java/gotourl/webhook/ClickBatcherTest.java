@@ -1,16 +1,20 @@
 package gotourl.webhook;
 
+import static gotourl.webhook.WebhookBench.join;
 import static gotourl.webhook.WebhookBench.settings;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.click.Click;
+import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
+import gotourl.link.code.LinkKey;
+import gotourl.link.domain.Fallbacks;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
 import java.util.List;
@@ -143,6 +147,33 @@ class ClickBatcherTest {
     assertThat(bench.deliver())
         .extracting(request -> request.path() + " " + count(List.of(request)))
         .containsExactlyInAnyOrder("/all 3", "/shop 1");
+  }
+
+  @Test
+  void theClicksOfALinkThatHasJustMovedGoToItsNewDomain() throws IOException {
+    var saved =
+        (Domains.Saved) join(bench.store.domains().create("b.example", false, Fallbacks.NONE));
+    for (String domain : List.of("DEFAULT", "b.example")) {
+      bench.subscribe(
+          new WebhookSettings(
+              "https://receiver.example/" + domain,
+              "",
+              Set.of(WebhookEventType.LINK_CLICKED),
+              Set.of(domain),
+              Set.of(),
+              true));
+    }
+    Link link = bench.add("old");
+    click(link, 1);
+    LinkKey key = LinkKey.ofStored(saved.domain().domain(), "new");
+    LinkContent content =
+        LinkContent.to("https://example.org/new")
+            .withMetadata(
+                LinkMetadata.EMPTY.withPreviousCodes(List.of(key.referenceTo(link.key()))));
+    join(bench.links().move(link.key(), link.version(), key, content, true));
+    bench.parts().clicks().flush(false);
+
+    assertThat(bench.deliver()).extracting(Request::path).containsExactly("/b.example");
   }
 
   @Test
