@@ -33,12 +33,23 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
    */
   Optional<Link> visible(Link record) {
     Optional<Link> link =
-        filter.isEmpty() && !owners.isLimited()
-            ? Optional.empty()
-            : LinkWithCodes.listing(record, awaiting(store::findLatest));
+        dependsOnLink(record)
+            ? LinkWithCodes.listing(record, awaiting(store::findLatest))
+            : Optional.empty();
     return link.isEmpty()
         ? Optional.of(record).filter(this::canRead)
         : link.filter(each -> canRead(each) && mayKnow(record)).map(each -> asCodeOf(each, record));
+  }
+
+  /** Returns false if only domains limit the caller, and the record is in its link's domain. */
+  private boolean dependsOnLink(Link record) {
+    return owners.isLimited()
+        || (!filter.isEmpty()
+            && record
+                .successor()
+                .filter(link -> link.domain() != record.key().domain())
+                .isPresent())
+        || !filter.conditions().stream().allMatch(LinkFilter.OfDomain.class::isInstance);
   }
 
   /**
