@@ -42,12 +42,14 @@ record SharedLinks(
    * The links that an aggregate names.
    *
    * @param shareable those that a share may show
+   * @param trashed the number of those that are left out only because they are in the trash
    * @param hasAllClicks whether they account for all clicks of the aggregate
    * @param mayLackClicks whether the aggregate itself may be incomplete
    */
   private record Named(
       int count,
       LinkNumbers shareable,
+      int trashed,
       boolean hasPrivate,
       boolean hasAllClicks,
       boolean mayLackClicks) {
@@ -84,6 +86,10 @@ record SharedLinks(
               : named;
       if (candidates.isComplete()) {
         return candidates.shareable;
+      }
+      // The share keeps counting the trash, because a search could find too many links.
+      if (named.hasAllClicks && named.shareable.size() + named.trashed == named.count) {
+        return aggregate.get();
       }
     }
     return search(choice, aggregate.filter(_ -> !named.hasPrivate), memory);
@@ -133,19 +139,23 @@ record SharedLinks(
         queries.query(call, budget -> scope.totals().clicks().statistics(query, budget));
     Breakdown links = Objects.requireNonNull(statistics.by().get(Dimension.LINK));
     LinkNumbers.Builder shareable = new LinkNumbers.Builder();
+    int trashed = 0;
     boolean hasPrivate = false;
     for (Value value : links.values()) {
       long number = Long.parseLong(value.value());
       Optional<Link> link = shares.clickedLink(number);
       if (link.filter(shares::isShown).isPresent()) {
         shareable.add(number);
-      } else {
-        hasPrivate |= link.filter(shares::isPrivate).isPresent();
+      } else if (link.filter(shares::isPrivate).isPresent()) {
+        hasPrivate = true;
+      } else if (link.isPresent()) {
+        trashed++;
       }
     }
     return new Named(
         links.values().size(),
         shareable.build(),
+        trashed,
         hasPrivate,
         links.others() == 0,
         statistics.isIncomplete());

@@ -13,6 +13,7 @@ import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestServer;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
+import gotourl.link.LinkStore;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.LinkKey;
@@ -257,6 +258,26 @@ public class ShareDomainsTest {
 
     ok(admin.post("links/one/restore?domain=one.example", ""));
     assertThat(open(share).field("clicks")).isEqualTo(clicks);
+  }
+
+  @Test
+  void theTrashDoesNotStopACampaignShareAmongManyClickedLinks() throws IOException {
+    LinkContent content = LinkContent.to("https://a.test/");
+    for (int i = 0; i <= ClickStore.MAX_CLUSTER_LINKS; i++) {
+      var added = server.store().add(server.key("link" + i), content).toCompletableFuture().join();
+      long link = ((LinkStore.Saved) added).link().number();
+      server.clicks().add(Click.withoutDetails(link, Instant.parse("2026-12-02T12:00:00Z")));
+    }
+    ok(admin.post("links", "{'longUrl': 'https://a.test/', 'private': true}"));
+    server.clicks().markIncomplete();
+    Reply share = share(admin, "'utmCampaign': 'fall'");
+    ok(open(share));
+
+    ok(admin.delete(ONE));
+
+    assertThat(ok(open(share)).response().body())
+        .contains("two.example/two")
+        .doesNotContain("one.example");
   }
 
   @Test
