@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,9 +59,17 @@ class EmptyDirectoriesTest {
   @ParameterizedTest
   @EnumSource
   void aDocumentIsNamedInTheRefusal(Use use) throws Exception {
+    Files.delete(target.resolve("lost+found"));
     Files.writeString(target.resolve("letter.txt"), "Dear Ada");
 
     assertThat(errorOf(use)).contains("\"letter.txt\"", "new or empty directory");
+  }
+
+  @Test
+  void aServerStartsInTheRootOfAFileSystemThatHasOtherFiles() throws Exception {
+    Files.writeString(target.resolve("blocklist.txt"), "evil.example");
+
+    assertThat(errorOf(Use.START)).isEmpty();
   }
 
   /** Uses the target directory, and returns the error message or an empty string. */

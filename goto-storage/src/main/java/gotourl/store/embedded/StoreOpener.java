@@ -74,7 +74,10 @@ public final class StoreOpener {
   /** Rejects a directory that contains unrelated files, since it was probably chosen by mistake. */
   public static void rejectUnrelatedDirectory(Path directory) throws IOException, OpenException {
     List<String> names = EmptyDirectory.names(directory);
-    if (names.contains(DirectoryLock.NAME) || names.stream().anyMatch(Journal::isSegment)) {
+    // The root of a file system, which has lost+found, is a volume for the server's files.
+    if (names.contains("lost+found")
+        || names.contains(DirectoryLock.NAME)
+        || names.stream().anyMatch(Journal::isSegment)) {
       return;
     }
     Optional<String> other = EmptyDirectory.firstOther(names, _ -> false);
