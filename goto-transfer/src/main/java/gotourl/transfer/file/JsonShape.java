@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -53,6 +54,11 @@ final class JsonShape {
 
   /** The fields that may hold the text of an object in a list, as in {@code {"name":"news"}}. */
   private static final List<String> LABELS = List.of("name", "tag", "label", "title");
+
+  /** Matches the names of fields that hold links, such as {@code shortUrls}. */
+  private static final Pattern LINK_COLLECTION =
+      Pattern.compile(
+          "(?i).*(links|redirects|redirections|urls|shortcuts|bookmarks|routes)|data|items|entries|results|records|rows|list|children");
 
   static final int NO_COLUMN = -1;
 
@@ -206,6 +212,7 @@ final class JsonShape {
     } else if (generation > 0) {
       // A later name does not turn the wrapper of a list or map into a link.
       findInCollections(node, !isListed, options);
+      findInItems(node, options);
     }
     if (generation != NO_LINK && links == before) {
       links++;
@@ -215,21 +222,27 @@ final class JsonShape {
   }
 
   /**
-   * Searches the lists within an object that may be a link. A single inner object, such as its
-   * creator, only describes that link, and so do its tags.
+   * Searches the lists and maps within an object that may be a link. A single inner object, such as
+   * its creator, only describes that link, and so do its tags.
    *
-   * @param readsMaps whether an object that contains only objects counts as a map of links
+   * @param acceptsAnyName false within an item of a list, which is probably a link itself, so that
+   *     only a field with a name such as {@code links} can hold others
    */
-  private void findInCollections(Node node, boolean readsMaps, TableOptions options) {
+  private void findInCollections(Node node, boolean acceptsAnyName, TableOptions options) {
     for (String name : node.names) {
       Node member = node.member(name);
-      if (readsMaps && member.objects > 0 && member.objects == member.names.size()) {
+      boolean holdsLinks = acceptsAnyName || LINK_COLLECTION.matcher(name).matches();
+      if (holdsLinks && member.objects > 0 && member.objects == member.names.size()) {
         find(member, false, options);
       } else if (TableColumn.named(name, false).filter(TAGS::equals).isEmpty()) {
-        findInCollections(member, readsMaps, options);
+        findInCollections(member, acceptsAnyName, options);
+        if (holdsLinks) {
+          findInItems(member, options);
+        } else if (member.items != null) {
+          findInCollections(member.items, false, options);
+        }
       }
     }
-    findInItems(node, options);
   }
 
   private void findInItems(Node node, TableOptions options) {

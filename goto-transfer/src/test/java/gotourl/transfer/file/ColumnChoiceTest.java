@@ -69,7 +69,11 @@ class ColumnChoiceTest {
         "{'7': {'fromUrl': '/a', 'toUrl': 'http://t/'}}",
         "{'origin': 'api', 'url': 'http://s/', 'links': [{'code': 'a', 'url': 'http://t/'}]}",
         "{'origin': 'api', 'url': 'http://s/', 'data': {'n': 1, 'links': [{'code': 'a', 'url': 'http://t/'}]}}",
-        "{'origin': 'api', 'url': 'http://s/', 'links': {'7': {'code': 'a', 'url': 'http://t/'}}}"
+        "{'origin': 'api', 'url': 'http://s/', 'links': {'7': {'code': 'a', 'url': 'http://t/'}}}",
+        "[{'origin': 'api', 'url': 'http://s/', 'links': {'7': {'code': 'a', 'url': 'http://t/'}}}]",
+        "[{'origin': 'api', 'url': 'http://s/', 'items': [{'code': 'a', 'url': 'http://t/'}]}]",
+        "[{'origin': 'api', 'url': 'http://s/', 'teams': [{'short_urls': [{'code': 'a', 'url': 'http://t/'}]}]}]",
+        "{'origin': 'api', 'url': 'http://s/', 'spring': [{'code': 'a', 'url': 'http://t/'}]}"
       })
   void aLaterNameDoesNotDisplaceAKeyOrAList(String file) throws IOException {
     assertThat(rows(file)).filteredOn(row -> row.contains("->")).containsExactly("a -> http://t/");
@@ -84,6 +88,7 @@ class ColumnChoiceTest {
         "[{'fromUrl': '/a', 'toUrl': 'http://t/', 'creator': ADA}]",
         "[{'shortName': 'a', 'url': 'http://t/', 'related': {'creator': ADA, 'editor': ADA}}]",
         "[{'shortName': 'a', 'url': 'http://t/', 'tags': [ADA]}]",
+        "[{'shortName': 'a', 'url': 'http://t/', 'editors': [ADA]}]",
         "{'links': [{'shortName': 'a', 'url': 'http://t/', 'creator': ADA}]}",
         "{'shortName': 'a', 'url': 'http://t/', 'creator': ADA}"
       })
