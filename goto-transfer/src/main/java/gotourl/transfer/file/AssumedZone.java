@@ -30,6 +30,9 @@ final class AssumedZone {
   }
 
   private static boolean dependsOnZone(String time, Optional<DateOrder> order) {
+    if (time.endsWith("Z")) {
+      return false;
+    }
     try {
       return !SourceTime.read(time, ZoneOffset.UTC, order)
           .equals(SourceTime.read(time, ZoneOffset.ofHours(-1), order));
