@@ -113,12 +113,16 @@ record CodeChangeWriter(
           Unsaved.Cause.UNCONFIRMED, e.retryAfter()); // The code itself is still there.
     }
     List<Long> kept = next.orElse(link).lineage().deletedCodes();
-    afterDeletion(
-        code,
-        () ->
-            link.lineage().deletedCodes().stream()
-                .filter(number -> !kept.contains(number))
-                .forEach(deletedCodes::erase));
+    try {
+      link.lineage().deletedCodes().stream()
+          .filter(number -> !kept.contains(number))
+          .forEach(deletedCodes::erase);
+    } catch (UnreachableException e) {
+      LOG.log(
+          Level.WARNING,
+          "link %d no longer keeps its oldest deleted code, but that code's versions may be left over: %s"
+              .formatted(link.number(), e.getMessage()));
+    }
     // The code no longer redirects, so an edit of it in the meantime must not stop the deletion.
     return writer.<Removed>decide(
         code.key(),
