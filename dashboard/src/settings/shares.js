@@ -23,14 +23,19 @@ import { readableUrl } from '../urls/international.js';
 /** @type {Remote<Share[]>} */
 const shares = new Remote(async () => (await get('shares')).shares);
 
+/** The API's placeholder for a code in a domain that the user cannot see. */
+const HIDDEN_CODE = '?';
+
 const subjectOf = (/** @type {Share} */ { tag, utmCampaign, shortUrl, shortCode, domain, domains }) =>
   tag ??
   utmCampaign ??
   (shortUrl
     ? readable(readableUrl(shortUrl))
-    : shortCode
-      ? shortLinkText(domain, shortCode)
-      : (domains ?? []).map(domainName).join(', '));
+    : shortCode === HIDDEN_CODE
+      ? t.settings.shares.hiddenLink
+      : shortCode
+        ? shortLinkText(domain, shortCode)
+        : (domains ?? []).map(domainName).join(', '));
 
 const nameOf = (/** @type {Share} */ share) => share.name ?? subjectOf(share);
 

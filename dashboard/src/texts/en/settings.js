@@ -424,6 +424,7 @@ export const settings = {
       created: (/** @type {string} */ day) => `Shared on ${day}`,
       createdBy: (/** @type {string} */ name) => `Created by: ${name}`,
       apiKey: 'API key',
+      hiddenLink: 'Deleted or moved link',
       inactive: 'Inactive',
       outsideHint: 'A share is inactive while its creator is restricted to domains that do not cover it.',
       inactiveHint:
