@@ -44,6 +44,11 @@ public record TypedPath(NamedDomain domain, List<String> segments, String query)
 
   /** Reads the words for the link that they match. Those that are one value keep their spaces. */
   public static TypedPath ofWords(NamedDomain domain, String text, CodeResolver.Match match) {
+    // A question mark is part of a forwarded path, and otherwise starts a query.
+    TypedPath encoded = ofEncoded(domain, text);
+    if (match.suffix().isEmpty() && !encoded.query.isEmpty()) {
+      return encoded;
+    }
     TypedPath words = ofWords(domain, text);
     PathSuffix all = PathSuffix.of(words.segments);
     return all != null
