@@ -234,6 +234,9 @@ class OpenApiTest {
     all.send("POST", LINKS + "?dryRun=true", similar, "Content-Type: application/json");
     all.post(similar.replace("TERMS", "Pair"));
     all.postRows(similar.replace("TERMS", "pair"));
+    all.delete(LINKS + "/pair");
+    writer.send("POST", LINKS + "/pair/restore", "");
+    writer.send("POST", LINKS + "/pair/history/1/restore", "");
     var _ = server.store().add(server.key("loop"), "http://goto.example/loop");
     all.delete(LINKS + "/loop");
     all.send("POST", LINKS + "/loop/restore", "");

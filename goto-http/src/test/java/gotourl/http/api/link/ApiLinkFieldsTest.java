@@ -42,6 +42,8 @@ class ApiLinkFieldsTest {
         [{"longUrl": "https://example.org/ios", "conditions": [{"type": "device", "value": "ios"}]}]
         """;
     edit(LinkField.ARCHIVED, "true");
+    edit(LinkField.CONFIRM_VISIT, "true");
+    edit(LinkField.EXPIRED_URL, "\"https://example.org/over\"");
     assertThat(edit(LinkField.RULES, rules).json().keySet())
         .containsExactlyElementsOf(
             Stream.concat(
@@ -62,7 +64,8 @@ class ApiLinkFieldsTest {
         Object expected = sample instanceof Instant ? sample.toString() : sample;
         assertThat(edit(field, json(expected)).json()).containsEntry(field.label(), expected);
         var cleared = edit(field, "null").json();
-        if (field == LinkField.ARCHIVED) {
+        if (List.of(LinkField.ARCHIVED, LinkField.CONFIRM_VISIT, LinkField.EXPIRED_URL)
+            .contains(field)) {
           assertThat(cleared).doesNotContainKey(field.label());
         } else {
           assertThat(cleared).containsEntry(field.label(), field.defaultValue());
@@ -99,6 +102,8 @@ class ApiLinkFieldsTest {
     assertThat(client.post(NEW_LINK).status()).isEqualTo(201);
     edit(LinkField.ALIASES, "[\"manual\"]");
     edit(LinkField.ARCHIVED, "true");
+    edit(LinkField.CONFIRM_VISIT, "true");
+    edit(LinkField.EXPIRED_URL, "\"https://example.org/over\"");
     edit(LinkField.SHORT_CODE, "\"guide\"");
 
     assertThat(total("archived=true")).isEqualTo("3");

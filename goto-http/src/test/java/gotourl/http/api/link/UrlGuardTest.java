@@ -222,8 +222,10 @@ class UrlGuardTest {
   @ValueSource(booleans = {false, true})
   void aGeneratedCodeIsProtectedOnTheDomainsThatServeIt(boolean isCaseSensitive)
       throws IOException {
-    String domain = "{'name': 'b.example', 'useDefaultLinks': true, 'caseSensitive': %s}";
-    api.send("POST", "/-/api/v1/domains", json(domain.formatted(isCaseSensitive)), JSON);
+    String domain =
+        "{'name': 'b.example', 'useDefaultLinks': true, 'caseSensitive': %s}"
+            .formatted(isCaseSensitive);
+    api.send("POST", "/-/api/v1/domains", json(domain), JSON);
     String code =
         create("", "'codeLength': 10")
             .header("Location")

@@ -91,7 +91,9 @@ class ImportRestrictionsTest {
   @Test
   void anEditedExportOfTheCurrentVersionPublishesALink() throws IOException {
     edit(PLANS, "'private': true");
-    String edited = download("export?form=csv").replace(",true,0,false\r\n", ",false,0,false\r\n");
+    String edited =
+        download("export?form=csv")
+            .replace(",true,0,false,false,\r\n", ",false,0,false,false,\r\n");
 
     assertThat(importWarnings(edited, REPLACE)).containsExactly("more-public [plans, private]");
     assertThat(server.get("/plans").status()).isEqualTo(302);
