@@ -20,8 +20,7 @@ final class CodeSpellings {
    * encoded once or twice, parameters that were appended with {@code &}, or the rest of a message.
    */
   private static final Pattern END =
-      Pattern.compile(
-          "[?#|\\[\\]\\p{Cntrl}\u00A0" + UrlsInText.DELIMITERS + "]|%(23|3[Ff])|&[\\w.-]+=");
+      Pattern.compile("[?#|\\[\\]\u00A0" + UrlsInText.DELIMITERS + "]|%(23|3[Ff])|&[\\w.-]+=");
 
   private CodeSpellings() {}
 

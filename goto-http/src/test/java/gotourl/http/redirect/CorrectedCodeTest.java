@@ -61,7 +61,6 @@ public class CorrectedCodeTest {
         "/Docs.",
         "/docs/?x=1",
         "/docs%23setup",
-        "/docs%0Anext",
         "/docs%C2%A0text",
         "/docs%5D(https:",
         "/docs%3Fref%3Dpdf",
