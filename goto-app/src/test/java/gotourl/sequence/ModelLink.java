@@ -188,9 +188,10 @@ final class ModelLink {
   }
 
   void addVersion(Content content) {
-    if (!content.tags().equals(content().tags())) {
-      // The server stores a copy of the link's tags with each alias and previous code, so changing
-      // the tags also saves those codes again.
+    if (!content.tags().equals(content().tags())
+        || content.isArchived() != content().isArchived()) {
+      // The server stores a copy of these with each alias and previous code, so changing them
+      // also saves those codes again.
       saveCodesAgain();
     }
     history.add(content);
