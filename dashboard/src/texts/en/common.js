@@ -23,8 +23,7 @@ export const common = {
     notLoaded: 'A part of the dashboard could not be loaded. Reload the page.',
     takeover: {
       title: (/** @type {number} */ count) => `Take over ${count === 1 ? 'a URL that is' : 'URLs that are'} in use?`,
-      text: (/** @type {string} */ url, /** @type {string} */ other) =>
-        `${url} currently opens the link ${other}.`,
+      text: (/** @type {string} */ url, /** @type {string} */ other) => `${url} currently opens the link ${other}.`,
       consequence:
         'If you continue, these visitors reach your destination instead, and other spellings may stop working.',
       action: 'Take over',
