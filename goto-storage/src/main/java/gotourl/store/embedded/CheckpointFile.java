@@ -8,6 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
@@ -25,15 +26,18 @@ final class CheckpointFile implements AutoCloseable {
 
   static final String TEMPORARY_SUFFIX = ".tmp";
 
-  /** The magic number. Its last byte is the format version, and unknown versions are ignored. */
-  static final long MAGIC = 0x474F544F_43484B09L;
+  /**
+   * The magic number. Its last byte is the format version, and unknown versions are ignored. It
+   * differs from each earlier one in two bits or more.
+   */
+  static final long MAGIC = 0x474F544F_43484B0BL;
 
   /**
-   * The magic number of version 0.3.0. It and all later ones have the same layout. Their
-   * checkpoints are complete, because they write none if the journal has a frame that they do not
-   * understand.
+   * The magic numbers of versions 0.3.0 to 0.5.0, which have the same layout. Their checkpoints are
+   * complete, because they write none if the journal has a frame that they do not understand.
    */
-  private static final long RELEASED_MAGIC = 0x474F544F_43484B07L;
+  private static final Set<Long> RELEASED_MAGICS =
+      Set.of(0x474F544F_43484B07L, 0x474F544F_43484B08L);
 
   static final int TRAILER_BYTES = 16;
 
@@ -76,7 +80,7 @@ final class CheckpointFile implements AutoCloseable {
     long length = Integer.toUnsignedLong(trailer.getInt());
     int check = trailer.getInt();
     long magic = trailer.getLong();
-    boolean isKnown = magic >= RELEASED_MAGIC && magic <= MAGIC;
+    boolean isKnown = magic == MAGIC || RELEASED_MAGICS.contains(magic);
     if (!isKnown && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE) {
       throw new DamagedException("it was written by another version of Goto");
     }
