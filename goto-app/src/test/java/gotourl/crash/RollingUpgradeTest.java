@@ -95,7 +95,7 @@ class RollingUpgradeTest {
   @CsvSource({
     "bfec9e6b, upgraded the tables from version 4 to",
     "9946012c, upgraded the tables from version 5 to",
-    "f712182a, already up to date"
+    "f712182a, upgraded the tables from version 6 to"
   })
   void everythingSurvivesAnUpgradeFromARecentRelease(String commit, String initOutput)
       throws Throwable {
