@@ -32,6 +32,15 @@ record CallerLimits(Credential credential, Set<TagName> tags) {
     return !credential.limits().domains().isEmpty();
   }
 
+  boolean allowsDomain(String name) {
+    return credential.limits().allowsDomain(name);
+  }
+
+  /** Returns whether the caller has all of these domains. An empty set stands for every domain. */
+  boolean allowsDomains(Set<String> names) {
+    return credential.limits().allowsDomains(names);
+  }
+
   boolean hasTagsOrDomains() {
     return hasTags() || hasDomains();
   }

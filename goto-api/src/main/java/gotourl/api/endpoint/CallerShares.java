@@ -1,6 +1,5 @@
 package gotourl.api.endpoint;
 
-import gotourl.access.CredentialLimits;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.Problem;
@@ -64,7 +63,7 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
     if (chosen.isEmpty() && limits.hasDomains()) {
       access.domains().forEach(domain -> names.add(domain.name()));
     }
-    if (!limits.credential().limits().allowsDomains(names)) {
+    if (!limits.allowsDomains(names)) {
       throw limits.exceeded(); // All of the caller's domains have been deleted.
     }
     return names;
@@ -81,10 +80,9 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
 
   /** Returns whether the caller may list and revoke a share. */
   public boolean manages(Share share) {
-    CredentialLimits own = limits.credential().limits();
-    return (own.allowsDomains(share.domains()) && coversSubject(share.subject()))
+    return (limits.allowsDomains(share.domains()) && coversSubject(share.subject()))
         || (share.subject() instanceof Share.OfLink shared
-            && share.retainDomains(own::allowsDomain).isPresent()
+            && share.retainDomains(limits::allowsDomain).isPresent()
             && shares.link(shared).filter(access.links()::mayChange).isPresent());
   }
 
@@ -96,9 +94,8 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
 
   /** Removes the names and codes of hidden domains from a share that the caller manages. */
   public Share visiblePart(Share share) {
-    CredentialLimits own = limits.credential().limits();
-    Share visible = share.retainDomains(own::allowsDomain).orElseThrow();
-    return share.subject() instanceof Share.OfLink link && !own.allowsDomain(link.domain())
+    Share visible = share.retainDomains(limits::allowsDomain).orElseThrow();
+    return share.subject() instanceof Share.OfLink link && !limits.allowsDomain(link.domain())
         ? visible.withSubject(
             new Share.OfLink(DomainKey.DEFAULT_NAME, "?", link.created(), link.owner()))
         : visible;
