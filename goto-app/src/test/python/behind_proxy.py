@@ -159,7 +159,7 @@ def redirects(site, check, mark):
     check.that("a link is made", answer.status == 201 and answer.location == API + "links/" + code, answer)
     answer = site.visit("/" + code)
     check.that("it is followed", answer.status == 302 and answer.location == target and not answer.body, answer)
-    check.that("nothing is said of caching", not {"cache-control", "expires"} & set(answer.fields), answer)
+    check.that("caching is forbidden", answer.fields.get("cache-control") == "no-store" and "expires" not in answer.fields, answer)
     answer = site.ask("HEAD", "/" + code, secret=False)
     check.that("HEAD of it", answer.status == 302 and answer.location == target and not answer.body, answer)
     answer = site.visit("/" + code + "?utm=1&x=%2F")
