@@ -234,7 +234,7 @@ class NewerVersionTest {
    */
   @Test
   void theKnownFrameKindsAndFlagsAreTiedToTheCheckpointVersion() {
-    assertThat(CheckpointFile.MAGIC & 0xff).isEqualTo(9);
+    assertThat(CheckpointFile.MAGIC & 0xff).isEqualTo(11);
     assertThat(
             understood(0, 128, kind -> RecordCodec.decode(SEGMENT, kind, ByteBuffer.allocate(0))))
         .as("kinds of frames")
