@@ -38,7 +38,7 @@ final class PublicHost {
                 : of(values, Setting.HTTPS, "https://"));
   }
 
-  /** Adds https:// to a host without a scheme whose port is that of an {@code -https} listener. */
+  /** Adds https:// to a host without a scheme if an {@code -https} listener uses its port. */
   static String withScheme(String host, SettingValues values) {
     Matcher address = ADDRESS.matcher(host.split("/", 2)[0]);
     return address.matches()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Decides which entries a directory can have and still count as empty. */
 public final class EmptyDirectory {
 
-  /** Hidden entries, and those of file systems, file managers, NAS systems and version control. */
+  /** Matches hidden files and the housekeeping files that operating systems and tools create. */
   private static final Pattern HOUSEKEEPING =
       Pattern.compile(
           "(?is)\\..*|lost\\+found|(eh)?thumbs\\.db|desktop\\.ini|\\$recycle\\.bin|System Volume Information"

@@ -123,7 +123,7 @@ public final class CodeChangeRules {
     return next;
   }
 
-  /** Returns whether deleting this code makes the link give up its oldest deleted code. */
+  /** Returns whether deleting this code displaces the oldest deleted code of its link. */
   static boolean displacesOldest(Link link, Link code) {
     return link.isSuccessorOf(code)
         && inherits(link, code)

@@ -551,7 +551,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
         warnings.add(
             new Warning(
                 "clicks-dropped",
-                "A link keeps the clicks and versions of its last %d deleted codes. Those of the oldest one no longer count for it."
+                "A link keeps the clicks and versions of its last %d deleted codes. The oldest code's clicks and versions no longer count for it."
                     .formatted(Lineage.MAX_DELETED_CODES)));
       }
       return warnings;
@@ -667,8 +667,9 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       /** The domain has been deleted or is being deleted. */
       DOMAIN("the domain is being deleted"),
       DOUBLE_REMOVAL("another request is already deleting the domain"),
-      /** Saving the change would create more than {@link TagStore#MAX_TAGS} tags. */
+
       TOO_LARGE("the rules and the expiredUrl are too long in total; shorten one of them"),
+      /** Saving the change would create more than {@link TagStore#MAX_TAGS} tags. */
       TOO_MANY_TAGS("the limit on tags has been reached; delete an unused tag"),
       /** A share must follow its link to a longer code, and there is no room for that. */
       DOCUMENTS_FULL("there is no room to update the link's shares; delete an unused share"),

@@ -96,8 +96,8 @@ final class LinkResponses {
 
   /**
    * Returns whether only a POST may use one of the link's visits and see its target. A domain's
-   * preview page would show the target to a scanner, so such a domain requires this of every
-   * request except that of a program, which gets a redirect that uses a visit.
+   * preview page would show the target to a scanner, so such a domain requires this too. A program
+   * is exempt, and gets a redirect that uses a visit.
    */
   boolean needsConfirmation(Request request, Link link, String target, boolean isPreview) {
     return link.settings().requiresConfirmation()
@@ -106,7 +106,7 @@ final class LinkResponses {
             && (isPreview || request.prefersHtml() || uncounted.includes(request)));
   }
 
-  /** Asks for a POST, and counts that as a visit and a click whoever sends it. */
+  /** Asks for a POST. Every POST counts as a visit and a click, even if a bot sends it. */
   private HandlerResult confirm(
       Request request, NamedDomain domain, Match match, FollowWithSettings decision) {
     if (OfficeCheck.matches(request)) {
