@@ -58,7 +58,7 @@ final class BatchSaver {
 
     @Override
     public @Nullable Duration retryDelay(Replaced outcome) {
-      if (outcome instanceof Unsaved unsaved && isRetryable(unsaved)) {
+      if (outcome instanceof Unsaved unsaved && !SaveRetry.isRefusal(unsaved)) {
         job.throwIfCancelled();
         return SaveRetry.delay(unsaved);
       }
@@ -77,7 +77,7 @@ final class BatchSaver {
     public void finish(Replaced outcome) {
       switch (outcome) {
         case LinkStore.Saved(Link saved) -> changes.settled(Outcome.REPLACED, saved);
-        case Unsaved unsaved when isRetryable(unsaved) -> throw job.stopped(unsaved.message());
+        case Unsaved unsaved when !SaveRetry.isRefusal(unsaved) -> throw job.stopped(unsaved.message());
         default -> changes.settled(Outcome.TAKEN, null);
       }
       whenSettled.accept(outcome);
@@ -115,20 +115,5 @@ final class BatchSaver {
   /** Saves the batch. Throws {@link TransferException} if the store keeps failing. */
   void flush() {
     batch.finishAll();
-  }
-
-  private static boolean isRetryable(Unsaved unsaved) {
-    return switch (unsaved.cause()) {
-      case QUEUE_FULL, DISK, UNREACHABLE, UNCONFIRMED, CONFLICTS, SUPERSEDED, CLOSED -> true;
-      case DAMAGE,
-          NEWER_VERSION,
-          RETRY_KEYS_FULL,
-          DOMAIN,
-          DOUBLE_REMOVAL,
-          TOO_LARGE,
-          TOO_MANY_TAGS,
-          DOCUMENTS_FULL ->
-          false;
-    };
   }
 }

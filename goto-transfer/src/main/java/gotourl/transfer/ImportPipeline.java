@@ -105,6 +105,9 @@ final class ImportPipeline implements AutoCloseable {
             reportOutcome();
           }
         }
+        case NotSaved(Unsaved unsaved, Done _) when SaveRetry.isRefusal(unsaved) ->
+            finish(
+                new Done(Outcome.REFUSED, QuotedText.code(row.code()) + ": " + unsaved.message()));
         case NotSaved failed when !isStopping -> {
           isStopping = true;
           finish(await(conflicts.confirm(failed)));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
@@ -387,6 +389,16 @@ class TransferTest {
     store.refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(30)));
 
     assertThat(runImport(Golden.file("one-life.gob"))).isEqualTo(report(0, 10, 0, 0));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TOO_LARGE", "TOO_MANY_TAGS", "DAMAGE", "NEWER_VERSION"})
+  void aRowThatNoRetryCanSaveIsRefused(Unsaved.Cause cause) {
+    store.refuseWith(new Unsaved(cause, Duration.ofSeconds(1)));
+
+    assertThat(runImport(Golden.file("one-life.gob"))).isEqualTo(report(0, 0, 0, 10));
+    assertThat(refusals).hasSize(10).allMatch(refusal -> refusal.endsWith(cause.message()));
+    assertThat(pauses).isEmpty();
   }
 
   @Test
