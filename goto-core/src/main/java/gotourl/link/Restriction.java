@@ -61,7 +61,7 @@ public enum Restriction {
   }
 
   private static long visitLimit(LinkSettings settings) {
-    return !settings.hasVisitLimit() ? Long.MAX_VALUE : settings.maxVisits();
+    return settings.hasVisitLimit() ? settings.maxVisits() : Long.MAX_VALUE;
   }
 
   /** Joins the labels for a message. */

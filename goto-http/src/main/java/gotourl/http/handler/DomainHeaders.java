@@ -22,11 +22,7 @@ record DomainHeaders(Status defaultStatus) {
       return result;
     }
     return switch (result) {
-      case Redirect redirect ->
-          new Redirect(
-              redirect.target(),
-              redirect.clicked(),
-              withHeaders(redirect.toResponse(defaultStatus), options));
+      case Redirect redirect -> redirect.map(defaultStatus, each -> withHeaders(each, options));
       case Response response -> redirects(response) ? withHeaders(response, options) : response;
     };
   }

@@ -32,11 +32,7 @@ record RedirectCors(Set<String> origins, Status defaultStatus) {
       return response;
     }
     return switch (response) {
-      case Redirect redirect ->
-          new Redirect(
-              redirect.target(),
-              redirect.clicked(),
-              withHeaders(redirect.toResponse(defaultStatus), request));
+      case Redirect redirect -> redirect.map(defaultStatus, each -> withHeaders(each, request));
       case Response other ->
           other.header("Location").isPresent() ? withHeaders(other, request) : other;
     };

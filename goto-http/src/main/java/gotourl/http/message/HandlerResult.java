@@ -76,6 +76,11 @@ public sealed interface HandlerResult {
           ? special
           : Response.of(usual, usualHeaders(usual), new byte[0]).with("Location", target);
     }
+
+    /** Returns a copy whose {@linkplain #toResponse complete response} has been changed. */
+    public Redirect map(Status usual, UnaryOperator<Response> change) {
+      return new Redirect(target, clicked, change.apply(toResponse(usual)));
+    }
   }
 
   /**

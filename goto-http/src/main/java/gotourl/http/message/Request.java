@@ -110,16 +110,27 @@ public final class Request implements HeaderLookup {
    * char of {@code raw} is one byte of a request.
    */
   public static String escape(String raw, String unsafe) {
-    StringBuilder escaped = new StringBuilder(raw.length());
-    for (int i = 0; i < raw.length(); i++) {
+    int plain = 0;
+    while (plain < raw.length() && !needsEscape(raw.charAt(plain), unsafe)) {
+      plain++;
+    }
+    if (plain == raw.length()) {
+      return raw;
+    }
+    StringBuilder escaped = new StringBuilder(raw.length()).append(raw, 0, plain);
+    for (int i = plain; i < raw.length(); i++) {
       char c = raw.charAt(i);
-      if (c <= ' ' || c >= 0x7f || unsafe.indexOf(c) >= 0) {
+      if (needsEscape(c, unsafe)) {
         escaped.append('%').append(HEX.toHexDigits((byte) c));
       } else {
         escaped.append(c);
       }
     }
     return escaped.toString();
+  }
+
+  private static boolean needsEscape(char c, String unsafe) {
+    return c <= ' ' || c >= 0x7f || unsafe.indexOf(c) >= 0;
   }
 
   /** Returns the index at which the path of an absolute-form target begins. */
