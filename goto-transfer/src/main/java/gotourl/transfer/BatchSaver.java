@@ -77,7 +77,8 @@ final class BatchSaver {
     public void finish(Replaced outcome) {
       switch (outcome) {
         case LinkStore.Saved(Link saved) -> changes.settled(Outcome.REPLACED, saved);
-        case Unsaved unsaved when !SaveRetry.isRefusal(unsaved) -> throw job.stopped(unsaved.message());
+        case Unsaved unsaved when !SaveRetry.isRefusal(unsaved) ->
+            throw job.stopped(unsaved.message());
         default -> changes.settled(Outcome.TAKEN, null);
       }
       whenSettled.accept(outcome);
