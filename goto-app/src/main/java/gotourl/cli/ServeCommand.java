@@ -162,6 +162,13 @@ final class ServeCommand implements Command {
           .ifPresent(link ->
               terminal.printError(
                   "Open " + link + " to manage links (single use, valid for ten minutes)"));
+    } else if (!configuration.isRedirectOnly()) {
+      log()
+          .log(
+              Level.INFO,
+              "the dashboard is at "
+                  + configuration.base().url()
+                  + "/-/; run \"goto signin\" to get a sign-in link");
     }
     supervisor.ready();
     hangup.started(wiring.reloadable());

@@ -35,6 +35,7 @@ class FirstStartTest {
     String value;
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.err().await(line -> line.contains("cli: a new admin secret is in " + file()));
+      server.err().await(line -> line.contains("/-/; run \"goto signin\""));
       value = Files.readString(file()).strip();
       assertThat(ApiKey.parse(value)).isPresent();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
