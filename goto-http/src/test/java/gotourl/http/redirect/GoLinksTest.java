@@ -67,6 +67,7 @@ public class GoLinksTest {
             "href=\"/-/#/links?new&amp;code=jria&amp;extraPath=append\"",
             "href=\"http://goto.example/jira/ABC-1\"",
             "&lt;Issues&gt;")
+        .containsSubsequence("Similar links", CREATE)
         .doesNotContain("{{");
     assertThat(server.get("/jria", HTML, cookie, "Accept-Language: de").body())
         .contains("Diesen Link erstellen", "Ähnliche Links");
