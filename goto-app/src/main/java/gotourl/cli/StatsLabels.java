@@ -80,6 +80,7 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
               case RULE -> "Rules";
               case SOURCE -> "Sources";
               case CHANNEL -> "Channels";
+              case CHANNEL_GROUP -> "Channel groups";
               case UTM_SOURCE -> "UTM sources";
               case UTM_MEDIUM -> "UTM mediums";
               case UTM_CAMPAIGN -> "UTM campaigns";

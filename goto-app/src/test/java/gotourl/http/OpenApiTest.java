@@ -407,7 +407,7 @@ class OpenApiTest {
     String csv = "Accept: text/csv";
     String filters =
         "&zone=UTC&bots=include&referrer=a&referrerPage=a&country=DE&language=de&browser=chrome"
-            + "&rule=default&source=X&channel=social&utmSource=a&utmMedium=a&utmCampaign=a&qr=false"
+            + "&rule=default&source=X&channel=social&channelGroup=paid-social&utmSource=a&utmMedium=a&utmCampaign=a&qr=false"
             + "&region=a&city=a&path=a"
             + "&system=ios&device=mobile&target=0";
     long number =

@@ -28,7 +28,8 @@ public enum Dimension {
   QR("qr"),
   REGION("region"),
   CITY("city"),
-  PATH("path");
+  PATH("path"),
+  CHANNEL_GROUP("channelGroup");
 
   private final String apiName;
 
@@ -71,6 +72,8 @@ public enum Dimension {
       case TARGET -> Integer.toString(click.target());
       case RULE -> click.rule();
       case SOURCE, CHANNEL -> Attribution.derive(derivation(), click);
+      case CHANNEL_GROUP ->
+          ChannelGroup.of(CHANNEL.of(click), ChannelGroup.isPaid(click.campaign().medium()));
       case UTM_SOURCE -> click.campaign().source();
       case UTM_MEDIUM -> click.campaign().medium();
       case UTM_CAMPAIGN -> click.campaign().name();
@@ -81,7 +84,12 @@ public enum Dimension {
     };
   }
 
-  /** Returns the steps that derive this dimension from others, or none if it is stored. */
+  /** Returns whether the values are computed from other dimensions instead of being stored. */
+  public boolean isDerived() {
+    return this == CHANNEL_GROUP || !derivation().isEmpty();
+  }
+
+  /** Returns the steps that derive a source or channel, and none for any other dimension. */
   public List<Attribution.Step> derivation() {
     return this == SOURCE ? Attribution.SOURCE : this == CHANNEL ? Attribution.CHANNEL : List.of();
   }

@@ -104,6 +104,27 @@ class AttributionTest {
     assertThat(Dimension.CHANNEL.of(tagged(source, medium).build())).isEqualTo(channel);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          google,    CPC,          paid-search
+          bing,      ppc_brand,    paid-search
+          partner,   PaidSearch,   paid-search
+          facebook,  cpc,          paid-social
+          partner,   paid_social,  paid-social
+          partner,   social-paid,  paid-social
+          instagram, story ad,     paid-social
+          instagram, unpaid,       social
+          instagram, non-paid,     social
+          google,    downloads,    search
+          google,    '',           search
+          partner,   cpc,          other
+          """)
+  void theChannelGroupSeparatesAds(String source, String medium, String group) {
+    assertThat(Dimension.CHANNEL_GROUP.of(tagged(source, medium).build())).isEqualTo(group);
+  }
+
   @Test
   void theUtmSourceTakesPrecedenceOverTheReferrer() {
     assertAttribution(tagged("newsletter", "").referrer("t.co"), "Newsletter", "email");

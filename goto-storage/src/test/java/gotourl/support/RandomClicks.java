@@ -36,7 +36,7 @@ public final class RandomClicks {
         .campaign(
             new Campaign(
                 pick(random, "", "", "", "x.com", "flyer"),
-                pick(random, "", "", "", "email", "print"),
+                pick(random, "", "", "", "email", "cpc"),
                 pick(random, "", "spring, 2026")))
         .isQr(random.nextInt(8) == 0)
         .path(link < 0 ? pick(random, "admin", "mneu") : "")

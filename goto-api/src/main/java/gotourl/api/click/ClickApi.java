@@ -197,8 +197,8 @@ public final class ClickApi {
               """
               Returns totals like "stats", but without filters, and never reveals targets. "from" \
               and "to" are dates in the share's time zone, and the interval is a day or longer. \
-              "by" accepts source, channel, utmCampaign, country, device, browser, system, \
-              language and link.\
+              "by" accepts source, channel, channelGroup, utmCampaign, country, device, browser, \
+              system, language and link.\
               """)
           .openToAllNetworks()
           .query(SharedStatisticsResource.PARAMETERS)

@@ -69,7 +69,10 @@ final class ClickPage {
           .field("source", KNOWN, click -> Dimension.SOURCE.of(click))
           .doc("Where the click came from, such as Facebook. Files do not include it.")
           .field("channel", KNOWN, click -> Dimension.CHANNEL.of(click))
-          .doc("The kind of source, such as `social`. Files do not include it.");
+          .doc("The kind of source, such as `social`. Files do not include it.")
+          .field("channelGroup", KNOWN, click -> Dimension.CHANNEL_GROUP.of(click))
+          .doc(
+              "The channel, or `paid-search` or `paid-social` for an ad. Files do not include it.");
 
   private record Row(Click click, Label label) {
     boolean isOrphan() {

@@ -2,6 +2,7 @@ package gotourl.api.click;
 
 import gotourl.api.message.ClickDays;
 import gotourl.api.message.RequestField;
+import gotourl.click.ChannelGroup;
 import gotourl.click.Dimension;
 import gotourl.click.Interval;
 import gotourl.click.StatisticsQuery;
@@ -103,10 +104,14 @@ enum ClickParameter implements RequestField {
   DAY(
       "day",
       "The UTC day that the visitor number applies to.",
-      JsonType.TEXT.with("format", "date"));
+      JsonType.TEXT.with("format", "date")),
+  CHANNEL_GROUP(
+      Dimension.CHANNEL_GROUP,
+      "Filters by channel, with ads counted separately: "
+          + String.join(", ", ChannelGroup.ALL)
+          + ".");
 
-  static final Set<ClickParameter> OF_STATISTICS =
-      Collections.unmodifiableSet(EnumSet.range(CODE, PATH));
+  static final Set<ClickParameter> OF_STATISTICS = ofStatistics();
 
   static final Set<ClickParameter> OF_DESTINATIONS = ofDestinations();
 
@@ -140,16 +145,20 @@ enum ClickParameter implements RequestField {
     this.dimension = dimension;
   }
 
+  private static Set<ClickParameter> ofStatistics() {
+    return Collections.unmodifiableSet(
+        EnumSet.complementOf(EnumSet.of(LIMIT, CURSOR, VISITOR, DAY)));
+  }
+
   private static Set<ClickParameter> ofDestinations() {
-    Set<ClickParameter> all = EnumSet.range(CODE, PATH);
+    Set<ClickParameter> all = EnumSet.copyOf(OF_STATISTICS);
     all.removeAll(EnumSet.of(TAG, ORPHANS, INTERVAL, BY, TOP));
     return Collections.unmodifiableSet(all);
   }
 
   private static Set<ClickParameter> ofList() {
-    Set<ClickParameter> all = EnumSet.range(CODE, CURSOR);
-    all.removeAll(EnumSet.of(INTERVAL, BY, TOP));
-    return Collections.unmodifiableSet(all);
+    return Collections.unmodifiableSet(
+        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY)));
   }
 
   private static Set<ClickParameter> ofFile() {

@@ -2,6 +2,7 @@ package gotourl.api.click;
 
 import gotourl.click.Attribution;
 import gotourl.click.Channel;
+import gotourl.click.ChannelGroup;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.json.InvalidValueException;
@@ -62,14 +63,19 @@ final class FilterValues {
               "must be \""
                   + Click.OWN_TARGET
                   + "\" for the link's own target, or the ID of a rule");
-      case CHANNEL ->
-          require(
-              values,
-              "(" + String.join("|", CHANNELS) + ")?",
-              "must be a comma-separated list of these channels: " + String.join(", ", CHANNELS));
+      case CHANNEL -> requireChannels(values, CHANNELS);
+      case CHANNEL_GROUP -> requireChannels(values, ChannelGroup.ALL);
       case QR -> require(values, "true|false", "must be true or false");
       default -> {}
     }
+  }
+
+  private static void requireChannels(Set<String> values, List<String> channels)
+      throws InvalidValueException {
+    require(
+        values,
+        "(" + String.join("|", channels) + ")?",
+        "must be a comma-separated list of these channels: " + String.join(", ", channels));
   }
 
   private static void require(Set<String> values, String pattern, String message)

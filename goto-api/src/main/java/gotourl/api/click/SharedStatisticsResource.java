@@ -50,6 +50,7 @@ final class SharedStatisticsResource {
           Dimension.LINK,
           Dimension.SOURCE,
           Dimension.CHANNEL,
+          Dimension.CHANNEL_GROUP,
           Dimension.UTM_CAMPAIGN,
           Dimension.COUNTRY,
           Dimension.DEVICE,

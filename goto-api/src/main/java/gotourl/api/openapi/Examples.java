@@ -102,7 +102,7 @@ final class Examples {
        "orphan": null, "target": 0, "bot": false, "referrer": "news.example", "referrerPage": "news.example/today",
        "country": "DE", "language": "de", "browser": "firefox", "system": "linux", "device": "desktop", "visitor": 3665878153,
        "rule": "default", "utmSource": null, "utmMedium": null, "utmCampaign": "spring", "qr": false, "region": null, "city": null,
-       "path": null, "source": "news.example", "channel": "other"}]}},
+       "path": null, "source": "news.example", "channel": "other", "channelGroup": "other"}]}},
      "ImportedVisits": {"value": {"importedVisits": 6941, "exact": true}},
      "Destinations": {"value": {"rules": [{"id": "0a1b2c3d", "longUrl": "https://example.org/b", "variant": true}],
        "defaults": [{"longUrl": "https://example.org/a", "variant": true, "current": false, "clicks": 45}]}},

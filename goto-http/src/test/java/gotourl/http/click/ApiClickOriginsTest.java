@@ -124,6 +124,15 @@ class ApiClickOriginsTest {
   }
 
   @Test
+  void adsHaveTheirOwnChannelGroupButStayInTheirChannel() throws IOException {
+    add(1, on("docs").campaign(new Campaign("google", "cpc", "")));
+    add(2, on("docs").referrer("google.com"));
+    assertThat(clicks("channelGroup=paid-search")).isEqualTo(1);
+    assertThat(clicks("channelGroup=search")).isEqualTo(2);
+    assertThat(clicks("channel=search")).isEqualTo(3);
+  }
+
+  @Test
   void namesAreFoundInAnyCase() throws IOException {
     add(1, on("docs").referrer("t.co").browser("Chrome"));
     add(2, on("docs").browser("chrome"));
@@ -181,7 +190,7 @@ class ApiClickOriginsTest {
                 """
                 {"rule": "0a1b2c3d", "utmSource": "poster", "utmMedium": "print",
                  "utmCampaign": "Spring", "qr": true, "region": "Bavaria", "city": "Munich",
-                 "path": null, "source": "poster", "channel": "qr"}
+                 "path": null, "source": "poster", "channel": "qr", "channelGroup": "qr"}
                 """));
   }
 

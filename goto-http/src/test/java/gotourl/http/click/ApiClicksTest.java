@@ -268,7 +268,7 @@ class ApiClicksTest {
             "interval: must be one of hour, day, week, month, year",
             "by: must be a comma-separated list of these properties: link, referrer, referrerPage,"
                 + " country, language, browser, system, device, target, rule, source, channel,"
-                + " utmSource, utmMedium, utmCampaign, qr, region, city, path, tag",
+                + " utmSource, utmMedium, utmCampaign, qr, region, city, path, channelGroup, tag",
             "top: must be an integer from 1 to 1000",
             "bots: must be \"exclude\", \"include\" or \"only\"",
             "country: must be a comma-separated list of two-letter country codes, such as DE",
@@ -419,7 +419,7 @@ class ApiClicksTest {
                  "browser": "chrome", "system": "android", "device": "mobile", "visitor": 3,
                  "rule": null, "utmSource": null, "utmMedium": null, "utmCampaign": null,
                  "qr": false, "region": null, "city": null, "path": null,
-                 "source": "blog.example", "channel": "other"}
+                 "source": "blog.example", "channel": "other", "channelGroup": "other"}
                 """));
     Reply second = admin.get(CLICKS + "?limit=2&cursor=" + first.field("next"));
     Reply third = admin.get(CLICKS + "?limit=2&cursor=" + second.field("next"));

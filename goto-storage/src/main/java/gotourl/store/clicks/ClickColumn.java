@@ -150,7 +150,8 @@ public enum ClickColumn {
       case REGION -> REGION;
       case CITY -> CITY;
       case PATH -> PATH;
-      case SOURCE, CHANNEL -> throw new IllegalArgumentException(dimension + " is not stored");
+      case SOURCE, CHANNEL, CHANNEL_GROUP ->
+          throw new IllegalArgumentException(dimension + " is not stored");
     };
   }
 }

@@ -16,8 +16,10 @@ interface DimensionColumn {
 
   /** Returns the column for any dimension except {@link Dimension#LINK}. */
   static DimensionColumn of(ClickBlock block, Dimension dimension) {
-    if (!dimension.derivation().isEmpty()) {
-      return new DerivedColumn(block, dimension.derivation());
+    if (dimension.isDerived()) {
+      return dimension == Dimension.CHANNEL_GROUP
+          ? new ChannelGroupColumn(block)
+          : new DerivedColumn(block, dimension.derivation());
     }
     ClickColumn column = ClickColumn.of(dimension);
     List<String> values =

@@ -1,6 +1,7 @@
 package gotourl.transfer.click;
 
 import gotourl.click.Click;
+import gotourl.click.Dimension;
 import gotourl.click.Orphan;
 import gotourl.json.Timestamp;
 import gotourl.transfer.model.Row.SourceClick;
@@ -85,7 +86,7 @@ public enum ClickFileColumn {
 
   /** Returns whether the API derives this field from the others, so that an import ignores it. */
   public static boolean isDerived(String label) {
-    return label.equals("source") || label.equals("channel");
+    return Dimension.fromApiName(label).filter(Dimension::isDerived).isPresent();
   }
 
   /**

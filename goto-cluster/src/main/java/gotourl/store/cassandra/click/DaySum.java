@@ -246,7 +246,7 @@ public final class DaySum {
 
   /** Reports the clicks of a dimension's most frequent values. A value may come several times. */
   public void forEachValue(Dimension dimension, BiConsumer<String, HourCounts> action) {
-    if (dimension.derivation().isEmpty()) {
+    if (!dimension.isDerived()) {
       table(dimension).forEach((value, hourly) -> action.accept(value.getFirst(), hourly));
     } else {
       origins.forEach(
