@@ -82,6 +82,12 @@ final class ConflictResolver implements AutoCloseable {
   /** Completes when the last row that displaces a link has queued its own. */
   private volatile CompletionStage<?> lastDisplacement = completedFuture(true);
 
+  /**
+   * Whether a code is looked up before it is saved. That spares a conflicting row its thread, and
+   * keeps renamed rows in order, but only slows down a first import without duplicates.
+   */
+  private volatile boolean expectsConflicts;
+
   /** The shares of links from before the import, by the creation time of their link. */
   private final Map<Instant, List<Share>> shares = new HashMap<>();
 
@@ -94,6 +100,7 @@ final class ConflictResolver implements AutoCloseable {
     this.store = store;
     this.writer = new LinkWriter(store, store);
     this.onConflict = options.onConflict();
+    this.expectsConflicts = store.nextNumber() > 0 || onConflict == OnConflict.RENAME;
     this.author = author;
     this.access = new AccessComparison(store);
     this.planner = new ReplacementPlanner(store, states, onConflict);
@@ -109,7 +116,9 @@ final class ConflictResolver implements AutoCloseable {
    * run on the import's thread. So does a retry, because such a store has no unconfirmed writes.
    */
   CompletionStage<Settled> save(LinkValidator.Valid link) {
-    return store.isLocal() && store.peek(link.key()) instanceof Peek.Found(Link record)
+    return expectsConflicts
+            && store.isLocal()
+            && store.peek(link.key()) instanceof Peek.Found(Link record)
         ? write(link, decide(link, record))
         : add(link, link.key(), fresh(link));
   }
@@ -137,8 +146,11 @@ final class ConflictResolver implements AutoCloseable {
               case LinkStore.Reserved _ -> completedFuture(new Done(Outcome.TAKEN, reserved(key)));
               case LinkStore.Taken _ when !key.equals(link.key()) ->
                   completedFuture(conflict(intended));
-              case LinkStore.Taken(Link record) ->
-                  Blocking.start(() -> decide(link, record)).thenCompose(next -> write(link, next));
+              case LinkStore.Taken(Link record) -> {
+                expectsConflicts = true;
+                yield Blocking.start(() -> decide(link, record))
+                    .thenCompose(next -> write(link, next));
+              }
             });
   }
 
