@@ -251,11 +251,7 @@ for (const kept of ['a', 'b']) {
     const rows = page.getByRole('region', { name: 'Destinations' }).getByRole('listitem');
     await eventually(
       async () => (await rows.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
-      [
-        'Default variant in the A/B test: example.org/a 3 50%',
-        'Variant in the A/B test: example.org/b 2 33%',
-        `Default destination: example.org/${kept} 1 17%`,
-      ],
+      ['Variant A example.org/a 3 60%', 'Variant B example.org/b 2 40%', `Outside the A/B test example.org/${kept} 1`],
     );
     assert.deepEqual(await download(page, 'Destinations'), [3, 2, 1]);
     const output = await stats(server, NOON_ZONE, [shortCode, '-by', 'rule']);

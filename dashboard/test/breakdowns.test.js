@@ -229,18 +229,18 @@ browserTest(
 browserTest('a rule keeps its clicks when it moves, and an edited rule keeps its URL', async ({ page, server }) => {
   await page.goto('/-/#/link?code=rules');
   await hasRows(page, 'Destinations', [
-    'Rule 1: example.org/de 3',
-    'Rule 2: example.org/fr 2',
-    'Default destination 1',
+    'Rule 1 example.org/de 3',
+    'Rule 2 example.org/fr 2',
+    'Default destination example.org 1',
   ]);
   await server.call('PATCH', 'links/rules', {
     rules: [{ ...rule('fr'), longUrl: 'https://example.org/france' }, rule('de')],
   });
   await page.reload();
   await hasRows(page, 'Destinations', [
-    'Rule 2: example.org/de 3',
-    'Earlier rule: example.org/fr 2',
-    'Default destination 1',
+    'Rule 2 example.org/de 3',
+    'Earlier rule example.org/fr 2',
+    'Default destination example.org 1',
   ]);
   await row(page, 'Destinations', 'Rule 2').click();
   await figure(page, 'Clicks', '3');
@@ -252,7 +252,7 @@ browserTest('clicks without a rule ID are listed by the position of their rule',
   await hasRows(page, 'Destinations', [
     'Older clicks: Rule 1 2',
     'Older clicks: Default destination 1',
-    'Rule 1: example.org/de 1',
+    'Rule 1 example.org/de 1',
   ]);
   for (const [name, clicks] of /** @type {const} */ ([
     ['Older clicks: Rule 1', '2'],

@@ -80,7 +80,7 @@ browserTest('a marketer creates a campaign link with a UTM template and an A/B t
   await user.type(field(page, 'Campaign'), 'boots');
   await user.choose(field(page, 'Template'), 'Newsletter');
   await user.click(button(dialog(page), 'A/B test'));
-  await user.type(field(page, 'redirect to'), 'shop.example.com/boots-b');
+  await user.type(field(page, 'Variant B'), 'shop.example.com/boots-b');
   assert.deepEqual(await axeViolations(page), []);
   await user.press('Enter');
   await created(page);
@@ -155,7 +155,7 @@ browserTest('open sections are remembered, and one with a value or an error stay
 
   await button(dialog(page), 'A/B test').click();
   await button(dialog(page), 'Create link').click();
-  await dialog(page).getByText('Complete this rule or remove it').waitFor();
+  await dialog(page).getByText('Enter a full URL').waitFor();
   await button(dialog(page), 'Cancel').click();
   await openDialog(page);
   await eventually(() => labels(page), ['Destination URL', 'Short code', 'Title', 'Tags']);

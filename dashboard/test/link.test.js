@@ -175,8 +175,7 @@ browserTest(
     await server.add({ shortCode: 'meun', longUrl: 'https://example.org/menu' });
     await open(page, 'meun');
     await field(page, 'Short code').fill('menu');
-    await page.getByText('“meun” may already have been shared').waitFor();
-    await eventually(() => field(page, 'Keep redirecting the previous code').isChecked(), true);
+    await page.getByRole('listitem').filter({ hasText: '/meun' }).getByText('Active').waitFor();
     await save(page);
     await saved(page);
     await page.waitForURL(/code=menu/);
@@ -299,7 +298,7 @@ browserTest('a password is set, and removed, and never shown', async ({ page, se
   await page.getByRole('button', { name: 'Remove password' }).click();
   await page.getByText('The password will be removed when you save').waitFor();
   await save(page);
-  await page.getByText('No password is set').waitFor();
+  await page.getByText('The password will be removed').waitFor({ state: 'detached' });
   assert.equal((await server.call('GET', 'links/secret')).hasPassword, false);
 });
 

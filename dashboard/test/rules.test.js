@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 const browserTest = browserTests({ flags: ['-schemes', 'mailto'] });
@@ -218,8 +219,8 @@ browserTest('the UTM parameters apply to all web destinations, unless a rule has
   ];
   await page.goto('/-/#/link?code=campaign&tab=rules');
   await page.getByRole('button', { name: 'Add A/B test' }).click();
-  const variant = page.getByRole('group', { name: 'Rule 3' });
-  await variant.getByLabel('redirect to').fill('https://example.org/b');
+  const variant = page.getByRole('table', { name: 'A/B test' });
+  await variant.getByRole('textbox', { name: 'Variant B' }).fill('https://example.org/b');
   await variant.getByText('b?utm_source=mail&utm_campaign=old').waitFor();
   await save(fixture, 'campaign');
   assert.deepEqual(await targets(), [
@@ -256,10 +257,46 @@ browserTest('the UTM parameters apply to all web destinations, unless a rule has
   await eventually(targets, expected('new').toSpliced(3, 0, 'mailto:first@example.org', 'mailto:second@example.org'));
 });
 
-browserTest('an A/B test shows the real shares, and ends with the variant that is kept', async (fixture) => {
+browserTest('an A/B test is a table with the real shares and the clicks of the test', async (fixture) => {
+  const { page, server } = fixture;
+  const shares = async () => Promise.all((await page.getByRole('spinbutton').all()).map((each) => each.inputValue()));
+  await open(fixture, 'table', [RULE('app', IOS)]);
+  await page.getByRole('button', { name: 'Add A/B test' }).click();
+  await page.getByRole('button', { name: 'Add variant' }).click();
+  await page.getByRole('textbox', { name: 'Variant C' }).fill('https://example.org/c');
+  await eventually(shares, ['33.34', '33.33', '33.33']);
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByText('Variant B: Enter a full URL').waitFor();
+  await page.getByRole('textbox', { name: 'Variant B' }).fill('https://example.org/b');
+  await page.getByRole('spinbutton', { name: 'Variant B' }).fill('33');
+  await page.getByRole('spinbutton', { name: 'Variant C' }).fill('33');
+  await page.getByRole('button', { name: 'Remove variant B' }).click();
+  await eventually(shares, ['67', '33']);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await eventually(shares, ['34', '33', '33']);
+  assert.deepEqual(await save(fixture, 'table'), [RULE('app', IOS), RULE('b', share('33')), RULE('c', share('49.25'))]);
+
+  const { changedAt, ruleIds } = await server.call('GET', 'links/table');
+  const click = (/** @type {string} */ rule, seconds = 1) => ({
+    time: new Date(Date.parse(changedAt) + seconds * 1000).toISOString(),
+    shortCode: 'table',
+    rule,
+  });
+  await server.import('clicks', [click('default', -1), click('default'), click(ruleIds[0]), click(ruleIds[2])]);
+  await page.reload();
+  await eventually(
+    () => page.locator('.variants .result').allInnerTexts(),
+    ['1 click (50%)', '0 clicks (0%)', '1 click (50%)'],
+  );
+  assert.deepEqual(await axeViolations(page), []);
+  await page.getByRole('row').last().getByRole('button', { name: 'Keep this variant' }).click();
+  assert.deepEqual(await save(fixture, 'table'), [RULE('app', IOS)]);
+  assert.equal((await server.call('GET', 'links/table')).longUrl, 'https://example.org/c');
+});
+
+browserTest('shares that come before another rule stay rules, and one of them can be kept', async (fixture) => {
   const { page, server } = fixture;
   await open(fixture, 'ab', [RULE('b', share('33')), RULE('c', share('33')), RULE('app', IOS)]);
-  await eventually(() => page.locator('.variant strong').allInnerTexts(), ['33%', '22.1%', '44.9%']);
   await page.getByRole('group', { name: 'Rule 2' }).getByRole('button', { name: 'Keep this variant' }).click();
   assert.deepEqual(await save(fixture, 'ab'), [RULE('app', IOS)]);
   assert.equal((await server.call('GET', 'links/ab')).longUrl, 'https://example.org/c');
@@ -267,14 +304,14 @@ browserTest('an A/B test shows the real shares, and ends with the variant that i
 
 browserTest('reordering rules keeps their URLs, and a removed UTM parameter stays removed', async (fixture) => {
   const { page, server } = fixture;
-  const [plain, tagged] = [RULE('plain', IOS), RULE('b?utm_source=mail&utm_term=x', share('50'))];
+  const [plain, tagged] = [RULE('plain', IOS), RULE('b?utm_source=mail&utm_term=x', IOS, share('50'))];
   const template = 'https://example.org/{1}';
   const longUrl = 'https://example.org/?utm_source=mail&utm_term=x';
   await server.add({ shortCode: 'order', longUrl, template, rules: [plain, tagged] });
   await page.goto('/-/#/link?code=order&tab=rules');
   await page.getByLabel('redirect to').last().fill('https://example.org/b?utm_source=mail');
   await page.locator('.rule [id$=-down]').first().click();
-  assert.deepEqual(await save(fixture, 'order'), [RULE('b?utm_source=mail', share('50')), plain]);
+  assert.deepEqual(await save(fixture, 'order'), [RULE('b?utm_source=mail', IOS, share('50')), plain]);
   assert.equal((await server.call('GET', 'links/order')).template, template);
 });
 

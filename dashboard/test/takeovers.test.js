@@ -37,8 +37,8 @@ browserTest('an edit and a bulk move ask before they take over a URL', async ({ 
   await server.add({ shortCode: 'menu', longUrl: 'https://example.org/lunch' });
   await page.goto('/-/#/link?code=menu&tab=edit');
 
-  await page.getByLabel('Aliases', { exact: true }).fill('docs/menu');
-  await page.getByRole('button', { name: 'Add alias' }).click();
+  await page.getByRole('button', { name: 'Add short link' }).click();
+  await page.getByLabel('New short code').fill('docs/menu');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await answer(page, 'Take over');
   await page.getByText('Changes saved.').waitFor();

@@ -6,6 +6,7 @@ import { focusOn } from '../ui/focus.js';
 import { number } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { ruleName } from '../fields/names.js';
 import { isUnfinished } from '../fields/rules-draft.js';
 import { focusTarget } from '../fields/rules.js';
 import { picker } from '../owners/picker.js';
@@ -30,8 +31,8 @@ import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Link} Link */
 /**
- * @typedef {Pick<Draft, Exclude<import('../fields/link-fields.js').EditableName, 'aliases' | 'newDomain' |
- *   'redirectOldCode'> | 'domain' | 'utm'>} Values
+ * @typedef {Pick<Draft, Exclude<import('../fields/link-fields.js').EditableName, 'newDomain'> |
+ *   'domain' | 'utm'>} Values
  */
 
 const texts = t.links.dialog;
@@ -242,7 +243,7 @@ export class CreateForm {
       this.rejected = failed.filter(({ problem }) => 'longUrl' in problem.errors);
     }
     const last = failed.at(-1);
-    this.errors = last && !this.rejected.includes(last) ? errorsOf(last.problem) : {};
+    this.errors = last && !this.rejected.includes(last) ? errorsOf(last.problem, this.draft) : {};
     if (last?.problem.type === 'code-taken' && this.#tryReplaceCode()) {
       await this.#create();
     }
@@ -292,14 +293,15 @@ export class CreateForm {
 }
 
 /** Assigns the messages of an API error to the fields of the dialog. */
-function errorsOf(/** @type {import('../api/client.js').Problem} */ problem) {
+function errorsOf(/** @type {import('../api/client.js').Problem} */ problem, /** @type {Draft} */ { rules }) {
   if (problem.type === 'code-taken') {
     return { shortCode: t.links.codeTaken };
   }
   const entries = Object.entries(problem.errors).map(([place, reason]) => {
     const name = FIELD_NAMES.find((each) => place.startsWith(each));
     const [, rule] = /^rules\[(\d+)\]/.exec(place) ?? [];
-    return name ? [name, rule ? t.link.inRule(Number(rule) + 1, reason) : reason] : ['', problem.message];
+    const text = rule ? t.common.labelled(ruleName(rules.completeRules, Number(rule)), reason) : reason;
+    return name ? [name, text] : ['', problem.message];
   });
   return entries.length > 0 ? Object.fromEntries(entries) : { '': problem.message };
 }

@@ -1,48 +1,66 @@
-// The variants of an A/B test: the rules with only a random share, and the link's own destination.
+// The table of an A/B test's variants.
 
-import { html, nothing } from '../lib/lit-html.js';
-import { locale, t, withMarkup } from '../texts.js';
-import { isAbTest, isComplete } from './conditions.js';
-
-/** @typedef {import('../types.js').Rule} Rule */
-
-const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumSignificantDigits: 3 });
-
-const isVariant = (/** @type {Rule} */ rule) => isAbTest(rule) && rule.conditions.every(isComplete);
+import { html, noChange, nothing } from '../lib/lit-html.js';
+import { live } from '../lib/directives/live.js';
+import { moment, number, readable, share } from '../ui/format.js';
+import { icon } from '../ui/icons.js';
+import { t } from '../texts.js';
+import { textOf } from '../link-page/field.js';
+import { withoutUtm } from '../urls/utm.js';
+import { letterOf, variantName } from './names.js';
+import { sharesOf } from './variants.js';
 
 /**
- * Returns the share of visitors that a rule gets, or null if it is not a variant. Each rule draws from the visitors that
- * the earlier ones have left, so two rules of 50% get 50% and 25%.
+ * @typedef {import('../types.js').Rule} Rule
+ * @typedef {{since: string, clicks: number[]}} Results the clicks of each variant, starting with A
  *
- * @param {Rule[]} rules
- * @param {number} place the rule's index, or the number of rules for the link's own destination
+ * @typedef {object} Editor each function gets the index of a variant, which is 0 for A
+ * @property {(index: number) => unknown} destination renders the URL's input, if the variant has one
+ * @property {(index: number, share: number) => void} setShare
+ * @property {(index: number) => void} remove
+ * @property {(index: number) => unknown} keepButton
  */
-function shareOf(rules, place) {
-  const drawOf = (/** @type {Rule} */ rule) => Number(rule.conditions[0]?.value) / 100;
-  const left = rules
-    .slice(0, place)
-    .filter(isVariant)
-    .reduce((rest, rule) => rest * (1 - drawOf(rule)), 1);
-  const rule = rules[place];
-  if (rule) {
-    return isVariant(rule) ? left * drawOf(rule) : null;
-  }
-  return rules.some(isVariant) ? left : null;
+
+/** @param {number} index @param {number} percent @param {Editor} editor */
+function shareInput(index, percent, editor) {
+  const id = `variant-share-${index}`;
+  const focused = /** @type {HTMLInputElement | null} */ (document.querySelector(`#${id}:focus`));
+  // Input such as "33.0" is left alone while it is being typed.
+  const text = focused && Number(focused.value) === percent ? noChange : live(String(percent));
+  return html`<input id=${id} type="number" min="0" max="100" step="any" placeholder="0" .value=${text}
+    aria-label=${t.common.labelled(variantName(index), t.rules.percent)}
+    @input=${(/** @type {Event} */ event) => editor.setShare(index, Math.max(0, Math.round(100 * Number(textOf(event)))))}>`;
 }
 
 /**
- * Renders a variant's real share, and the button that ends the test with it.
- *
- * @param {Rule[]} rules
- * @param {number} place
- * @param {(() => void) | undefined} [keep]
+ * @param {Rule[]} variants
+ * @param {string} fallback the URL of variant A
+ * @param {boolean} hasRules whether other rules come first
+ * @param {Results | null} [results]
+ * @param {Editor} [editor] omitted for a read-only user
  */
-export function variantLine(rules, place, keep) {
-  const share = shareOf(rules, place);
-  return share === null
-    ? nothing
-    : html`<p class="variant">
-        <span>${withMarkup(rules.every(isAbTest) ? t.rules.ofVisitors : t.rules.ofOtherVisitors, html`<strong>${percent.format(share)}</strong>`)}</span>
-        ${keep ? html`<button type="button" class="quiet" @click=${keep}>${t.rules.keep}</button>` : nothing}
-      </p>`;
+export function abTestTable(variants, fallback, hasRules, results, editor) {
+  const total = results?.clicks.reduce((sum, clicks) => sum + clicks, 0) ?? 0;
+  const row = (/** @type {number} */ part, /** @type {number} */ index) => {
+    const url = variants[index - 1]?.longUrl ?? fallback;
+    const clicks = results?.clicks[index] ?? 0;
+    return html`<tr>
+      <th scope="row">${letterOf(index)}</th>
+      <td class="page">${editor?.destination(index)}<bdi title=${url}>${readable(withoutUtm(url))}</bdi></td>
+      <td class="split">${editor ? shareInput(index, part / 100, editor) : number(part / 100)} %</td>
+      <td class="result">${results ? html`${t.statistics.clicks(clicks)} <span class="soft">(${share(clicks, total)})</span>` : nothing}</td>
+      <td class="keep">${editor?.keepButton(index)}</td>
+      <td class="remove">${
+        editor && index > 0
+          ? html`<button type="button" class="bare" aria-label=${t.rules.removeVariant(letterOf(index))}
+            @click=${() => editor.remove(index)}>${icon('bin')}</button>`
+          : nothing
+      }</td>
+    </tr>`;
+  };
+  return html`<div class="rule"><table class="variants">
+    <caption><strong>${hasRules ? t.rules.abTestOfOthers : t.rules.abTest}</strong>
+      ${results ? html`<span class="soft">${t.rules.clicksSince(moment(results.since))}</span>` : nothing}</caption>
+    <tbody>${sharesOf(variants).map(row)}</tbody>
+  </table></div>`;
 }

@@ -43,7 +43,7 @@ export function conditionField(field) {
     </select>
     ${valueField(field)}
     <span>${t.rules.conditions[type].end || nothing}</span>
-    <span class="hint" id="${id}-hint">${isComplete(condition) ? nothing : html`<strong>${t.rules.missing[type]}</strong> `}${type === 'date' ? t.rules.inZone(zone) : type === 'share' ? t.rules.sameShare : nothing}</span>`;
+    <span class="hint" id="${id}-hint">${isComplete(condition) ? nothing : html`<strong>${t.rules.missing[type]}</strong> `}${type === 'date' ? t.rules.inZone(zone) : nothing}</span>`;
 }
 
 /** @param {Field} field */

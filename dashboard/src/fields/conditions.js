@@ -83,10 +83,6 @@ export function isComplete(/** @type {Condition} */ condition) {
 
 export const isTarget = (/** @type {string} */ text) => TARGET.test(text.trim());
 
-/** Whether a rule sends a random share of all visitors to its destination. */
-export const isAbTest = (/** @type {Rule} */ { conditions }) =>
-  conditions.length === 1 && conditions[0]?.type === 'share';
-
 export const isWhole = (/** @type {Rule} */ { longUrl, conditions }) =>
   isTarget(longUrl) && conditions.length > 0 && conditions.every(isComplete);
 

@@ -4,7 +4,7 @@
 import { t } from '../texts.js';
 
 /**
- * @typedef {'text' | 'textarea' | 'paragraph' | 'url' | 'number' | 'time' | 'checkbox' | 'code' | 'domain' | 'aliases'
+ * @typedef {'text' | 'textarea' | 'paragraph' | 'url' | 'number' | 'time' | 'checkbox' | 'code'
  *   | 'tags' | 'visits' | 'confirm' | 'status' | 'password' | 'rules' | 'path' | 'owner'} Control
  *
  * @typedef {object} FieldTexts
@@ -15,7 +15,7 @@ import { t } from '../texts.js';
  *
  * @typedef {object} LinkField
  * @property {Control} [control] omitted if the form cannot edit the field
- * @property {'target' | 'code' | 'name' | 'aliases' | 'note' | 'path' | 'social' | 'period' | 'limit' | 'access' |
+ * @property {'target' | 'code' | 'name' | 'note' | 'path' | 'social' | 'period' | 'limit' | 'access' |
  *   'advanced' | 'rules'} [slot] its place in the form
  * @property {{min: number, max: number}} [limits]
  * @property {boolean} [writeOnly] whether the API accepts the field but never returns it
@@ -30,8 +30,8 @@ export const STATUSES = /** @type {const} */ ([301, 302, 303, 307, 308]);
 /** The link fields, in the order of the CSV columns. */
 const ROWS = /** @type {const} */ ({
   shortCode: { control: 'code', slot: 'code' },
-  redirectOldCode: { control: 'checkbox', writeOnly: true },
-  newDomain: { control: 'domain', slot: 'code', writeOnly: true },
+  redirectOldCode: { writeOnly: true },
+  newDomain: { control: 'code', writeOnly: true },
   shortUrl: {},
   longUrl: { control: 'url', slot: 'target' },
   domain: {},
@@ -63,7 +63,7 @@ const ROWS = /** @type {const} */ ({
   // One control edits both of these fields.
   extraPath: { control: 'path', slot: 'path' },
   template: { control: 'path' },
-  aliases: { control: 'aliases', slot: 'aliases' },
+  aliases: {},
   owner: { control: 'owner', slot: 'note' },
   private: { control: 'checkbox', slot: 'access' },
   archived: {},

@@ -1,7 +1,8 @@
-// Display names of devices, browsers, languages, countries and sites.
+// Display names of devices, browsers, languages, countries, sites and rules.
 
 import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
+import { firstVariant } from './variants.js';
 
 /** @typedef {import('../ui/names.js').Option} Option */
 
@@ -39,3 +40,12 @@ export function nameOf(type, value) {
 /** Returns the host of a URL without "www.", or an empty string if it has none. */
 export const hostOf = (/** @type {string} */ url) =>
   URL.canParse(url) ? new URL(url).hostname.replace(/^www\./, '') : '';
+
+/** Returns A to Z, and then AA, BB and so on. */
+export const letterOf = (/** @type {number} */ index) => String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26);
+
+export const variantName = (/** @type {number} */ index) => t.rules.variant(letterOf(index));
+
+/** Names a stored rule as the editor shows it, such as "Rule 1" or "Variant B". */
+export const ruleName = (/** @type {import('../types.js').Rule[]} */ rules, /** @type {number} */ index) =>
+  index < firstVariant(rules) ? t.rules.rule(index + 1) : variantName(index - firstVariant(rules) + 1);

@@ -2,6 +2,7 @@
 // receives the last complete version of each rule. Saving therefore never redirects visitors to a half-typed URL.
 
 import { EMPTY, isWhole } from './conditions.js';
+import { balanced, evenShares, firstVariant, sharesOf, withShares } from './variants.js';
 
 /**
  * @typedef {import('../types.js').Rule} Rule
@@ -10,14 +11,17 @@ import { EMPTY, isWhole } from './conditions.js';
  * @property {number} id
  * @property {Rule} rule the current input
  * @property {Rule | null} complete the last complete version, or null if there is none yet
+ * @property {boolean} [isVariant] whether it is in the A/B test's table. The form also receives a variant without a URL,
+ *   and refuses to save it, because leaving it out would change the shares of the others.
  */
 
 let lastId = 0;
 
-/** Wraps a rule from the form in an editor row. Such a rule always counts as complete. @returns {Row} */
-const rowOf = (/** @type {Rule} */ rule) => ({ id: ++lastId, rule, complete: rule });
+/** Wraps the form's rules in editor rows. Such rules always count as complete. @returns {Row[]} */
+const rowsOf = (/** @type {Rule[]} */ rules) =>
+  rules.map((rule, index) => ({ id: ++lastId, rule, complete: rule, isVariant: index >= firstVariant(rules) }));
 
-export const isUnfinished = (/** @type {Row} */ { rule, complete }) => rule !== complete;
+export const isUnfinished = (/** @type {Row} */ { rule, complete }) => rule !== complete || !rule.longUrl.trim();
 
 export class RulesDraft {
   /** @type {Row[]} */
@@ -27,13 +31,38 @@ export class RulesDraft {
   #link = '';
   #given = '';
 
+  /** The indexes of the variants whose shares were typed, oldest first. @type {number[]} */
+  #typed = [];
+
   /**
    * @param {string} id the prefix of the element IDs
    * @param {Rule[]} [rules]
    */
   constructor(id, rules = []) {
     this.id = id;
-    this.rows = rules.map(rowOf);
+    this.rows = rowsOf(rules);
+  }
+
+  get variants() {
+    return this.rows.filter(({ isVariant }) => isVariant);
+  }
+
+  set variants(rows) {
+    this.rows = [...this.plainRows, ...rows];
+  }
+
+  get plainRows() {
+    return this.rows.filter(({ isVariant }) => !isVariant);
+  }
+
+  get #shares() {
+    return sharesOf(this.variants.map(({ rule }) => rule));
+  }
+
+  set #shares(shares) {
+    const rules = this.variants.map(({ rule }) => rule);
+    const changed = withShares(rules, shares);
+    this.variants.forEach((row, index) => this.edit(row, (rule) => changed[index] ?? rule));
   }
 
   get completeRules() {
@@ -45,11 +74,12 @@ export class RulesDraft {
    *
    * @param {string} link identifies the link being edited
    * @param {Rule[]} rules the form's rules, either as last reported or as normalized by the server
+   * @param {boolean} isSaved a rule that has become a variant only moves into the table once it is saved
    */
-  follow(link, rules) {
+  follow(link, rules, isSaved) {
     const text = JSON.stringify(rules);
-    if (this.#link !== link) {
-      this.rows = rules.map(rowOf);
+    if (this.#link !== link || (isSaved && !this.#hasShapeOf(rules) && !this.rows.some(isUnfinished))) {
+      this.rows = rowsOf(rules);
     } else if (this.#given !== text && JSON.stringify(this.completeRules) !== text) {
       this.#takeOver(rules);
     }
@@ -57,28 +87,56 @@ export class RulesDraft {
     this.#given = text;
   }
 
-  /** Adopts new rules from the form. If the rule count is unchanged, incomplete input in the editor is kept. */
+  #hasShapeOf(/** @type {Rule[]} */ rules) {
+    return this.completeRules.length === rules.length && this.variants.length === rules.length - firstVariant(rules);
+  }
+
+  /** Adopts new rules from the form. If their numbers are unchanged, incomplete input in the editor is kept. */
   #takeOver(/** @type {Rule[]} */ rules) {
-    if (this.completeRules.length !== rules.length) {
-      this.rows = rules.map(rowOf);
+    if (!this.#hasShapeOf(rules)) {
+      this.rows = rowsOf(rules);
       return;
     }
     const next = rules.values();
     this.rows = this.rows.map((each) => {
       const rule = each.complete && next.next().value;
-      return rule ? { ...each, rule: isUnfinished(each) ? each.rule : rule, complete: rule } : each;
+      return rule ? { ...each, rule: each.rule === each.complete ? rule : each.rule, complete: rule } : each;
     });
   }
 
-  /** Appends a rule with one empty condition. @returns {Row} */
-  add(/** @type {keyof typeof EMPTY} */ type) {
-    const added = { id: ++lastId, rule: { longUrl: '', conditions: [EMPTY[type]] }, complete: null };
-    this.rows = [...this.rows, added];
+  /** Adds a rule with one empty condition, before the A/B test. @returns {Row} */
+  add() {
+    const added = { id: ++lastId, rule: { longUrl: '', conditions: [EMPTY.device] }, complete: null };
+    this.insert(added, this.rows.length);
     return added;
   }
 
   insert(/** @type {Row} */ row, /** @type {number} */ place) {
-    this.rows = this.rows.toSpliced(place, 0, row);
+    this.rows = [...this.plainRows.toSpliced(place, 0, row), ...this.variants];
+  }
+
+  /** Adds a variant, and splits the visitors evenly. @returns {Row} */
+  addVariant() {
+    const rule = { longUrl: '', conditions: [EMPTY.share] };
+    const added = { id: ++lastId, rule, complete: rule, isVariant: true };
+    this.rows = [...this.rows, added];
+    this.#shares = evenShares(this.variants.length + 1);
+    this.#typed = [];
+    return added;
+  }
+
+  /** Removes a variant. An even split stays even. Otherwise, variant A gets its visitors. */
+  removeVariant(/** @type {number} */ index) {
+    const shares = this.#shares;
+    const isEven = Math.max(...shares) - Math.min(...shares) <= 1;
+    this.variants = this.variants.toSpliced(index - 1, 1);
+    this.#shares = isEven ? evenShares(shares.length - 1) : balanced(shares.toSpliced(index, 1), []);
+    this.#typed = [];
+  }
+
+  setShare(/** @type {number} */ index, /** @type {number} */ share) {
+    this.#typed = [...this.#typed.filter((each) => each !== index), index];
+    this.#shares = balanced(this.#shares.with(index, share), this.#typed);
   }
 
   remove(/** @type {Row} */ { id }) {
@@ -97,7 +155,7 @@ export class RulesDraft {
         return each;
       }
       const rule = { ...each.rule, ...change(each.rule) };
-      return { id, rule, complete: isWhole(rule) ? rule : each.complete };
+      return { ...each, rule, complete: each.isVariant || isWhole(rule) ? rule : each.complete };
     });
   }
 

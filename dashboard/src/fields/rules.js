@@ -10,16 +10,19 @@ import { hasFeature } from '../api/session.js';
 import { t, withMarkup } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { conditionField } from './condition-field.js';
-import { EMPTY, isAbTest, isTarget, ruleText, types } from './conditions.js';
+import { EMPTY, isTarget, ruleText, types } from './conditions.js';
 import { textOf } from '../link-page/field.js';
 import { isUnfinished } from './rules-draft.js';
-import { variantLine } from './ab-test.js';
+import { abTestTable } from './ab-test.js';
+import { variantName } from './names.js';
+import { firstVariant, isAbTest } from './variants.js';
 
 /**
  * @typedef {import('../types.js').Rule} Rule
  * @typedef {import('../types.js').Condition} Condition
  * @typedef {import('./rules-draft.js').Row} Row
  * @typedef {import('./rules-draft.js').RulesDraft} RulesDraft
+ * @typedef {import('./ab-test.js').Results | null} Results
  * @typedef {(how: (rule: Rule) => Partial<Rule>) => void} Change
  * @typedef {() => void} Notify notifies the form of a change
  */
@@ -29,12 +32,15 @@ const MAX_RULES = 32;
 const MAX_CONDITIONS = 8;
 
 /** Renders rules as plain sentences, for a read-only user. */
-export const rulesText = (/** @type {Rule[]} */ rules, /** @type {string} */ fallback) => html`<div class="rules">
-  <ol aria-label=${t.rules.title}>
-    ${rules.map((rule, place) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)} ${variantLine(rules, place)}</li>`)}
-  </ol>
-  ${otherwise(rules, fallback)}
-</div>`;
+export function rulesText(/** @type {Rule[]} */ rules, /** @type {string} */ fallback, /** @type {Results} */ results) {
+  const first = firstVariant(rules);
+  return html`<div class="rules">
+    <ol aria-label=${t.rules.title}>
+      ${rules.slice(0, first).map((rule) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)}</li>`)}
+    </ol>
+    ${first < rules.length ? abTestTable(rules.slice(first), fallback, first > 0, results) : otherwise(first > 0, fallback)}
+  </div>`;
+}
 
 /**
  * Renders the rule editor.
@@ -46,40 +52,64 @@ export const rulesText = (/** @type {Rule[]} */ rules, /** @type {string} */ fal
  * @param {(url: string) => string} more.finalUrl returns a rule's URL as it is saved
  * @param {(row: Row) => string} [more.warningOf] says what happens to an incomplete rule
  * @param {((url: string | null) => void) | undefined} [more.keep] ends the A/B test with a rule's URL, or with the link's own
+ * @param {Results} [more.results]
  */
-export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = unsavedWarning, keep }) {
-  const { rows } = draft;
-  const rules = rows.map(({ rule }) => rule);
-  const notes = (/** @type {Row} */ row, /** @type {number} */ place) => {
-    const url = row.rule.longUrl;
-    return html`${isTarget(url) ? finalUrlHint(url, finalUrl(url)) : nothing}
-      ${variantLine(rules, place, keep && !isUnfinished(row) ? () => keep(url) : undefined)}
-      <p class="unfinished" role="status">${(isUnfinished(row) && warningOf(row)) || nothing}</p>`;
-  };
+export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = unsavedWarning, keep, results }) {
+  const { plainRows: rows, variants } = draft;
   const notify = () => changed(draft.completeRules);
-  const addRule = () => focusOn(`#${idOf(draft.add('device'), 'condition-0')}`);
+  const keepButton = (/** @type {Row | undefined} */ row) =>
+    keep && (!row || (isAbTest(row.rule) && !isUnfinished(row)))
+      ? html`<button type="button" class="quiet" @click=${() => keep(row?.rule.longUrl ?? null)}>${t.rules.keep}</button>`
+      : nothing;
+  const notes = (/** @type {Row} */ row) => {
+    const url = row.rule.longUrl;
+    const warning = isUnfinished(row) && warningOf(row);
+    return html`${isTarget(url) ? finalUrlHint(url, finalUrl(url)) : nothing}
+      <p class="unfinished" role="status">${warning ? (row.isVariant ? t.rules.missing.target : warning) : nothing}</p>`;
+  };
+  /** @type {import('./ab-test.js').Editor} */
+  const editor = {
+    destination(index) {
+      const row = variants[index - 1];
+      return row && [targetInput(row, draft, notify, variantName(index)), notes(row)];
+    },
+    setShare(index, share) {
+      draft.setShare(index, share);
+      notify();
+    },
+    remove: (index) => removeVariant(index, draft, notify),
+    keepButton: (index) => keepButton(variants[index - 1]),
+  };
+  const addRule = () => focusOn(`#${idOf(draft.add(), 'condition-0')}`);
+  const addVariant = () => {
+    addAbTest(draft);
+    notify();
+  };
+  const tested = variants.map(({ rule }) => rule);
   return html`<div class="rules">
     <ol aria-label=${t.rules.title}>
       ${repeat(
         rows,
         ({ id }) => id,
-        (row, place) => html`<li>${ruleField(row, place, draft, notify, notes(row, place))}</li>`,
+        (row, place) => html`<li>${ruleField(row, place, draft, notify, [notes(row), keepButton(row)])}</li>`,
       )}
     </ol>
-    ${otherwise(rules, fallback, keep && (() => keep(null)))}
+    ${tested.length > 0 ? abTestTable(tested, fallback, rows.length > 0, results, editor) : otherwise(rows.length > 0, fallback)}
     <div class="add-rules">
       <button type="button" class="quiet" id="${draft.id}-add" ?disabled=${isFull(draft)} @click=${addRule}>${icon('add')} ${t.rules.add}</button>
-      <button type="button" class="quiet" ?disabled=${isFull(draft)} @click=${() => addAbTest(draft)}>${icon('shuffle')} ${t.rules.addAbTest}</button>
+      <button type="button" class="quiet" ?disabled=${isFull(draft)} @click=${addVariant}
+        >${icon('shuffle')} ${tested.length > 0 ? t.rules.addVariant : t.rules.addAbTest}</button>
     </div>
   </div>`;
 }
 
-const unsavedWarning = (/** @type {Row} */ { complete }) => (complete ? t.rules.unfinishedChange : t.rules.unfinished);
+const unsavedWarning = (/** @type {Row} */ { complete, isVariant }) =>
+  isVariant ? '' : complete ? t.rules.unfinishedChange : t.rules.unfinished;
 
 export const isFull = (/** @type {RulesDraft} */ { rows }) => rows.length >= MAX_RULES;
 
-/** Adds a rule for half of the visitors, which only lacks its destination. */
-export const addAbTest = (/** @type {RulesDraft} */ draft) => focusTarget(draft.add('share'));
+/** Starts an A/B test, or adds a variant to it. */
+export const addAbTest = (/** @type {RulesDraft} */ draft) => focusTarget(draft.addVariant());
 
 export const focusTarget = (/** @type {Row} */ row) => focusOn(`#${idOf(row, 'target')}`);
 
@@ -89,11 +119,10 @@ export const finalUrlHint = (/** @type {string} */ url, /** @type {string} */ sa
     ? nothing
     : html`<p class="hint saved-url">${withMarkup(t.links.dialog.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
 
-/** @param {Rule[]} rules @param {string} fallback @param {(() => void) | undefined} [keep] */
-const otherwise = (rules, fallback, keep) => html`<div class="otherwise">${icon('destination')}<div>
-  <span class="soft">${withMarkup(rules.length > 0 ? t.rules.otherwise : t.rules.none, html`<bdi class="fallback">${readable(fallback)}</bdi>`)}</span>
-  ${variantLine(rules, rules.length, keep)}
-</div></div>`;
+/** @param {boolean} hasRules @param {string} fallback */
+const otherwise = (hasRules, fallback) => html`<div class="otherwise">${icon('destination')}
+  <span class="soft">${withMarkup(hasRules ? t.rules.otherwise : t.rules.none, html`<bdi class="fallback">${readable(fallback)}</bdi>`)}</span>
+</div>`;
 
 const countryWarning = (/** @type {Condition[]} */ conditions) =>
   !hasFeature('countries') && conditions.some(({ type }) => type === 'country')
@@ -125,7 +154,7 @@ function ruleField(row, place, draft, notify, notes) {
   };
   return html`<div class="rule" role="group" aria-labelledby=${idOf(row, 'title')}>
     <div class="rule-head">
-      <span><span id=${idOf(row, 'title')}>${t.rules.rule(number)}</span> ${isAbTest(rule) ? html`<span class="badge">${t.rules.abTest}</span>` : nothing}</span>
+      <span id=${idOf(row, 'title')}>${t.rules.rule(number)}</span>
       ${moveButton('up', row, place, draft, notify)} ${moveButton('down', row, place, draft, notify)}
       <button type="button" class="bare" aria-label=${t.rules.remove(number)} @click=${() => removeRule(row, draft, notify)}
         >${icon('bin')}</button>
@@ -137,9 +166,7 @@ function ruleField(row, place, draft, notify, notes) {
       @click=${addCondition}>${icon('add')} ${t.rules.addCondition}</button>
     <div class="line">
       <label class="lead-in" for=${idOf(row, 'target')}>${t.rules.redirectTo}</label>
-      <div class="phrase"><input class="url" id=${idOf(row, 'target')} inputmode="url" autocomplete="off" spellcheck="false" maxlength="8192"
-        placeholder="https://example.com/app" .value=${live(rule.longUrl)} aria-describedby=${idOf(row, 'missing')}
-        @input=${(/** @type {Event} */ event) => change(() => ({ longUrl: textOf(event) }))}>
+      <div class="phrase">${targetInput(row, draft, notify)}
       <span class="hint" id=${idOf(row, 'missing')}
         >${isTarget(rule.longUrl) ? nothing : html`<strong>${t.rules.missing.target}</strong>`}</span></div>
     </div>
@@ -184,7 +211,7 @@ function conditionLine(row, condition, index, change) {
  */
 function moveButton(way, row, place, draft, notify) {
   const target = way === 'up' ? place - 1 : place + 1;
-  const isEnd = target === 0 || target === draft.rows.length - 1;
+  const isEnd = target === 0 || target === draft.plainRows.length - 1;
   const press = () => {
     draft.move(row, target - place);
     notify();
@@ -193,7 +220,7 @@ function moveButton(way, row, place, draft, notify) {
     focusOn(`#${idOf(row, isEnd ? (way === 'up' ? 'down' : 'up') : way)}`);
   };
   return html`<button type="button" class="bare" id=${idOf(row, way)} aria-label=${t.rules[way](place + 1)}
-    ?disabled=${target < 0 || target >= draft.rows.length} @click=${press}>${icon(way)}</button>`;
+    ?disabled=${target < 0 || target >= draft.plainRows.length} @click=${press}>${icon(way)}</button>`;
 }
 
 /** @param {Row} row @param {RulesDraft} draft @param {Notify} notify */
@@ -209,4 +236,29 @@ function removeRule(row, draft, notify) {
       focusOn(`#${idOf(row, 'up')}`);
     },
   });
+}
+
+/** @param {number} index @param {RulesDraft} draft @param {Notify} notify */
+function removeVariant(index, draft, notify) {
+  const { variants } = draft;
+  draft.removeVariant(index);
+  notify();
+  focusOn(`#${draft.id}-add + button`);
+  toast(t.rules.removedVariant, {
+    undo: () => {
+      draft.variants = variants;
+      notify();
+    },
+  });
+}
+
+/** @param {Row} row @param {RulesDraft} draft @param {Notify} notify @param {string} [label] */
+function targetInput(row, draft, notify, label) {
+  const type = (/** @type {Event} */ event) => {
+    draft.edit(row, () => ({ longUrl: textOf(event) }));
+    notify();
+  };
+  return html`<input class="url" id=${idOf(row, 'target')} inputmode="url" autocomplete="off" spellcheck="false" maxlength="8192"
+    placeholder="https://example.com/app" .value=${live(row.rule.longUrl)} aria-label=${label ?? nothing}
+    aria-describedby=${label ? nothing : idOf(row, 'missing')} @input=${type}>`;
 }

@@ -1,7 +1,7 @@
 // A mock of the card that chat apps and social networks show for a link. The dashboard never contacts other sites, so a
 // placeholder stands in for the image.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { icon } from '../ui/icons.js';
 import { t } from '../texts.js';
 import { hostOf } from './names.js';
@@ -28,6 +28,6 @@ export function socialPreview(shortUrl, valueOf) {
         }
       </div>
     </div>
-    <figcaption class="hint">${imageHost ? texts.notLoaded : isSet ? texts.varies : texts.unset}</figcaption>
+    <figcaption class="hint">${isSet ? nothing : texts.unset}</figcaption>
   </figure>`;
 }

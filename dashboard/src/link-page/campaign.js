@@ -5,6 +5,7 @@ import { t } from '../texts.js';
 import { utmBuilder, utmOf, withUtm } from '../fields/utm-builder.js';
 import { campaignChanges } from '../urls/campaign.js';
 import { fieldTexts } from '../fields/link-fields.js';
+import { ruleName } from '../fields/names.js';
 import { focusOn } from '../ui/focus.js';
 
 /** @param {import('./draft.js').Draft} draft */
@@ -35,7 +36,7 @@ function otherDestinations(/** @type {import('./draft.js').Draft} */ draft) {
   };
   const line = (/** @type {string | undefined} */ label, /** @type {string} */ url) =>
     html`<p class="full-url"><span class="soft">${label}:</span> ${url}</p>`;
-  return html`${rules.map((rule, index) => line(t.rules.rule(index + 1), rule.longUrl))}
+  return html`${rules.map((rule, index) => line(ruleName(rules, index), rule.longUrl))}
     ${template ? line(fieldTexts('template').label, template) : nothing}
     ${Object.keys(missing).length > 0 ? html`<div><button type="button" class="quiet" @click=${apply}>${t.link.applyUtm}</button></div>` : nothing}`;
 }

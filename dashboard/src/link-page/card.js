@@ -1,6 +1,6 @@
 // The titled cards on a link's page.
 
-import { html, noChange, nothing } from '../lib/lit-html.js';
+import { html, noChange } from '../lib/lit-html.js';
 import { icon } from '../ui/icons.js';
 import { t } from '../texts.js';
 
@@ -9,10 +9,7 @@ import { t } from '../texts.js';
  * @param {unknown} content
  */
 export const card = (name, content) => html`<section class="card link-card" aria-labelledby="card-${name}">
-  <div>
-    <h2 id="card-${name}" tabindex="-1">${t.link.cards[name].title}</h2>
-    <p class="hint">${t.link.cards[name].hint || nothing}</p>
-  </div>
+  <h2 id="card-${name}" tabindex="-1">${t.link.cards[name].title}</h2>
   ${content}
 </section>`;
 
@@ -28,7 +25,7 @@ export const collapsibleCard = (
   hasValues,
   content,
 ) => html`<details class="card link-card" ?open=${hasValues || noChange}>
-  <summary><h2>${t.link.cards[name].title}</h2><span class="hint">${t.link.cards[name].hint}</span>${icon('expand')}</summary>
+  <summary><h2>${t.link.cards[name].title}</h2>${icon('expand')}</summary>
   <div class="fields">${content}</div>
 </details>`;
 

@@ -27,7 +27,7 @@ function textsOf(/** @type {Link} */ link, /** @type {Name} */ name) {
 
 /** Describes how one field changed, or returns an empty list if it did not. */
 function changeOf(/** @type {Name} */ name, /** @type {Link} */ now, /** @type {Link} */ before) {
-  const { label, turnedOff, turnedOn } = fieldTexts(name);
+  const { label = name === 'aliases' ? t.link.codes.title : '', turnedOff, turnedOn } = fieldTexts(name);
   if (turnedOff && turnedOn) {
     return now[name] === before[name] ? [] : now[name] ? turnedOn : turnedOff;
   }

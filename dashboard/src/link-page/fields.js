@@ -12,17 +12,17 @@ import { route } from '../route.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
-import { aliasField } from './alias-field.js';
 import { campaign } from './campaign.js';
 import { card, collapsibleCard } from './card.js';
-import { codeField, domainField } from './code-field.js';
+import { shortLinks } from './short-links.js';
+import { currentTab } from './tabs.js';
+import { testResults } from './test-results.js';
 import { checkbox, describedBy, field, idOf, input, orNull, textOf } from './field.js';
-import { otherCodesCard } from './other-codes.js';
 import { ownerField } from './owner-field.js';
 import { RulesDraft } from '../fields/rules-draft.js';
 import { rulesEditor, rulesText } from '../fields/rules.js';
 import { socialPreview } from '../fields/social-preview.js';
-import { isAbTest } from '../fields/conditions.js';
+import { isAbTest } from '../fields/variants.js';
 import { focusOn } from '../ui/focus.js';
 import { toast } from '../ui/toasts.js';
 import { readableHost } from '../urls/international.js';
@@ -61,18 +61,16 @@ function password(/** @type {Draft} */ draft) {
   const { hasPassword } = draft.link;
   const value = draft.value('password');
   const isRemoved = hasPassword && value === null;
-  const state = isRemoved ? t.link.password.removed : hasPassword ? t.link.password.set : t.link.password.none;
+  const state = isRemoved ? t.link.password.removed : t.link.password.set;
   const turn = () => draft.set('password', isRemoved ? undefined : null);
   return input(draft, 'password', {
     type: 'password',
     autocomplete: 'new-password',
     read: (text) => text || (hasPassword ? undefined : null),
-    more: html`<p class="note">${state}
-      ${
-        hasPassword
-          ? html`<button type="button" class="quiet" @click=${turn}>${isRemoved ? t.link.password.keep : t.link.password.remove}</button>`
-          : nothing
-      }</p>`,
+    more: hasPassword
+      ? html`<p class="note">${state}
+        <button type="button" class="quiet" @click=${turn}>${isRemoved ? t.link.password.keep : t.link.password.remove}</button></p>`
+      : nothing,
   });
 }
 
@@ -100,11 +98,14 @@ function tags(/** @type {Draft} */ draft) {
   );
 }
 
+const results = (/** @type {Draft} */ draft) => (currentTab() === 'rules' ? testResults(draft) : null);
+
 function editableRules(/** @type {Draft} */ draft) {
   const { query } = route();
-  rulesDraft.follow(`${query.get('domain')} ${query.get('code')}`, draft.value('rules'));
+  rulesDraft.follow(`${query.get('domain')} ${query.get('code')}`, draft.value('rules'), !draft.changes.rules);
   return rulesEditor(rulesDraft, draft.value('longUrl'), (now) => draft.set('rules', now), {
     finalUrl: (url) => draft.finalUrl(url),
+    results: results(draft),
     keep: draft.link.rules.some(isAbTest) ? (url) => keepVariant(draft, url) : undefined,
   });
 }
@@ -123,7 +124,7 @@ function keepVariant(/** @type {Draft} */ draft, /** @type {string | null} */ ur
 const rules = (
   /** @type {Draft} */ draft,
 ) => html`<div id=${idOf('rules')} class=${'rules' in draft.errors ? 'invalid' : ''} tabindex="-1">
-  ${mayChange(draft.link) ? editableRules(draft) : rulesText(draft.value('rules'), draft.value('longUrl'))}
+  ${mayChange(draft.link) ? editableRules(draft) : rulesText(draft.value('rules'), draft.value('longUrl'), results(draft))}
   <p class="error">${draft.errors['rules'] ?? nothing}</p>
 </div>`;
 
@@ -143,10 +144,8 @@ const CONTROLS = {
   number: (draft, name) => input(draft, name, { type: 'number', show: (value) => String(value || ''), read: Number }),
   time: (draft, name) =>
     input(draft, name, { type: 'datetime-local', show: toLocal, read: (text) => fromLocal(text) || null }),
-  code: codeField,
-  domain: domainField,
+  code: shortLinks,
   path: (draft) => pathForwarding(forwardingOf(draft)),
-  aliases: aliasField,
   owner: ownerField,
   status: redirectStatus,
   paragraph: (draft, name) => textarea(draft, name, (text) => text.replaceAll('\n', ' ')),
@@ -174,7 +173,7 @@ const details = (
   /** @type {Draft} */ draft,
 ) => html`${slot(draft, 'target')} ${templateOffer(forwardingOf(draft))} ${slot(draft, 'code')}
   <div class="field-grid">${slot(draft, 'name')}</div>
-  ${slot(draft, 'aliases')} ${slot(draft, 'note')}`;
+  ${slot(draft, 'note')}`;
 
 const limits = (/** @type {Draft} */ draft) => html`<div>
     <div class="field-grid">${slot(draft, 'period')}</div><p class="hint">${t.link.zone(zone)}</p>
@@ -182,7 +181,7 @@ const limits = (/** @type {Draft} */ draft) => html`<div>
   ${slot(draft, 'limit')}`;
 
 const cards = (/** @type {Draft} */ draft) => html`<div class="edit-cards">
-  <div>${card('name', details(draft))} ${otherCodesCard(draft)} ${card('campaign', campaign(draft))}</div>
+  <div>${card('name', details(draft))} ${card('campaign', campaign(draft))}</div>
   <div>
     ${collapsibleCard('path', draft.value('template') !== null || draft.value('extraPath') !== 'none', slot(draft, 'path'))}
     ${collapsibleCard('time', hasValues(draft, 'period', 'limit'), limits(draft))}

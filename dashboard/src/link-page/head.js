@@ -58,7 +58,7 @@ function stateBadge(/** @type {Link} */ { state, validSince, validUntil, blocked
     case 'binned':
       return html`<span class="badge bad">${texts.binned}</span>`;
     case 'moved':
-      return html`<span class="badge">${texts.moved}</span>`;
+      return nothing;
   }
 }
 
@@ -194,7 +194,7 @@ export function head(draft) {
         ${title ? html`<p class="title"><bdi>${title}</bdi></p>` : nothing}
         ${
           movedTo
-            ? html`<p>${withMarkup(t.link.moved, html`<a href=${linkTo('link', routeOfCode(link, movedTo))}>${codeLabel(link, movedTo)}</a>`)}</p>`
+            ? html`<p>${withMarkup(t.link.belongsTo, html`<a href=${linkTo('link', routeOfCode(link, movedTo))}>${codeLabel(link, movedTo)}</a>`)}</p>`
             : html`<p class="destination">${icon('destination')}<span class="hidden">${t.link.redirectsTo}</span>${destination(longUrl)}</p>`
         }
         ${labels(link)}

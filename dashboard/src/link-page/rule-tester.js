@@ -12,7 +12,8 @@ import { failed, loading } from '../ui/states.js';
 import { t, withMarkup } from '../texts.js';
 import { conditionText, isAboutLanguage, valuesOf } from '../fields/conditions.js';
 import { textOf } from './field.js';
-import { nameOf } from '../fields/names.js';
+import { nameOf, ruleName, variantName } from '../fields/names.js';
+import { firstVariant } from '../fields/variants.js';
 import { BROWSERS } from './user-agents.js';
 
 /**
@@ -96,8 +97,8 @@ export function ruleTester(link) {
     isOpen = /** @type {HTMLDetailsElement} */ (event.target).open;
     redraw();
   }}>
-    <summary><span><strong>${t.rules.test}</strong> <span class="hint">${t.rules.testHint}</span></span>${icon('expand')}</summary>
-    ${isOpen ? [form(link), html`<div class="answer" role="status">${result()}</div>`] : nothing}
+    <summary><strong>${t.rules.test}</strong>${icon('expand')}</summary>
+    ${isOpen ? [form(link), html`<div class="answer" role="status">${result(link)}</div>`] : nothing}
   </details>`;
 }
 
@@ -138,7 +139,7 @@ function change(/** @type {keyof typeof visitor} */ name, /** @type {string} */ 
   redraw();
 }
 
-function result() {
+function result(/** @type {Link} */ link) {
   if (failure instanceof Problem && failure.errors['path']) {
     return html`<p class="error">${t.rules.invalidPath}</p>`;
   }
@@ -154,14 +155,18 @@ function result() {
   const { leadsTo, needsPassword, obstacle, obstacleCode, decidedBy, rules } = explanation;
   const withoutRule = /[^/]/.test(visitor.path) ? t.rules.byPath : rules.length > 0 ? t.rules.noMatch : t.rules.noRules;
   const byRules = decidedBy === null ? withoutRule : t.rules.decidedBy(decidedBy + 1);
-  const reason = obstacle === null ? byRules : t.fields.expiredUrl.label;
+  const first = firstVariant(link.rules);
+  const isInTest = first < rules.length && (decidedBy ?? first) >= first;
+  const variant = decidedBy === null ? variantName(0) : ruleName(link.rules, decidedBy);
+  const reason =
+    obstacle === null ? (isInTest ? t.common.labelled(t.rules.abTest, variant) : byRules) : t.fields.expiredUrl.label;
   return html`${
     leadsTo === null
       ? html`<p><strong>${t.rules.notRedirected(t.rules.obstacles[obstacleCode ?? ''] ?? obstacle ?? '')}</strong></p>`
       : html`<p>${withMarkup(t.rules.redirectedTo, html`<strong class="target">${leadsTo}</strong>`)}</p>
           <p>${reason} ${needsPassword ? t.rules.needsPassword : nothing}</p>`
   }
-    <ol>${rules.map(
+    <ol>${rules.slice(0, first).map(
       (
         { longUrl, holds, conditions },
         index,

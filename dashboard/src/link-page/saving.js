@@ -148,8 +148,7 @@ export function saveBar(draft) {
 export async function askBeforeLeaving(draft) {
   const choice = await openDialog(
     t.link.leaving.title(draft.link.shortCode),
-    (/** @type {(choice: 'save' | 'discard' | null) => void} */ close) => html`<p>${t.link.leaving.text}</p>
-      <div class="actions">
+    (/** @type {(choice: 'save' | 'discard' | null) => void} */ close) => html`<div class="actions">
         <button type="button" class="quiet" @click=${() => close(null)}>${t.link.leaving.stay}</button>
         <button type="button" class="quiet" @click=${() => close('discard')}>${t.link.discard}</button>
         <button type="button" autofocus @click=${() => close('save')}>${t.common.save}</button>

@@ -113,7 +113,7 @@ async function reload(/** @type {Draft} */ open) {
 
 /** Closes the current link. If it has unsaved changes, the user can save them, discard them or return to the form. */
 function closeDraft() {
-  const [left, at] = [draft, linkTo('link', parameters)];
+  const [left, at] = [draft, Object.fromEntries(parameters)];
   request.abort();
   draft = null;
   choice = { shortCode: '', domain: null };
@@ -125,7 +125,7 @@ function closeDraft() {
         request.abort();
         draft = left;
         choice = left.link;
-        go(at);
+        go(linkTo('link', { ...at, code: choice.shortCode, domain: choice.domain }));
         revealErrors(left);
         redraw();
       }

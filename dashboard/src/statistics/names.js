@@ -2,13 +2,12 @@
 
 import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
+import { variantName } from '../fields/names.js';
+import { destinationOf } from './destinations.js';
 import { UNKNOWN } from './query.js';
-import { listOf } from '../ui/format.js';
+import { listOf, readable } from '../ui/format.js';
 
-/**
- * @typedef {Pick<Api.Link, 'rules' | 'ruleIds'> & {earlierRules?: Api.Destinations['rules']} | null} Rules the selected
- *   link's rules, if there is a link, and its earlier rules
- */
+/** @typedef {import('./destinations.js').Source | null} Rules the selected link, if there is one */
 
 /** The API's source for scans of a QR code. It is the only source that is not a proper name. */
 export const QR_SOURCE = 'QR code';
@@ -34,7 +33,7 @@ export function nameOf(dimension, value, rules = null) {
     case 'target':
       return value === '0' ? t.statistics.defaultTarget : t.rules.rule(Number(value));
     case 'rule':
-      return ruleName(value, rules);
+      return rules ? destinationName(destinationOf(rules, value)).name : value;
     case 'source':
       return value === QR_SOURCE ? t.statistics.qrCode : value;
     case 'channel':
@@ -51,21 +50,20 @@ export function nameOf(dimension, value, rules = null) {
   }
 }
 
-export const targetName = (/** @type {string} */ url) => url.replace(/^https?:\/\//, '');
-
-/** Names a rule by its current position and destination. Editing a rule changes its ID. */
-function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
-  if (id === 'default') {
-    return t.statistics.defaultTarget;
-  }
-  const place = link?.ruleIds?.indexOf(id) ?? -1;
-  const current = link?.rules[place]?.longUrl;
-  const earlier = link?.earlierRules?.find((rule) => rule.id === id);
-  if (current) {
-    return t.common.labelled(t.rules.rule(place + 1), targetName(current));
-  }
-  const kind = earlier?.variant ? t.statistics.earlierVariant : t.statistics.earlierRule;
-  return earlier ? t.common.labelled(kind, targetName(earlier.longUrl)) : t.statistics.formerRule(id);
+/** Returns a destination's title, such as "Variant B", its URL, and a name with both. */
+export function destinationName(/** @type {import('./destinations.js').Destination} */ { kind, index = 0, page }) {
+  const title = {
+    variant: variantName(index),
+    rule: t.rules.rule(index + 1),
+    defaultTarget: t.statistics.defaultTarget,
+    outsideTest: t.statistics.outsideTest,
+    earlierDefault: t.statistics.earlierDefault,
+    earlierRule: t.statistics.earlierRule,
+    pastVariant: t.statistics.pastVariant,
+    unknown: t.statistics.formerRule(page),
+  }[kind];
+  const url = kind === 'unknown' ? '' : readable(page);
+  return { title, url, name: url ? t.common.labelled(title, url) : title };
 }
 
 /**
@@ -76,8 +74,10 @@ function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
  * @param {Rules} rules
  */
 export const namesOf = (dimension, values, rules) =>
-  listOf(
-    (values === UNKNOWN || FREE_TEXT.includes(dimension) ? [values] : values.split(',')).map((value) =>
-      nameOf(dimension, value, rules),
+  listOf([
+    ...new Set(
+      (values === UNKNOWN || FREE_TEXT.includes(dimension) ? [values] : values.split(',')).map((value) =>
+        nameOf(dimension, value, rules),
+      ),
     ),
-  );
+  ]);

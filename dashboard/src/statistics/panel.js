@@ -188,8 +188,7 @@ function scopeNames() {
 }
 
 /** @returns {Rules} */
-const rulesOf = (/** @type {Api.Link | null} */ saved) =>
-  saved && { ...saved, earlierRules: report.destinations.rules };
+const rulesOf = (/** @type {Api.Link | null} */ saved) => saved && { ...saved, destinations: report.destinations };
 
 function failure() {
   if (report.failure instanceof Problem && report.failure.status === 501) {

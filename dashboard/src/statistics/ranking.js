@@ -8,7 +8,7 @@ import { failed } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { saveTable } from './downloads.js';
-import { control, rowsOf } from './rows.js';
+import { control, destinationRows, rowsOf } from './rows.js';
 import { rankingSearch } from './ranking-search.js';
 
 /**
@@ -24,10 +24,16 @@ import { rankingSearch } from './ranking-search.js';
  *
  * @param {Dimension} dimension
  */
-export const rankedRows = (context, dimension) =>
-  (context.statistics.by[dimension]?.values ?? [])
-    .flatMap((value) => rowsOf(context, dimension, value))
-    .sort((one, other) => Number(!!one.isRemainder) - Number(!!other.isRemainder) || other.clicks - one.clicks);
+export function rankedRows(context, dimension) {
+  const values = context.statistics.by[dimension]?.values ?? [];
+  const rows =
+    dimension === 'rule'
+      ? destinationRows(context, values)
+      : values.flatMap((each) => rowsOf(context, dimension, each));
+  return rows.sort(
+    (one, other) => Number(!!one.isRemainder) - Number(!!other.isRemainder) || other.clicks - one.clicks,
+  );
+}
 
 /**
  * Returns the rows of the report's latest statistics, and a row for the clicks beyond the API's limit.
@@ -65,10 +71,10 @@ export async function saveRanking(context, dimension) {
     : [columnName(context, dimension)];
   saveTable(dimension, statistics, [
     [...names, t.statistics.metrics.clicks, t.statistics.columns.percent],
-    ...rows.map(({ name, shortUrl, title, clicks }) => [
+    ...rows.map(({ name, shortUrl, title, clicks, total = statistics.clicks }) => [
       ...(hasLinks ? [shortUrl ?? name, title ?? ''] : [name]),
       clicks,
-      Number(((100 * clicks) / Math.max(1, statistics.clicks)).toFixed(4)),
+      total > 0 ? Number(((100 * clicks) / total).toFixed(4)) : '',
     ]),
   ]);
   if (limitNote) {
@@ -91,7 +97,7 @@ export function showRanking(context, dimension, title) {
         /** @type {Element} */ (target).closest('a, button') && close(null);
       const line = (/** @type {Row} */ row) => html`<tr>
       <th scope="row"><div>${control(context, row, html`${row.picture}${row.label ?? html`<bdi>${row.name}</bdi>`}`)}${row.action}</div></th>
-      <td>${number(row.clicks)}</td> <td class="soft">${share(row.clicks, statistics.clicks)}</td>
+      <td>${number(row.clicks)}</td> <td class="soft">${row.total === 0 ? nothing : share(row.clicks, row.total ?? statistics.clicks)}</td>
     </tr>`;
       return html`<div class="statistics full-ranking">
       <div class="statistics-toolbar">

@@ -10,7 +10,8 @@ import { t } from '../texts.js';
 import { following } from './following.js';
 import { attempt, scopeLimit, explain } from '../ui/limits.js';
 import { filterLimit, titleOf } from './limits.js';
-import { nameOf, targetName } from './names.js';
+import { countDestinations } from './destinations.js';
+import { destinationName, nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
 import { keepFocus } from './toolbar.js';
@@ -27,6 +28,7 @@ import { readableHost } from '../urls/international.js';
  * @property {number} clicks
  * @property {boolean} [isRemainder] whether the row counts the clicks without a value, which do not compete with the
  *   others
+ * @property {number} [total] what the percentage refers to, if not to all clicks. With 0, the row has no percentage.
  * @property {unknown} [label] shown instead of the name
  * @property {unknown} [picture]
  * @property {string} [href]
@@ -74,21 +76,6 @@ export function rowsOf(context, dimension, entry) {
     const isSelectable = value && (choice.tag ?? value) === value;
     return [{ ...plain, ...(value && { label: tagLabel(value) }), ...(isSelectable && { filter: { tag: value } }) }];
   }
-  if (dimension === 'rule' && value === 'default' && report.destinations.defaults.length > 0) {
-    // These rows cannot filter, because the API can only select all of them together.
-    return report.destinations.defaults.map(({ longUrl: url, variant: isVariant, current: isCurrent, clicks: own }) => {
-      const kind = isVariant
-        ? t.statistics.defaultVariant
-        : isCurrent
-          ? t.statistics.defaultTarget
-          : t.statistics.earlierDefault;
-      return {
-        key: `default ${isVariant} ${url}`,
-        name: url ? t.common.labelled(kind, targetName(url)) : kind,
-        clicks: own,
-      };
-    });
-  }
   if (dimension === 'rule' && !value && report.unrecorded.length > 0) {
     return report.unrecorded.map((target) => ({
       key: `position ${target.value}`,
@@ -104,6 +91,24 @@ export function rowsOf(context, dimension, entry) {
       ...(dimension === 'path' && pathDetails(entry)),
     },
   ];
+}
+
+/** Returns the rows of Destinations. In an A/B test, only the variants have percentages. @returns {Row[]} */
+export function destinationRows(/** @type {Context} */ context, /** @type {Value[]} */ values) {
+  const all = context.rules ? countDestinations(context.rules, values) : [];
+  const total = all.reduce((sum, { isInTest, clicks }) => sum + (isInTest ? clicks : 0), 0);
+  const outside = total > 0 && { total: 0, isRemainder: true };
+  const rows = all.map((destination) => {
+    const { key, clicks, ids, isInTest } = destination;
+    const { title, url, name } = destinationName(destination);
+    const label = html`<span class="destination-label"><span>${title}</span> <bdi>${url}</bdi></span>`;
+    // The API can only select the clicks of all default destinations together.
+    const canFilter = all.every((other) => other === destination || other.ids[0] !== ids[0]);
+    const filter = { rule: ids.join(',') };
+    return { key, name, label, clicks, ...(canFilter && { filter }), ...(isInTest ? { total } : outside) };
+  });
+  const older = values.filter(({ value }) => !value).flatMap((value) => rowsOf(context, 'rule', value));
+  return [...rows, ...older.map((each) => ({ ...each, ...outside }))];
 }
 
 /** @param {Context} context @param {Value} entry */
@@ -134,7 +139,7 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
 }
 
 const counts = (/** @type {number} */ clicks, /** @type {number} */ all) =>
-  html`<span class="count">${number(clicks)}</span> <span class="percent">${share(clicks, all)}</span>`;
+  html`<span class="count">${number(clicks)}</span> <span class="percent">${all > 0 ? share(clicks, all) : nothing}</span>`;
 
 /**
  * @param {Context} context
@@ -145,7 +150,7 @@ const counts = (/** @type {number} */ clicks, /** @type {number} */ all) =>
 export function row(context, entry, most, medium) {
   const { name, clicks, isRemainder, label, picture, action } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
-    >${label ?? html`<bdi>${name}</bdi>`}</span></span> ${counts(clicks, context.statistics.clicks)}`;
+    >${label ?? html`<bdi>${name}</bdi>`}</span></span> ${counts(clicks, entry.total ?? context.statistics.clicks)}`;
   return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }
 

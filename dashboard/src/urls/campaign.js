@@ -51,7 +51,9 @@ export function urlAfterEdit(url, saved, edited) {
     return isNewCampaign ? inheritUtm(url, edited.longUrl, [saved.longUrl]) : url;
   }
   const key = after.find((each) => each.url === url)?.key;
-  const replaced = before.filter((old) => old.key === key || !after.some((each) => each.url === old.url));
+  const replaced = before.filter(
+    (old) => after.filter((each) => each.url === old.url).length < before.filter((each) => each.url === old.url).length,
+  );
   // A different page without any UTM parameter counts as a new URL.
   const original = replaced.find((old) => withoutUtm(old.url) === withoutUtm(url) || (old.key === key && hasUtm(url)));
   const isRemoved = (/** @type {string} */ name) => !!original && !!readUtm(original.url, name) && !readUtm(url, name);

@@ -3,14 +3,10 @@
 export const fields = {
   fields: {
     shortCode: { label: 'Short code' },
-    redirectOldCode: {
-      label: 'Keep redirecting the previous code',
-      hint: 'If this is off, the previous short link stops working.',
-    },
     newDomain: { label: 'Domain' },
     longUrl: { label: 'Destination URL' },
     title: { label: 'Title', hint: 'Shared statistics show the title.' },
-    note: { label: 'Note', hint: 'Only your team can see it.' },
+    note: { label: 'Note' },
     tags: { label: 'Tags' },
     enabled: { turnedOff: 'Disabled', turnedOn: 'Enabled' },
     validSince: { label: 'Starts' },
@@ -21,10 +17,7 @@ export const fields = {
       turnedOff: 'Query forwarding turned off',
       turnedOn: 'Query forwarding turned on',
     },
-    redirectStatus: {
-      label: 'Redirect type',
-      hint: 'The HTTP status code of the redirect. If you are unsure, keep the default.',
-    },
+    redirectStatus: { label: 'Redirect type' },
     cacheSeconds: {
       label: 'Browser cache (seconds)',
       hint: 'Cached visits are not counted and miss later edits. Leave empty to disable caching.',
@@ -35,14 +28,11 @@ export const fields = {
       turnedOff: 'Search engines blocked',
       turnedOn: 'Search engines allowed',
     },
-    maxVisits: {
-      label: 'Visit limit',
-      hint: 'The link stops redirecting after this many visits. Leave empty for no limit.',
-    },
+    maxVisits: { label: 'Visit limit' },
     rules: { label: 'Rules' },
-    password: { label: 'Password', hint: 'It is not shown again after you save.' },
+    password: { label: 'Password' },
     hasPassword: { turnedOff: 'Password removed', turnedOn: 'Password set' },
-    ogTitle: { label: 'Preview title', hint: 'Most apps show about 60 characters.' },
+    ogTitle: { label: 'Preview title' },
     ogDescription: { label: 'Preview description' },
     ogImage: {
       label: 'Preview image URL',
@@ -50,7 +40,6 @@ export const fields = {
     },
     extraPath: { label: 'Path forwarding' },
     template: { label: 'URL template', hint: 'Use {1} to {9} for the parts of the path, or {path} for all of it.' },
-    aliases: { label: 'Aliases', hint: 'Other short codes for this link. They share its settings and statistics.' },
     owner: { label: 'Owner' },
     private: { label: 'Private: visitors must sign in', turnedOff: 'Made public', turnedOn: 'Made private' },
     archived: { turnedOff: 'Unarchived', turnedOn: 'Archived' },
