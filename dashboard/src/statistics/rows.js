@@ -108,7 +108,7 @@ export function destinationRows(/** @type {Context} */ context, /** @type {Value
     return { key, name, label, clicks, ...(canFilter && { filter }), ...(isInTest ? { total } : outside) };
   });
   const older = values.filter(({ value }) => !value).flatMap((value) => rowsOf(context, 'rule', value));
-  return [...rows, ...older.map((each) => ({ ...each, ...outside }))];
+  return [...older.map((each) => ({ ...each, ...outside })), ...rows];
 }
 
 /** @param {Context} context @param {Value} entry */
