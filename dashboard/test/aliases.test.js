@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { axeViolations } from './support/axe.js';
 import { browserTests } from './support/browser.js';
+import { chooseForSelection } from './support/menus.js';
 
 const browserTest = browserTests();
 
@@ -63,14 +64,17 @@ browserTest('links move to another domain from the form and from the selection b
   await page.getByText('Version 1').waitFor();
 
   await page.goto('/-/#/links?search=example.org/moved');
-  await page.getByText(/^also .*\/menu$/).waitFor();
+  await page
+    .getByTitle(/\/menu$/)
+    .getByText('+1 code')
+    .waitFor();
   await page.locator('#select-all').check();
-  await page.getByRole('button', { name: 'Move', exact: true }).click();
+  await chooseForSelection(page, 'Edit', 'Move');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Domain').selectOption('shop.example');
   await dialog.getByLabel('Keep redirecting').uncheck();
   await dialog.getByRole('button', { name: 'Move' }).click();
-  await page.getByText('2 links moved.').waitFor();
+  await page.getByText('1 link moved.').waitFor();
   const { movedTo, enabled } = await server.call('GET', 'links/news');
   assert.deepEqual({ movedTo, enabled }, { movedTo: 'shop.example:news', enabled: false });
 });
@@ -81,11 +85,10 @@ browserTest('a renamed link has one row, and its previous code is managed on its
   const stateOf = async () => (await server.call('GET', 'links/returns')).state;
 
   await page.goto('/-/#/links?search=example.org/returns');
-  await page.getByText('also /refund, /returns').waitFor();
+  await page.getByTitle('/refund, /returns').getByText('+2 codes').waitFor();
   await page.locator('#select-all').check();
-  await page.getByRole('button', { name: 'Export', exact: true }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('menuitem', { name: 'CSV' }).click();
+  await chooseForSelection(page, 'More', 'CSV');
   assert.equal((await readFile(await (await download).path(), 'utf8')).trim().split('\n').length, 2);
 
   await page.goto('/-/#/link?code=returns&tab=edit');

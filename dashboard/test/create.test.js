@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import { browserTests, eventually } from './support/browser.js';
+import { addSection } from './support/menus.js';
 import { IS_CLUSTER } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -127,9 +128,10 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
   await server.call('PUT', 'utm-templates/Mail', { source: 'news', medium: 'email' });
   await page.evaluate(() => localStorage.setItem('goto-qr-design', 'color=%230b5fff&track=false'));
   await openDialog(page);
-  for (const section of ['UTM', 'Schedule', 'Access', 'QR code']) {
+  for (const section of ['UTM', 'Schedule', 'Access']) {
     await show(page, section);
   }
+  await addSection(page, 'QR code');
   await input(page, 'Template').selectOption('Mail');
   await input(page, 'Destination URL').fill('https://example.org/all?utm_source=old&utm_term=kept#top');
   await input(page, 'Domain').selectOption('go.example');
@@ -157,7 +159,8 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
       true,
     ],
   );
-  await eventually(() => page.getByRole('combobox', { name: 'New links on' }).inputValue(), 'go.example');
+  await page.getByRole('searchbox').fill('example.org/next');
+  await page.getByText('create a short link on go.example').waitFor();
   const image = await page.request.get(`/-/api/v1/links/${code}/qr.svg?domain=go.example&color=0b5fff`);
   const thumbnail = await page.request.get((await result(page).locator('img').getAttribute('src')) ?? '');
   assert.deepEqual([await preview.text(), await thumbnail.text()], [await image.text(), await image.text()]);
@@ -340,7 +343,7 @@ browserTest('other views and the bookmarklet open the dialog with values', async
     async () => [await input(page, 'Domain').inputValue(), await input(page, 'Short code').inputValue()],
     ['go.example', 'wintr'],
   );
-  await eventually(() => new URL(page.url()).hash, '#/');
+  await eventually(() => new URL(page.url()).hash, '#/links?domain=go.example');
   await dialog(page).getByRole('button', { name: 'Cancel' }).click();
 
   await page.getByRole('button', { name: 'More' }).click();

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
+import { addSection } from './support/menus.js';
 import { addCompany } from './support/company.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -79,7 +80,8 @@ browserTest('a marketer creates a campaign link with a UTM template and an A/B t
   await user.click(field(page, 'Campaign'));
   await user.type(field(page, 'Campaign'), 'boots');
   await user.choose(field(page, 'Template'), 'Newsletter');
-  await user.click(button(dialog(page), 'A/B test'));
+  await user.click(button(dialog(page), 'Rules'));
+  await user.click(dialog(page).getByRole('button', { name: 'A/B test' }));
   await user.type(field(page, 'Variant B'), 'shop.example.com/boots-b');
   assert.deepEqual(await axeViolations(page), []);
   await user.press('Enter');
@@ -91,7 +93,7 @@ browserTest('a marketer creates a campaign link with a UTM template and an A/B t
     [longUrl, rules.length, rules[0].longUrl, rules[0].conditions[0].value],
     [`https://shop.example.com/boots${utm}`, 1, `https://shop.example.com/boots-b${utm}`, '50'],
   );
-  assert.equal(user.steps, 9);
+  assert.equal(user.steps, 10);
 });
 
 browserTest('a marketer ends a campaign with a new destination or an expiration', async ({ page, server }) => {
@@ -153,7 +155,8 @@ browserTest('open sections are remembered, and one with a value or an error stay
   await button(dialog(page), 'Access').click();
   await field(page, 'Password').waitFor({ state: 'detached' });
 
-  await button(dialog(page), 'A/B test').click();
+  await button(dialog(page), 'Rules').click();
+  await dialog(page).getByRole('button', { name: 'A/B test' }).click();
   await button(dialog(page), 'Create link').click();
   await dialog(page).getByText('Enter a full URL').waitFor();
   await button(dialog(page), 'Cancel').click();
@@ -164,7 +167,7 @@ browserTest('open sections are remembered, and one with a value or an error stay
 browserTest('the fields of every section are saved', async ({ page, server }) => {
   await page.goto('/-/#/links?new=true&code=full&url=https://example.org/full');
   for (const name of ['Schedule', 'Social preview', 'Advanced']) {
-    await button(dialog(page), name).click();
+    await (name === 'Schedule' ? button(dialog(page), name).click() : addSection(page, name));
     await dialog(page).getByRole('group', { name }).locator(':focus').waitFor();
   }
   await field(page, 'Starts').fill('2098-01-31T12:00');
@@ -211,7 +214,7 @@ browserTest(
     assert.equal(await send(), undefined);
 
     await openDialog(page);
-    await button(dialog(page), 'Paths').click();
+    await addSection(page, 'Paths');
     await eventually(() => field(page, 'Path forwarding').inputValue(), 'append');
     await field(page, 'Path forwarding').selectOption('none');
     assert.equal(await send(), 'none');

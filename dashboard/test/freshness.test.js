@@ -85,10 +85,10 @@ browserTest('a slow reload does not revert a change that was made meanwhile', as
     },
     { times: 1 },
   );
-  const outdated = page.waitForResponse(ROWS);
+  const current = page.waitForResponse(ROWS);
   await returnToTab(page);
-  await outdated;
-  await page.waitForResponse(ROWS);
+  await current;
+  await page.unrouteAll({ behavior: 'wait' });
   assert.equal(await row(page, 'pushing').count(), 0);
 });
 
@@ -161,7 +161,7 @@ browserTest('statistics, filters and settings show new tags and domains', async 
   await server.call('POST', 'domains', { name: 'two.example' });
   await open(page, 'Links');
   await page
-    .getByRole('combobox', { name: 'New links on' })
+    .getByRole('combobox', { name: 'Domain' })
     .locator('option', { hasText: 'two.example' })
     .waitFor({ state: 'attached' });
 });

@@ -72,12 +72,7 @@ browserTest(
 
     await page.goto('/-/#/links');
     await page.getByRole('link', { name: 'ours.example/ours' }).waitFor();
-    await page.locator('#filter-button').click();
-    await eventually(
-      () => page.locator('#filters').getByLabel('Domain').locator('option').allTextContents(),
-      ['All domains', 'ours.example'],
-    );
-    await page.keyboard.press('Escape');
+    assert.equal(await page.getByRole('combobox', { name: 'Domain' }).count(), 0);
 
     await page.goto('/-/#/home?search=fresh');
     await page.getByRole('link', { name: /ours.example.fresh/ }).click();

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
+import { chooseForSelection } from './support/menus.js';
 import { IS_CLUSTER } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -198,7 +199,10 @@ browserTest('rows show site icons and broken destinations, which can be filtered
     route.fulfill({ json: { ...(await (await route.fetch()).json()), features } }),
   );
   await page.route('**/icons/*', (route) => route.fulfill({ contentType: 'image/png', body: image }));
-  await page.route(/links\?.*broken=true/, (route) => route.fulfill({ json: { links: [dead], next: null } }));
+  let isDismissed = false;
+  await page.route(/links\?.*broken=true/, (route) =>
+    route.fulfill({ json: { links: isDismissed ? [] : [dead], next: null } }),
+  );
   await page.reload();
   await row(page, 'dead').locator('img.loaded[src$="icons/dead.example"]').waitFor();
   assert.equal(await row(page, 'once').locator('img').count(), 0, 'the destination of a limited link is private');
@@ -206,9 +210,12 @@ browserTest('rows show site icons and broken destinations, which can be filtered
   await page.getByRole('button', { name: 'Filter', exact: true }).click();
   await page.getByLabel('Only broken links').check();
   await row(page, 'dead').getByText('Broken: HTTP 404').waitFor();
-  await page.route('**/links/dead/broken/dismissal', (route) => route.fulfill({ status: 204 }));
+  await page.route('**/links/dead/broken/dismissal', (route) => {
+    isDismissed = route.request().method() === 'POST';
+    return route.fulfill({ status: 204 });
+  });
   await row(page, 'dead').getByRole('checkbox').check();
-  await page.getByRole('button', { name: 'Dismiss', exact: true }).click();
+  await chooseForSelection(page, 'More', 'Dismiss');
   await row(page, 'dead').getByText('Broken: HTTP 404').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Undo' }).click();
   await row(page, 'dead').getByText('Broken: HTTP 404').waitFor();
@@ -224,7 +231,7 @@ browserTest('the list is sorted by date, or by arrival while the server cannot d
   const codes = () => page.getByRole('listitem').getByRole('link').allTextContents();
   await field(page).fill('dated.example');
   await eventually(codes, ['recent', 'ancient']);
-  await page.getByLabel('Sort by').selectOption('Last added');
+  await page.goto('/-/#/links?search=dated.example&order=newest');
   await eventually(codes, ['ancient', 'recent']);
 
   await page.route(/order=created/, (route) => route.fulfill({ status: 503, json: {} }));
@@ -366,7 +373,7 @@ browserTest('a list that is not exact says so, and shows a repeated link once', 
   await notice.waitFor();
   await page.getByText('Older links are found only by').waitFor();
   await count(page, '2 links').waitFor();
-  await page.getByLabel('Sort by').selectOption('Last added');
+  await page.getByLabel('Sort by').selectOption('Newest');
   await notice.waitFor({ state: 'detached' });
 });
 
@@ -396,9 +403,9 @@ browserTest(
 browserTest('links are disabled, deleted and restored', async ({ page, server }) => {
   await search(page, 'page-2500', '1 link');
   await select(page, 'page-2500').check();
-  await page.getByRole('button', { name: 'Disable' }).click();
+  await chooseForSelection(page, 'More', 'Disable');
   await row(page, 'page-2500').getByText('Disabled').waitFor();
-  await page.getByRole('button', { name: 'Enable' }).click();
+  await chooseForSelection(page, 'More', 'Enable');
   await row(page, 'page-2500').getByText('Disabled').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Delete' }).click();
   await page.getByText('1 link moved to the trash').waitFor();
@@ -430,7 +437,7 @@ browserTest('links that could not be changed are named with the reason', async (
   await search(page, 'page-270', '11 links');
   await page.getByRole('checkbox', { name: 'Select all links' }).check();
   await server.call('DELETE', 'links/page-2705');
-  await page.getByRole('button', { name: 'Disable' }).click();
+  await chooseForSelection(page, 'More', 'Disable');
   const report = page.getByRole('alert');
   await report.getByText('1 link could not be updated').waitFor();
   await report.getByText('The link is in the trash').waitFor();
@@ -442,16 +449,10 @@ browserTest('selected links are exported as CSV', async ({ page, server }) => {
   await server.add({ longUrl: 'https://example.org/sum', shortCode: 'sum', title: '=1+1, "quoted"' });
   await search(page, 'example.org/sum', '1 link');
   await select(page, 'sum').check();
-  await page.getByRole('button', { name: 'Export' }).click();
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: 'CSV' }).click(),
-  ]);
+  const [file] = await Promise.all([page.waitForEvent('download'), chooseForSelection(page, 'More', 'CSV')]);
   const [header, line] = (await readFile(await file.path(), 'utf8')).split('\r\n');
-  assert.match(header ?? '', /^\uFEFFshortCode,shortUrl,longUrl,domain,title,/);
-  const exported = await (await page.request.get('/-/api/v1/export?form=csv')).text();
-  assert.equal(header?.trim(), exported.split('\r\n')[0]?.trim(), "the same columns as the server's export");
-  assert.match(line ?? '', /^sum,http:[^,]+,https:\/\/example\.org\/sum,,"'=1\+1, ""quoted""",/);
+  assert.equal(header, '\uFEFFShort link,Title,Destination URL,Campaign,Tags,Clicks,Created');
+  assert.match(line ?? '', /^http:[^,]+\/sum,"'=1\+1, ""quoted""",https:\/\/example\.org\/sum,,,0,[\d-]+ \d\d:\d\d$/);
 });
 
 browserTest(
@@ -492,17 +493,21 @@ browserTest(
 browserTest('a reader can compare two to five links, but cannot create or change any', async ({ page, server }) => {
   await signInWith(page, server, { scopes: ['read'] });
   await search(page, 'example.org/page/299', '11 links');
-  const compare = page.getByRole('link', { name: 'Compare' });
+  const comparisons = async () => {
+    await page.locator('.bulk-actions').getByRole('button', { name: 'More' }).click();
+    await page.locator('[role=menuitem]:focus').waitFor();
+    const found = await page
+      .getByRole('menuitem', { name: 'Compare' })
+      .evaluateAll((all) => all.map((each) => each.getAttribute('href')));
+    await page.keyboard.press('Escape');
+    return found;
+  };
   await select(page, 'page-2999').check();
-  await page.getByText('1 link selected').waitFor();
-  assert.equal(await compare.count(), 0);
+  assert.deepEqual(await comparisons(), []);
   await select(page, 'page-2998').check();
-  await eventually(
-    () => compare.getAttribute('href'),
-    '#/statistics?compare=code%3Dpage-2999&compare=code%3Dpage-2998',
-  );
+  assert.deepEqual(await comparisons(), ['#/statistics?compare=code%3Dpage-2999&compare=code%3Dpage-2998']);
   await select(page, 'page-2994').click({ modifiers: ['Shift'] });
-  await compare.waitFor({ state: 'detached' });
+  assert.deepEqual(await comparisons(), []);
   const changes = page.getByRole('button', { name: /^(Shorten|Create link|Delete|Disable|Tags)$/ });
   assert.equal(await changes.and(page.locator(':not(.locked)')).count(), 0);
   await page.getByRole('button', { name: 'Actions for page-2999' }).click();
@@ -533,25 +538,6 @@ browserTest(
     await eventually(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true);
   },
   { viewport: { width: 390, height: 780 } },
-);
-
-browserTest(
-  'the domain of a new link is visible and remembered, and filters the list',
-  async ({ page, server }) => {
-    await server.call('POST', 'domains', { name: 'go.example' });
-    await page.reload();
-    await page.getByRole('combobox', { name: 'New links on' }).selectOption('go.example');
-    await page.reload();
-    await field(page).fill('example.org/elsewhere');
-    await field(page).press('Enter');
-    await page.getByRole('link', { name: /^go\.example\// }).waitFor();
-    await eventually(() => page.getByRole('combobox', { name: 'New links on' }).inputValue(), 'go.example');
-    await page.getByRole('button', { name: 'Filter', exact: true }).click();
-    await page.getByRole('combobox', { name: 'Domain' }).selectOption('go.example');
-    await count(page, '1 link').waitFor();
-    await eventuallyMatches(() => page.url(), /domain=go\.example/);
-  },
-  CLIPBOARD,
 );
 
 browserTest('without a connection the list says so, and can be tried again', async ({ page }) => {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
+import { addSection, chooseForSelection } from './support/menus.js';
 
 /**
  * @typedef {import('./support/browser.js').Page} Page
@@ -96,7 +97,7 @@ browserTest(
     await eventually(async () => (await codes(page)).length, 3);
     await page.getByLabel('Select all links in the list').check();
     await page.getByText('2 are read-only').waitFor();
-    await button(page, 'Disable').click();
+    await chooseForSelection(page, 'More', 'Disable');
     await page.getByText('1 link disabled.').waitFor();
     assert.equal(await page.getByRole('alert').count(), 0);
 
@@ -114,7 +115,7 @@ browserTest(
     await signUp(page, server, 'Eve', 'editor');
     await invite(server, 'Grace');
     await page.goto('/-/#/links?new=true&code=plan&url=https://example.org/plan');
-    await page.getByRole('dialog').getByRole('button', { name: 'Owner' }).click();
+    await addSection(page, 'Owner');
     await page.getByRole('combobox', { name: 'Owner' }).fill('grace@');
     await page.getByRole('option', { name: 'Grace' }).waitFor();
     assert.deepEqual(await axeViolations(page), []);
@@ -122,7 +123,7 @@ browserTest(
     await submit(page, 'Create link');
 
     await page.getByRole('checkbox', { name: /plan$/ }).check();
-    await button(page, 'Change owner').click();
+    await chooseForSelection(page, 'Edit', 'Change owner');
     await submit(page, 'Change owner');
     await page.getByText('Select a user or a group from the list.').waitFor();
     await pick(page, 'New owner', 'eve');

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { browserTests, eventually } from './support/browser.js';
+import { chooseForSelection } from './support/menus.js';
 
 const browserTest = browserTests({
   flags: ['-management-allow', '127.0.0.1', '-trust-proxy', '127.0.0.1', '-add', 'open'],
@@ -34,7 +35,7 @@ browserTest('anonymous links can be listed and disabled together', async ({ page
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: 'spam2' }).first().waitFor();
   await page.locator('#select-all').check();
-  await page.getByRole('button', { name: 'Disable' }).click();
+  await chooseForSelection(page, 'More', 'Disable');
   const states = async () =>
     Object.fromEntries(
       (await server.call('GET', 'links')).links.map((/** @type {Api.Link} */ link) => [link.shortCode, link.enabled]),

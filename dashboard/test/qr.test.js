@@ -125,3 +125,11 @@ browserTest("the server's logo or any image becomes the logo, and is remembered"
   await page.getByRole('radio', { name: 'No logo' }).check();
   assert.doesNotMatch(String((await download(page, 'SVG')).bytes), /<image/);
 });
+
+browserTest('only the QR code of a localhost URL has a warning', async ({ page }) => {
+  await open(page);
+  await page.getByText('Phones cannot open localhost').waitFor();
+  await page.goto('/-/#/link?code=team/menu&domain=go.example&tab=qr');
+  await page.getByRole('img', { name: /go\.example/ }).waitFor();
+  assert.equal(await page.getByText('Phones cannot open').count(), 0);
+});

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
+import { chooseForSelection } from './support/menus.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -47,9 +48,9 @@ browserTest('an edit and a bulk move ask before they take over a URL', async ({ 
   await page.getByRole('button', { name: 'Discard' }).click();
 
   await page.goto('/-/#/links?search=example.org/lunch');
-  await page.getByText('also /docs/menu').waitFor();
+  await page.getByTitle('/docs/menu').waitFor();
   await page.locator('#select-all').check();
-  await page.getByRole('button', { name: 'Move', exact: true }).click();
+  await chooseForSelection(page, 'Edit', 'Move');
   await page.getByRole('dialog').getByLabel('Domain').selectOption('shop.example');
   await page.getByRole('dialog').getByRole('button', { name: 'Move' }).click();
   await confirmation(page)

@@ -15,7 +15,7 @@ import { placeholderError } from '../fields/path-forwarding.js';
 import { redraw } from '../ui/redraw.js';
 import { route } from '../route.js';
 import { currentUser } from '../api/session.js';
-import { shortLinkText } from '../ui/short-link.js';
+import { chosenDomain } from '../fields/choices.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
@@ -41,8 +41,8 @@ const texts = t.links.dialog;
 const MAX_REPLACEMENTS = 3;
 
 /**
- * @type {{draft: Draft, user: number | undefined, start: string} | null} the input of a dialog that was closed without
- *   Cancel
+ * @type {{draft: Draft, user: number | undefined, start: string, domain: string} | null} the input of a dialog that was
+ *   closed without Cancel, and the domain for new links at that time
  */
 let unsaved = null;
 
@@ -57,12 +57,18 @@ export async function showCreateDialog(initial, original) {
   const start = JSON.stringify(initial ?? null);
   const restored =
     unsaved && unsaved.user === user && (!initial || unsaved.start === start) ? unsaved.draft : undefined;
+  if (restored && initial?.domain === undefined && unsaved?.domain !== chosenDomain()) {
+    restored.domain = chosenDomain();
+  }
   const form = new CreateForm(restored ?? new Draft(initial, original), !!restored);
   utmTemplates.refresh();
   const isCancelled = await openDialog(original ? texts.duplicateTitle : t.links.create, (close) => form.render(close));
   await form.stop();
   if (form.draft.isEdited || restored) {
-    unsaved = form.draft.isEdited && !isCancelled && !form.isComplete ? { draft: form.draft, user, start } : null;
+    unsaved =
+      form.draft.isEdited && !isCancelled && !form.isComplete
+        ? { draft: form.draft, user, start, domain: chosenDomain() }
+        : null;
   }
   if (form.created.length > 0) {
     await announce(form.created);
@@ -285,7 +291,6 @@ export class CreateForm {
             html`${texts.restored} <button type="button" class="bare link-like" @click=${() => this.#clear()}>${texts.clear}</button>`,
           )
         : nothing,
-      original ? notice(texts.copyOf(shortLinkText(original.domain, original.shortCode))) : nothing,
       original?.hasPassword ? html`<p class="notice warning">${icon('lock')}${texts.passwordNotCopied}</p>` : nothing,
       this.created.length > 0 && !this.isComplete ? notice(t.links.created(this.created.length)) : nothing,
     ];

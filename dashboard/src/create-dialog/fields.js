@@ -11,7 +11,7 @@ import { templateOffer } from '../fields/path-forwarding.js';
 import { hasFeature } from '../api/session.js';
 import { t } from '../texts.js';
 import { linesOf } from '../urls/parse.js';
-import { chooseDomain, domainSelect, hasDomainChoice } from '../fields/choices.js';
+import { domainSelect, hasDomainChoice, rememberDomain } from '../fields/choices.js';
 import { failureList } from './creation.js';
 import { readableHost } from '../urls/international.js';
 
@@ -123,7 +123,7 @@ function shortLink(/** @type {Form} */ form) {
   const { domain, shortCode, isBatch, hasRandomCode } = form.draft;
   const { error = form.errors['shortCode'], suggestion, warning, isAvailable } = form.codeCheck.verdict ?? {};
   const choose = (/** @type {string} */ name) => {
-    chooseDomain(name);
+    rememberDomain(name);
     form.set('domain', name);
   };
   const fix = suggestion
@@ -131,7 +131,7 @@ function shortLink(/** @type {Form} */ form) {
     : nothing;
   const selectRandomCode = (/** @type {Event} */ event) =>
     hasRandomCode && /** @type {HTMLInputElement} */ (event.target).select();
-  const help = isBatch ? texts.codesGenerated : hasRandomCode ? texts.codeIsRandom : texts.codeHint;
+  const help = isBatch ? texts.codesGenerated : shortCode ? '' : texts.codeHint;
   return field(
     'shortCode',
     html`<div class="domain-and-code">

@@ -5,12 +5,13 @@ import { BASE_PATH } from '../base-path.js';
 import { defaultHost } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
+import { menu } from '../ui/menu.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
 import { STATUSES } from '../fields/link-fields.js';
 import { isUnfinished } from '../fields/rules-draft.js';
-import { addAbTest, finalUrlHint, isFull, rulesEditor } from '../fields/rules.js';
+import { finalUrlHint, rulesEditor } from '../fields/rules.js';
 import { socialPreview } from '../fields/social-preview.js';
 import { usesOwners } from '../api/ownership.js';
 import { forwardingText, pathForwarding } from '../fields/path-forwarding.js';
@@ -47,16 +48,13 @@ const SECTIONS = {
       finalUrl(form),
     ],
   },
-  rules: { icon: 'rules', fields: ['rules'], hasValues: ({ rules }) => rules.rows.length > 0, render: redirectRules },
   schedule: { icon: 'clock', fields: ['validUntil', 'validSince', 'maxVisits', 'expiredUrl'], render: schedule },
   access: {
     icon: 'lock',
     fields: ['password', 'private'],
-    render: (form) => [
-      input(form, 'password', { type: 'password', help: texts.passwordHint }),
-      checkbox(form, 'private'),
-    ],
+    render: (form) => [input(form, 'password', { type: 'password', help: '' }), checkbox(form, 'private')],
   },
+  rules: { icon: 'rules', fields: ['rules'], hasValues: ({ rules }) => rules.rows.length > 0, render: redirectRules },
   owner: { icon: 'user', fields: ['owner'], render: owner },
   paths: {
     icon: 'path',
@@ -72,6 +70,9 @@ const SECTIONS = {
     render: advanced,
   },
 };
+
+/** The sections that always have a button. The others are in a menu until they are open. */
+const COMMON = ['utm', 'schedule', 'access', 'rules'];
 
 /** The fields that can show an error, in the order of the form. */
 export const FIELD_NAMES = [
@@ -96,6 +97,9 @@ function toggle(/** @type {Form} */ form, /** @type {Name} */ name) {
   remembered[change](name);
   localStorage.setItem(STORED, [...remembered].join(','));
   form.openSections[change](name);
+  if (!COMMON.includes(name)) {
+    focusOn('[popovertarget=more-sections]');
+  }
   // The next render reopens a section that has values. It then gets the focus like one that was just opened.
   focusOn(`#new-section-${name} :is(input, select, textarea, .add-rules > button, .qr-draft)`);
 }
@@ -103,11 +107,6 @@ function toggle(/** @type {Form} */ form, /** @type {Name} */ name) {
 const button = (/** @type {Form} */ form, /** @type {Name} */ name) => html`<button type="button" class="quiet"
   aria-expanded=${form.openSections.has(name)} title=${isNeeded(form, name) ? t.link.create.staysOpen : nothing}
   @click=${() => toggle(form, name)}>${icon(SECTIONS[name].icon)}${t.link.create.sections[name]}</button>`;
-
-const abTestButton = (
-  /** @type {Form} */ { draft },
-) => html`<button type="button" class="quiet" ?disabled=${isFull(draft.rules)}
-  @click=${() => addAbTest(draft.rules)}>${icon('shuffle')}${t.rules.abTest}</button>`;
 
 const section = (
   /** @type {Form} */ form,
@@ -123,9 +122,20 @@ export function sections(/** @type {Form} */ form) {
   // A section that opens for its values stays open, so that it does not disappear while the user clears a field.
   names.filter((name) => isNeeded(form, name)).forEach((name) => openSections.add(name));
   const hasHiddenDefault = draft.extraPath !== 'none' && !openSections.has('paths');
+  const others = names.filter((name) => !COMMON.includes(name) && !openSections.has(name));
+  const more = menu(
+    { id: 'more-sections', label: t.links.more, content: [t.links.more, icon('expand')], classes: 'quiet' },
+    () =>
+      others.map((name) => ({
+        label: t.link.create.sections[name],
+        icon: SECTIONS[name].icon,
+        run: () => toggle(form, name),
+      })),
+  );
   return html`<div>
       <div class="create-sections" role="group" aria-label=${t.link.create.more}>
-        ${names.map((name) => [button(form, name), name === 'rules' ? abTestButton(form) : nothing])}
+        ${names.map((name) => (others.includes(name) ? nothing : button(form, name)))}
+        ${others.length > 0 ? more : nothing}
       </div>
       ${hasHiddenDefault ? hint(t.common.labelled(t.fields.extraPath.label, forwardingText(draft))) : nothing}
     </div>
@@ -160,7 +170,7 @@ function redirectRules(/** @type {Form} */ form) {
 
 function schedule(/** @type {Form} */ form) {
   return html`<div class="field-grid">
-      ${input(form, 'validUntil', { type: 'datetime-local', help: texts.expiryHint })}
+      ${input(form, 'validUntil', { type: 'datetime-local' })}
       ${input(form, 'validSince', { type: 'datetime-local' })}
     </div>
     ${input(form, 'maxVisits', { type: 'number' })}

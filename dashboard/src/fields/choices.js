@@ -5,11 +5,17 @@ import { allApiKeys } from '../api/api-keys.js';
 import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { checkForUsers } from '../api/ownership.js';
+import { get } from '../api/client.js';
+import { findTakeovers } from '../api/takeovers.js';
 import { redraw } from '../ui/redraw.js';
+import { route } from '../route.js';
 import { may, currentUser } from '../api/session.js';
 import { readableHost } from '../urls/international.js';
 
 const CHOSEN_DOMAIN = 'goto-domain';
+
+/** @type {string[]} the domain of the dashboard's host, for an API key that may not list the domains */
+let hostDomains = [];
 
 /** A limit keeps the name of a deleted domain. */
 const exists = (/** @type {string} */ name) => allDomains.value?.some((domain) => domain.name === name) ?? true;
@@ -18,27 +24,34 @@ const exists = (/** @type {string} */ name) => allDomains.value?.some((domain) =
 export const ownDomains = () =>
   currentUser()
     ?.domains?.filter(exists)
-    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ?? ['', ...domainNames()];
+    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ?? ['', ...domainNames(), ...hostDomains];
 
 /** Returns whether new links can have another domain than the default one. */
 export const hasDomainChoice = () => ownDomains().some((name) => name !== '');
 
-/** Returns the domain for new links: the one that the user chose last, if it is still available. */
+/**
+ * Returns the domain for new links, which is the one that the list shows. Without one, it is the user's last choice or
+ * the domain of the dashboard's host. The host comes first unless it is known to be public.
+ */
 export function chosenDomain() {
   const names = ownDomains();
-  const stored = localStorage.getItem(CHOSEN_DOMAIN);
-  return names.find((name) => name === stored) ?? names[0] ?? '';
+  const { hostname } = location;
+  const here = [hostname, hostname.replace(/^www\./, '')].find((name) => names.includes(name)) ?? '';
+  const isPublic = allDomains.value?.some((domain) => domain.name === (here || DEFAULT_DOMAIN) && !domain.private);
+  const wanted = [route().query.get('domain'), !isPublic && here, localStorage.getItem(CHOSEN_DOMAIN), here];
+  const own = wanted.flatMap((each) => names.filter((name) => name === (each === DEFAULT_DOMAIN ? '' : each)));
+  return own[0] ?? names[0] ?? '';
 }
 
-export function chooseDomain(/** @type {string} */ name) {
-  localStorage.setItem(CHOSEN_DOMAIN, name);
-  redraw();
-}
+export const rememberDomain = (/** @type {string} */ name) => localStorage.setItem(CHOSEN_DOMAIN, name);
 
-/** Waits for the domains to load. Until then, {@link chosenDomain} cannot return the user's last choice. */
+/** Waits for the domains, and throws if they cannot be loaded. A new link could otherwise get the wrong one. */
 export async function whenDomainsLoaded() {
-  if (may('read') && !allDomains.value) {
-    await allDomains.load();
+  if (may('read')) {
+    allDomains.value ??= (await get('domains')).domains;
+  } else if (may('create') && readableHost(location.host) !== defaultHost()) {
+    const body = { longUrl: 'https://example.com/', domain: location.hostname, tags: currentUser()?.tags };
+    hostDomains = (await findTakeovers('POST', 'links', { body })) ? [body.domain] : hostDomains;
   }
 }
 
@@ -66,6 +79,8 @@ export function loadChoices() {
   checkForUsers();
   if (may('read')) {
     allDomains.refresh();
+  } else {
+    void whenDomainsLoaded().then(redraw);
   }
   if (may('admin')) {
     allApiKeys.refresh();

@@ -1,4 +1,4 @@
-// The table of link fields. The edit form, the draft, the history and the CSV export are derived from it. To add a
+// The table of link fields. The edit form, the draft and the history are derived from it. To add a
 // field, add a row here, and its texts in texts/en/fields.js.
 
 import { t } from '../texts.js';
@@ -27,7 +27,6 @@ import { t } from '../texts.js';
 /** The HTTP status codes that a link can redirect with. */
 export const STATUSES = /** @type {const} */ ([301, 302, 303, 307, 308]);
 
-/** The link fields, in the order of the CSV columns. */
 const ROWS = /** @type {const} */ ({
   shortCode: { control: 'code', slot: 'code' },
   redirectOldCode: { writeOnly: true },

@@ -2,13 +2,12 @@
 
 import { confirm } from '../ui/dialogs.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { mayChange } from '../api/ownership.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
-import { markStale } from '../api/stale.js';
+import { may } from '../api/session.js';
 import { t } from '../texts.js';
-import { toast } from '../ui/toasts.js';
+import { toast, toastError } from '../ui/toasts.js';
 import { changeLinks, restoreLinks, sendEach } from './changes.js';
-import { pages, removeLinks, replaceLinks } from './pages.js';
+import { reloadPages, removeLinks } from './pages.js';
 import { removeFromResult } from './result.js';
 import { deselect } from './selection.js';
 
@@ -24,7 +23,8 @@ export let progress = null;
 let failed = [];
 
 /**
- * Runs an action, shows its progress, and reports the links that failed.
+ * Runs an action, shows its progress, and reports the links that failed. The list is then reloaded, because only the
+ * server knows which links still match its filters.
  *
  * @param {Link[]} links
  * @param {(progress: import('./changes.js').Progress) => Promise<import('./changes.js').Outcome>} work
@@ -45,7 +45,12 @@ export async function run(links, work) {
   } else {
     failed = outcome.failed;
   }
-  afterDrawing(keepFocus);
+  afterDrawing(() => {
+    keepFocus();
+    if (outcome.done.length > 0 && may('read')) {
+      reloadPages().then(() => afterDrawing(keepFocus), toastError);
+    }
+  });
   return outcome.done;
 }
 
@@ -58,84 +63,13 @@ export function keepFocus() {
   }
 }
 
-/**
- * Updates links and offers to undo the update, unless the user has given them away.
- *
- * @param {Link[]} links
- * @param {(link: Link) => Partial<Link>} change
- * @param {(count: number) => string} message
- */
-export async function edit(links, change, message) {
-  const done = await run(links, (notify) => changeLinks(links, change, notify));
-  const updated = done.map((link) => withState({ ...link, ...change(link) }));
-  replaceLinks(updated);
-  if (done.length > 0) {
-    toast(message(done.length), updated.every(mayChange) ? { undo: () => undo(done, change) } : {});
-  }
-}
-
-export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ enabled) =>
-  edit(links, () => ({ enabled }), enabled ? t.links.enabled : t.links.disabled);
-
-/** Archives or unarchives links. They leave the list if they no longer match its filter. */
-export async function setArchived(/** @type {Link[]} */ links, /** @type {boolean} */ archived) {
-  const message = archived ? t.links.archivedCount : t.links.unarchivedCount;
-  if (pages.query.get('archived') !== String(!archived)) {
-    return edit(links, () => ({ archived }), message);
-  }
-  const send = (/** @type {Link[]} */ chosen, /** @type {boolean} */ value) =>
-    run(chosen, (notify) => changeLinks(chosen, () => ({ archived: value }), notify));
-  const done = await send(links, archived);
-  const { query } = pages;
-  const putBack = removeLinks(done);
-  deselect(done);
-  if (done.length > 0) {
-    toast(message(done.length), {
-      async undo() {
-        const back = await send(done, !archived);
-        // The user may have opened another list in the meantime.
-        if (pages.query === query) {
-          putBack(back);
-        } else {
-          markStale();
-        }
-      },
-    });
-  }
-}
-
-export const setOwner = (/** @type {Link[]} */ links, /** @type {import('../api/ownership.js').Owned} */ owner) =>
-  edit(links, () => owner, t.links.ownerChanged);
-
-/** @param {Link[]} before @param {(link: Link) => Partial<Link>} change */
-async function undo(before, change) {
-  const old = (/** @type {Link} */ link) =>
-    Object.fromEntries(Object.keys(change(link)).map((name) => [name, link[/** @type {keyof Link} */ (name)]]));
-  replaceLinks(await run(before, (notify) => changeLinks(before, old, notify)));
-}
-
-/** Predicts the state after a bulk edit, whose response has none. It checks in the same order as the server. */
-function withState(/** @type {Link} */ link) {
-  const now = new Date().toISOString();
-  /** @type {[Link['state'], boolean][]} */
-  const obstacles = [
-    ['disabled', !link.enabled],
-    ['expired', !!link.validUntil && link.validUntil <= now],
-    ['used-up', link.maxVisits !== null && (link.visitsCounted ?? Infinity) >= link.maxVisits],
-    ['scheduled', !!link.validSince && link.validSince > now],
-  ];
-  return { ...link, state: obstacles.find(([, holds]) => holds)?.[0] ?? /** @type {const} */ ('active') };
-}
-
 export async function trash(/** @type {Link[]} */ links) {
   const done = await run(links, (notify) => changeLinks(links, () => ({ remove: 'bin' }), notify));
-  const putBack = removeLinks(done);
+  removeLinks(done);
   removeFromResult(done);
   deselect(done);
   if (done.length > 0) {
-    toast(t.links.trashed(done.length), {
-      undo: async () => putBack(await run(done, (notify) => restoreLinks(done, notify))),
-    });
+    toast(t.links.trashed(done.length), { undo: () => run(done, (notify) => restoreLinks(done, notify)) });
   }
 }
 
@@ -153,9 +87,8 @@ export async function dismissMarks(/** @type {Link[]} */ links) {
   const send = (/** @type {Link[]} */ chosen, /** @type {'POST' | 'DELETE'} */ method) =>
     run(chosen, (notify) => sendEach(chosen, method, '/broken/dismissal', notify));
   const done = await send(links, 'POST');
-  replaceLinks(done.map(({ broken, ...link }) => ({ ...link, ...(broken && { dismissedFailure: broken }) })));
   if (done.length > 0) {
-    toast(t.links.dismissed(done.length), { undo: async () => replaceLinks(await send(done, 'DELETE')) });
+    toast(t.links.dismissed(done.length), { undo: () => send(done, 'DELETE') });
   }
 }
 

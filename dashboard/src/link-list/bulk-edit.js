@@ -1,21 +1,28 @@
-// Gives the selected links other tags, a new destination or an expiration, for example to end a campaign.
+// The edits that the row menu and the selection bar offer. They load on demand.
 
-import { fromLocal, toLocal } from '../ui/format.js';
+import { toLocal } from '../ui/format.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { isTarget } from '../fields/conditions.js';
 import { placeholderError } from '../fields/path-forwarding.js';
 import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
-import { markStale } from '../api/stale.js';
 import { t } from '../texts.js';
 import { unwrap } from '../urls/parse.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
-import { edit } from './actions.js';
-import { editCurrent } from './edit-current.js';
+import { edit } from './edit-current.js';
 import { rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
+
+export { showChangeOwner } from '../owners/dialogs.js';
+export { showMove } from './move.js';
 
 /** @typedef {Api.Link} Link */
 
 const texts = t.link.bulk;
+
+export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ enabled) =>
+  edit(links, () => ({ enabled }), enabled ? t.links.enabled : t.links.disabled);
+
+export const setArchived = (/** @type {Link[]} */ links, /** @type {boolean} */ archived) =>
+  edit(links, () => ({ archived }), archived ? t.links.archivedCount : t.links.unarchivedCount);
 
 /** Returns a URL with those UTM parameters of the previous destination that it lacks. */
 const withUtmOf = (/** @type {string} */ previous, /** @type {string} */ url) =>
@@ -59,7 +66,7 @@ export function editTags(/** @type {Link[]} */ links, /** @type {string[]} */ na
     const [added, removed] = [without(after, before.tags), without(before.tags, after)];
     return { tags: [...without(current.tags, added), ...without(removed, current.tags)] };
   };
-  return editCurrent(links, change, revert, isRemoval ? t.links.untagged : t.links.tagged);
+  return edit(links, change, isRemoval ? t.links.untagged : t.links.tagged, revert);
 }
 
 export async function changeDestination(/** @type {Link[]} */ links) {
@@ -78,24 +85,18 @@ export async function changeDestination(/** @type {Link[]} */ links) {
         throw new InvalidField('longUrl', error);
       }
       return (/** @type {Link} */ link) => {
-        const longUrl = data.has('keepsUtm') ? withUtmOf(link.longUrl, url) : url;
+        const typed = data.has('keepsUtm') ? withUtmOf(link.longUrl, url) : url;
+        const isSame = [typed, `https://${typed}`].some((to) => URL.canParse(to) && new URL(to).href === link.longUrl);
+        const longUrl = isSame ? link.longUrl : typed;
         return data.has('removesRules') && hasOtherTargets(link)
           ? { longUrl, rules: [], template: null }
           : { longUrl, ...rewriteUrls(link, (other) => urlAfterEdit(other, link, { ...link, longUrl })) };
       };
     },
   });
-  if (!change) {
-    return;
+  if (change) {
+    await edit(links, change, texts.destinationChanged, (now, before) => reverse(now, before, change(before)));
   }
-  await editCurrent(
-    links,
-    change,
-    (current, before) => reverse(current, before, change(before)),
-    texts.destinationChanged,
-  );
-  // The server normalizes the URL, and resets the marks of broken links.
-  markStale();
 }
 
 export async function setExpiry(/** @type {Link[]} */ links) {
@@ -109,7 +110,9 @@ export async function setExpiry(/** @type {Link[]} */ links) {
         value: now,
         hint: texts.expiryHint,
       }),
-    send: async (data) => ({ validUntil: fromLocal(textOf(data, 'validUntil')) || null }),
+    send: async (data) => ({
+      validUntil: data.get('validUntil') ? new Date(textOf(data, 'validUntil')).toISOString() : null,
+    }),
   });
   if (change) {
     await edit(links, () => change, texts.expiryChanged);

@@ -1,11 +1,10 @@
-// The bar of actions for the selected links: compare, tag, edit, change the owner, move, dismiss, disable, enable,
-// archive, delete, restore and export.
+// The bar of actions for the selected links.
 
 import { number } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { menu } from '../ui/menu.js';
+import { menu, SEPARATOR } from '../ui/menu.js';
 import { mayChange, usesOwners } from '../api/ownership.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { link as linkTo } from '../route.js';
@@ -13,19 +12,9 @@ import { hasFeature, may } from '../api/session.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import {
-  deletePermanently,
-  dismissMarks,
-  keepFocus,
-  progress,
-  restore,
-  setArchived,
-  setEnabled,
-  trash,
-} from './actions.js';
+import { deletePermanently, dismissMarks, keepFocus, progress, restore, trash } from './actions.js';
 import { ownDomains } from '../fields/choices.js';
 import { loadAll, pages } from './pages.js';
-import { changeOwner } from './people.js';
 import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
 import { changeLimit, lockedButton } from '../ui/limits.js';
 
@@ -39,13 +28,11 @@ const tagInput = tagField('bulk-tags', { hasAutofocus: true });
 /** @type {string[]} the tags to add or remove */
 let tags = [];
 
-/** Whether the export menu also lists the formats for scripts. */
-let hasAllFormats = false;
-
-function showAllFormats() {
-  hasAllFormats = true;
-  redraw();
-}
+/** Loads the edits and runs one. */
+export const withEdits = (/** @type {(edits: typeof import('./bulk-edit.js')) => unknown} */ run) =>
+  lazy(() => import('./bulk-edit.js'))
+    .then(run)
+    .catch(toastError);
 
 const labelled = (/** @type {IconName} */ picture, /** @type {string} */ text) =>
   html`${icon(picture)}<span>${text}</span>`;
@@ -68,29 +55,38 @@ export function bulkBar() {
   }</span>
       ${isAll ? html`<button type="button" class="bare link-like" @click=${selectRest}>${t.links.selectRest}</button>` : nothing}</span>
     <div class="bulk-actions">
-      ${
-        hasFeature('clicks') && links.length > 1 && links.length <= MAX_COMPARED
-          ? html`<a class="button quiet" href=${comparisonOf(links)} title=${t.links.compare}>${labelled('compare', t.links.compare)}</a>`
-          : nothing
-      }
       ${own.length > 0 ? changeButtons(own) : lockedButtons(links)}
-      ${menu(
-        { id: 'export-menu', label: t.links.export, content: labelled('download', t.links.export), classes: 'quiet' },
-        () => [
-          { label: t.links.exportCsv, run: () => download('saveCsv', links) },
-          hasAllFormats
-            ? {
-                label: t.links.exportLines,
-                run: () => download('saveLines', links),
-              }
-            : { label: t.links.moreFormats, staysOpen: true, run: showAllFormats },
-        ],
-      )}
+      ${moreMenu(links, own)}
       <button type="button" class="bare icon-only" aria-label=${t.links.clearSelection} @click=${() => {
         clearSelection();
         afterDrawing(keepFocus);
       }}>${icon('close')}</button>
     </div>`;
+}
+
+/** @param {Link[]} links @param {Link[]} own those that the user may change */
+function moreMenu(links, own) {
+  const content = labelled('more', t.links.more);
+  return menu({ id: 'bulk-menu', label: t.links.more, content, classes: 'quiet' }, () => {
+    const limit = own.length > 0 ? '' : (links.map(changeLimit)[0] ?? '');
+    const enables = !(limit ? links : own).some((link) => link.enabled);
+    const isLive = links.some((link) => link.state !== 'binned');
+    const broken = own.filter((link) => link.broken);
+    const canCompare = hasFeature('clicks') && links.length > 1 && links.length <= MAX_COMPARED;
+    return [
+      canCompare && { label: t.links.compare, icon: 'compare', href: comparisonOf(links) },
+      isLive && {
+        label: enables ? t.links.enable : t.links.disable,
+        icon: enables ? 'check' : 'off',
+        run: () => withEdits((edits) => edits.setEnabled(own, enables)),
+        limit,
+      },
+      broken.length > 0 && { label: t.links.dismiss, icon: 'broken', run: () => dismissMarks(broken) },
+      isLive && SEPARATOR,
+      { label: t.links.exportCsv, icon: 'download', run: () => download('saveCsv', links) },
+      { label: t.links.exportLines, icon: 'download', run: () => download('saveLines', links) },
+    ];
+  });
 }
 
 const download = (/** @type {'saveCsv' | 'saveLines'} */ format, /** @type {Link[]} */ links) =>
@@ -114,7 +110,7 @@ function lockedButtons(/** @type {Link[]} */ links) {
   const limit = links.map(changeLimit)[0] ?? '';
   const labels = links.every((link) => link.state === 'binned')
     ? [t.common.restore, t.links.deletePermanently]
-    : [t.links.tags, t.common.edit, t.links.disable, t.links.archive, t.common.delete];
+    : [t.links.tags, t.common.edit, t.links.archive, t.common.delete];
   return labels.map((label) => lockedButton(limit, label));
 }
 
@@ -124,23 +120,13 @@ const changeButtons = (/** @type {Link[]} */ links) =>
         ${button('bin', t.links.deletePermanently, () => deletePermanently(links))}`
     : html`${tagMenu()}
         ${editMenu(links.filter((link) => !link.movedTo))}
-        ${usesOwners() ? button('user', t.links.changeOwner, () => changeOwner(links)) : nothing}
-        ${moveButton(links.filter((link) => !link.movedTo))}
-        ${dismissButton(links.filter((link) => link.broken))}
-        ${
-          links.some((link) => link.enabled)
-            ? button('off', t.links.disable, () => setEnabled(links, false))
-            : button('check', t.links.enable, () => setEnabled(links, true))
-        }
         ${archiveButton(links.filter((link) => !link.movedTo))}
         ${button('bin', t.common.delete, () => trash(links))}`;
 
 /** Aliases and previous codes are left out, because they have the settings of their links. */
 function editMenu(/** @type {Link[]} */ links) {
-  const open = (/** @type {'changeDestination' | 'setExpiry'} */ dialog) => () =>
-    lazy(() => import('./bulk-edit.js'))
-      .then((dialogs) => dialogs[dialog](links))
-      .catch(toastError);
+  const open = (/** @type {'changeDestination' | 'setExpiry' | 'showMove' | 'showChangeOwner'} */ dialog) => () =>
+    withEdits((edits) => edits[dialog](links));
   return links.length === 0
     ? nothing
     : menu(
@@ -148,6 +134,12 @@ function editMenu(/** @type {Link[]} */ links) {
         () => [
           { label: t.links.changeDestination, icon: 'destination', run: open('changeDestination') },
           { label: t.links.setExpiry, icon: 'clock', run: open('setExpiry') },
+          ownDomains().length > 1 && {
+            label: t.links.changeDomain,
+            icon: 'globe',
+            run: open('showMove'),
+          },
+          usesOwners() && { label: t.links.changeOwner, icon: 'user', run: open('showChangeOwner') },
         ],
       );
 }
@@ -155,24 +147,12 @@ function editMenu(/** @type {Link[]} */ links) {
 /** Offers to unarchive the links if all of them are archived. */
 function archiveButton(/** @type {Link[]} */ links) {
   const archives = links.some((link) => !link.archived);
-  const changing = links.filter((link) => link.archived !== archives);
   return links.length > 0
-    ? button('archive', archives ? t.links.archive : t.links.unarchive, () => setArchived(changing, archives))
-    : nothing;
-}
-
-const dismissButton = (/** @type {Link[]} */ links) =>
-  links.length > 0 ? button('broken', t.links.dismiss, () => dismissMarks(links)) : nothing;
-
-/** Aliases and previous codes are left out, because they follow their links. */
-const moveButton = (/** @type {Link[]} */ links) =>
-  links.length > 0 && ownDomains().length > 1
-    ? button('globe', t.links.move, () =>
-        lazy(() => import('./move.js'))
-          .then(({ showMove }) => showMove(links))
-          .catch(toastError),
+    ? button('archive', archives ? t.links.archive : t.links.unarchive, () =>
+        withEdits((edits) => edits.setArchived(links, archives)),
       )
     : nothing;
+}
 
 const tagMenu =
   () => html`<button type="button" class="quiet" popovertarget="tag-menu">${labelled('tag', t.links.tags)}</button>
@@ -201,9 +181,7 @@ async function changeTags(/** @type {SubmitEvent} */ event) {
   tags = [];
   if (names.length > 0) {
     const links = selectedLinks().filter(mayChange);
-    const isDone = await lazy(() => import('./bulk-edit.js'))
-      .then(({ editTags }) => editTags(links, names, isRemoval))
-      .catch(toastError);
+    const isDone = await withEdits(({ editTags }) => editTags(links, names, isRemoval));
     if (!isDone) {
       tags = names;
       redraw();

@@ -63,13 +63,7 @@ export const changeLinks = (links, rowOf, progress) =>
     links,
     BATCH_SIZE,
     async (batch) => {
-      // A change of owner includes the name for the list, but the API does not accept that field.
-      const rows = batch.map((link) => ({
-        shortCode: link.shortCode,
-        domain: link.domain,
-        ...rowOf(link),
-        ownerName: undefined,
-      }));
+      const rows = batch.map((link) => ({ shortCode: link.shortCode, domain: link.domain, ...rowOf(link) }));
       const results = await sendChanges(rows);
       return results.map(({ status, problem }) => (status < 300 ? null : explain(new Problem(status, problem ?? {}))));
     },

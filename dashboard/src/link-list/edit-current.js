@@ -1,12 +1,14 @@
-// Bulk edits that depend on a link's values, such as its tags or rules. The API replaces such a field as a whole, and the
-// list's rows may be outdated. The edit and its Undo therefore read the links again, to keep other users' changes.
+// Edits listed links. The rows may be outdated, so an edit reads the links again. That keeps other users'
+// changes to a field such as the tags, and tells which links the edit changes.
 
 import { get, path } from '../api/client.js';
 import { getInZone } from '../api/zone.js';
+import { inverseOf } from '../api/changes.js';
+import { mayChange } from '../api/ownership.js';
 import { toast } from '../ui/toasts.js';
 import { run } from './actions.js';
 import { changeLinks, requestEach } from './changes.js';
-import { keyOf, pages, replaceLinks } from './pages.js';
+import { keyOf, pages } from './pages.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -52,10 +54,10 @@ async function readCurrent(/** @type {Link[]} */ links) {
  * @param {(current: Link, given: Link) => Partial<Link>} change
  * @returns {Promise<Link[]>} the changed links, as they were just before the change
  */
-async function changeCurrent(links, change) {
+function changeCurrent(links, change) {
   /** @type {Map<Link, Partial<Link>>} */
   const changes = new Map();
-  const done = await run(links, async (notify) => {
+  return run(links, async (notify) => {
     const { current, unread } = await readCurrent(links);
     for (const given of links) {
       const link = current.get(keyOf(given));
@@ -66,27 +68,28 @@ async function changeCurrent(links, change) {
     const outcome = await changeLinks([...changes.keys()], (link) => changes.get(link) ?? {}, notify);
     return { done: outcome.done, failed: [...unread, ...outcome.failed] };
   });
-  // The rows keep their other values, because only they have the daily click counts.
-  const saved = new Map(done.map((link) => [keyOf(link), changes.get(link)]));
-  replaceLinks(
-    pages.links.filter((link) => saved.has(keyOf(link))).map((link) => ({ ...link, ...saved.get(keyOf(link)) })),
-  );
-  return done;
 }
 
 /**
- * Edits links according to their current values, and offers to undo the edit.
+ * Edits links and offers to undo the edit, unless the user has given them away.
  *
  * @param {Link[]} links
  * @param {(current: Link) => Partial<Link>} change
- * @param {(current: Link, before: Link) => Partial<Link>} revert returns the changes that undo the edit of a link
  * @param {(count: number) => string} message
+ * @param {(current: Link, before: Link) => Partial<Link>} [revert] undoes the edit of a link. By default, the
+ *   edited fields get their previous values.
  * @returns {Promise<boolean>} whether any link was saved
  */
-export async function editCurrent(links, change, revert, message) {
+export async function edit(links, change, message, revert) {
   const done = await changeCurrent(links, change);
+  const edited = (/** @type {Link} */ link) => ({ ...link, ...change(link) });
+  const changed = done.filter((link) => JSON.stringify(edited(link)) !== JSON.stringify(link));
+  const canUndo = changed.length > 0 && changed.map(edited).every(mayChange);
+  const restore = (/** @type {Link} */ link) => inverseOf(link, change(link));
+  const undo = () =>
+    revert ? changeCurrent(changed, revert) : run(changed, (notify) => changeLinks(changed, restore, notify));
   if (done.length > 0) {
-    toast(message(done.length), { undo: () => changeCurrent(done, revert) });
+    toast(message(changed.length), canUndo ? { undo } : {});
   }
   return done.length > 0;
 }

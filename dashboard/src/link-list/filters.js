@@ -5,96 +5,59 @@ import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { live } from '../lib/directives/live.js';
-import { currentUser, hasFeature } from '../api/session.js';
-import { tagField } from '../fields/tag-field.js';
+import { lazy } from '../lazy.js';
+import { hasFeature } from '../api/session.js';
+import { placePopovers } from '../ui/popover.js';
+import { afterDrawing } from '../ui/redraw.js';
+import { loading } from '../ui/states.js';
+import { filterSelect } from './filter-select.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { defaultHost, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
-import { otherPeople, ownDomains } from '../fields/choices.js';
+import { defaultHost, DEFAULT_DOMAIN } from '../api/domains.js';
+import { ownDomains, rememberDomain } from '../fields/choices.js';
 import { pages } from './pages.js';
-import {
-  authorText,
-  filteredOwner,
-  handOver,
-  hasMyLinksButton,
-  loadPickers,
-  mayHandOver,
-  ownerText,
-  pickers,
-} from './people.js';
-import { DEFAULT_ORDER, without, withTags } from './query.js';
+import { authorText, filteredOwner, handOver, hasMyLinksButton, mayHandOver, ownerText } from './people.js';
+import { DEFAULT_ORDER, without } from './query.js';
 import { readableHost } from '../urls/international.js';
 import { listOf } from '../ui/format.js';
 
-const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up', 'binned']);
-const ORDERS = /** @type {const} */ (['created', 'newest', 'oldest', 'clicks']);
-
-const tagInput = tagField('filter-tag', { isFilter: true });
-
-/**
- * Renders a select element that sets a URL parameter.
- *
- * @param {string} name the parameter name
- * @param {string} label
- * @param {string[][]} choices values and their names; '' is the default
- * @param {string} [chosen]
- */
-const select = (name, label, choices, chosen = route().query.get(name) ?? '') => html`<div class="field">
-  <label for="filter-${name}">${label}</label>
-  <select id="filter-${name}"
-    @change=${(/** @type {Event} */ event) => change({ [name]: /** @type {HTMLSelectElement} */ (event.target).value })}>
-    ${choices.map(([value, text]) => html`<option value=${value} .selected=${live(value === chosen)}>${text}</option>`)}
-    ${choices.some(([value]) => value === chosen) ? nothing : html`<option value=${chosen} .selected=${true}>${chosen}</option>`}
-  </select>
-</div>`;
-
-export function orderField() {
-  const wanted = route().query.get('order') ?? DEFAULT_ORDER;
-  const hasFallenBack = wanted === 'created' && !pages.isLoading && pages.query.get('order') === 'newest';
-  const orders = ORDERS.filter((order) => !(order === 'created' && hasFallenBack));
-  const valueOf = (/** @type {string} */ order) => (order === DEFAULT_ORDER ? '' : order);
-  const choices = orders.map((order) => [valueOf(order), t.links.orders[order]]);
-  return html`<div class="order">${select('order', t.links.order, choices, valueOf(hasFallenBack ? 'newest' : wanted))}</div>`;
+/** Renders the selector of the domain that the list shows and that receives new links. */
+export function domainField() {
+  const choices = ownDomains().map((name) => [name || DEFAULT_DOMAIN, readableHost(name || defaultHost())]);
+  const chosen = route().query.get('domain') ?? '';
+  const choose = (/** @type {string} */ domain) => {
+    if (domain) {
+      rememberDomain(domain);
+    }
+    change({ domain });
+  };
+  return choices.length > 1 || chosen
+    ? filterSelect('domain', [['', t.links.allDomains], ...choices], chosen, choose)
+    : nothing;
 }
 
-const people = () => [
-  ...(currentUser() ? [[String(currentUser()?.number), t.links.me]] : []),
-  ...otherPeople().map(({ number, name }) => [String(number), name]),
-];
+/** The order of arrival is listed only while it is in use: after an import, or if the server cannot sort by date. */
+export function orderField() {
+  const isByArrival = pages.query.get('order') === 'newest';
+  const chosen = route().query.get('order') ?? (isByArrival ? 'newest' : DEFAULT_ORDER);
+  const choices = Object.entries(t.links.sortOrders).filter(([order]) => order !== 'newest' || order === chosen);
+  return html`<div class="order">${filterSelect('order', choices, chosen, (order) => change({ order }))}</div>`;
+}
+
+/** @type {() => unknown} */
+let fields = () => nothing;
+
+async function loadFields() {
+  fields = loading;
+  const { anonymousLinks, filterFields } = await lazy(() => import('./filter-fields.js'));
+  fields = filterFields;
+  anonymousLinks.refresh();
+  afterDrawing(placePopovers);
+}
 
 export const filterMenu = () => html`<button type="button" id="filter-button" class="quiet" popovertarget="filters"
-    >${icon('filter')}<span>${t.links.filter}</span></button>
-  <div id="filters" class="popover" popover aria-label=${t.links.filter} role="group" @beforetoggle=${() => loadPickers().catch(toastError)}>
-    <div class="field">
-      <label for="filter-tag">${t.links.tags}</label>
-      ${tagInput(route().query.getAll('tag'), (tags) => go(withTags(tags)))}
-    </div>
-    ${pickers?.ownerFilter(t.fields.owner.label)}
-    ${select('state', t.links.state, [['', t.links.allStates], ...STATES.map((state) => [state, t.links.states[state]])])}
-    ${
-      domainNames().length > 0
-        ? select('domain', t.links.domain, [
-            ['', t.links.allDomains],
-            ...ownDomains().map((name) => (name ? [name, readableHost(name)] : [DEFAULT_DOMAIN, defaultHost()])),
-          ])
-        : nothing
-    }
-    ${pickers?.authorFilter(t.links.author) ?? select('author', t.links.author, [['', t.links.anyone], ...people()])}
-    ${select('archived', t.links.archivedLinks, [
-      ['', t.links.archivedByDefault],
-      ['true', t.links.archived],
-      ['false', t.links.notArchived],
-    ])}
-    ${hasFeature('linkChecks') ? checkbox('broken', t.links.onlyBroken) : nothing}
-    ${checkbox('anonymous', t.links.onlyAnonymous)}
-  </div>`;
-
-function checkbox(/** @type {string} */ name, /** @type {string} */ label) {
-  const isOn = route().query.get(name) === 'true';
-  return html`<label class="choice"><input type="checkbox" .checked=${live(isOn)}
-    @change=${() => change({ [name]: isOn ? null : 'true' })}>${label}</label>`;
-}
+    @click=${() => loadFields().catch(toastError)}>${icon('filter')}<span>${t.links.filter}</span></button>
+  <div id="filters" class="popover" popover aria-label=${t.links.filter} role="group">${fields()}</div>`;
 
 /** Returns the text of a filter's chip, or null if the parameter has no chip. */
 function describe(/** @type {string} */ name, /** @type {string} */ value) {
@@ -105,8 +68,6 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
       return listOf(
         value.split(',').map((state) => t.links.states[/** @type {keyof typeof t.links.states} */ (state)] ?? state),
       );
-    case 'domain':
-      return value === DEFAULT_DOMAIN ? defaultHost() : readableHost(value);
     case 'broken':
       return value === 'true' ? t.links.brokenLinks : t.links.workingLinks;
     case 'archived':
@@ -114,7 +75,7 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
     case 'anonymous':
       return value === 'true' ? t.links.anonymous : t.links.notAnonymous;
     case 'author':
-      return t.links.by(people().find(([number]) => number === value)?.[1] ?? authorText(value));
+      return t.links.by(authorText(value));
     case 'owner':
       // The "My links" button shows its own state.
       return value === 'mine' && hasMyLinksButton()
@@ -131,9 +92,9 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
   }
 }
 
-const statisticsLink = (/** @type {{name: string, value: string, text: string}} */ { name, value, text }) =>
-  html`<li><a class="button bare" href=${link('statistics', { [name]: value })}
-    >${icon('chart')}<bdi>${t.links.statisticsOf(text)}</bdi></a></li>`;
+const statisticsLink = (/** @type {{value: string}} */ { value: tag }) =>
+  html`<li><a class="button bare" href=${link('statistics', { tag })}
+    >${icon('chart')}<bdi>${t.links.statisticsOf(tag)}</bdi></a></li>`;
 
 /** Renders a chip for each active filter. The search text has no chip, because it is shown in the search field. */
 export function chips() {
@@ -159,7 +120,7 @@ export function chips() {
               >${isAny ? t.links.anyTag : t.links.allTags}</button></li>`
             : nothing
         }
-        ${set.filter(({ name }) => hasFeature('clicks') && ['tag', 'domain'].includes(name)).map(statisticsLink)}
+        ${set.filter(({ name }) => hasFeature('clicks') && name === 'tag').map(statisticsLink)}
         ${
           filteredOwner() && mayHandOver() && pages.links.length > 0
             ? html`<li><button type="button" class="bare link-like" @click=${handOver}>${t.links.handOver}</button></li>`

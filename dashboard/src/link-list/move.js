@@ -6,7 +6,6 @@ import { redraw } from '../ui/redraw.js';
 import { Form } from '../settings/form.js';
 import { t } from '../texts.js';
 import { sendChanges } from '../api/client.js';
-import { markStale } from '../api/stale.js';
 import { confirmTakeovers, isTakeover } from '../api/takeovers.js';
 import { toast } from '../ui/toasts.js';
 import { run } from './actions.js';
@@ -35,8 +34,6 @@ async function takeoversOfAll(/** @type {Link[]} */ links, /** @type {object} */
 }
 
 /**
- * Moves links to another domain. The list is then reloaded, because the links have new short URLs.
- *
  * @param {Link[]} links
  * @param {{newDomain: string, redirectOldCode: boolean}} change
  */
@@ -47,8 +44,7 @@ async function moveToDomain(links, change) {
       : { done: [], failed: [] },
   );
   deselect(done);
-  markStale();
-  if (done.length > 0) {
+  if (done.length > 0 || links.length === 0) {
     toast(t.links.movedToDomain(done.length));
   }
 }
@@ -73,6 +69,9 @@ export async function showMove(/** @type {Link[]} */ links) {
     send: async (data) => ({ newDomain: chosen || DEFAULT_DOMAIN, redirectOldCode: data.has('redirectOldCode') }),
   });
   if (change) {
-    await moveToDomain(links, change);
+    await moveToDomain(
+      links.filter(({ domain }) => chosen !== (domain ?? '')),
+      change,
+    );
   }
 }

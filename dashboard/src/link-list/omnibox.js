@@ -12,10 +12,12 @@ import { live } from '../lib/directives/live.js';
 import { placeholderIn } from '../urls/placeholders.js';
 import { redraw } from '../ui/redraw.js';
 import { may } from '../api/session.js';
-import { t } from '../texts.js';
+import { t, withMarkup } from '../texts.js';
+import { toastError } from '../ui/toasts.js';
+import { readableHost } from '../urls/international.js';
 import { insertedText, isList } from '../fields/url-fields.js';
 import { findUrls, hasSeveralUrls, isBareName, isUrl, linesOf } from '../urls/parse.js';
-import { chooseDomain, chosenDomain, domainSelect, hasDomainChoice, whenDomainsLoaded } from '../fields/choices.js';
+import { chosenDomain, whenDomainsLoaded } from '../fields/choices.js';
 import { openCreateDialog } from '../create-dialog/open.js';
 import { createLinks, failureList, lineList, MAX_BATCH, reasonOf } from '../create-dialog/creation.js';
 import { fetchFirstPage } from './page-requests.js';
@@ -168,6 +170,8 @@ async function shorten() {
     if (outcome.created.length > 0) {
       await showResult(outcome.created);
     }
+  } catch (error) {
+    toastError(error);
   } finally {
     sent = null;
     focusOn('#omnibox');
@@ -198,7 +202,7 @@ export async function createWithOptions() {
 export function omnibox() {
   const urls = urlsToShorten();
   const label = may('create') ? t.links.field : t.links.searchField;
-  return html`<form class="omnibox ${urls.length > 0 ? 'has-urls' : ''}" @submit=${submit} novalidate>
+  return html`<form class="omnibox" @submit=${submit} novalidate>
     <div class="controls">
       <span class="entry">${icon(urls.length > 0 ? 'links' : 'search')}<input id="omnibox" type="search" .value=${live(text)}
         aria-label=${label} placeholder=${label} enterkeyhint=${urls.length > 0 ? 'go' : 'search'}
@@ -206,12 +210,6 @@ export function omnibox() {
         aria-invalid=${failed.length > 0 ? 'true' : nothing}
         @paste=${insertList} @drop=${insertList}
         @input=${(/** @type {Event} */ event) => type(/** @type {HTMLInputElement} */ (event.target).value)}></span>
-      ${
-        may('create') && hasDomainChoice()
-          ? html`<label class="new-domain"><span>${t.links.newLinksOn}</span
-            >${domainSelect('omnibox-domain', t.links.newLinksOn, chosenDomain(), chooseDomain)}</label>`
-          : nothing
-      }
       ${urls.length > 0 ? buttons(urls.length) : nothing}
     </div>
     <div id="omnibox-help" aria-live="polite">${help(urls)}${skippedText()}</div>
@@ -233,14 +231,15 @@ function help(/** @type {string[]} */ urls) {
   if (urls.length > MAX_BATCH) {
     return html`<p class="error">${t.links.tooManyUrls(MAX_BATCH)}</p>`;
   }
+  const host = html`<strong>${readableHost(chosenDomain() || defaultHost())}</strong>`;
   if (urls.length > 1) {
-    return html`<div class="hint">${t.links.enterCreatesAll}${lineList(urls)}</div>`;
+    return html`<div class="hint">${withMarkup(t.links.enterCreatesAllOn, host)}${lineList(urls)}</div>`;
   }
   if (urls.length === 0) {
     return nothing;
   }
   const hasListedMatches = pages.query.get('search') === text.trim() && pages.links.length > 0;
-  return html`<p class="hint">${isSearchForName() ? t.links.enterSearches : t.links.enterShortens}
+  return html`<p class="hint">${withMarkup(isSearchForName() ? t.links.enterSearchesOn : t.links.enterShortensOn, host)}
     ${hasListedMatches && !isSearchForName() ? t.links.matchesBelow : nothing}</p>`;
 }
 

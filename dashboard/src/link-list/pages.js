@@ -1,6 +1,8 @@
 // The links in the list. Further pages load as the user scrolls.
 
+import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
+import { toastError } from '../ui/toasts.js';
 import { fetchFirstPage, fetchNextPage, hasLinks } from './page-requests.js';
 import { clearTotal, recount } from './total.js';
 
@@ -33,7 +35,7 @@ export const pages = {
   hasArchived: false,
 };
 
-/** @type {Link[]} newly created links, which stay on top regardless of the order and filters */
+/** @type {Link[]} newly created links, which stay on top regardless of the order */
 let created = [];
 
 let requested = new URLSearchParams();
@@ -135,7 +137,7 @@ async function append(/** @type {Cursor | null} */ cursor, /** @type {number} */
 /**
  * Reloads all listed links and replaces them in one step. If that fails, the list is unchanged.
  *
- * @param {(before: Link[]) => void} whenReplaced
+ * @param {(before: Link[]) => void} [whenReplaced]
  * @throws {import('../api/client.js').Problem}
  */
 export async function reloadPages(whenReplaced) {
@@ -152,7 +154,7 @@ export async function reloadPages(whenReplaced) {
         created = before.filter((link) => isNew(link) && !outdated.has(keyOf(link)));
         Object.assign(pages, page, { links: unique([...created, ...links]), failure: null });
         updateTotal();
-        whenReplaced(before);
+        whenReplaced?.(before);
         redraw();
         return;
       }
@@ -211,12 +213,17 @@ function updateTotal() {
 }
 
 async function checkArchive() {
-  pages.hasArchived = await hasLinks({ archived: 'true' }).catch(() => false);
+  pages.hasArchived = await hasLinks({ ...Object.fromEntries(pages.query), archived: 'true' }).catch(() => false);
   redraw();
 }
 
-/** Puts new links on top of the list, the last one first. */
-export function addLinks(/** @type {Link[]} */ links) {
+/** Puts the new links of the list's domain on top, the last one first. Only the server can apply other filters. */
+export function addLinks(/** @type {Link[]} */ added) {
+  if ([...requested].some((pair) => !/^(order|groupCodes|domain)=|^archived=false/.test(pair.join('=')))) {
+    reloadPages().catch(toastError);
+    return;
+  }
+  const links = added.filter(({ domain }) => [null, domain ?? DEFAULT_DOMAIN].includes(requested.get('domain')));
   const keys = new Set(links.map(keyOf));
   created = [...links.toReversed(), ...created];
   pages.links = [...links.toReversed(), ...pages.links.filter((link) => !keys.has(keyOf(link)))];
@@ -235,27 +242,10 @@ export function replaceLinks(changed) {
   redraw();
 }
 
-/**
- * Removes links from the list.
- *
- * @param {Link[]} gone
- * @returns {(back: Link[]) => void} a function that reinserts links at their previous positions
- */
-export function removeLinks(gone) {
+export function removeLinks(/** @type {Link[]} */ gone) {
   const keys = new Set(gone.map(keyOf));
-  const places = pages.links.flatMap((link, index) => (keys.has(keyOf(link)) ? [{ link, index }] : []));
   pages.links = pages.links.filter((link) => !keys.has(keyOf(link)));
   created = created.filter((link) => !keys.has(keyOf(link)));
   updateTotal();
   redraw();
-  return (back) => {
-    const links = [...pages.links];
-    const listed = new Set(links.map(keyOf));
-    places
-      .filter(({ link }) => back.includes(link) && !listed.has(keyOf(link)))
-      .forEach(({ link, index }) => links.splice(index, 0, link));
-    pages.links = links;
-    updateTotal();
-    redraw();
-  };
 }

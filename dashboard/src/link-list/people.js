@@ -5,15 +5,11 @@ import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { groupOf, mayChangeAll, ownerLabel, usesOwners } from '../api/ownership.js';
-import { redraw } from '../ui/redraw.js';
 import { change, route } from '../route.js';
 import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { pages } from './pages.js';
-
-/** @type {{ ownerFilter: (label: string) => unknown, authorFilter: (label: string) => unknown } | null} */
-export let pickers = null;
 
 /**
  * The names of the owners and authors that the list has been filtered by, by ID or number.
@@ -22,15 +18,7 @@ export let pickers = null;
  */
 const names = new Map();
 
-const rememberName = (/** @type {string | null} */ value, /** @type {string} */ name) => names.set(value, name);
-
-export async function loadPickers() {
-  if (usesOwners()) {
-    const { filterFields } = await lazy(() => import('../owners/filter-fields.js'));
-    pickers ??= filterFields({ ownerText, authorText, rememberName });
-    redraw();
-  }
-}
+export const rememberName = (/** @type {string | null} */ value, /** @type {string} */ name) => names.set(value, name);
 
 /** Returns the name for the value of an owner filter. The URL has only a user's ID, but their links have their name. */
 export function ownerText(/** @type {string} */ value) {
@@ -73,14 +61,7 @@ export function filteredOwner() {
 
 export const mayHandOver = () => mayChangeAll() && usesOwners();
 
-const dialogs = () => lazy(() => import('../owners/dialogs.js'));
-
 export const handOver = () =>
-  dialogs()
+  lazy(() => import('../owners/dialogs.js'))
     .then(({ showHandover }) => showHandover(filteredOwner()))
-    .catch(toastError);
-
-export const changeOwner = (/** @type {Api.Link[]} */ links) =>
-  dialogs()
-    .then(({ showChangeOwner }) => showChangeOwner(links))
     .catch(toastError);

@@ -2,11 +2,11 @@
 
 import { route, go, link } from '../route.js';
 
+/** The domain is not among the filters, because it selects the list that they narrow. */
 const FILTERS = [
   'search',
   'tag',
   'tagsMode',
-  'domain',
   'state',
   'broken',
   'archived',
@@ -39,7 +39,7 @@ export const DEFAULT_ORDER = 'created';
 export function listQuery(query) {
   const wanted = new URLSearchParams(
     [...query].filter(
-      ([name, value]) => [...FILTERS, 'order'].includes(name) && value && value.length <= LONGEST_SEARCH,
+      ([name, value]) => [...FILTERS, 'domain', 'order'].includes(name) && value && value.length <= LONGEST_SEARCH,
     ),
   );
   // The list's click counts include imported visits, so its order has to include them too.
@@ -101,5 +101,9 @@ function tagged(/** @type {URLSearchParams} */ query) {
  */
 export const pageOf = ({ shortCode, domain }, tab) => link('link', { code: shortCode, domain, tab });
 
-/** Clears all filters and keeps the sort order. */
-export const showAll = () => go(link('links', { order: route().query.get('order') }));
+/** Returns the URL of another list of the selected domain. */
+export const listUrl = (/** @type {Record<string, string | null>} */ filters) =>
+  link('links', { domain: route().query.get('domain'), ...filters });
+
+/** Clears all filters, and keeps the domain and the sort order. */
+export const showAll = () => go(listUrl({ order: route().query.get('order') }));

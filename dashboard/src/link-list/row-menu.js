@@ -4,7 +4,8 @@ import { keyed } from '../lib/directives/keyed.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
-import { deletePermanently, restore, setArchived, setEnabled, trash } from './actions.js';
+import { deletePermanently, restore, trash } from './actions.js';
+import { withEdits } from './bulk.js';
 import { duplicate } from '../create-dialog/open.js';
 import { keyOf } from './pages.js';
 import { showQrDialog } from '../qr/open.js';
@@ -42,13 +43,13 @@ function items(/** @type {Link} */ link) {
     {
       label: link.enabled ? t.links.disable : t.links.enable,
       icon: link.enabled ? 'off' : 'check',
-      run: () => setEnabled([link], !link.enabled),
+      run: () => withEdits((edits) => edits.setEnabled([link], !link.enabled)),
       limit,
     },
     !link.movedTo && {
       label: link.archived ? t.links.unarchive : t.links.archive,
       icon: 'archive',
-      run: () => setArchived([link], !link.archived),
+      run: () => withEdits((edits) => edits.setArchived([link], !link.archived)),
       limit,
     },
     { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => trash([link]), limit },

@@ -9,12 +9,14 @@ import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
 import { mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
-import { may } from '../api/session.js';
+import { link as linkTo } from '../route.js';
+import { hasFeature, may } from '../api/session.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { many, t, withMarkup } from '../texts.js';
 import { readUtm, withoutUtm } from '../urls/utm.js';
 import { restore } from './actions.js';
 import { badges } from './badges.js';
+import { looksGenerated } from './generated-code.js';
 import { isNew } from './pages.js';
 import { pageOf, withTag } from './query.js';
 import { rowMenu } from './row-menu.js';
@@ -44,15 +46,8 @@ export const row = (link, index, total, isOutline) => html`<li
     .style=${`top:calc(${index} * var(--row))`} data-row=${index} aria-posinset=${index + 1} aria-setsize=${total}>
   ${may('read') && !isOutline ? checkbox(link, index) : nothing}
   ${isOutline ? nothing : picture(link)}
-  <span class="row-name">
-    ${shortLink(link.domain, html`<a href=${pageOf(link)} aria-label=${shortLinkText(link.domain, link.shortCode)}>${link.shortCode}</a>`)}
-    ${isOutline ? nothing : copyButton(link)}
-  </span>
+  ${description(link, isOutline)}
   <span class="row-badges">${badges(link)}${otherCodes(link)}${isOutline ? nothing : campaign(link)}</span>
-  <span class="row-about">
-    ${link.title ? html`<bdi class="row-title">${link.title}</bdi>` : nothing}
-    <span class="row-target">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? t.links.codeOf(codeLabel(link, link.movedTo, '/')) : readable(withoutUtm(link.longUrl))}</bdi></span>
-  </span>
   <span class="row-tags">${tags(link.tags)}</span>
   ${isOutline ? nothing : link.state === 'binned' && mayChange(link) ? restoreButton(link) : link.movedTo ? nothing : clicks(link)}
   <time datetime=${link.createdAt} title=${isOutline ? nothing : moment(link.createdAt)}>${day(link.createdAt)}</time>
@@ -60,19 +55,32 @@ export const row = (link, index, total, isOutline) => html`<li
   ${may('read') && !isOutline ? rowMenu(link, index) : nothing}
 </li>`;
 
+/** Renders the short link, the title and the destination. The title comes first if the code says nothing. */
+function description(/** @type {Link} */ link, /** @type {boolean} */ isOutline) {
+  const name = html`<span class="row-name">
+    ${shortLink(link.domain, html`<a href=${pageOf(link)} aria-label=${shortLinkText(link.domain, link.shortCode)}>${link.shortCode}</a>`)}
+    ${isOutline ? nothing : copyButton(link)}
+  </span>`;
+  const title = link.title ? html`<bdi class="row-title">${link.title}</bdi>` : nothing;
+  const [first, second] = link.title && looksGenerated(link.shortCode) ? [title, name] : [name, title];
+  return html`${first}<span class="row-about">${second}
+    <span class="row-target">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? t.links.codeOf(codeLabel(link, link.movedTo, '/')) : readable(withoutUtm(link.longUrl))}</bdi></span>
+  </span>`;
+}
+
 function otherCodes(/** @type {Link} */ link) {
   const codes = otherCodeLabels(link);
-  const text = t.links.otherCodes(listOf(codes));
-  return codes.length > 0
-    ? html`<span class="badge row-codes" title=${text}>${icon('links')}<span><bdi>${text}</bdi></span></span>`
+  return codes[0]
+    ? html`<span class="badge" title=${listOf(codes)}>${t.links.moreCodes(codes.length)}</span>`
     : nothing;
 }
 
 /** Renders the UTM campaign, which stands in for the parameters that the row's destination omits. */
 function campaign(/** @type {Link} */ { longUrl }) {
   const name = readUtm(longUrl, 'campaign');
+  const href = hasFeature('clicks') ? linkTo('statistics', { utmCampaign: name, period: 'all' }) : nothing;
   return name
-    ? html`<span class="row-campaign">${icon('campaign')}<span class="hidden">${t.utm.campaign}: </span><bdi>${name}</bdi></span>`
+    ? html`<a class="row-campaign" href=${href}>${icon('campaign')}<span class="hidden">${t.utm.campaign}: </span><bdi>${name}</bdi></a>`
     : nothing;
 }
 

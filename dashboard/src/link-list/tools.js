@@ -4,10 +4,11 @@
 import { url } from '../api/client.js';
 import { lazy } from '../lazy.js';
 import { menu } from '../ui/menu.js';
-import { link } from '../route.js';
+import { link, route } from '../route.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { handOver, mayHandOver } from './people.js';
+import { listUrl } from './query.js';
 import { usesOwners } from '../api/ownership.js';
 import { isLimitedKey } from '../api/session.js';
 import { scopeLimit } from '../ui/limits.js';
@@ -19,9 +20,15 @@ const open = (/** @type {'findAndReplace' | 'showBookmarklet'} */ name) => () =>
 
 export function tools() {
   const [read, admin] = [scopeLimit('read'), scopeLimit('admin')];
+  const state = route().query.get('state');
   return menu({ id: 'tools', label: t.links.more }, () => [
-    { label: t.links.archivedLinks, icon: 'archive', href: link('links', { archived: 'true' }), limit: read },
-    { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }), limit: read },
+    {
+      label: t.links.archivedLinks,
+      icon: 'archive',
+      href: listUrl({ archived: 'true', state: state === 'binned' ? null : state }),
+      limit: read,
+    },
+    { label: t.links.trash, icon: 'bin', href: listUrl({ state: 'binned' }), limit: read },
     { label: t.links.replace, icon: 'search', run: open('findAndReplace'), limit: read || scopeLimit('write') },
     usesOwners() && {
       label: t.links.handOver,

@@ -1,6 +1,6 @@
 // The link list, which is the dashboard's home page.
 
-import { change, link, route } from '../route.js';
+import { change, route } from '../route.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
@@ -14,12 +14,12 @@ import { bulkBar } from './bulk.js';
 import { checklist, updateChecklist } from './checklist.js';
 import { loadChoices } from '../fields/choices.js';
 import { duplicate, openCreateDialog } from '../create-dialog/open.js';
-import { chips, filterMenu, orderField } from './filters.js';
+import { chips, domainField, filterMenu, orderField } from './filters.js';
 import { keys } from './keys.js';
 import { createWithOptions, holdsUrls, omnibox, openOmnibox } from './omnibox.js';
 import { MAX_LINKS, openPages, pages, reloadPages, retry } from './pages.js';
 import { myLinksButton } from './people.js';
-import { isFiltered, listQuery, rememberList, showAll } from './query.js';
+import { isFiltered, listQuery, listUrl, rememberList, showAll } from './query.js';
 import { closeResult, resultCard } from './result.js';
 import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows } from './rows.js';
 import { clearSelection, countSelected, selectLoaded } from './selection.js';
@@ -72,7 +72,7 @@ function show(/** @type {URLSearchParams} */ query) {
   void openPages(wanted).then(() => {
     afterDrawing(fill);
     if (isArriving) {
-      updateChecklist(isEmpty());
+      updateChecklist(isEmpty() && !hasDomain());
     }
   });
 }
@@ -94,16 +94,7 @@ function leavesResult(/** @type {URLSearchParams} */ wanted) {
  */
 function startLink(/** @type {URLSearchParams} */ query) {
   const { url, title, code, domain, extraPath, from, duplicate: original } = Object.fromEntries(query);
-  const used = {
-    url: null,
-    title: null,
-    new: null,
-    code: null,
-    domain: null,
-    extraPath: null,
-    duplicate: null,
-    from: null,
-  };
+  const used = { url: null, title: null, new: null, code: null, extraPath: null, duplicate: null, from: null };
   if (!may('create')) {
     change({ ...used, search: url ?? null }, { replace: true });
     void explain(scopeLimit('create'));
@@ -134,12 +125,14 @@ function refresh() {
 const reloadList = () =>
   void reloadPages(followLink).then(() => {
     afterDrawing(fill);
-    updateChecklist(isEmpty());
+    updateChecklist(isEmpty() && !hasDomain());
   }, toastError);
 
-/** Whether the user has no links at all, as opposed to no matching ones. */
+/** Whether the user has no links in the selected domain, as opposed to no matching ones. */
 const isEmpty = () =>
   !isFiltered(route().query) && pages.links.length === 0 && pages.next === null && !pages.isLoading && !pages.failure;
+
+const hasDomain = () => route().query.has('domain');
 
 const isTrash = () => route().query.get('state') === 'binned';
 
@@ -149,6 +142,7 @@ function render() {
   return html`<div class="links-view">
     <div class="page-head">
       <h1>${t.links.title}</h1>
+      ${domainField()}
       <div class="head-buttons">
         ${tools()}
         ${unlessLimited(
@@ -160,7 +154,7 @@ function render() {
     </div>
     ${omnibox()}
     ${resultCard(trash)}
-    ${isFiltered(route().query) ? nothing : checklist()}
+    ${isFiltered(route().query) || hasDomain() ? nothing : checklist()}
     ${may('read') ? chips() : nothing}
     ${may('read') && isTrash() ? html`<p class="notice">${icon('bin')}${t.links.aboutTrash}</p>` : nothing}
     ${may('read') && isArchive() ? html`<p class="notice">${icon('archive')}${t.links.aboutArchive}</p>` : nothing}
@@ -219,7 +213,7 @@ function content() {
     return loading();
   }
   if (isEmpty() && pages.hasArchived) {
-    const archive = html`<a class="button quiet" href=${link('links', { archived: 'true' })}>${t.links.archivedLinks}</a>`;
+    const archive = html`<a class="button quiet" href=${listUrl({ archived: 'true' })}>${t.links.archivedLinks}</a>`;
     return empty(t.links.allArchived, archive, 'archive');
   }
   return isEmpty()
@@ -241,7 +235,7 @@ const again = () => void retry().then(() => afterDrawing(fill));
 
 const nothingFound = () =>
   empty(
-    isTrash() && route().query.size === 1 ? t.links.trashIsEmpty : t.links.nothingFound,
+    isTrash() && route().query.size === (hasDomain() ? 2 : 1) ? t.links.trashIsEmpty : t.links.nothingFound,
     html`<button type="button" class="quiet" @click=${showAll}>${t.links.showAll}</button>`,
     isTrash() ? 'bin' : 'search',
   );

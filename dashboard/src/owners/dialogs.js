@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, get } from '../api/client.js';
-import { setOwner } from '../link-list/actions.js';
+import { edit } from '../link-list/edit-current.js';
 import { redraw } from '../ui/redraw.js';
 import { currentUser } from '../api/session.js';
 import { Form, InvalidField } from '../settings/form.js';
@@ -63,10 +63,7 @@ export async function showChangeOwner(/** @type {Api.Link[]} */ links) {
     send: async () => field.required(),
   });
   if (owner) {
-    await setOwner(links, { owner: owner.value, ownerName: owner.value && owner.name });
-    if (currentUser()?.seesOnlyOwnLinks) {
-      markStale();
-    }
+    await edit(links, () => ({ owner: owner.value }), t.links.ownerChanged);
   }
 }
 

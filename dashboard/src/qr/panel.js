@@ -21,6 +21,8 @@ const PREVIEW_SIZE = '720';
 /** A colour picker reports every movement of the pointer, so the preview waits for a pause. */
 const PAUSE_MILLIS = 100;
 
+const LOOPBACK = /(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
+
 /** The last image that was drawn. It stays visible until the next one arrives. */
 let preview = { shortUrl: '', source: '' };
 
@@ -152,7 +154,9 @@ function downloads(/** @type {Link} */ link) {
 /** @param {Link} link */
 export function qrCode(link) {
   void updatePreview(link);
-  return html`<div class="qr">
+  const { hostname } = new URL(link.shortUrl);
+  return html`${LOOPBACK.test(hostname) ? html`<p class="notice warning">${icon('warning')}${t.qr.localOnly(hostname)}</p>` : nothing}
+  <div class="qr">
     ${downloads(link)}
     <figure class="qr-preview">
       <div class=${contrast() === 'unreadable' ? 'picture outdated' : 'picture'}>${picture(link)}</div>

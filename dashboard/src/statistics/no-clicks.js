@@ -91,6 +91,6 @@ function firstClick(/** @type {Choice} */ choice) {
           <button type="button" @click=${() => copy(url)}>${icon('copy')} ${t.common.copy}</button>`
       : nothing
   }
-    ${url === null && may('create') ? html`<a class="button" href=${link('links', { new: true })}>${t.statistics.createLink}</a>` : nothing}`;
+    ${url === null && may('create') ? html`<a class="button" href=${link('links', { new: true, domain: choice.domain })}>${t.statistics.createLink}</a>` : nothing}`;
   return empty(isImported ? t.statistics.noneSinceImport : t.statistics.noneYet, help, 'chart');
 }

@@ -169,7 +169,7 @@ function remarks() {
 }
 
 const actions = (/** @type {Job} */ now) => html`<div class="actions">
-  ${importedLinks(now) > 0 ? html`<a class="button" href=${link('links')}>${t.transfer.viewLinks}</a>` : nothing}
+  ${importedLinks(now) > 0 ? html`<a class="button" href=${link('links', { order: 'newest' })}>${t.transfer.viewLinks}</a>` : nothing}
   ${
     report.rows.length > 0
       ? html`<button type="button" class="quiet" @click=${() => saveReport(now.id).catch(toastError)}>${icon('download')}${t.transfer.saveReport}</button>`

@@ -17,7 +17,6 @@ import { explain } from './limits.js';
  * @property {boolean} [isChecked] makes the item one of several choices
  * @property {boolean} [isDestructive]
  * @property {import('./limits.js').Limit} [limit]
- * @property {boolean} [staysOpen] whether the item changes the other items, instead of closing the menu
  */
 
 export const SEPARATOR = 'separator';
@@ -58,9 +57,7 @@ function item(/** @type {MenuItem | typeof SEPARATOR} */ entry) {
   const picture = limit ? 'lock' : isChecked === undefined ? entry.icon : 'check';
   const content = html`${picture ? icon(picture) : nothing}${label}`;
   const choose = (/** @type {Event} */ event) => {
-    if (!entry.staysOpen) {
-      menuOf(event).parentElement?.hidePopover();
-    }
+    menuOf(event).parentElement?.hidePopover();
     run?.();
   };
   return href

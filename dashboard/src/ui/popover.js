@@ -23,10 +23,10 @@ function place(/** @type {HTMLElement} */ popover) {
   });
 }
 
-const placeAll = () =>
+export const placePopovers = () =>
   /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.popover:popover-open')).forEach(place);
 
 // A popover has no size until it is open, and the toggle event can come after the first paint.
-addEventListener('beforetoggle', () => afterDrawing(placeAll), { capture: true });
-addEventListener('scroll', placeAll, { passive: true });
-addEventListener('resize', placeAll);
+addEventListener('beforetoggle', () => afterDrawing(placePopovers), { capture: true });
+addEventListener('scroll', placePopovers, { passive: true });
+addEventListener('resize', placePopovers);

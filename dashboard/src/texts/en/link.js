@@ -73,6 +73,7 @@ export const link = {
     bulk: {
       destinationTitle: (/** @type {number} */ count) => `Change the destination of ${many(count, ['link', 'links'])}`,
       destinationChanged: (/** @type {number} */ count) => `Destination of ${many(count, ['link', 'links'])} changed.`,
+      columns: { shortUrl: 'Short link', clicks: 'Clicks', createdAt: 'Created' },
       keepUtm: 'Keep the UTM parameters of each link',
       keepUtmHint: 'Parameters in the new URL take precedence.',
       removeRules: (/** @type {number} */ count) =>
@@ -352,6 +353,7 @@ export const link = {
     copied: 'QR code copied.',
     hex: (/** @type {string} */ name) => `${name} as hex code`,
     more: 'More options',
+    localOnly: (/** @type {string} */ host) => `Phones cannot open ${host}. Start Goto with -host and your domain.`,
     margin: 'Margin',
     margins: { 0: 'None', 2: 'Narrow', 4: 'Standard', 8: 'Wide' },
     size: 'Size',

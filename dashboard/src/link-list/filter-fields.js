@@ -1,0 +1,85 @@
+// The fields of the list's filter menu. A filter that cannot narrow the list is left out.
+
+import { get } from '../api/client.js';
+import { usesOwners } from '../api/ownership.js';
+import { Remote } from '../api/remote.js';
+import { hasFeature, may } from '../api/session.js';
+import { otherPeople } from '../fields/choices.js';
+import { tagField } from '../fields/tag-field.js';
+import { html, nothing } from '../lib/lit-html.js';
+import { live } from '../lib/directives/live.js';
+import { picker } from '../owners/picker.js';
+import { among, authors, currentOwners, inOrder } from '../owners/search.js';
+import { change, go, route } from '../route.js';
+import { t } from '../texts.js';
+import { filterSelect } from './filter-select.js';
+import { pages } from './pages.js';
+import { authorText, ownerText, rememberName } from './people.js';
+import { withTags } from './query.js';
+
+const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up']);
+
+const tagInput = tagField('filter-tag', { isFilter: true });
+
+const anyone = among(() => [{ value: null, name: t.links.anyone, icon: 'filter' }]);
+
+/**
+ * @param {'owner' | 'author'} name the URL parameter
+ * @param {import('../owners/picker.js').Search} search
+ * @param {(value: string) => string} textOf
+ */
+function personField(name, search, textOf) {
+  const input = picker(`filter-${name}`, inOrder(anyone, search));
+  const select = (/** @type {import('../owners/picker.js').Option} */ option) => {
+    rememberName(option.value, option.name);
+    change({ [name]: option.value });
+  };
+  return (/** @type {string} */ label) => {
+    const value = route().query.get(name);
+    return html`<div class="field"><label for="filter-${name}">${label}</label>${input(value ? textOf(value) : t.links.anyone, select)}</div>`;
+  };
+}
+
+const ownerField = personField('owner', currentOwners, ownerText);
+const authorField = personField('author', authors, authorText);
+
+/** "Not archived" narrows the current status. Every other value replaces it. */
+function statusField() {
+  const { state, archived } = Object.fromEntries(route().query);
+  const choices = [
+    ['', t.links.anyState],
+    ...STATES.map((each) => [each, t.links.states[each]]),
+    ['true', t.links.archived],
+    ['false', t.links.notArchived],
+    ['binned', t.links.states.binned],
+  ];
+  return filterSelect('state', choices, state ?? archived ?? '', (value) => {
+    const name = value === 'true' ? 'archived' : 'state';
+    change(value === 'false' ? { archived: value } : { state: null, archived: null, [name]: value });
+  });
+}
+
+function checkbox(/** @type {string} */ name, /** @type {string} */ label) {
+  const isOn = route().query.get(name) === 'true';
+  return html`<label class="choice"><input type="checkbox" .checked=${live(isOn)}
+    @change=${() => change({ [name]: isOn ? null : 'true' })}>${label}</label>`;
+}
+
+export const anonymousLinks = new Remote(async () => {
+  const { links, next } = await get('links', { anonymous: true, domain: route().query.get('domain'), limit: 1 });
+  return links.length > 0 || next !== null;
+});
+
+const mayHaveSeveralAuthors = () =>
+  (pages.next && (usesOwners() || !may('admin') || otherPeople().length > 0)) ||
+  pages.links.some(({ author }) => author !== pages.links[0]?.author);
+
+export const filterFields = () => html`<div class="field">
+    <label for="filter-tag">${t.links.tags}</label>
+    ${tagInput(route().query.getAll('tag'), (tags) => go(withTags(tags)))}
+  </div>
+  ${usesOwners() ? ownerField(t.fields.owner.label) : nothing}
+  ${statusField()}
+  ${route().query.has('author') || mayHaveSeveralAuthors() ? authorField(t.links.author) : nothing}
+  ${hasFeature('linkChecks') ? checkbox('broken', t.links.onlyBroken) : nothing}
+  ${anonymousLinks.value || anonymousLinks.error ? checkbox('anonymous', t.links.onlyAnonymous) : nothing}`;
