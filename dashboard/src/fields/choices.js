@@ -6,16 +6,14 @@ import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { checkForUsers } from '../api/ownership.js';
 import { get } from '../api/client.js';
-import { findTakeovers } from '../api/takeovers.js';
-import { redraw } from '../ui/redraw.js';
 import { route } from '../route.js';
 import { may, currentUser } from '../api/session.js';
 import { readableHost } from '../urls/international.js';
 
 const CHOSEN_DOMAIN = 'goto-domain';
 
-/** @type {string[]} the domain of the dashboard's host, for an API key that may not list the domains */
-let hostDomains = [];
+/** Returns the domain of the dashboard's host, which even an API key that may not list the domains knows. */
+const hostDomain = () => currentUser()?.hostDomain ?? '';
 
 /** A limit keeps the name of a deleted domain. */
 const exists = (/** @type {string} */ name) => allDomains.value?.some((domain) => domain.name === name) ?? true;
@@ -24,7 +22,8 @@ const exists = (/** @type {string} */ name) => allDomains.value?.some((domain) =
 export const ownDomains = () =>
   currentUser()
     ?.domains?.filter(exists)
-    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ?? ['', ...domainNames(), ...hostDomains];
+    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ??
+  [...new Set(['', ...domainNames(), hostDomain()])].filter((name) => !name || exists(name));
 
 /** Returns whether new links can have another domain than the default one. */
 export const hasDomainChoice = () => ownDomains().some((name) => name !== '');
@@ -35,8 +34,7 @@ export const hasDomainChoice = () => ownDomains().some((name) => name !== '');
  */
 export function chosenDomain() {
   const names = ownDomains();
-  const { hostname } = location;
-  const here = [hostname, hostname.replace(/^www\./, '')].find((name) => names.includes(name)) ?? '';
+  const here = hostDomain();
   const isPublic = allDomains.value?.some((domain) => domain.name === (here || DEFAULT_DOMAIN) && !domain.private);
   const wanted = [route().query.get('domain'), !isPublic && here, localStorage.getItem(CHOSEN_DOMAIN), here];
   const own = wanted.flatMap((each) => names.filter((name) => name === (each === DEFAULT_DOMAIN ? '' : each)));
@@ -49,9 +47,6 @@ export const rememberDomain = (/** @type {string} */ name) => localStorage.setIt
 export async function whenDomainsLoaded() {
   if (may('read')) {
     allDomains.value ??= (await get('domains')).domains;
-  } else if (may('create') && readableHost(location.host) !== defaultHost()) {
-    const body = { longUrl: 'https://example.com/', domain: location.hostname, tags: currentUser()?.tags };
-    hostDomains = (await findTakeovers('POST', 'links', { body })) ? [body.domain] : hostDomains;
   }
 }
 
@@ -79,8 +74,6 @@ export function loadChoices() {
   checkForUsers();
   if (may('read')) {
     allDomains.refresh();
-  } else {
-    void whenDomainsLoaded().then(redraw);
   }
   if (may('admin')) {
     allApiKeys.refresh();

@@ -79,7 +79,7 @@ public final class AccessApi {
             passkeys,
             hasGroups,
             features,
-            base);
+            urls);
     this.twoFactor = new TwoFactorResource(services.twoFactor(), account, session, audit, base);
     this.sessions = new SessionsResource(sessions);
     this.signInLinks =

@@ -18,6 +18,7 @@ import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.owner.Owner;
 import java.time.Instant;
@@ -32,6 +33,7 @@ final class SessionJson {
       Credential credential,
       Caller.Proof proof,
       BaseUrl base,
+      NamedDomain host,
       Features features,
       boolean isInCluster) {}
 
@@ -120,6 +122,10 @@ final class SessionJson {
           .optional("cluster", FLAG, caller -> caller.isInCluster ? true : null)
           .doc(
               "Present and true if the server is part of a cluster, where some queries return 501.")
+          .optional(
+              "hostDomain", TEXT, caller -> caller.host.isDefault() ? null : caller.host.name())
+          .doc(
+              "The domain that serves the host of this request, unless that is the default domain.")
           .named("Session");
 
   private static final JsonObject<SessionInfo> INFO =

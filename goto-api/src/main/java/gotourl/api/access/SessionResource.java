@@ -19,8 +19,8 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.server.Features;
 import gotourl.json.RequestValues;
+import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
-import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +38,7 @@ final class SessionResource {
   private final PasskeysResource passkeys;
   private final boolean isInCluster;
   private final Features features;
-  private final BaseUrl base;
+  private final ShortUrls urls;
 
   SessionResource(
       Authenticator credentials,
@@ -49,8 +49,8 @@ final class SessionResource {
       PasskeysResource passkeys,
       boolean isInCluster,
       Features features,
-      BaseUrl base) {
-    this.base = base;
+      ShortUrls urls) {
+    this.urls = urls;
     this.features = features;
     this.isInCluster = isInCluster;
     this.credentials = credentials;
@@ -120,7 +120,7 @@ final class SessionResource {
       throws ApiException {
     ApiResponse.Field cookie =
         call.sessionCookie(token).orElseThrow(SessionResource::crossSiteError);
-    return identity(credential, Proof.SESSION, 201).with(cookie.name(), cookie.value());
+    return identity(call, credential, Proof.SESSION, 201).with(cookie.name(), cookie.value());
   }
 
   /** Reads a body whose only member is an API key or a sign-in token. */
@@ -147,7 +147,7 @@ final class SessionResource {
   }
 
   ApiResponse show(RoutedCall call) {
-    return identity(latestCredential(call.caller()), call.caller().proof(), 200);
+    return identity(call, latestCredential(call.caller()), call.caller().proof(), 200);
   }
 
   /**
@@ -172,10 +172,16 @@ final class SessionResource {
     return ApiResponse.empty(204).uncached().with(cookie.name(), cookie.value());
   }
 
-  private ApiResponse identity(Credential credential, Proof proof, int status) {
+  private ApiResponse identity(ApiRequest call, Credential credential, Proof proof, int status) {
     return ApiResponse.json(
         status,
         SessionJson.SESSION,
-        new SessionJson.Identity(credential, proof, base, features, isInCluster));
+        new SessionJson.Identity(
+            credential,
+            proof,
+            urls.base(),
+            urls.domains().current().forHost(call.header("Host")),
+            features,
+            isInCluster));
   }
 }
