@@ -3,11 +3,11 @@
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { browserTests, eventually } from './support/browser.js';
 import { notInCluster, ROOT } from './support/cluster.js';
+import { downloadRanking } from './support/statistics.js';
 
 /**
  * @typedef {import('playwright-core').Page} Page
@@ -70,11 +70,7 @@ const descending = (/** @type {number[]} */ numbers) => numbers.sort((one, other
 
 /** Downloads a card's list, and returns its clicks. @param {Page} page @param {string} title */
 async function download(page, title) {
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: `Download CSV: ${title}` }).click(),
-  ]);
-  const lines = (await readFile(await file.path(), 'utf8')).trim().split('\r\n').slice(1);
+  const lines = (await downloadRanking(page, title)).slice(1);
   const percents = lines.reduce((sum, line) => sum + Number(line.split(',').at(-1)), 0);
   assert.equal(Math.round(percents), 100, 'the percentages are numbers');
   return lines.map((line) => Number(line.split(',').at(-2)));
@@ -186,13 +182,14 @@ browserTest('the list agrees with the raw clicks, also for a renamed or moved li
 });
 
 browserTest(
-  'a shortened month shows the dates and numbers of its trend, also on a phone and on paper',
+  'a shortened month shows one total, and its trend reveals the compared dates and counts',
   async ({ page, server }) => {
     const count = (/** @type {string} */ month) =>
       CLICKS.filter(
         ({ time, bot, shortCode }) => !bot && hasTag(shortCode) && time > `${month}-01` && time < `${month}-29`,
       ).length;
-    const numbers = `${count('2025-03').toLocaleString('en')} vs. ${count('2025-02')}`;
+    const inMarch = count('2025-03').toLocaleString('en');
+    const details = new RegExp(`^1\\s?–\\s?28 Mar 2025: ${inMarch}\\s1\\s?–\\s?28 Feb 2025: ${count('2025-02')}$`);
     const march = 'from=2025-03-01&to=2025-03-31';
     const shared = await share(server, { tag: 'sale', zone: 'UTC' });
     for (const url of [
@@ -202,11 +199,10 @@ browserTest(
     ]) {
       await page.goto('about:blank');
       await page.goto(url);
-      for (const media of /** @type {const} */ (['screen', 'print'])) {
-        await page.emulateMedia({ media });
-        await page.getByText(numbers, { exact: true }).waitFor();
-        await page.getByText(/compares? 1\s?–\s?28 Mar 2025 with 1\s?–\s?28 Feb 2025\./).waitFor();
-      }
+      await page.locator('.trend').first().waitFor();
+      assert.ok(!(await page.locator('main').innerText()).includes(inMarch));
+      await page.getByTitle(details).click();
+      await page.getByText(details).waitFor();
     }
   },
   { timezoneId: 'UTC', viewport: { width: 375, height: 800 } },

@@ -2,6 +2,7 @@
 // paths.
 
 import assert from 'node:assert/strict';
+import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
 import { NO_FILTERS, notInCluster } from './support/cluster.js';
 
@@ -86,7 +87,7 @@ const row = (/** @type {Page} */ page, /** @type {string} */ title, /** @type {s
 /** Waits until the list with this title has the expected rows. A row is written as its name and its click count. */
 const hasRows = (/** @type {Page} */ page, /** @type {string} */ title, /** @type {string[]} */ expected) =>
   eventually(async () => {
-    const texts = await list(page, title).getByRole('listitem').allInnerTexts();
+    const texts = await list(page, title).getByRole('list').first().getByRole('listitem').allInnerTexts();
     return texts.map((text) => text.replace(/\s+[\d.]+\s?%$/, '').replace(/\s+/g, ' '));
   }, expected);
 
@@ -120,7 +121,6 @@ browserTest('each row filters by its value, and the filter and the tab survive a
     ['sale', 'Sources', 'Facebook', 'Source', '2'],
     ['sale', 'Channels', 'QR code', 'Channel', '1'],
     ['sale', 'Campaigns', 'Spring, part 2', 'Campaign', '1'],
-    ['sale', 'UTM source', 'partner', 'UTM source', '1'],
     ['sale', 'UTM medium', 'None', 'UTM medium', '3'],
     ['places', 'Regions', 'Bavaria', 'Region', '1'],
     ['places', 'Cities', 'Washington, D.C.', 'City', '1'],
@@ -181,14 +181,14 @@ browserTest('a tab is requested when it is selected, and keeps the focus', async
   const requested = [];
   page.on('request', (request) => requested.push(...(new URL(request.url()).searchParams.get('by')?.split(',') ?? [])));
   const lazy = () =>
-    requested.filter((dimension) => ['tag', 'channel', 'referrer', 'referrerPage'].includes(dimension));
+    requested.filter((dimension) => ['tag', 'channelGroup', 'referrer', 'referrerPage'].includes(dimension));
   await open(page, '');
   await list(page, 'Sources').getByText('Facebook').waitFor();
   assert.deepEqual(lazy(), []);
-  await tab(page, 'Referrers').press('Enter');
-  await list(page, 'Referrers').getByText('l.facebook.com').waitFor();
-  assert.deepEqual(lazy(), ['referrer']);
-  await page.locator(':focus').and(tab(page, 'Referrers')).waitFor();
+  await tab(page, 'Channels').press('Enter');
+  await list(page, 'Channels').getByText('Social').waitFor();
+  assert.deepEqual(lazy(), ['channelGroup']);
+  await page.locator(':focus').and(tab(page, 'Channels')).waitFor();
 });
 
 browserTest(
@@ -380,3 +380,35 @@ browserTest('if a cluster cannot count by tag, only the Tags tab shows the reaso
   await list(page, 'Top links').getByRole('link', { name: 'sale' }).waitFor();
   assert.equal(await page.getByText(detail).count(), 0);
 });
+
+browserTest('"Show all" has the referrers and UTM sources of all sources', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await open(page, 'code=sale');
+  await eventually(() => list(page, 'Sources').locator('.tabs button').allTextContents(), ['Sources', 'Channels']);
+  await tab(page, 'Show all: Sources').click();
+  await dialog.getByRole('button', { name: 'Referrers' }).click();
+  await dialog.getByText('m.facebook.com').waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await dialog.getByRole('button', { name: 'UTM source' }).click();
+  await dialog.getByRole('button', { name: 'partner' }).click();
+  await page.reload();
+  await hasRows(page, 'UTM source', ['partner 1']);
+  await tab(page, 'Remove filter UTM source: partner').waitFor();
+});
+
+browserTest(
+  'ads have channels of their own, and a bookmarked channel still includes them',
+  async ({ page, server }) => {
+    await server.add({ longUrl: 'https://example.org/', shortCode: 'ads' });
+    for (const medium of ['cpc', 'cpc', 'organic']) {
+      await server.click(`ads?utm_source=google&utm_medium=${medium}`);
+    }
+    await server.click('ads?utm_source=facebook&utm_medium=paid_social');
+    await server.clicksCounted();
+    await open(page, 'code=ads&channel=search&tabs=channel');
+    await hasRows(page, 'Channels', ['Paid search 2', 'Search 1']);
+    await tab(page, 'Remove filter Channel: Search').click();
+    await row(page, 'Channels', 'Paid social').click();
+    await figure(page, 'Clicks', '1');
+  },
+);

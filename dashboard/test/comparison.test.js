@@ -39,7 +39,7 @@ const browserTest = browserTests({
 
 const hasRows = (/** @type {Page} */ page, /** @type {string[]} */ expected) =>
   eventually(async () => {
-    const rows = await page.getByRole('table', { name: 'Comparison' }).locator('tbody tr').allTextContents();
+    const rows = await page.getByRole('table', { name: 'Comparison' }).locator('tbody tr').allInnerTexts();
     return rows.map((row) => row.replace(/\s+/g, ' ').trim());
   }, expected);
 
@@ -61,7 +61,7 @@ browserTest(
     await eventuallyMatches(() => page.url(), /compare=code%3Dsale&compare=code%3Dsale%26domain%3Dshop.example/);
 
     await page.getByRole('button', { name: 'Remove filter Country: France' }).click();
-    await hasRows(page, ['Poster sale 2 2 +100% 2 vs. 1 Facebook', 'Newsletter shop.example/sale 1 1 – X']);
+    await hasRows(page, ['Poster sale 2 2 +100% Facebook', 'Newsletter shop.example/sale 1 1 – X']);
     await page.locator('line-chart .u-over').hover({ position: { x: 5, y: 50 } });
     await page
       .locator('line-chart')
@@ -75,6 +75,16 @@ browserTest(
   },
 );
 
+browserTest('domains are compared, and all time starts with their first click', async ({ page }) => {
+  await page.goto('/-/#/statistics?domain=shop.example&period=all');
+  await page.getByRole('link', { name: 'Compare' }).click();
+  await page.getByText(/^Clicks, 5 Mar 2025/).waitFor();
+  await page.getByRole('combobox', { name: 'Add a link' }).fill('default');
+  await page.getByRole('option', { name: 'Default domain' }).click();
+  await page.getByText(/^Clicks, 1 Mar 2025/).waitFor();
+  await hasRows(page, ['shop.example Domain 1 1 – X', 'Default domain Domain 3 3 – Facebook']);
+});
+
 browserTest(
   'a URL compares at most five different links, and a missing link does not hide the others',
   async ({ page }) => {
@@ -83,7 +93,7 @@ browserTest(
     await hasRows(page, [
       'gone This link does not exist.',
       ...['a', 'b', 'c'].map((code) => `${code} 0 0 – –`),
-      'Poster sale 2 2 +100% 2 vs. 1 Facebook',
+      'Poster sale 2 2 +100% Facebook',
     ]);
     await page.getByText('You can compare up to 5 items.').waitFor();
     const colours = await page

@@ -157,7 +157,8 @@ browserTest('statistics, filters and settings show new tags and domains', async 
   await page.getByText('one.example').first().waitFor();
   await server.add({ ...link('tagged'), tags: ['fresh'] });
   await open(page, 'Statistics');
-  await page.getByRole('option', { name: 'fresh' }).waitFor({ state: 'attached' });
+  await page.getByLabel('Clicks on').fill('fresh');
+  await page.getByRole('option', { name: 'fresh Tag' }).waitFor();
   await server.call('POST', 'domains', { name: 'two.example' });
   await open(page, 'Links');
   await page

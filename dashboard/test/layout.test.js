@@ -174,6 +174,7 @@ const VIEWS = [
     escape,
     (page) => click(page, '.toolbar-actions > button'),
     (page) => page.locator('dialog .shares').waitFor(),
+    (page) => click(page, 'dialog .actions button'),
   ],
   [`statistics?code=${WORD}&domain=${DOMAIN}`, '.breakdowns'],
   ['statistics?orphans=true', '.breakdowns li .button'],
@@ -181,8 +182,8 @@ const VIEWS = [
     `statistics?compare=${encodeURIComponent(`code=${WORD}&domain=${DOMAIN}`)}&compare=code%3Dimported`,
     'line-chart',
     (page) => click(page, '.chart-table summary'),
-    (page) => click(page, '#link-picker'),
-    (page) => page.locator('#link-offers li').first().waitFor(),
+    (page) => click(page, '#picker'),
+    (page) => page.locator('#picker-offers li').first().waitFor(),
   ],
   [
     'shared?token=revoked',

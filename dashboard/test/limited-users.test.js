@@ -10,6 +10,8 @@ const browserTest = browserTests({
     }
     for (const name of ['ours', 'rival']) {
       await server.add({ shortCode: name, domain: `${name}.example`, longUrl: `https://${name}.test/`, tags: [name] });
+      const time = new Date(Date.now() - 86_400_000).toISOString();
+      await server.import('clicks', [{ time, shortCode: name, domain: `${name}.example`, utmCampaign: 'launch' }]);
     }
   },
 });
@@ -80,11 +82,19 @@ browserTest(
     await page.keyboard.press('Escape');
 
     await page.goto('/-/#/statistics');
-    await page.locator('option', { hasText: /^ours$/ }).waitFor({ state: 'attached' });
+    await page.getByLabel('Clicks on').click();
+    await page.getByRole('option', { name: 'ours Tag' }).waitFor();
     assert.doesNotMatch(await page.content(), /rival/);
     await page.getByRole('button', { name: 'Share' }).click();
-    await page.locator('#shared-subject').waitFor();
-    assert.deepEqual(await page.locator('#shared-subject option').allTextContents(), ['ours', 'ours.example']);
+    const offers = page.getByRole('dialog').getByRole('option');
+    await eventually(
+      async () => (await offers.allTextContents()).map((text) => text.trim()),
+      ['ours.example Domain', 'launch Campaign', 'ours Tag', 'ours.example/ours'],
+    );
+    await offers.getByText('launch').click();
+    await page.getByRole('button', { name: 'Create URL' }).click();
+    await page.getByLabel('Read-only URL').waitFor();
+    assert.deepEqual((await server.call('GET', 'shares?utmCampaign=launch')).shares[0].domains, ['ours.example']);
     await page.keyboard.press('Escape');
 
     await page.goto('/-/#/settings');

@@ -2,10 +2,10 @@
 // needs, starting from the link list.
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { addCompany } from './support/company.js';
+import { downloadRanking, pick } from './support/statistics.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -17,7 +17,7 @@ const browserTest = browserTests({
     await server.add({ longUrl: 'https://example.org/', shortCode: 'summer', title: '=1+1, "Summer"' });
     await server.import(
       'clicks',
-      [60, 61, 62].map((days) => ({ time: daysAgo(days), shortCode: 'summer' })),
+      [60, 61, 62].map((days) => ({ time: daysAgo(days), shortCode: 'summer', utmCampaign: 'last_summer' })),
     );
   },
 });
@@ -55,15 +55,6 @@ async function clicksOf(
   return (await server.call('GET', `stats?${new URLSearchParams({ utmCampaign, zone, from })}`)).clicks;
 }
 
-/** Downloads the "Top links" list as CSV, and returns the lines of the file. */
-async function downloadLinks(/** @type {Page} */ page) {
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Download CSV: Top links' }).click(),
-  ]);
-  return (await readFile(await file.path(), 'utf8')).trim().split('\r\n');
-}
-
 const sumOf = (/** @type {string[]} */ lines) =>
   lines.slice(1).reduce((sum, line) => sum + Number(line.split(',').at(-2)), 0);
 
@@ -75,12 +66,27 @@ browserTest("a campaign's clicks are found in two steps", async ({ page, server 
   assert.equal(await steps(), 2);
 });
 
+browserTest('a past campaign is found by its name, and opens on the time since its first click', async ({ page }) => {
+  await openStatistics(page);
+  await page.getByLabel('Clicks on').click();
+  await page.getByRole('option', { name: 'Winter sale Campaign' }).waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await pick(page, 'last summer', 'last_summer Campaign');
+  await eventually(() => shownClicks(page), 3);
+  assert.match(page.url(), /statistics\?utmCampaign=last_summer$/);
+  assert.equal(await page.getByLabel('Clicks on').inputValue(), 'Campaign: last_summer');
+  assert.equal(await page.locator('.trend, .chip').count(), 0);
+  await page.getByLabel('Period').selectOption('Custom range');
+  const first = new Date(daysAgo(62)).toLocaleDateString('sv', { timeZone: 'Europe/Berlin' });
+  await eventually(() => page.getByLabel('Start date').inputValue(), first);
+});
+
 browserTest('two campaigns are compared in five steps', async ({ page, server }) => {
   const steps = await countSteps(page);
   await openStatistics(page);
   await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
   await page.getByRole('link', { name: 'Compare' }).click();
-  await page.locator('#link-picker:focus').waitFor();
+  await page.locator('#picker:focus').waitFor();
   await page.keyboard.insertText('trail f');
   await page.getByRole('option', { name: 'Trail film Campaign' }).click();
   const expected = [await clicksOf(server, 'Winter sale'), await clicksOf(server, 'Trail film')];
@@ -96,12 +102,12 @@ browserTest('two campaigns are compared in five steps', async ({ page, server })
   assert.deepEqual(await axeViolations(page), []);
 });
 
-browserTest('the clicks per link of a period are downloaded in three steps', async ({ page }) => {
+browserTest('the clicks per link of a period are downloaded in four steps', async ({ page }) => {
   const steps = await countSteps(page);
   await openStatistics(page);
   await page.getByLabel('Period').selectOption('Last 90 days');
-  const lines = await downloadLinks(page);
-  assert.equal(await steps(), 3);
+  const lines = await downloadRanking(page, 'Top links');
+  assert.equal(await steps(), 4);
 
   assert.match(page.url(), /statistics\?period=90d$/);
   assert.equal(lines[0], 'Short link,Title,Clicks,Percent');
@@ -135,7 +141,7 @@ browserTest('a campaign report is shared in six steps, and opens with the same n
   await page.getByRole('heading', { name: 'Winter sale for the board' }).waitFor();
   const clicks = await clicksOf(server, 'Winter sale', 90);
   await eventually(() => shownClicks(page), clicks);
-  assert.equal(sumOf(await downloadLinks(page)), clicks);
+  assert.equal(sumOf(await downloadRanking(page, 'Top links')), clicks);
   await page.getByLabel('Period').selectOption('Last 30 days');
   await eventually(() => shownClicks(page), await clicksOf(server, 'Winter sale'));
 });

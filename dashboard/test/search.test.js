@@ -35,7 +35,7 @@ browserTest('every search box finds what redirects', async ({ page }) => {
   for (const { view, box, results } of [
     { view: 'home', box: '#home-search', results: '.home li' },
     { view: 'links', box: '#omnibox', results: '.row-name' },
-    { view: 'statistics', box: '#link-picker', results: '#link-offers li' },
+    { view: 'statistics', box: '#picker', results: '#picker-offers li' },
   ]) {
     await page.goto(`/-/#/${view}`);
     if (view === 'statistics') {

@@ -1,6 +1,7 @@
 // Tests sharing the statistics of a link or a tag through a read-only URL.
 
 import assert from 'node:assert/strict';
+import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, TIMEOUT_MILLIS } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -33,6 +34,7 @@ const hasClicks = (/** @type {Page} */ page, /** @type {string} */ count) =>
 /** Opens the Share dialog, creates a read-only URL, and returns it. */
 async function createUrl(/** @type {Page} */ page) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByText('What readers see').click();
   await page.getByRole('dialog').getByText('They cannot see individual clicks').waitFor();
   await page.getByRole('button', { name: 'Create URL' }).click();
   return page.getByLabel('Read-only URL').inputValue();
@@ -89,6 +91,7 @@ browserTest('a shared tag lists only its own links', async ({ page }) => {
 browserTest('a share opens on fixed dates, and the dialog says that filters are not shared', async ({ page }) => {
   await page.goto('/-/#/link?code=secret&from=2025-03-01&to=2025-03-31&country=DE');
   const url = await createUrl(page);
+  await page.getByRole('button', { name: 'New URL' }).click();
   await page.getByText('Your other filters are not shared').waitFor();
   await page.goto('about:blank');
   await page.goto(url);
@@ -113,13 +116,14 @@ browserTest(
 );
 
 browserTest(
-  'Share asks for a tag when all links are shown, and tells a read-only key why it cannot share',
+  'Share asks what to share when all links are shown, and tells a read-only key why it cannot share',
   async ({ page, server }) => {
     const share = page.getByRole('button', { name: 'Share', exact: true });
     await page.goto('/-/#/statistics');
     await share.click();
-    await page.getByRole('dialog').getByLabel('Tag').selectOption('food');
-    await page.getByRole('button', { name: 'Continue' }).click();
+    await page.getByRole('option', { name: 'Lunch menu' }).waitFor();
+    assert.deepEqual(await axeViolations(page), []);
+    await page.getByRole('option', { name: 'food Tag' }).click();
     await page.getByRole('dialog').getByText('all links tagged “food”').waitFor();
     const { secret } = await server.call('POST', 'secrets', { name: 'reader', scopes: ['read'] });
     await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { secret } });
@@ -136,9 +140,10 @@ browserTest('a shared month keeps its dates, unless the user chooses a moving pe
   await page.clock.setFixedTime('2025-12-15T12:00:00Z');
   await page.goto('/-/#/link?code=monthly&period=month');
   const url = await createUrl(page);
-  await page.getByLabel('Moving period: This month').check();
-  await page.getByRole('button', { name: 'Create another URL' }).click();
-  await page.getByText('This month (moving)').waitFor();
+  await page.getByRole('button', { name: 'New URL' }).click();
+  await page.getByLabel('The report opens on').selectOption('This month (moving)');
+  await page.getByRole('button', { name: 'Create URL' }).click();
+  await page.getByRole('listitem').getByText('This month (moving)').waitFor();
 
   await page.clock.setFixedTime('2026-01-04T12:00:00Z');
   await page.goto('about:blank');
@@ -168,6 +173,24 @@ browserTest('a domain is shared with a password, which the reader enters once', 
   await hasClicks(page, '3');
   await page.getByLabel('Period').selectOption('Last 90 days');
   await hasClicks(page, '4');
+  await page.reload();
+  await hasClicks(page, '4');
+});
+
+browserTest('an existing URL and the form for a new one are never shown together', async ({ page, server }) => {
+  await server.add({ longUrl: 'https://example.org/', shortCode: 'open' });
+  await server.call('POST', 'shares', { shortCode: 'open' });
+  const [url, password] = [page.getByLabel('Read-only URL'), page.getByLabel('Password (optional)')];
+  await page.goto('/-/#/link?code=open');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await url.waitFor();
+  assert.equal(await password.count(), 0);
+  await page.getByRole('button', { name: 'New URL' }).click();
+  await password.waitFor();
+  assert.equal(await url.count(), 0);
+  assert.deepEqual(await axeViolations(page), []);
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await url.waitFor();
 });
 
 browserTest('a member is told why a campaign cannot be shared', async ({ page }) => {

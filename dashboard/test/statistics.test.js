@@ -3,6 +3,7 @@ import { EventEmitter, once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { NO_FILTERS, notInCluster } from './support/cluster.js';
+import { pick } from './support/statistics.js';
 
 const PHONE = {
   'User-Agent':
@@ -231,26 +232,23 @@ browserTest('a period is selected from a list, and is kept in the URL', async ({
   await eventually(() => page.getByLabel('Period').inputValue(), 'today');
 });
 
-browserTest(
-  'all time starts when the link was created, or with its older imported clicks',
-  async ({ page, server }) => {
-    const { createdAt } = await server.call('GET', 'links/menu');
-    const created = new Date(createdAt).toLocaleDateString('sv', { timeZone: 'Europe/Berlin' });
-    for (const [code, from, clicks] of /** @type {const} */ ([
-      ['menu', created, '3'],
-      ['trend', '2025-03-01', '10'],
-    ])) {
-      await open(page, `code=${code}&from=2024-01-01&to=2024-01-02`);
-      await page.getByText('No clicks in this period').waitFor();
-      await Promise.all([
-        page.waitForRequest(new RegExp(`stats\\?.*from=${from}&`)),
-        page.getByLabel('Period').selectOption('All time'),
-      ]);
-      await figure(page, 'Clicks', clicks);
-      await eventually(() => page.getByLabel('Period').inputValue(), 'all');
-    }
-  },
-);
+browserTest('all time starts with the first click, also if that was imported', async ({ page, server }) => {
+  const { createdAt } = await server.call('GET', 'links/menu');
+  const created = new Date(createdAt).toLocaleDateString('sv', { timeZone: 'Europe/Berlin' });
+  for (const [code, from, clicks] of /** @type {const} */ ([
+    ['menu', created, '3'],
+    ['trend', '2025-03-01', '10'],
+  ])) {
+    await open(page, `code=${code}&from=2024-01-01&to=2024-01-02`);
+    await page.getByText('No clicks in this period').waitFor();
+    await Promise.all([
+      page.waitForRequest(new RegExp(`stats\\?.*from=${from}&`)),
+      page.getByLabel('Period').selectOption('All time'),
+    ]);
+    await figure(page, 'Clicks', clicks);
+    await eventually(() => page.getByLabel('Period').inputValue(), 'all');
+  }
+});
 
 browserTest(
   "the top bar keeps the list's tag, and the filters stay in view",
@@ -259,7 +257,7 @@ browserTest(
     await page.getByRole('banner').locator('[href*="tag=food"]').click();
     await list(page, 'Devices').getByRole('button', { name: 'Mobile' }).click();
     await figure(page, 'Clicks', '2');
-    await eventually(() => page.getByLabel('Clicks on').inputValue(), 'tag=food');
+    await eventually(() => page.getByLabel('Clicks on').inputValue(), 'Tag: food');
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 600 });
       await page.locator('#single-clicks').scrollIntoViewIfNeeded();
@@ -293,11 +291,14 @@ browserTest('bots are counted only on request', async ({ page }) => {
 
 browserTest('the links with a tag, and visits that found no link, have statistics of their own', async ({ page }) => {
   await open(page, '');
-  await page.getByLabel('Clicks on').selectOption('food');
+  await pick(page, 'food', 'food Tag');
   await figure(page, 'Clicks', '3');
   await list(page, 'Top links').getByRole('link', { name: 'Lunch menu menu 3 100%' }).waitFor();
-  await page.getByLabel('Clicks on').selectOption('Unmatched visits');
+  await pick(page, 'Unmatched visits');
   await list(page, 'Reasons').getByText('Unknown short code').waitFor();
+  await pick(page, 'Lunch menu');
+  await figure(page, 'Clicks', '3');
+  assert.match(page.url(), /statistics\?code=menu$/);
 });
 
 browserTest('a late response to an earlier query is ignored', async ({ page }) => {
@@ -385,10 +386,11 @@ browserTest(
   { skip: notInCluster('a cluster cannot delete the clicks of one visitor') },
 );
 
-browserTest('HTML in a referrer is shown as text', async ({ page }) => {
+browserTest('a source leads to its referrers and their URLs, whose HTML is shown as text', async ({ page }) => {
   page.on('dialog', () => assert.fail('a script ran'));
   await open(page);
-  await page.getByRole('button', { name: 'URLs', exact: true }).click();
+  await list(page, 'Sources').getByRole('button', { name: 'blog.example' }).click();
+  await list(page, 'Referrers').getByRole('button', { name: 'blog.example' }).click();
   await list(page, 'URLs').getByText('blog.example/<img/src=x/onerror=alert(1)>').waitFor();
 });
 
@@ -408,4 +410,35 @@ browserTest('a period without clicks offers all time, and the focus stays in the
   await page.getByRole('button', { name: 'Show all time' }).press('Enter');
   await figure(page, 'Clicks', '3');
   await eventually(() => page.evaluate(() => document.activeElement?.id), 'statistics');
+});
+
+browserTest('a very large increase is capped', async ({ page, server }) => {
+  await server.add({ longUrl: 'https://example.org/', shortCode: 'viral' });
+  const times = [
+    '2025-05-01T12:00:00Z',
+    ...Array.from({ length: 12 }, (_, index) => `2025-05-02T12:${10 + index}:00Z`),
+  ];
+  await server.import(
+    'clicks',
+    times.map((time) => ({ time, shortCode: 'viral' })),
+  );
+  await open(page, 'code=viral&from=2025-05-02&to=2025-05-02');
+  await figure(page, 'Clicks', '>999%');
+});
+
+browserTest('the chart has the colour of the brand, or blue if the brand is grey', async ({ page }) => {
+  await open(page);
+  const colourWith = (/** @type {string} */ brand) =>
+    page.locator('line-chart').evaluate((chart, colour) => {
+      document.documentElement.style.setProperty('--brand', colour);
+      const canvas = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+      canvas.fillStyle = getComputedStyle(chart).getPropertyValue('--chart-current');
+      canvas.fillRect(0, 0, 1, 1);
+      return [...canvas.getImageData(0, 0, 1, 1).data];
+    }, brand);
+  assert.deepEqual(await colourWith('rgb(200 30 40)'), [200, 30, 40, 255]);
+  for (const grey of ['#475569', '#000000']) {
+    const [red = 0, , blue = 0] = await colourWith(grey);
+    assert.ok(blue - red > 100, grey);
+  }
 });

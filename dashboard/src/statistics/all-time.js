@@ -1,55 +1,58 @@
 // Finds the period that covers every click.
 
+import { Problem } from '../api/client.js';
 import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
-import { ALL_TIME, dateOf, dayOf, FIRST_DAY, inDays, relativePeriod, setAllTimeStart, today } from './period.js';
-import { selection } from './query.js';
+import { ALL_TIME, FIRST_DAY, inDays, relativePeriod, setAllTimeStart, today } from './period.js';
 
-/**
- * Returns a function that requests the statistics of all clicks on some links, including those by bots.
- *
- * @param {import('./query.js').Choice} choice
- * @returns {import('./report.js').Request}
- */
-export const unfiltered = (choice) => (parameters) =>
-  getInZone('stats', { ...selection(choice, new URLSearchParams()), bots: 'include', ...parameters });
+/** @typedef {import('./report.js').Request} Request */
 
-/**
- * Returns the first day of "All time". That is the day on which the link was created, unless it has older, imported
- * clicks. In that case, and for several links, it is the start of the first month with a click.
- *
- * @param {import('./report.js').Request} request requests the statistics without filters
- * @param {string} [createdAt] when the link was created, if there is only one
- */
-export async function firstDay(request, createdAt) {
-  const latest = createdAt && Date.parse(createdAt) < Date.now() ? dateOf(new Date(createdAt)) : today();
+/** Returns the day of the first click, or today if there is none. It finds the month first, and then the day. */
+async function firstDay(/** @type {Request} */ request) {
+  let days = { from: FIRST_DAY, to: today() };
   try {
-    const { periods } = await request({ ...inDays({ from: FIRST_DAY, to: `${latest}T00:00` }), interval: 'month' });
-    return dayOf(periods.find(({ clicks }) => clicks > 0)?.from ?? latest);
-  } catch {
-    return FIRST_DAY; // This covers every click too. If the error persists, the request for the statistics reports it.
+    for (const interval of ['month', 'day']) {
+      const { periods } = await request({ ...days, interval });
+      const index = periods.findIndex(({ clicks }) => clicks > 0);
+      const first = periods[index];
+      if (!first) {
+        return today();
+      }
+      days = inDays({ from: first.from, to: periods[index + 1]?.from ?? days.to });
+    }
+  } catch (error) {
+    // A missing link has no clicks. If another error persists, the request for the statistics reports it.
+    return error instanceof Problem && error.status === 404 ? today() : days.from;
   }
+  return days.from;
 }
 
-/** The lookup of the first day for the links that are shown. @type {Promise<string> | null} */
+/** @type {Request} */
+const withBots = (parameters) => getInZone('stats', { ...parameters, bots: 'include' });
+
+/** The first days of the subjects that are shown. @type {{key: string, days: Promise<string[]>} | null} */
 let lookup = null;
 
 /**
- * Loads statistics as soon as the dates of the URL's period are known. Only "All time" needs a request for that.
+ * Loads statistics as soon as the dates of the URL's period are known. Only "All time" needs requests for that.
  *
  * @param {URLSearchParams} query
- * @param {() => Promise<string>} findStart returns the first day of "All time"
+ * @param {import('../api/client.js').Parameters[]} subjects "All time" starts with the first click on any of these
  * @param {() => unknown} load
  */
-export function whenDatesAreKnown(query, findStart, load) {
+export function whenDatesAreKnown(query, subjects, load, request = withBots) {
   if (relativePeriod(query) !== ALL_TIME) {
     load();
     return;
   }
-  const current = (lookup ??= findStart());
-  void current.then((first) => {
+  const key = JSON.stringify(subjects);
+  if (lookup?.key !== key) {
+    lookup = { key, days: Promise.all(subjects.map((each) => firstDay((period) => request({ ...each, ...period })))) };
+  }
+  const current = lookup;
+  void current.days.then((days) => {
     if (current === lookup) {
-      setAllTimeStart(first);
+      setAllTimeStart(days.toSorted()[0] ?? today());
       load();
       redraw();
     }

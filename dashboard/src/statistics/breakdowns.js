@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
-import { icon } from '../ui/icons.js';
 import { change, link } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
 import { empty, loading } from '../ui/states.js';
 import { isTranslated, t } from '../texts.js';
-import { hasValue, isWide, selectedTabs, tabsOf, withTab } from './groups.js';
+import { hasValue, isWide, selectedTabs, sourceDetails, tabsOf, withTab } from './groups.js';
 import { worldMap } from './map.js';
-import { rankedRows, saveRanking, showRanking } from './ranking.js';
+import { textKey } from './names.js';
+import { rankedRows, showRanking } from './ranking.js';
 import { restRow, row } from './rows.js';
 
 /**
@@ -51,16 +51,16 @@ function card(context, group) {
   if (!dimension) {
     return nothing;
   }
-  const title = choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.by[dimension];
+  const title = choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.by[textKey(dimension)];
   const tab = (/** @type {Dimension} */ each) => html`<button type="button" aria-pressed=${each === dimension}
-    @click=${() => change(withTab(query, group, each), { replace: true })}>${t.statistics.by[each]}</button>`;
+    @click=${() => change(withTab(query, group, each), { replace: true })}>${t.statistics.by[textKey(each)]}</button>`;
   const hasMap = group.includes('country') && hasValue(statistics, 'country');
   return html`<section class="card ${isWide(group) ? 'wide' : ''}" aria-labelledby="by-${dimension}">
     <h2 id="by-${dimension}" class=${tabs.length > 1 ? 'hidden' : ''} tabindex="-1">${title}</h2>
     ${tabs.length > 1 ? html`<div class="tabs">${repeat(tabs, (each) => each, tab)}</div>` : nothing}
     <div class="card-body">
       ${hasMap ? worldMap(statistics, context.canFilter) : nothing}
-      <div class="ranking">${ranking(context, dimension, title)}</div>
+      <div class="ranking">${explanation(context, dimension) ?? ranking(context, dimension, title)}</div>
     </div>
   </section>`;
 }
@@ -95,32 +95,34 @@ function explanation({ report, statistics, query, isPublic }, dimension) {
 
 /** @param {Context} context @param {Dimension} dimension @param {string} title */
 function ranking(context, dimension, title) {
+  const detail = (/** @type {Dimension} */ each) => html`<section aria-labelledby="by-${each}">
+    <h3 id="by-${each}">${t.statistics.by[textKey(each)]}</h3>${list(context, each)}</section>`;
+  const details = dimension === 'source' ? sourceDetails(context.query) : [];
+  return html`${list(context, dimension)} ${details.filter((each) => hasValue(context.statistics, each)).map(detail)}
+    <button type="button" class="bare show-all" aria-label="${t.common.showAll}: ${title}"
+      @click=${() => showRanking(context, dimension, title)}>${t.common.showAll}</button>`;
+}
+
+/** @param {Context} context @param {Dimension} dimension */
+function list(context, dimension) {
   const { statistics } = context;
   const breakdown = statistics.by[dimension];
-  const reason = explanation(context, dimension);
-  if (reason || !breakdown) {
-    return reason ?? loading();
+  if (!breakdown) {
+    return loading();
   }
   const rows = rankedRows(context, dimension);
   const shown = rows.slice(0, printedRows(dimension));
   const restAfter = (/** @type {number} */ count) =>
     rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
-  const rest = restAfter(ROWS);
   // A click counts for each tag of its link, so the sum of the other tags is not a number of clicks.
   const others = (/** @type {number} */ clicks, /** @type {string} */ medium) =>
     clicks > 0 && dimension !== 'tag' ? restRow(clicks, statistics.clicks, medium) : nothing;
-  const action = (/** @type {string} */ label, /** @type {unknown} */ content, /** @type {() => unknown} */ run) =>
-    html`<button type="button" class="bare" aria-label="${label}: ${title}" @click=${run}>${content}</button>`;
   return html`<ul>
       ${repeat(
         shown,
         ({ key }) => key,
         (each, index) => row(context, each, rows[0]?.clicks ?? 1, index < ROWS ? '' : 'print-only'),
       )}
-      ${others(rest, 'screen-only')} ${others(restAfter(shown.length), 'print-only')}
-    </ul>
-    <div class="ranking-actions">
-      ${rest > 0 ? action(t.common.showAll, t.common.showAll, () => showRanking(context, dimension, title)) : nothing}
-      ${action(t.statistics.downloadCsv, html`${icon('download')}CSV`, () => saveRanking(context, dimension))}
-    </div>`;
+      ${others(restAfter(ROWS), 'screen-only')} ${others(restAfter(shown.length), 'print-only')}
+    </ul>`;
 }

@@ -1,14 +1,11 @@
 // What the user can select in the statistics: the server's tags, campaigns and domains, and whether it has any links.
 
 import { get } from '../api/client.js';
-import { allDomains } from '../api/domains.js';
+import { allDomains, domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { FIRST_DAY } from './period.js';
 
-/**
- * The server's tags. At most 1,000 are loaded, because a longer scope menu would be unusable.
- * @type {Remote<Api.Tag[]>}
- */
+/** @type {Remote<Api.Tag[]>} */
 export const allTags = new Remote(async () => (await get('tags', { limit: 1000 })).tags);
 
 /**
@@ -29,6 +26,21 @@ const isEmpty = new Remote(async () => {
 
 export const hasNoLinks = () => isEmpty.value === true;
 
+/** Returns false for the only domain of a server, whose report would repeat that of all links. */
+export const isDistinct = (/** @type {import('./compared.js').Reference} */ { domain }) =>
+  !domain || domainNames().length > 0;
+
+let areCampaignsCurrent = false;
+
+/** Loads the campaigns once a picker needs them, because the query reads all clicks. */
+export function loadCampaigns() {
+  if (!areCampaignsCurrent || allCampaigns.error) {
+    areCampaignsCurrent = true;
+    allCampaigns.refresh();
+  }
+}
+
 export function loadChoices() {
+  areCampaignsCurrent = false;
   [allTags, allDomains, isEmpty].forEach((remote) => remote.refresh());
 }

@@ -1,12 +1,12 @@
-// The compared links, tags and campaigns in the URL, as in #/statistics?compare=code%3Dapp&compare=tag%3Dsale.
+// The compared subjects in the URL, as in #/statistics?compare=code%3Dapp&compare=tag%3Dsale.
 
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { link } from '../route.js';
 import { following } from './following.js';
 
 /**
- * @typedef {{code?: string, domain?: string | null, tag?: string, utmCampaign?: string}} Reference a link, a tag or a
- *   campaign
+ * @typedef {{code?: string, domain?: string | null, tag?: string, utmCampaign?: string}} Reference a link, a tag, a
+ *   campaign or a domain
  */
 
 /** The maximum number of compared items. More lines would be hard to tell apart. */
@@ -17,7 +17,7 @@ export function parametersOf(/** @type {Reference} */ { code, domain, tag, utmCa
   if (code) {
     return { code, ...(domain && domain !== DEFAULT_DOMAIN && { domain }) };
   }
-  return tag ? { tag } : utmCampaign ? { utmCampaign } : {};
+  return tag ? { tag } : utmCampaign ? { utmCampaign } : domain ? { domain } : {};
 }
 
 export const referenceText = (/** @type {Reference} */ reference) =>

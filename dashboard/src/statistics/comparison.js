@@ -1,4 +1,4 @@
-// Compares the clicks on several links, tags or campaigns, as one line each and as a table.
+// Compares the clicks on several links, tags, campaigns or domains, as one line each and as a table.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { get, path, Problem } from '../api/client.js';
@@ -7,23 +7,23 @@ import { icon } from '../ui/icons.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { Remote } from '../api/remote.js';
 import { change, go, link } from '../route.js';
-import { shortLinkText } from '../ui/short-link.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
-import { firstDay, unfiltered, whenDatesAreKnown } from './all-time.js';
-import { allCampaigns } from './choices.js';
+import { whenDatesAreKnown } from './all-time.js';
+import { isDistinct } from './choices.js';
 import { comparedItems, comparisonUrl, MAX_COMPARED, parametersOf, referenceText } from './compared.js';
 import { saveTable } from './downloads.js';
-import { incompleteNotice, totalText, trend, trendDates, trendNumbers } from './figures.js';
+import { incompleteNotice, totalText, trend } from './figures.js';
 import { filterChips } from './filters.js';
 import { following, keepPeriod, restorePeriod } from './following.js';
-import { linkPicker, referenceLabel } from './link-picker.js';
 import { nameOf } from './names.js';
 import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './over-time.js';
 import { rangeName } from './period.js';
+import { createPicker } from './picker.js';
 import { pictureOf } from './pictures.js';
 import { intervalOf, selection } from './query.js';
 import { Report } from './report.js';
+import { kindOf, subjectLabel, subjectName } from './subject.js';
 import {
   intervalField,
   keepFocus,
@@ -33,7 +33,6 @@ import {
   printItem,
   resetToolbar,
 } from './toolbar.js';
-import { listOf } from '../ui/format.js';
 
 /**
  * @typedef {import('./compared.js').Reference} Reference
@@ -59,18 +58,16 @@ function createEntry(/** @type {Reference} */ reference) {
   return { ...reference, colour, report: new Report(), details };
 }
 
-/** Returns a link's title, or the name of a tag or campaign. If two names are equal, it adds what tells them apart. */
+/** Returns a link's title, or the name of another subject. If two names are equal, it adds what tells them apart. */
 function nameOfEntry(/** @type {Entry} */ entry) {
-  const plain = (/** @type {Entry} */ { code = '', domain, tag, utmCampaign, details }) =>
-    tag ?? utmCampaign ?? (details?.value?.title || shortLinkText(domain, code));
+  const plain = (/** @type {Entry} */ each) => each.details?.value?.title || subjectName(each);
   const isUnique = entries.every((other) => other === entry || plain(other) !== plain(entry));
-  const detail = entry.code
-    ? shortLinkText(entry.domain, entry.code)
-    : entry.tag
-      ? t.statistics.of.tag
-      : t.statistics.of.utmCampaign;
+  const detail = kindOf(entry) || subjectName(entry);
   return isUnique || detail === plain(entry) ? plain(entry) : `${plain(entry)} (${detail})`;
 }
+
+const isCompared = (/** @type {Reference} */ reference) =>
+  entries.some((entry) => referenceText(entry) === referenceText(reference));
 
 /** Keeps the entries of these references, adds the missing ones and stops all others. */
 function select(/** @type {Reference[]} */ references) {
@@ -79,18 +76,23 @@ function select(/** @type {Reference[]} */ references) {
   entries.filter((entry) => !isWanted(entry)).forEach(({ report }) => report.stop());
   entries = entries.filter(isWanted);
   for (const reference of references) {
-    if (!entries.some((entry) => referenceText(entry) === referenceText(reference))) {
+    if (!isCompared(reference)) {
       entries.push(createEntry(reference));
     }
   }
 }
 
-function add(/** @type {Reference} */ reference) {
-  go(comparisonUrl([...entries, reference], query));
-  if (entries.length === MAX_COMPARED) {
-    keepFocus();
-  }
-}
+const picker = createPicker({
+  id: 'picker',
+  label: words.addSubject,
+  isOffered: (subject) => isDistinct(subject) && !isCompared(subject),
+  pick(subject) {
+    go(comparisonUrl([...entries, subject], query));
+    if (entries.length === MAX_COMPARED) {
+      keepFocus();
+    }
+  },
+});
 
 function chip(/** @type {Entry} */ entry) {
   const name = nameOfEntry(entry);
@@ -101,7 +103,7 @@ function chip(/** @type {Entry} */ entry) {
         query,
       ),
     );
-    focusOn('#link-picker');
+    focusOn('#picker');
   };
   return html`<li class="chip">${swatch(entry.colour)}<bdi>${name}</bdi>
     <button type="button" class="bare" aria-label=${words.remove(name)} @click=${remove}>${icon('close')}</button></li>`;
@@ -142,7 +144,7 @@ function chart() {
   </div>`;
 }
 
-function cells(/** @type {Entry} */ { report }) {
+function cells(/** @type {Entry} */ { report, colour }) {
   const { statistics, failure } = report;
   if (failure instanceof Problem && failure.status === 501) {
     return html`<td colspan="4" class="soft">${t.statistics.cluster.oneLink}</td>`;
@@ -157,23 +159,11 @@ function cells(/** @type {Entry} */ { report }) {
   if (!statistics) {
     return html`<td colspan="4" class="soft">${t.common.loading}</td>`;
   }
-  const badge = trend(statistics, 'clicks');
+  const badge = trend(statistics, 'clicks', `trend${colour}`);
   const source = statistics.by.source?.values[0]?.value;
   return html`<td>${totalText(statistics, 'clicks')}</td> <td>${totalText(statistics, 'visitors')}</td>
-    <td>${badge === nothing ? '–' : html`${badge} <small>${trendNumbers(statistics, 'clicks')}</small>`}</td>
+    <td>${badge === nothing ? '–' : badge}</td>
     <td>${source === undefined ? '–' : html`<span class="pictured">${pictureOf('source', source)}<bdi>${nameOf('source', source)}</bdi></span>`}</td>`;
-}
-
-/** Says which dates the trends compare. If they differ between the rows, as they can in a cluster, it names the rows. */
-function comparedDates() {
-  const rows = loadedEntries().map(({ name, statistics }) => ({
-    name,
-    text: trendDates(statistics, words.trendDates),
-  }));
-  return [...new Set(rows.map(({ text }) => text))].map((text) => {
-    const names = rows.filter((row) => row.text === text).map(({ name }) => name);
-    return html`<p class="trend-dates">${names.length < rows.length ? html`<bdi>${listOf(names)}</bdi>: ` : nothing}${text}</p>`;
-  });
 }
 
 const table = () => html`<div class="card compared">
@@ -187,13 +177,12 @@ const table = () => html`<div class="card compared">
       ${entries.map(
         (entry) => html`<tr>
           <th scope="row"><a class="pictured" href=${link(entry.code ? 'link' : 'statistics', { ...following(query), ...parametersOf(entry) })}
-            >${swatch(entry.colour)}${referenceLabel({ ...entry, title: entry.details?.value?.title ?? null })}</a></th>
+            >${swatch(entry.colour)}${subjectLabel({ ...entry, link: entry.details?.value ?? null })}</a></th>
           ${cells(entry)}
         </tr>`,
       )}
     </tbody>
   </table>
-  ${comparedDates()}
 </div>`;
 
 /** @returns {import('./toolbar.js').MenuEntry[]} */
@@ -235,14 +224,13 @@ export const comparison = {
     }
     if (!isShown) {
       isShown = true;
-      allCampaigns.refresh();
       if (references.length < 2) {
-        focusOn('#link-picker');
+        focusOn('#picker');
       }
     }
     query = new URLSearchParams(parameters);
     select(references);
-    whenDatesAreKnown(query, () => firstDay(unfiltered({})), load);
+    whenDatesAreKnown(query, references.map(parametersOf), load);
   },
 
   refresh() {
@@ -251,7 +239,7 @@ export const comparison = {
 
   render: () => html`<section id="statistics" class="statistics" tabindex="-1" aria-label=${words.title}>
     <div class="statistics-toolbar">
-      ${entries.length < MAX_COMPARED ? linkPicker(entries, add) : html`<p class="link-picker soft">${words.limit(MAX_COMPARED)}</p>`}
+      ${entries.length < MAX_COMPARED ? picker() : html`<p class="subject-picker soft">${words.limit(MAX_COMPARED)}</p>`}
       ${periodFields(query)}
       <div class="toolbar-actions">${optionsMenu(query, menuItems)}</div>
     </div>
@@ -263,7 +251,7 @@ export const comparison = {
       ${
         entries.length > 0
           ? html`${chart()} ${table()}`
-          : html`<div class="card placeholder">${empty(words.none, html`<p>${words.noneHint(MAX_COMPARED)}</p>`, 'compare')}</div>`
+          : html`<div class="card placeholder">${empty(words.none, nothing, 'compare')}</div>`
       }
     </div>
   </section>`,

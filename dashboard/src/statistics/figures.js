@@ -1,7 +1,7 @@
 // The key figures, with their change from the previous period.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { number, percentChange } from '../ui/format.js';
+import { number, percentChange, share } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
@@ -22,51 +22,31 @@ const totalOf = (/** @type {Totals} */ totals, /** @type {Metric} */ metric) =>
 export const totalText = (totals, metric) =>
   `${metric === 'visitors' && totals.visitorsEstimated ? '≈' : ''}${number(totalOf(totals, metric))}`;
 
-/**
- * Returns the totals that a trend compares. While the period is in progress, they cover equal elapsed times.
- *
- * @param {Statistics} statistics
- * @returns {{current: Totals, previous: Totals}}
- */
-const comparedTotals = (statistics) => statistics.trend ?? { current: statistics, previous: statistics.previous };
-
-/** Returns whether any time has been compared. A share leaves out the current hour, so it has none before 01:00. */
-const hasElapsed = (/** @type {Totals} */ { from, to }) => from !== to;
-
-/** Names the two numbers from which a trend is calculated. @param {Statistics} statistics @param {Metric} metric */
-export function trendNumbers(statistics, metric) {
-  const { current, previous } = comparedTotals(statistics);
-  return hasElapsed(current) ? t.statistics.versus(totalText(current, metric), totalText(previous, metric)) : '';
-}
+/** A larger increase says only that the previous period had almost no clicks. */
+const MAX_PERCENT = 999;
 
 /**
- * Names the two time ranges that a trend compares.
- *
- * @param {Statistics} statistics
- * @param {(now: string, then: string) => string} sentence
- */
-export function trendDates(statistics, sentence) {
-  const { current, previous } = comparedTotals(statistics);
-  return hasElapsed(current)
-    ? sentence(exactRangeName(current.from, current.to), exactRangeName(previous.from, previous.to))
-    : t.statistics.noTrendYet;
-}
-
-/**
- * Renders the change from the previous period with an arrow and a colour. There is none if the earlier value is 0.
+ * Renders the change from the previous period, unless the earlier value is 0. The badge reveals the compared counts,
+ * which cover equal elapsed times and can therefore differ from the total.
  *
  * @param {Statistics} statistics
  * @param {Metric} metric
+ * @param {string} [id] unique on the page
  */
-export function trend(statistics, metric) {
-  const { current, previous } = comparedTotals(statistics);
+export function trend(statistics, metric, id = `trend-${metric}`) {
+  const { current, previous } = statistics.trend ?? { current: statistics, previous: statistics.previous };
   const [now, then] = [totalOf(current, metric), totalOf(previous, metric)];
   if (then === 0) {
     return nothing;
   }
   const percent = Math.round((100 * (now - then)) / then);
   const arrow = percent === 0 ? nothing : icon(percent > 0 ? 'up' : 'down');
-  return html`<span class="trend badge ${percent > 0 ? 'good' : percent < 0 ? 'bad' : ''}">${arrow}${percentChange(percent)}</span>`;
+  const line = (/** @type {Totals} */ totals) =>
+    t.common.labelled(exactRangeName(totals.from, totals.to), totalText(totals, metric));
+  const details = `${line(current)}\n${line(previous)}`;
+  return html`<button type="button" class="trend badge ${percent > 0 ? 'good' : percent < 0 ? 'bad' : ''}" title=${details}
+      popovertarget=${id}>${arrow}${percent > MAX_PERCENT ? `>${share(MAX_PERCENT, 100)}` : percentChange(percent)}</button>
+    <span id=${id} class="popover trend-details" popover>${details}</span>`;
 }
 
 /**
@@ -92,14 +72,10 @@ export const totalFigure = (recorded, { importedVisits: imported, exact }, isLiv
 export function figures(statistics, charted, allTime) {
   const figure = (/** @type {Metric} */ metric) => {
     const choose = () => change({ metric: metric === METRICS[0] ? null : metric }, { replace: true });
-    const note = statistics.trend
-      ? trendNumbers(statistics, metric)
-      : t.statistics.previously(totalText(statistics.previous, metric));
     return html`<div>
       <dt><button type="button" aria-pressed=${metric === charted} title=${metric === 'visitors' ? visitorNotes(statistics) : nothing} @click=${choose}
         >${t.statistics.metrics[metric]}${metric === 'visitors' ? icon('info') : nothing}</button></dt>
-      <dd><strong>${totalText(statistics, metric)}</strong> ${trend(statistics, metric)}
-        <small>${note}</small></dd>
+      <dd><strong>${totalText(statistics, metric)}</strong> ${trend(statistics, metric)}</dd>
     </div>`;
   };
   return html`<dl class="figures">${METRICS.map(figure)} ${allTime}</dl>`;

@@ -9,17 +9,24 @@ import { allTags } from './choices.js';
  * @typedef {Dimension[]} Group
  */
 
-/** The URL parameter that lists the selected tabs, as in tabs=channel,city. */
+/** The URL parameter that lists the selected tabs, as in tabs=tag,city. */
 const TABS = 'tabs';
 
 /** Dimensions that are hidden unless they have a known value. They are always requested, to find that out. */
-const OPTIONAL = ['utmSource', 'utmMedium', 'region', 'city'];
+const OPTIONAL = ['utmMedium', 'region', 'city'];
+
+/** The values that sources are derived from. Their tabs are under "Show all". @type {Group} */
+export const RAW_SOURCES = ['referrer', 'referrerPage', 'utmSource'];
 
 /** @type {Group} */
-const SOURCES = ['source', 'channel', 'referrer', 'referrerPage'];
+export const SOURCES = ['source', 'channelGroup', ...RAW_SOURCES];
+
+/** @returns {Group} the lists below the sources: the referrers of a selected source, and the URLs of a referrer */
+export const sourceDetails = (/** @type {URLSearchParams} */ query) =>
+  query.has('referrer') ? ['referrer', 'referrerPage'] : query.has('source') ? ['referrer'] : [];
 
 /** @type {Group} */
-const CAMPAIGNS = ['utmCampaign', 'utmSource', 'utmMedium'];
+const CAMPAIGNS = ['utmCampaign', 'utmMedium'];
 
 /** @type {Group} */
 const LOCATIONS = ['country', 'region', 'city'];
@@ -43,7 +50,9 @@ export const isWide = (/** @type {Group} */ [first]) => first === 'country' || f
 
 /** @returns {Dimension[]} the dimensions whose tabs the user has selected */
 export const selectedTabs = (/** @type {URLSearchParams} */ query) =>
-  /** @type {Dimension[]} */ (query.get(TABS)?.split(',') ?? []);
+  /** @type {Dimension[]} */ (query.get(TABS)?.split(',') ?? []).map((tab) =>
+    tab === 'channel' ? 'channelGroup' : tab,
+  );
 
 /**
  * Returns the URL changes that select a tab.
@@ -68,7 +77,7 @@ export function withTab(query, group, dimension) {
  * @returns {Dimension[]}
  */
 export function dimensionsOf(groups, query) {
-  const selected = selectedTabs(query);
+  const selected = [...selectedTabs(query), ...sourceDetails(query)];
   const needed = groups.flatMap((group) =>
     group.filter((dimension, place) => place === 0 || OPTIONAL.includes(dimension) || selected.includes(dimension)),
   );
@@ -86,7 +95,7 @@ export const hasValue = ({ by }, dimension, except = '') =>
   !!by[dimension]?.values.some(({ value }) => value && value !== except);
 
 /**
- * Returns the tabs of a group that have something to show. A tab with an active filter always stays.
+ * Returns the tabs of a group that have data or an active filter. A raw source has a tab only while it is selected.
  *
  * @param {Group} group
  * @param {Statistics} statistics
@@ -99,12 +108,13 @@ export function tabsOf(group, statistics, query) {
         return hasValue(statistics, 'rule', 'default') || hasValue(statistics, 'target', '0');
       case 'tag':
         return !!allTags.value?.length;
-      case 'referrer':
-      case 'referrerPage':
-        return hasValue(statistics, 'source');
       default:
         return !OPTIONAL.includes(dimension) || hasValue(statistics, dimension);
     }
   };
-  return group.filter((dimension) => query.has(dimension) || hasData(dimension));
+  return group.filter((dimension) =>
+    RAW_SOURCES.includes(dimension)
+      ? selectedTabs(query).includes(dimension)
+      : query.has(dimension) || hasData(dimension),
+  );
 }

@@ -55,7 +55,7 @@ export function groupSharingLimit(/** @type {import('./compared.js').Reference} 
     return writeLimit() || words.member;
   }
   if (!tag && (domain || utmCampaign) && isLimitedToTags()) {
-    return words.limitedKey;
+    return words.limitedToTags;
   }
   return domain && isPrivateDomain(domain) ? words.private : '';
 }

@@ -12,6 +12,10 @@ import { listOf, readable } from '../ui/format.js';
 /** The API's source for scans of a QR code. It is the only source that is not a proper name. */
 export const QR_SOURCE = 'QR code';
 
+/** Returns the key of a dimension's texts. */
+export const textKey = (/** @type {import('./query.js').Dimension} */ dimension) =>
+  dimension === 'channelGroup' ? 'channel' : dimension;
+
 /** Dimensions whose values can contain commas. The filters of all others are comma-separated lists. */
 const FREE_TEXT = ['referrerPage', 'path', 'source', 'utmCampaign', 'utmSource', 'utmMedium', 'region', 'city', 'tag'];
 
@@ -37,6 +41,7 @@ export function nameOf(dimension, value, rules = null) {
     case 'source':
       return value === QR_SOURCE ? t.statistics.qrCode : value;
     case 'channel':
+    case 'channelGroup':
       return t.statistics.channels[value] ?? value;
     case 'path':
       return `/${value}`;

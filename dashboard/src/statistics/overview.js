@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { number } from '../ui/format.js';
 import { t } from '../texts.js';
-import { figures, trendDates, visitorNotes } from './figures.js';
+import { figures, visitorNotes } from './figures.js';
 import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './over-time.js';
 import { names, rangeName } from './period.js';
 import { METRICS, metricOf, pointsOf } from './query.js';
@@ -14,7 +14,7 @@ import { METRICS, metricOf, pointsOf } from './query.js';
  * @typedef {import('./query.js').Metric} Metric
  */
 
-const CURRENT = '--brand';
+const CURRENT = '--chart-current';
 const PREVIOUS = '--chart-previous';
 
 /** @param {Statistics} statistics @param {Metric} metric */
@@ -73,7 +73,6 @@ export function overview(statistics, before, query, intervalField, allTime = not
         ${before.length > 0 ? html`<span>${swatch(PREVIOUS)}${rangeName(previous.from, previous.to)}</span>` : nothing}</p>
       ${intervalField}
     </div>
-    ${statistics.trend ? html`<p class="trend-dates">${trendDates(statistics, t.statistics.trendDates)}</p>` : nothing}
     <div class="chart-notes">
       ${chartTable(
         statistics,

@@ -1,8 +1,8 @@
-// The statistics panel for a link, a tag, a domain or all links, with a chart, breakdowns and filters.
+// The statistics panel for a link, a tag, a campaign, a domain or all links, with a chart, breakdowns and filters.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { get, path, Problem } from '../api/client.js';
-import { allDomains, domainName } from '../api/domains.js';
+import { allDomains } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { redraw } from '../ui/redraw.js';
@@ -11,7 +11,7 @@ import { hasFeature, may } from '../api/session.js';
 import { empty, failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { getInZone } from '../api/zone.js';
-import { firstDay, unfiltered, whenDatesAreKnown } from './all-time.js';
+import { whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
 import { chooseClicks, clickLog } from './clicks.js';
 import { howToFilter, unsupported } from './cluster-limits.js';
@@ -26,9 +26,10 @@ import { countOf, follow, unfollow } from './live.js';
 import { noClicks } from './no-clicks.js';
 import { overview } from './overview.js';
 import { ALL_TIME, FIRST_DAY, hasPeriod } from './period.js';
-import { canListClicks, filtersOf, intervalOf, selection } from './query.js';
+import { campaignOf, canListClicks, filtersOf, intervalOf, selection } from './query.js';
 import { Report } from './report.js';
 import { shareButton } from './share-dialog.js';
+import { subjectOf, subjectText } from './subject.js';
 import {
   intervalField,
   keepFocus,
@@ -63,8 +64,6 @@ let total = null;
 /** The selected link, if any. It provides its rules and imported visits. @type {Remote<Api.Link> | null} */
 let link = null;
 
-let linkLoaded = Promise.resolve();
-
 /** The imported visits of several links. @type {Remote<import('./figures.js').Imported> | null} */
 let imported = null;
 
@@ -81,7 +80,7 @@ function start(/** @type {Choice} */ scope) {
   choice = scope;
   isShown = true;
   link = code ? new Remote(() => get(path('links/{shortCode}', code), { domain })) : null;
-  linkLoaded = link?.load() ?? Promise.resolve();
+  void link?.load();
   imported = code || orphans ? null : new Remote(() => get('stats/imported', { domain, tag }));
   void imported?.load();
   if (code && !allDomains.value) {
@@ -128,16 +127,17 @@ function refreshSoon() {
   );
 }
 
-async function findStart() {
-  await linkLoaded;
-  return firstDay(unfiltered(choice), link?.value?.createdAt);
-}
+/** Returns the campaign if it is the subject of the report, rather than a filter. */
+const campaign = () => subjectOf(choice, query).utmCampaign;
+
+/** Returns the URL's parameters without that campaign. */
+const filterQuery = () => new URLSearchParams([...query].filter(([name]) => name !== 'utmCampaign' || !campaign()));
 
 function load() {
   if (widening === 'yes' && !hasPeriod(query)) {
     query.set('period', ALL_TIME); // The URL stays as it is, because the user has not chosen this period.
   }
-  whenDatesAreKnown(query, findStart, async () => {
+  whenDatesAreKnown(query, [{ ...choice, utmCampaign: campaignOf(query) }], async () => {
     const shown = report;
     const chosen = selection(choice, query);
     chooseClicks(chosen);
@@ -150,8 +150,8 @@ function load() {
 
 /** Switches to "All time" if the panel has opened on the default period, and all clicks are older. */
 async function widenIfEmpty() {
-  const shown = report;
-  if (shown.statistics?.clicks !== 0 || hasPeriod(query) || filtersOf(query).length > 0 || choice.orphans) {
+  const [shown, shownCampaign] = [report, campaign()];
+  if (shown.statistics?.clicks !== 0 || hasPeriod(query) || filtersOf(filterQuery()).length > 0 || choice.orphans) {
     widening = 'no';
     return;
   }
@@ -162,7 +162,7 @@ async function widenIfEmpty() {
     ({ clicks }) => clicks > 0,
     () => false,
   );
-  if (shown === report) {
+  if (shown === report && shownCampaign === campaign()) {
     widening = hasOlder ? 'yes' : 'no';
     if (hasOlder && !hasPeriod(query)) {
       report = new Report();
@@ -173,19 +173,7 @@ async function widenIfEmpty() {
 }
 
 /** Names the selected links on paper. A link is named by the heading, and a further tag by its chip. */
-function scopeNames() {
-  const { code, domain, tag, orphans } = choice;
-  if (code || orphans) {
-    return code ? [] : [t.statistics.orphansTitle];
-  }
-  return [
-    domain
-      ? t.common.labelled(t.statistics.domain, domainName(domain))
-      : tag
-        ? t.common.labelled(t.statistics.of.tag, tag)
-        : t.statistics.everything,
-  ];
-}
+const scopeNames = () => (choice.code ? [] : [subjectText(subjectOf(choice, query))]);
 
 /** @returns {Rules} */
 const rulesOf = (/** @type {Api.Link | null} */ saved) => saved && { ...saved, destinations: report.destinations };
@@ -221,7 +209,7 @@ function content(/** @type {Rules} */ rules) {
     ${
       statistics.clicks === 0
         ? html`<div class="card">${hasTotal && earlier.importedVisits > 0 ? html`<dl class="figures">${allTime}</dl>` : nothing}
-          ${noClicks(choice, query, statistics.bots, recorded?.total === 0)}</div>`
+          ${noClicks(choice, filterQuery(), statistics.bots, recorded?.total === 0)}</div>`
         : html`${overview(statistics, report.before, query, intervalField(query), allTime)}
           ${breakdowns(groupsOf(choice), { report, statistics, query, choice, rules, canFilter, isPublic: false })}
           ${canFilter ? clickLog(() => report.reload()) : howToFilter(choice, query)}`
@@ -262,6 +250,8 @@ export const statisticsPanel = {
     }
     if (!isShown || JSON.stringify(scope) !== JSON.stringify(choice)) {
       start(scope);
+    } else if (subjectOf(scope, parameters).utmCampaign !== campaign()) {
+      widening = 'unknown';
     }
     query = new URLSearchParams(parameters);
     load();
@@ -285,7 +275,7 @@ export const statisticsPanel = {
               ${scopeField} ${periodFields(query)}
               <div class="toolbar-actions">${shareButton(choice, saved, query)} ${optionsMenu(query, menuItems)}</div>
             </div>
-            ${printedSelection(query, scopeNames())} ${filterChips(query, choice, rulesOf(saved))}
+            ${printedSelection(query, scopeNames())} ${filterChips(filterQuery(), choice, rulesOf(saved))}
           </div>
           ${choice.orphans ? html`<p class="notice">${icon('info')} ${t.statistics.orphansHint}</p>` : nothing}
           ${hasFeature('clicks') ? nothing : html`<p class="notice warning">${icon('warning')} ${t.statistics.off}</p>`}

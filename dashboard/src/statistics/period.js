@@ -23,7 +23,7 @@ const MAX_POINTS = 1_000;
 export const FIRST_DAY = '2000-01-01';
 
 /** Returns the local date, such as 2026-01-31. */
-export const dateOf = (/** @type {Date} */ date) =>
+const dateOf = (/** @type {Date} */ date) =>
   [date.getFullYear(), date.getMonth() + 1, date.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 
 /** The offset from UTC that decides which day it is, or null for that of the browser. @type {number | null} */
@@ -132,7 +132,7 @@ export function periodParameters(/** @type {string} */ period) {
 }
 
 /** Names the period of a share, as in "Last 90 days". */
-export function periodName(/** @type {string} */ period) {
+function periodName(/** @type {string} */ period) {
   const query = new URLSearchParams(periodParameters(period));
   const relative = relativePeriod(query);
   return relative === ALL_TIME ? t.statistics.allTime : relative ? t.statistics.periods[relative] : datesOf(query);
@@ -140,7 +140,7 @@ export function periodName(/** @type {string} */ period) {
 
 /** Names the period of a share, and says if it moves. */
 export const sharedPeriodName = (/** @type {string} */ period) =>
-  period.includes('/') ? periodName(period) : t.statistics.sharing.moving(periodName(period));
+  period.includes('/') || period === ALL_TIME ? periodName(period) : t.statistics.sharing.moving(periodName(period));
 
 /** Formats the dates of the URL's period. */
 export function datesOf(/** @type {URLSearchParams} */ query) {

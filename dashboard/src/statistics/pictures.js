@@ -76,8 +76,8 @@ export function pictureOf(dimension, value) {
       const picture = SOURCES.get(value);
       return picture ? symbol(picture) : lettered();
     }
-    case 'channel':
-      return CHANNELS[value] ? symbol(CHANNELS[value]) : lettered();
+    case 'channelGroup':
+      return value.startsWith('paid-') ? symbol('campaign') : CHANNELS[value] ? symbol(CHANNELS[value]) : lettered();
     case 'device':
       return symbol(DEVICES[value] ?? 'info');
     case 'browser':

@@ -26,7 +26,8 @@ export const METRICS = /** @type {const} */ (['clicks', 'visitors']);
 /** The filters that apply to any selection of links. */
 export const GENERAL_FILTERS = /** @type {const} */ ([
   'source',
-  'channel',
+  'channelGroup',
+  'channel', // Only bookmarks have this filter, which does not separate ads.
   'referrer',
   'referrerPage',
   'utmCampaign',

@@ -5,9 +5,12 @@ import { openDialog } from '../ui/dialogs.js';
 import { number, share } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { failed } from '../ui/states.js';
+import { change } from '../route.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { saveTable } from './downloads.js';
+import { RAW_SOURCES, SOURCES, withTab } from './groups.js';
+import { textKey } from './names.js';
 import { control, destinationRows, rowsOf } from './rows.js';
 import { rankingSearch } from './ranking-search.js';
 
@@ -55,10 +58,10 @@ function latest(context, dimension) {
 }
 
 const columnName = (/** @type {Context} */ { choice }, /** @type {Dimension} */ dimension) =>
-  choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.of[dimension];
+  choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.of[textKey(dimension)];
 
 /** @param {Context} context @param {Dimension} dimension */
-export async function saveRanking(context, dimension) {
+async function saveRanking(context, dimension) {
   await context.report.complete(dimension);
   if (context.report.failure) {
     toastError(context.report.failure);
@@ -82,14 +85,27 @@ export async function saveRanking(context, dimension) {
   }
 }
 
-/** @param {Context} context @param {Dimension} dimension @param {string} title */
-export function showRanking(context, dimension, title) {
+/** @type {Dimension[]} */
+const SOURCE_TABS = ['source', ...RAW_SOURCES];
+
+/** @param {Context} context @param {Dimension} first the dimension that the dialog opens on @param {string} title */
+export function showRanking(context, first, title) {
   const { report } = context;
+  let dimension = first;
   const search = rankingSearch(context, dimension);
+  const hasTabs = SOURCE_TABS.includes(dimension) && !context.isPublic;
+
+  function select(/** @type {Dimension} */ chosen) {
+    dimension = chosen;
+    change(withTab(context.query, SOURCES, chosen), { replace: true });
+    void report.complete(chosen);
+  }
+  const tab = (/** @type {Dimension} */ each) => html`<button type="button" aria-pressed=${each === dimension}
+    @click=${() => select(each)}>${t.statistics.by[textKey(each)]}</button>`;
 
   void report.complete(dimension);
   void openDialog(
-    title,
+    hasTabs ? t.statistics.by.source : title,
     (close) => {
       const { statistics, rows, limitNote } = latest(context, dimension);
       const found = rows.filter(search.matches);
@@ -104,6 +120,7 @@ export function showRanking(context, dimension, title) {
         <input type="search" aria-label=${t.statistics.search} placeholder=${t.statistics.search} @input=${search.type}>
         <button type="button" class="quiet" @click=${() => saveRanking(context, dimension)}>${icon('download')} ${t.statistics.downloadCsv}</button>
       </div>
+      ${hasTabs ? html`<div class="tabs">${SOURCE_TABS.map(tab)}</div>` : nothing}
       <div class="scrolled" tabindex="0" role="region" aria-label=${t.statistics.table} aria-busy=${report.isLoading}>
         ${
           report.failure

@@ -10,15 +10,15 @@ import { day } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { redraw } from '../ui/redraw.js';
 import { Remote } from '../api/remote.js';
-import { link } from '../route.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
-import { allCampaigns, allTags, hasNoLinks } from './choices.js';
+import { hasNoLinks } from './choices.js';
 import { parametersOf } from './compared.js';
 import { attempt } from '../ui/limits.js';
 import { groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limits.js';
-import { fixedPeriod, isCalendarPeriod, periodName, relativePeriod, sharedPeriodName } from './period.js';
+import { ALL_TIME, fixedPeriod, isCalendarPeriod, relativePeriod, sharedPeriodName } from './period.js';
+import { createPicker } from './picker.js';
 import { campaignOf, filtersOf } from './query.js';
 
 /**
@@ -37,7 +37,7 @@ const words = t.statistics.sharing;
  * @param {URLSearchParams} query provides the period and the campaign
  */
 export function shareButton(choice, shown, query) {
-  const subject = subjectOf(choice, query);
+  const subject = coverageOf(choice, query);
   if (choice.code ? !shown : !subject && hasNoLinks()) {
     return nothing;
   }
@@ -56,7 +56,7 @@ export function shareButton(choice, shown, query) {
  * @param {URLSearchParams} query
  * @returns {Reference | null}
  */
-function subjectOf(choice, query) {
+function coverageOf(choice, query) {
   const { code, domain = null, tag } = choice;
   const utmCampaign = campaignOf(query);
   if (code) {
@@ -65,72 +65,43 @@ function subjectOf(choice, query) {
   return tag ? { tag, domain } : utmCampaign ? { utmCampaign, domain } : domain ? { domain } : null;
 }
 
-/** Explains what can be shared, and offers the domains, and the tags and campaigns that the user may share. */
+/** Offers the links, and the tags, campaigns and domains that the user may share. */
 async function askForSubject(/** @type {URLSearchParams} */ query) {
-  const limit = groupSharingLimit({});
-  if (!limit) {
-    allCampaigns.refresh();
-  }
+  /** @type {ReturnType<typeof createPicker> | undefined} */
+  let picker;
   /** @type {Reference | null} */
   const subject = await openDialog(words.title, (close) => {
-    const tags = (allTags.value ?? []).map(({ name }) => name).filter((tag) => !groupSharingLimit({ tag }));
-    const campaigns = (allCampaigns.value ?? []).filter((utmCampaign) => !groupSharingLimit({ utmCampaign }));
-    const domains = (allDomains.value ?? []).map(({ name }) => name);
-    const hasChoices = !limit && tags.length + campaigns.length + domains.length > 0;
-    const group = (/** @type {string} */ label, /** @type {string} */ kind, /** @type {string[]} */ names) =>
-      names.length > 0
-        ? html`<optgroup label=${label}>${names.map((name) => html`<option value=${JSON.stringify({ [kind]: name })}>${kind === 'domain' ? domainName(name) : name}</option>`)}</optgroup>`
-        : nothing;
-    const submit = (/** @type {SubmitEvent} */ event) => {
-      event.preventDefault();
-      close(JSON.parse(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('subject'))));
-    };
-    return html`<form class="share-dialog" @submit=${submit}>
-      <p>${limit || words.chooseHint}</p>
-      ${
-        hasChoices
-          ? html`<div class="field"><label for="shared-subject">${words.subject}</label>
-            <select id="shared-subject" name="subject"
-              >${group(t.statistics.tags, 'tag', tags)}${group(t.statistics.by.utmCampaign, 'utmCampaign', campaigns)}${group(t.statistics.domains, 'domain', domains)}</select></div>`
-          : nothing
-      }
-      <div class="actions">
-        <a class="button quiet" href=${link('links')} @click=${() => close(null)}>${words.chooseLink}</a>
-        ${hasChoices ? html`<button type="submit">${words.chooseTag}</button>` : nothing}
-      </div>
-    </form>`;
+    picker ??= createPicker({
+      id: 'shared-subject',
+      label: words.find,
+      staysOpen: true,
+      isOffered: (each) => !!each.link || !groupSharingLimit(each),
+      pick: (each) => attempt(each.link ? linkSharingLimit(each.link) : '', () => close(each)),
+    });
+    return html`<div class="share-subject">${picker()}</div>`;
   });
   if (subject) {
-    attempt(groupSharingLimit(subject), () => openShareDialog(subject, query));
+    openShareDialog(subject, query);
   }
 }
 
-/** Says what a share covers, and which links its readers see. */
+/** Says what a share covers. */
 function describe(/** @type {Reference} */ { code, domain, tag, utmCampaign }, /** @type {string[]} */ domains) {
   if (code) {
-    return [words.ofLink(shortLinkText(domain, code)), words.revealsLink];
+    return words.ofLink(shortLinkText(domain, code));
   }
-  if (!tag && !utmCampaign) {
-    const hosts = domains.map((name) => (name === DEFAULT_DOMAIN ? defaultHost() : domainName(name)));
-    return [words.ofDomain(hosts.join(', ')), words.revealsDomain];
-  }
-  return utmCampaign
-    ? [words.ofCampaign(utmCampaign), words.revealsCampaign]
-    : [words.ofTag(tag ?? ''), words.revealsLinks];
+  const hosts = domains.map((name) => (name === DEFAULT_DOMAIN ? defaultHost() : domainName(name)));
+  return tag ? words.ofTag(tag) : utmCampaign ? words.ofCampaign(utmCampaign) : words.ofDomain(hosts.join(', '));
 }
 
-/** Offers the URL's period as fixed dates, and as a moving period if it is relative to today. */
+/** Offers the URL's period as fixed dates and as a moving period, and "All time". The first is the default. */
 function periodChoice(/** @type {URLSearchParams} */ query) {
-  const relative = relativePeriod(query);
   const fixed = fixedPeriod(query);
-  const isFixed = !relative || isCalendarPeriod(relative);
-  const radio = (/** @type {string} */ value, /** @type {string} */ label, /** @type {boolean} */ isDefault) =>
-    html`<label><input type="radio" name="period" value=${value} ?checked=${isDefault}> ${label}</label>`;
-  return html`<fieldset class="field share-choice"><legend>${words.opensOn}</legend>
-    ${radio(fixed, words.fixedDates(periodName(fixed)), isFixed)}
-    ${relative ? radio(relative, words.movingPeriod(periodName(relative)), !isFixed) : nothing}
-    <p class="hint">${relative ? words.movingHint : nothing} ${words.anyPeriod}</p>
-  </fieldset>`;
+  const moving = relativePeriod(query) ?? fixed;
+  const periods = new Set([isCalendarPeriod(moving) ? fixed : moving, fixed, moving, ALL_TIME]);
+  return html`<div class="field"><label for="share-period">${words.opensOn}</label>
+    <select id="share-period" name="period"
+      >${[...periods].map((period) => html`<option value=${period}>${sharedPeriodName(period)}</option>`)}</select></div>`;
 }
 
 /**
@@ -160,24 +131,31 @@ function domainChoice(chosen, required) {
 function openShareDialog(subject, query) {
   const { code, domain, tag, utmCampaign } = subject;
   const isOfDomain = !code && !tag && !utmCampaign;
-  const selected = isOfDomain ? { domain } : parametersOf(subject);
-  const domains = new Set(!code && domain ? [domain] : []);
+  const ownDomains = !code && domain ? [domain] : [];
+  let domains = new Set(ownDomains);
   const dropsFilters =
     query.has('bots') ||
     (!code && !domain && query.has('domain')) ||
     (!code && !tag && query.has('tag')) ||
     filtersOf(query).some(([dimension, value]) => dimension !== 'utmCampaign' || value !== utmCampaign);
   /** @type {Remote<Share[]>} */
-  const shares = new Remote(async () => (await get('shares', selected)).shares);
+  const shares = new Remote(async () => (await get('shares', parametersOf(subject))).shares);
   // Toasts appear behind a modal dialog, so the dialog reports results itself.
   let status = '';
   let error = '';
   let isBusy = false;
+  let isCreating = false;
+
+  /** Switches between the form and the existing URLs. */
+  function showForm(/** @type {boolean} */ isShown, focus = '#share-name, .shares button') {
+    [isCreating, domains, status, error] = [isShown, new Set(ownDomains), '', ''];
+    focusOn(focus);
+  }
 
   /**
    * Sends a change, reloads the list and moves the focus.
    *
-   * @param {() => Promise<{message: string, focus: string}>} action
+   * @param {() => Promise<{message: string, focus?: string}>} action
    */
   async function run(action) {
     if (isBusy) {
@@ -187,8 +165,8 @@ function openShareDialog(subject, query) {
     try {
       const { message, focus } = await action();
       await shares.load();
+      showForm(false, focus);
       status = message;
-      focusOn(focus);
     } catch (problem) {
       error = /** @type {Error} */ (problem).message;
     }
@@ -198,8 +176,7 @@ function openShareDialog(subject, query) {
 
   function create(/** @type {SubmitEvent} */ event) {
     event.preventDefault();
-    const form = /** @type {HTMLFormElement} */ (event.target);
-    const fields = new FormData(form);
+    const fields = new FormData(/** @type {HTMLFormElement} */ (event.target));
     const body = {
       ...(code ? { shortCode: code, domain } : { tag, utmCampaign }),
       ...(domains.size > 0 && { domains: [...domains] }),
@@ -210,7 +187,6 @@ function openShareDialog(subject, query) {
     };
     void run(async () => {
       const { id } = await callJson('POST', 'shares', { body });
-      form.reset();
       return { message: words.created, focus: `#copy-share-${CSS.escape(id)}` };
     });
   }
@@ -219,7 +195,7 @@ function openShareDialog(subject, query) {
     if (await confirm(words.revokeTitle, words.revokeText, words.revoke)) {
       await run(async () => {
         await callJson('DELETE', path('shares/{id}', id));
-        return { message: words.revoked, focus: '#create-share' };
+        return { message: words.revoked };
       });
     }
   }
@@ -239,37 +215,34 @@ function openShareDialog(subject, query) {
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
 
-  const list = (/** @type {Share[]} */ all) =>
-    all.length > 0 ? html`<ul class="shares">${all.map(item)}</ul>` : nothing;
+  const list = (/** @type {Share[]} */ all) => html`<ul class="shares">${all.map(item)}</ul>
+    <div class="actions"><button type="button" class="quiet" @click=${() => showForm(true)}>${icon('add')} ${words.newUrl}</button></div>`;
 
-  void shares.load();
+  const form = (/** @type {boolean} */ canCancel) => html`<form @submit=${create}>
+    ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
+    <div class="field"><label for="share-name">${words.name}</label>
+      <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
+    ${code ? nothing : domainChoice(domains, isOfDomain ? domain : null)} ${periodChoice(query)}
+    <div class="field"><label for="share-password">${words.password}</label>
+      <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password"></div>
+    <div class="actions">
+      ${canCancel ? html`<button type="button" class="quiet" @click=${() => showForm(false)}>${t.common.cancel}</button>` : nothing}
+      <button type="submit">${words.create}</button>
+    </div>
+  </form>`;
+
+  // A report on one domain must not suggest a URL that was created for other domains.
+  const fits = (/** @type {Share} */ share) => ownDomains.every((name) => share.domains?.includes(name));
+  void shares.load().then(() => showForm(!shares.value?.some(fits)));
   void openDialog(
     words.title,
     () => html`<div class="share-dialog">
-    <p>${describe(subject, [...domains])[0]}</p>
-    <ul class="reveals">
-      <li>${icon('check')} ${words.reveals}</li>
-      <li>${icon('check')} ${describe(subject, [])[1]}</li>
-      <li>${icon('lock')} ${words.hides}</li>
-    </ul>
-    ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
-    <form @submit=${create}>
-      <div class="field"><label for="share-name">${words.name}</label>
-        <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
-      ${code ? nothing : domainChoice(domains, isOfDomain ? domain : null)}
-      ${periodChoice(query)}
-      <div class="field"><label for="share-password">${words.password}</label>
-        <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password"
-          aria-describedby="share-password-hint">
-        <p id="share-password-hint" class="hint">${words.passwordHint}</p></div>
-      <p class="error" role="alert">${error}</p>
-      <div class="actions">
-        <span class="soft" role="status">${status}</span>
-        <button type="submit" id="create-share" class=${shares.value?.length ? 'quiet' : nothing}
-          >${shares.value?.length ? words.createAnother : words.create}</button>
-      </div>
-    </form>
-    ${shares.show(list)}
+    <p>${describe(subject, [...domains])}</p>
+    <details><summary>${words.details}</summary>
+      <p class="hint">${words.reveals} ${code ? words.revealsLink : words.revealsGroup} ${words.anyPeriod} ${words.hides}</p></details>
+    ${shares.show((all) => (isCreating || all.length === 0 ? form(all.length > 0) : list(all)))}
+    <p class="error" role="alert">${error}</p>
+    <p class="soft" role="status">${status}</p>
   </div>`,
   );
 }

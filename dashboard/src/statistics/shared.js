@@ -10,7 +10,7 @@ import { Remote } from '../api/remote.js';
 import { empty, failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastRegion } from '../ui/toasts.js';
-import { firstDay, whenDatesAreKnown } from './all-time.js';
+import { whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
 import { incompleteNotice } from './figures.js';
 import { dimensionsOf, groupsOf } from './groups.js';
@@ -24,11 +24,17 @@ import { languageMenu } from '../ui/language-menu.js';
 
 /** @typedef {NonNullable<Api.Statistics['subject']>} Subject */
 
-/** The breakdowns that a share reveals. */
-const DIMENSIONS = ['link', 'source', 'channel', 'utmCampaign', 'country', 'device', 'browser', 'system', 'language'];
-
 /** A campaign needs no list of campaigns. @type {import('./groups.js').Group[]} */
-const CAMPAIGN_GROUPS = [['link'], ['source', 'channel'], ['country'], ['device', 'system'], ['browser', 'language']];
+const CAMPAIGN_GROUPS = [
+  ['link'],
+  ['source', 'channelGroup'],
+  ['country'],
+  ['device', 'system'],
+  ['browser', 'language'],
+];
+
+/** The breakdowns that a share reveals. */
+const DIMENSIONS = [...CAMPAIGN_GROUPS.flat(), 'utmCampaign'];
 
 /** The URL parameters that the page supports. Filters are ignored. */
 const PARAMETERS = ['period', 'from', 'to', 'interval', 'metric', 'tabs'];
@@ -37,8 +43,10 @@ const words = t.statistics.shared;
 
 let token = '';
 
-/** The password that the reader has entered. It is kept only while the page is open. */
+/** The password that the reader has entered. The browser tab keeps it once the server has accepted it. */
 let password = '';
+
+const passwordKey = () => `goto-share-${token}`;
 
 let query = new URLSearchParams();
 
@@ -83,6 +91,7 @@ async function loadSubject() {
     const response = await request({ from: today(), to: today() });
     if (subject === remote) {
       followZoneOf(response.to);
+      sessionStorage.setItem(passwordKey(), password);
     }
     return /** @type {Subject} */ (response.subject);
   });
@@ -108,7 +117,7 @@ function loadReport() {
   }
   const load = () =>
     report.show({ ...periodOf(query), interval: intervalOf(query, false) }, dimensionsOf(sharedGroups(shown), query));
-  whenDatesAreKnown(query, () => firstDay(request), load);
+  whenDatesAreKnown(query, [{}], load, request);
 }
 
 function numbers(/** @type {Subject} */ shown) {
@@ -195,6 +204,7 @@ export const sharedView = {
     } else {
       reset();
       token = requested;
+      password = sessionStorage.getItem(passwordKey()) ?? '';
       void loadSubject();
     }
   },

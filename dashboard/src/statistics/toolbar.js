@@ -35,7 +35,7 @@ export function keepFocus() {
   document.getElementById('statistics')?.focus({ preventScroll: true });
 }
 
-export const option = (/** @type {string} */ value, /** @type {string} */ name, /** @type {string} */ selected) =>
+const option = (/** @type {string} */ value, /** @type {string} */ name, /** @type {string} */ selected) =>
   html`<option value=${value} .selected=${live(value === selected)}>${name}</option>`;
 
 /**
@@ -45,17 +45,9 @@ export const option = (/** @type {string} */ value, /** @type {string} */ name, 
  * @param {import('../ui/icons.js').IconName} picture
  * @param {unknown} options
  * @param {(value: string) => void} choose
- * @param {string} [tint] the colour of the selected tag
  */
-export const compactSelect = (
-  label,
-  picture,
-  options,
-  choose,
-  tint = '',
-) => html`<span class="compact-select">${icon(picture)}
-  <select aria-label=${label} class=${tint ? 'tinted' : nothing} .style=${tint}
-    @change=${(/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value)}
+const compactSelect = (label, picture, options, choose) => html`<span class="compact-select">${icon(picture)}
+  <select aria-label=${label} @change=${(/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value)}
     >${options}</select></span>`;
 
 /** Selects a preset, ALL_TIME or RANGE. The URL names a relative period, so that a bookmark stays current. */

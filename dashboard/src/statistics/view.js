@@ -1,24 +1,23 @@
-// The statistics view for all links, a tag, a domain, one link or unmatched visits, or a comparison.
+// The statistics view for all links, a tag, a campaign, a domain, one link or unmatched visits, or a comparison.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { allDomains, domainName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
-import { tint } from '../ui/labels.js';
-import { redraw } from '../ui/redraw.js';
 import { change, link } from '../route.js';
 import { may } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
-import { allTags, hasNoLinks, loadChoices } from './choices.js';
-import { comparisonUrl } from './compared.js';
+import { hasNoLinks, isDistinct, loadChoices } from './choices.js';
+import { comparisonUrl, parametersOf } from './compared.js';
 import { comparison } from './comparison.js';
 import { withoutFilters } from './filters.js';
 import { following } from './following.js';
-import { explain } from '../ui/limits.js';
+import { attempt } from '../ui/limits.js';
 import { orphansLimit } from './limits.js';
 import { statisticsPanel } from './panel.js';
+import { createPicker } from './picker.js';
 import { campaignOf, canListClicks } from './query.js';
-import { compactSelect, option } from './toolbar.js';
+import { subjectOf, subjectText } from './subject.js';
+import { keepFocus } from './toolbar.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -45,54 +44,26 @@ function choiceOf(/** @type {URLSearchParams} */ parameters) {
   return { ...Object.fromEntries(named), ...(parameters.get('orphans') === 'true' && { orphans: true }) };
 }
 
-/** Encodes a selection as an option value, such as tag=food. A tag within a domain is shown as a filter instead. */
-const optionValue = (/** @type {Choice} */ { tag, domain, orphans }) =>
-  new URLSearchParams(orphans ? { orphans: 'true' } : domain ? { domain } : tag ? { tag } : {}).toString();
-
-/** Selects other links, and keeps the filters that apply to them. */
-function choose(/** @type {string} */ value) {
-  const selected = new URLSearchParams(value);
-  if (selected.has('orphans') && orphansLimit()) {
-    void explain(orphansLimit());
-    redraw(); // The list returns to the current selection.
-    return;
-  }
-  const kept = canListClicks(choiceOf(selected)) ? following(query) : {};
-  change({
-    ...withoutFilters(query),
-    ...kept,
-    tag: selected.get('tag'),
-    domain: selected.get('domain'),
-    orphans: selected.get('orphans'),
-  });
+/** Replaces the subject, and keeps the filters that apply to the new one. */
+function choose(/** @type {import('./subject.js').Subject} */ subject) {
+  const selected = subject.orphans ? { orphans: 'true' } : parametersOf(subject);
+  const kept = canListClicks(choiceOf(new URLSearchParams(selected))) ? following(query) : {};
+  const noSubject = { code: null, domain: null, tag: null, utmCampaign: null, orphans: null };
+  keepFocus();
+  change({ ...withoutFilters(query), ...kept, ...noSubject, ...selected });
 }
 
-/** Returns the names for a menu, and adds the name selected in the URL if the list does not already contain it. */
-const withChosen = (/** @type {{name: string}[] | null} */ all, /** @type {string | undefined} */ chosen) => [
-  ...new Set([...(all ?? []).map(({ name }) => name), ...(chosen ? [chosen] : [])]),
-];
+const picker = createPicker({
+  id: 'picker',
+  label: t.statistics.scope,
+  first: [{}, { orphans: true }],
+  isOffered: isDistinct,
+  pick: (subject) => attempt(subject.orphans ? orphansLimit() : '', () => choose(subject)),
+});
 
 function scopeField() {
-  const scope = (/** @type {Choice} */ each, /** @type {string} */ name) =>
-    option(optionValue(each), name, optionValue(choice));
-  const tagNames = withChosen(allTags.value, choice.tag);
-  const domains = withChosen(allDomains.value, choice.domain);
-  const options = html`${scope({}, t.statistics.everything)} ${scope({ orphans: true }, t.statistics.orphansTitle)}
-    ${
-      domains.length > 1 || choice.domain
-        ? html`<optgroup label=${t.statistics.domains}>${domains.map((domain) => scope({ domain }, domainName(domain)))}</optgroup>`
-        : nothing
-    }
-    ${tagNames.length > 0 ? html`<optgroup label=${t.statistics.tags}>${tagNames.map((tag) => scope({ tag }, tag))}</optgroup>` : nothing}`;
-  if (choice.tag && !choice.domain && !choice.orphans) {
-    return compactSelect(t.statistics.scope, 'tag', options, choose, tint(choice.tag));
-  }
-  return compactSelect(
-    t.statistics.scope,
-    choice.orphans ? 'broken' : choice.domain ? 'globe' : 'links',
-    options,
-    choose,
-  );
+  const subject = subjectOf(choice, query);
+  return picker(subjectText(subject), Object.keys(subject).length > 0 ? 'scope' : 'scope everything');
 }
 
 function actions() {
@@ -102,15 +73,14 @@ function actions() {
     /** @type {import('../ui/icons.js').IconName} */ picture,
     /** @type {string} */ label,
   ) => html`<a class="button quiet" href=${href}>${icon(picture)} ${label}</a>`;
-  const all = button(link('statistics', following(query)), 'back', t.statistics.everything);
   if (shown === comparison) {
-    return all;
+    return button(link('statistics', following(query)), 'back', t.statistics.everything);
   }
   if (code) {
-    return html`${all} ${button(link('link', { code, domain, tab: 'edit' }), 'edit', t.statistics.editLink)}`;
+    return button(link('link', { code, domain, tab: 'edit' }), 'edit', t.statistics.editLink);
   }
   const utmCampaign = campaignOf(query);
-  const first = tag ? [{ tag }] : utmCampaign ? [{ utmCampaign }] : [];
+  const first = tag ? [{ tag }] : utmCampaign ? [{ utmCampaign }] : domain ? [{ domain }] : [];
   return hasNoLinks() ? nothing : button(comparisonUrl(first, query), 'compare', t.statistics.compare.button);
 }
 
@@ -148,7 +118,7 @@ export const statisticsView = {
 
   render:
     () => html`<div class="page-head statistics-head"><h1>${statisticsView.title()}</h1>${may('read') ? html`<div>${actions()}</div>` : nothing}</div>
-    ${shown === comparison ? comparison.render() : statisticsPanel.render(undefined, choice.code ? nothing : scopeField())}`,
+    ${shown === comparison ? comparison.render() : statisticsPanel.render(undefined, scopeField())}`,
 
   leave() {
     shown?.leave();

@@ -13,7 +13,6 @@ export const statistics = {
       'These visits did not reach a link: the short code was unknown or missing, or the link was disabled or expired.',
     domain: 'Domain',
     domains: 'Domains',
-    tags: 'Tags',
     editLink: 'Edit link',
 
     period: 'Period',
@@ -47,10 +46,6 @@ export const statistics = {
     visitorsEstimated: 'Visitor counts marked ≈ are estimates.',
     withoutVisitor: (/** @type {number} */ count) =>
       `${many(count, ['click has', 'clicks have'])} no visitor, for example because of Do Not Track.`,
-    versus: (/** @type {string} */ now, /** @type {string} */ then) => `${now} vs. ${then}`,
-    trendDates: (/** @type {string} */ now, /** @type {string} */ then) => `Trends compare ${now} with ${then}.`,
-    noTrendYet: 'It is too early to compare with the previous period.',
-    previously: (/** @type {string} */ count) => `${count} in the previous period`,
     total: 'All-time clicks',
     live: 'Live',
     imported: (/** @type {string} */ count) => `${count} before the import`,
@@ -118,7 +113,9 @@ export const statistics = {
     apps: /** @type {Record<string, string>} */ ({ google: 'Google app', bing: 'Bing app', webview: 'Other app' }),
     channels: /** @type {Record<string, string>} */ ({
       search: 'Search',
+      'paid-search': 'Paid search',
       social: 'Social',
+      'paid-social': 'Paid social',
       email: 'Email',
       ai: 'AI assistants',
       qr: 'QR code',
@@ -224,7 +221,7 @@ export const statistics = {
       member:
         'Members can share only their own links, because a tag, campaign or domain includes other people’s links. Share one of your links, or ask an editor or an admin.',
       notOwner: 'Members can share only their own links. Ask the owner of this link, an editor or an admin.',
-      limitedKey: 'Your access is limited to some tags or domains, and this share would include other links.',
+      limitedToTags: 'Your access is limited to some tags, and this share would include other links.',
       private: 'The statistics of private links and private domains cannot be shared.',
       shareOrphans: 'Unmatched visits cannot be shared. Select a link, tag, campaign or domain.',
       orphans:
@@ -238,19 +235,15 @@ export const statistics = {
       withOthers: 'Compare with other links',
       title: 'Comparison',
       name: 'Name',
-      add: 'Add a link, tag or campaign',
+      addSubject: 'Add a link, tag, campaign or domain',
       results: 'Matches',
       noResults: 'No matches',
       links: 'Compared items',
       remove: (/** @type {string} */ name) => `Remove ${name} from the comparison`,
       limit: (/** @type {number} */ count) => `You can compare up to ${count} items.`,
       none: 'What worked best?',
-      noneHint: (/** @type {number} */ count) =>
-        `Search for up to ${count} links, tags or campaigns to see their clicks side by side.`,
       chart: (/** @type {string} */ time) => `Chart: compared clicks, ${time}.`,
       trend: 'Trend',
-      trendDates: (/** @type {string} */ now, /** @type {string} */ then) =>
-        `The trend in clicks compares ${now} with ${then}.`,
       topSource: 'Top source',
       missing: 'This link does not exist.',
     },
@@ -258,10 +251,7 @@ export const statistics = {
     sharing: {
       button: 'Share',
       title: 'Share statistics',
-      chooseHint: 'Choose what to share. To share one link, open it and select Share.',
-      subject: 'Tag, campaign or domain',
-      chooseLink: 'Choose a link',
-      chooseTag: 'Continue',
+      find: 'Find a link, tag, campaign or domain',
       ofLink: (/** @type {string} */ name) =>
         `Anyone with the URL can view the statistics of “${name}” without signing in.`,
       ofTag: (/** @type {string} */ tag) =>
@@ -270,31 +260,24 @@ export const statistics = {
         `Anyone with the URL can view the statistics of the campaign “${name}” without signing in.`,
       ofDomain: (/** @type {string} */ name) =>
         `Anyone with the URL can view the statistics of all links on ${name} without signing in.`,
-      revealsDomain:
-        'They see the short links and their titles, including links that are created later. Private links are left out, and a link that moves to another domain may take its clicks with it.',
       restrict: 'Restrict to domains (optional)',
       opensOn: 'The report opens on',
-      fixedDates: (/** @type {string} */ dates) => `Fixed dates: ${dates}`,
-      movingPeriod: (/** @type {string} */ name) => `Moving period: ${name}`,
       moving: (/** @type {string} */ name) => `${name} (moving)`,
-      movingHint: 'A moving period depends on the day on which the report is opened.',
       anyPeriod: 'Readers can choose any other period.',
       password: 'Password (optional)',
-      passwordHint: 'Readers then need both the URL and the password. It cannot be shown again.',
       hasPassword: 'Password protected',
+      details: 'What readers see',
       reveals: 'They see clicks and visitors, with totals by source, campaign, country, device and language.',
       revealsLink: 'They see the short link and its title.',
-      revealsLinks:
-        'They see the short links and their titles, including links that you tag later. Private links are left out.',
-      revealsCampaign:
-        'They see the short link and title of every link that gets a click with this campaign. Private and permanently deleted links are left out.',
+      revealsGroup:
+        'They see the short links and their titles, including links that are added later. Private links are left out.',
       withoutFilters: 'Your other filters are not shared, so the shared numbers will differ from those you see now.',
       name: 'Name (optional)',
       nameHint: 'Shown as the heading of the report',
       hides: 'They cannot see individual clicks or change anything.',
       url: 'Read-only URL',
       create: 'Create URL',
-      createAnother: 'Create another URL',
+      newUrl: 'New URL',
       created: 'URL created',
       createdOn: (/** @type {string} */ day) => `Created on ${day}`,
       copied: 'URL copied',
