@@ -40,7 +40,7 @@ const browserTest = browserTests({
 const hasRows = (/** @type {Page} */ page, /** @type {string[]} */ expected) =>
   eventually(async () => {
     const rows = await page.getByRole('table', { name: 'Comparison' }).locator('tbody tr').allInnerTexts();
-    return rows.map((row) => row.replace(/\s+/g, ' ').trim());
+    return rows.map((row) => row.replace(/\s+/g, ' ').replace(' /', '/').trim());
   }, expected);
 
 browserTest(

@@ -97,10 +97,12 @@ function explanation({ report, statistics, query, isPublic }, dimension) {
 function ranking(context, dimension, title) {
   const detail = (/** @type {Dimension} */ each) => html`<section aria-labelledby="by-${each}">
     <h3 id="by-${each}">${t.statistics.by[textKey(each)]}</h3>${list(context, each)}</section>`;
-  const details = dimension === 'source' ? sourceDetails(context.query) : [];
-  return html`${list(context, dimension)} ${details.filter((each) => hasValue(context.statistics, each)).map(detail)}
+  const details = sourceDetails(context.query).filter(
+    (each) => dimension === 'source' && hasValue(context.statistics, each),
+  );
+  return html`${list(context, dimension)} ${details.map(detail)}
     <button type="button" class="bare show-all" aria-label="${t.common.showAll}: ${title}"
-      @click=${() => showRanking(context, dimension, title)}>${t.common.showAll}</button>`;
+      @click=${() => showRanking(context, details.at(-1) ?? dimension, title)}>${t.common.showAll}</button>`;
 }
 
 /** @param {Context} context @param {Dimension} dimension */

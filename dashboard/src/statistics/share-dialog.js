@@ -215,21 +215,26 @@ function openShareDialog(subject, query) {
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
 
-  const list = (/** @type {Share[]} */ all) => html`<ul class="shares">${all.map(item)}</ul>
-    <div class="actions"><button type="button" class="quiet" @click=${() => showForm(true)}>${icon('add')} ${words.newUrl}</button></div>`;
-
-  const form = (/** @type {boolean} */ canCancel) => html`<form @submit=${create}>
+  const form = () => html`<form id="share-form" @submit=${create}>
     ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
     <div class="field"><label for="share-name">${words.name}</label>
       <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
     ${code ? nothing : domainChoice(domains, isOfDomain ? domain : null)} ${periodChoice(query)}
     <div class="field"><label for="share-password">${words.password}</label>
       <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password"></div>
-    <div class="actions">
-      ${canCancel ? html`<button type="button" class="quiet" @click=${() => showForm(false)}>${t.common.cancel}</button>` : nothing}
-      <button type="submit">${words.create}</button>
-    </div>
   </form>`;
+
+  function content(/** @type {Share[]} */ all) {
+    const isForm = isCreating || all.length === 0;
+    return html`${isForm ? form() : html`<ul class="shares">${all.map(item)}</ul>`}
+      <p class="error" role="alert">${error}</p>
+      <div class="actions">
+        <span class="soft" role="status">${status}</span>
+        <button type="button" class="quiet" ?hidden=${all.length === 0} @click=${() => showForm(!isForm)}
+          >${isForm ? t.common.cancel : words.newUrl}</button>
+        ${isForm ? html`<button type="submit" form="share-form">${words.create}</button>` : nothing}
+      </div>`;
+  }
 
   // A report on one domain must not suggest a URL that was created for other domains.
   const fits = (/** @type {Share} */ share) => ownDomains.every((name) => share.domains?.includes(name));
@@ -240,9 +245,7 @@ function openShareDialog(subject, query) {
     <p>${describe(subject, [...domains])}</p>
     <details><summary>${words.details}</summary>
       <p class="hint">${words.reveals} ${code ? words.revealsLink : words.revealsGroup} ${words.anyPeriod} ${words.hides}</p></details>
-    ${shares.show((all) => (isCreating || all.length === 0 ? form(all.length > 0) : list(all)))}
-    <p class="error" role="alert">${error}</p>
-    <p class="soft" role="status">${status}</p>
+    ${shares.show(content)}
   </div>`,
   );
 }

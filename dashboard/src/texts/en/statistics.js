@@ -251,7 +251,7 @@ export const statistics = {
     sharing: {
       button: 'Share',
       title: 'Share statistics',
-      find: 'Find a link, tag, campaign or domain',
+      find: 'Link, tag, campaign or domain',
       ofLink: (/** @type {string} */ name) =>
         `Anyone with the URL can view the statistics of “${name}” without signing in.`,
       ofTag: (/** @type {string} */ tag) =>
