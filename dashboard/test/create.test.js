@@ -107,6 +107,8 @@ browserTest(
     // The checklist remains visible after the first link is created, until all its other steps are done.
     await checklist(page).getByText(`1 of ${STEPS} done`).waitFor();
     await server.call('POST', 'domains', { name: 'go.example' });
+    const json = { ...(await server.call('GET', 'server')), baseUrl: 'https://short.example' };
+    await page.route('**/api/v1/server', (route) => route.fulfill({ json }));
     const rows = [{ shortCode: 'taken', longUrl: 'https://example.org/' }];
     await server.import('json&dryRun=true', rows);
     await page.reload();

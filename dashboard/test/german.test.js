@@ -144,7 +144,7 @@ browserTest(
     await waitForText(page, many(2, t.transfer.undoCounts.binned, ''));
     await page.getByRole('link', { name: t.transfer.back }).click();
     await waitForText(page, t.transfer.undoOf(0).replace('0', ''));
-    await page.goto('/-/#/settings?part=jobs');
+    await page.getByRole('button', { name: t.common.showAll }).click();
     await waitForText(page, 'Ein Datum ist mehrdeutig');
   },
   GERMAN,
@@ -163,7 +163,6 @@ browserTest(
 
     await page.goto('/-/#/settings?part=domains&new=true');
     await page.getByLabel(t.settings.domainForm.name, { exact: true }).fill('go.example:8080');
-    await page.getByLabel(t.settings.domainForm.baseUrlRedirect).fill('ftp://example.org/');
     await page.keyboard.press('Enter');
     await waitForText(page, 'Geben Sie einen Hostnamen ohne Port ein');
     await page.keyboard.press('Escape');

@@ -87,17 +87,18 @@ browserTest(
   },
 );
 
-browserTest('a brand from the domain form reaches the public pages', async ({ page, server }) => {
+browserTest('a domain’s brand reaches the public pages', async ({ page, server }) => {
   await page.goto('/-/#/settings?part=domains&domain=DEFAULT');
-  await page.getByText('Branding').click();
+  await page.getByLabel('Show a preview page').check();
+  await page.getByLabel('Hosts without a preview page').fill('example.com, example.org');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Branding: localhost' }).click();
   await page.getByLabel('Brand name').fill('Acme Outdoor');
   await page
     .getByLabel('Logo', { exact: true })
     .setInputFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
   await page.getByLabel('Accent color').fill('#ffcc00');
   await page.getByLabel('Footer text').fill('Questions? Ask <the help desk>.');
-  await page.getByLabel('Show a preview page').check();
-  await page.getByLabel('Hosts without a preview page').fill('example.com, example.org');
   await page.getByRole('figure').getByText('Acme Outdoor').waitFor();
   assert.deepEqual(await axeViolations(page), []);
   await page.getByRole('button', { name: 'Save' }).click();

@@ -92,7 +92,7 @@ browserTest('an import can be undone, and so can the undo', async ({ page, serve
   await page.getByText('“regret” becomes more public').waitFor();
   assert.equal((await server.call('GET', 'links/regret')).state, 'active');
   await page.getByRole('link', { name: 'Back', exact: true }).click();
-  await page.getByRole('heading', { name: 'Recent imports and exports' }).waitFor();
+  await page.getByRole('heading', { name: 'Jobs' }).waitFor();
   await page
     .getByRole('button', { name: /^Undo: Import/ })
     .first()
@@ -277,10 +277,11 @@ browserTest(
     await page.getByRole('button', { name: 'Keep serving the default domain’s links' }).click();
     await page.getByText('the default domain’s links stop working there').waitFor({ state: 'detached' });
 
-    await page.getByText('Import options').click();
     await page.getByLabel('Import into domain').selectOption('known.example');
     await page.getByText('The links from go.acme.example go into a different domain').waitFor();
-    await page.getByRole('button', { name: 'Import into the domains of the short links' }).click();
+    await page.getByLabel('Import into domain').selectOption('Automatic, without adding domains');
+    await page.getByText('The links from go.acme.example go into the default domain').waitFor();
+    await page.getByLabel('Import into domain').selectOption('Automatic');
     await page.getByRole('button', { name: 'Add go.acme.example and import into it' }).click();
     await heading(page, '3 links and 1 alias imported').waitFor();
     assert.deepEqual((await server.call('GET', 'links/lunch?domain=go.acme.example')).aliases, ['3xYz']);
@@ -296,26 +297,13 @@ browserTest(
   },
 );
 
-browserTest('adding a domain warns that the default links stop working on its host', async ({ page, server }) => {
-  await server.add({ shortCode: 'flyer', longUrl: 'https://example.org/flyer' });
-  await page.goto('/-/#/settings?part=domains&new=true');
-  const warning = page.getByText('the default domain’s links stop working there');
-  await warning.waitFor();
-  await page.locator('#name').fill('old.example');
-  await page.getByLabel('Serve the default domain’s links').check();
-  await warning.waitFor({ state: 'detached' });
-  await page.getByRole('dialog').getByRole('button', { name: 'Add domain' }).click();
-  await page.locator('#name').waitFor({ state: 'detached' });
-  assert.equal((await server.call('GET', 'domains/old.example')).useDefaultLinks, true);
-});
-
 browserTest(
   'a user who may not import is told why',
   async ({ page, server }) => {
     const { secret } = await server.call('POST', 'secrets', { name: 'Reader', scopes: ['read'] });
     await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { secret } });
     await page.goto('/-/#/moving');
-    await page.getByText('Only administrators can import and export links.').waitFor();
+    await page.getByText('This requires the Admin role').waitFor();
     assert.equal(await page.getByRole('link', { name: 'Import & export' }).count(), 0);
   },
   { signedIn: false },

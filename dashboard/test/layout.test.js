@@ -224,7 +224,7 @@ const VIEWS = [
     dialog,
   ],
   ['settings?part=server', '.items li'],
-  ['settings?part=jobs', '.items li'],
+  ['settings?part=domains', '.items li', (page) => click(page, '.item-actions > .quiet'), dialog],
 ];
 
 for (const [width, locale] of /** @type {const} */ ([

@@ -101,6 +101,9 @@ browserTest(
     await page.getByText('1 link disabled.').waitFor();
     assert.equal(await page.getByRole('alert').count(), 0);
 
+    await page.goto('/-/#/link?code=bobs');
+    await page.locator('#link-head').waitFor();
+    assert.equal(await page.getByText('This link belongs to Bob.').count(), 0);
     await page.goto('/-/#/link?code=bobs&tab=edit');
     await page.getByText('This link belongs to Bob.').waitFor();
     await eventually(() => page.getByLabel('Destination URL').isDisabled(), true);

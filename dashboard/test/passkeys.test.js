@@ -64,7 +64,6 @@ browserTest(
     await signOut(page);
     await server.add({ longUrl: 'https://example.org/', shortCode: 'plans', private: true });
     await page.goto('/plans+');
-    await page.getByLabel('Stay signed in').check();
     await button(page, 'Continue with a passkey').click();
     await page.getByText('example.org').first().waitFor();
     assert.equal(new URL(page.url()).pathname, '/plans+', 'the visitor returns to the private link');
@@ -90,14 +89,22 @@ browserTest(
 );
 
 browserTest(
-  'at another host name, the account page says where passkeys work',
+  'at another host name, the account page says where passkeys work, unless that is localhost',
   async ({ page, server }) => {
     await page.goto('/-/');
     await button(page, 'Sign in').waitFor();
     assert.equal(await button(page, 'Continue with a passkey').count(), 0);
 
     await signUp(page, server, 'Grace');
-    await page.getByText(`To add a passkey, open the dashboard at ${server.url}.`).waitFor();
+    await button(page, 'Change password').waitFor();
+    assert.equal(await page.getByRole('region', { name: 'Passkeys' }).count(), 0);
+
+    const session = await page.evaluate(async () => (await fetch('/-/api/v1/session')).json());
+    await page.route('**/api/v1/session', (route) =>
+      route.fulfill({ json: { ...session, baseUrl: 'https://go.example' } }),
+    );
+    await page.reload();
+    await page.getByText('To add a passkey, open the dashboard at https://go.example.').waitFor();
     assert.equal(await button(page, 'Add passkey').count(), 0);
   },
   { signedIn: false, insecure: true },

@@ -75,6 +75,6 @@ browserTest('a host that the list shows without www. is offered with it', async 
   await page.getByText('1 link will be changed.').waitFor();
   await press(page, 'Replace');
   await page.getByRole('dialog').getByText('1 link changed.').waitFor();
-  await page.goto('/-/#/settings?part=jobs');
+  await page.goto('/-/#/moving');
   await page.getByRole('listitem').filter({ hasText: 'www.shop.example' }).getByText('1 link changed').waitFor();
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests } from './support/browser.js';
 
 const browserTest = browserTests({
   async prepare(server) {
@@ -68,12 +68,7 @@ async function hasExplained(/** @type {import('playwright-core').Page} */ page, 
   await page.locator('dialog').waitFor({ state: 'detached' });
 }
 
-for (const [role, lockedPages] of /** @type {[Role, number][]} */ ([
-  ['viewer', 2],
-  ['member', 1],
-  ['editor', 1],
-  ['admin', 0],
-])) {
+for (const role of /** @type {Role[]} */ (['viewer', 'member', 'editor', 'admin'])) {
   browserTest(
     `the ${role} role can use each control, or is told why not`,
     async ({ page, server }) => {
@@ -107,9 +102,8 @@ for (const [role, lockedPages] of /** @type {[Role, number][]} */ ([
 
       await page.goto('/-/#/settings');
       await page.getByText('Signed in as').waitFor();
-      await eventually(() => page.getByText('You cannot open these pages').count(), lockedPages);
+      assert.equal(await page.getByText('This requires').count(), 0);
       if (role !== 'admin') {
-        await page.getByText(/Webhooks.*Import & export.*Admin role/).waitFor();
         assert.deepEqual(await axeViolations(page), []);
         await page.goto('/-/#/settings?part=webhooks');
         await page.getByText(/^This requires the Admin role/).waitFor();

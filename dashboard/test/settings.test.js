@@ -203,10 +203,12 @@ browserTest(
     await open(page, 'Domains');
     await page.getByRole('button', { name: 'Add domain' }).click();
     await page.getByLabel('Domain', { exact: true }).fill('https://Go.Example.org/');
-    await page.getByLabel('Not found redirect').fill('example.com/search');
     await dialogButton(page, 'Add domain').click();
     await page.getByRole('heading', { name: 'Point go.example.org to this server' }).waitFor();
     await dialogButton(page, 'Done').click();
+    await chooseAction(page, 'go.example.org', 'Edit');
+    await page.getByLabel('Not found redirect').fill('example.com/search');
+    await dialogButton(page, 'Save').click();
     await row(page, 'go.example.org').getByText('Unknown links redirect to example.com/search').waitFor();
     await server.call('POST', 'links', {
       shortCode: 'menu',
@@ -261,7 +263,7 @@ browserTest('a domain passes on unknown paths, ignores hyphens and serves app li
   assert.deepEqual([saved.ignoreSeparators, saved.appleAppSiteAssociation, saved.assetLinks], [true, null, '[]']);
 
   await page.getByRole('button', { name: 'Undo' }).click();
-  await row(page, 'app.example').getByText('No fallback redirects').waitFor();
+  await row(page, 'app.example').getByText('old.example/{path}').waitFor({ state: 'detached' });
   assert.equal((await server.call('GET', 'domains/app.example')).assetLinks, null);
   await server.call('DELETE', 'domains/app.example');
 });
@@ -378,7 +380,7 @@ browserTest(
 browserTest(
   'a backup is started with a button',
   async ({ page, server }) => {
-    await open(page, 'Backup and jobs');
+    await open(page, 'Server');
     await page.getByRole('button', { name: 'Back up now' }).click();
     await page.getByRole('listitem').filter({ hasText: 'Backup' }).getByText('Done').waitFor();
     await page.getByText('Last backup: just now').waitFor();
@@ -403,13 +405,13 @@ browserTest(
 );
 
 browserTest(
-  'the backup page shows the state and lag of a replica',
+  'the server page shows the state and lag of a replica',
   async ({ page, server }) => {
     const health = [{ what: 'replica', state: 'warning', words: 'The replica s3://links is 5 minutes behind.' }];
     const json = { ...(await server.call('GET', 'server')), health, backupDirectory: null };
     await page.route('**/api/v1/server', (route) => route.fulfill({ json }));
-    await open(page, 'Backup and jobs');
-    const replica = page.getByRole('region', { name: 'Continuous backup' });
+    await open(page, 'Server');
+    const replica = page.getByRole('region', { name: 'Health' });
     await replica.getByText('5 minutes behind').waitFor();
     await replica.getByText('Replica', { exact: true }).waitFor();
     await replica.getByText('Warning').waitFor();
@@ -435,7 +437,7 @@ browserTest('a running job shows its progress, and can be stopped', async ({ pag
     job.state = 'cancelled';
     return route.fulfill({ status: 202, json: job });
   });
-  await open(page, 'Backup and jobs');
+  await page.goto('/-/#/moving');
   await page.getByText('30 rows').waitFor();
   await page.getByRole('button', { name: 'Stop: Import' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Stop' }).click();
@@ -470,7 +472,7 @@ browserTest('the server page shows health checks and settings', async ({ page })
   await item('-click-days').getByText('30', { exact: true }).waitFor();
   await open(page, 'Domains');
   await item('Default domain').getByText('Certificate valid until 6 May 2031').waitFor();
-  await open(page, 'Backup and jobs');
+  await page.goto('/-/#/settings?part=jobs');
   await page.getByText(IS_CLUSTER ? 'A cluster is backed up with' : 'Backups are not configured.').waitFor();
 });
 

@@ -90,13 +90,13 @@ browserTest(
     await page.getByRole('button', { name: 'Create your account' }).click();
     await page.getByLabel('Name').fill('Root');
     await page.getByLabel('Email').fill('root@example.org');
-    await page.getByRole('button', { name: 'Continue' }).click();
-    await page.getByLabel('New password').fill('passwordpassword');
+    await page.getByLabel('Password').fill('passwordpassword');
     assert.ok(await page.getByLabel('Stay signed in').isChecked());
-    await page.getByRole('button', { name: 'Set password' }).click();
+    await page.getByRole('button', { name: 'Create account' }).click();
     await page.getByText('This is too easy to guess').waitFor();
-    await page.getByLabel('New password').fill('correct horse battery');
-    await page.getByRole('button', { name: 'Set password' }).click();
+    assert.deepEqual((await server.call('GET', 'users')).users, []);
+    await page.getByLabel('Password').fill('correct horse battery');
+    await page.getByRole('button', { name: 'Create account' }).click();
     await page.getByRole('listitem').filter({ hasText: 'Create your account (done)' }).waitFor();
   },
   { signedIn: false },

@@ -74,8 +74,8 @@ browserTest('an admin with an API key creates their own user', async ({ page, se
   await button(page, 'Get started').click();
   await page.getByLabel('Name').fill('Root');
   await page.getByLabel('Email').fill('root@example.org');
-  await button(page, 'Continue').click();
-  await setPassword(page, PASSWORD);
+  await page.getByLabel('Password').fill(PASSWORD);
+  await button(page, 'Create account').click();
   await button(page, 'Account: Root').waitFor();
   assert.equal((await server.call('GET', 'users')).users[0].role, 'admin');
 });
@@ -97,6 +97,7 @@ browserTest(
     await page.getByText('Setting the password signs you in').waitFor();
     await eventually(() => page.url(), `${server.url}/-/#/`);
     await eventually(() => page.getByLabel('Email').inputValue(), 'ada+go@example.org');
+    assert.ok(await page.getByLabel('Stay signed in').isChecked());
     await setPassword(page, 'x'.repeat(257));
     await page.getByText('Must be 12 to 256 characters long').waitFor();
     await setPassword(page, PASSWORD);
@@ -125,7 +126,7 @@ for (const [locale, name, wrong, remember] of /** @type {const} */ ([
       await page.locator('#password').fill(PASSWORD.trim());
       await page.keyboard.press('Enter');
       await page.getByText(wrong).waitFor();
-      await page.getByLabel(remember).check();
+      assert.ok(await page.getByLabel(remember).isChecked());
       await page.locator('#password').fill(PASSWORD);
       const request = page.waitForRequest((each) => each.method() === 'POST');
       await page.keyboard.press('Enter');

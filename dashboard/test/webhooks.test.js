@@ -59,7 +59,7 @@ browserTest('a webhook is created, tested, given a new secret and deleted', asyn
   await page.getByLabel('Endpoint URL').fill(`${ORIGIN}/200/token`);
   await page.getByLabel('Description').fill('CRM');
   await page.getByLabel('link.broken').uncheck();
-  await page.getByLabel('Filter by tag').fill('shop,');
+  await page.getByLabel('Restrict to tags').fill('shop,');
   await button(page, 'Create webhook').click();
   await testSecret(page);
   const [{ events, tags }] = (await server.call('GET', 'webhooks')).webhooks;

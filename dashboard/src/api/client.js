@@ -201,7 +201,7 @@ export const warningsOf = (/** @type {Response} */ { headers }) =>
 
 function showWarnings(/** @type {Warning[]} */ warnings) {
   if (warnings.length > 0) {
-    toast(warnings.map(({ code, message }) => t.common.warnings[code] ?? message).join(' '), { isError: true });
+    toast(warnings.map(({ code, message }) => t.common.warnings[code] ?? message).join(' '));
   }
 }
 

@@ -15,6 +15,8 @@ import { redraw } from '../ui/redraw.js';
  *   Credentials
  */
 
+export const PASSWORD_LENGTH = { min: 12, max: 256 };
+
 /** @type {User | null} */
 let signedIn = null;
 

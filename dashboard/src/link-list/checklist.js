@@ -2,7 +2,6 @@
 
 import { hasLinks } from './page-requests.js';
 import { get } from '../api/client.js';
-import { domainNames } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
@@ -12,6 +11,7 @@ import { link } from '../route.js';
 import { couldUseAccount, hasUsers, isInCluster, isSsoOnly, may } from '../api/session.js';
 import { hasUsedSignInLink } from '../sign-in/page.js';
 import { t } from '../texts.js';
+import { isLoopback } from '../urls/parse.js';
 import { createWithOptions } from './omnibox.js';
 import { pages } from './pages.js';
 
@@ -27,9 +27,9 @@ const STORED = 'goto-checklist';
 const ACTIONS = {
   account: async () => (await lazy(() => import('../settings/first-user.js'))).createOwnAccount(),
   link: createWithOptions,
-  domain: link('settings', { part: 'domains', new: true }),
+  domain: async () => (await lazy(() => import('../settings/domain-setup.js'))).showHostSetup(),
   import: link('moving'),
-  backup: link('settings', { part: 'jobs' }),
+  backup: link('settings', { part: 'server' }),
 };
 
 const facts = new Remote(loadFacts);
@@ -51,11 +51,11 @@ async function loadFacts() {
     localStorage.setItem(STORED, 'open');
   }
   /** @type {[Api.Server, {jobs: Api.Job[]}]} */
-  const [{ health, settings, backupDirectory }, { jobs }] = await Promise.all([get('server'), get('jobs')]);
+  const [{ health, baseUrl, backupDirectory }, { jobs }] = await Promise.all([get('server'), get('jobs')]);
   const found = {
     hasAccount,
     canBackUp: !!backupDirectory,
-    hasHost: settings.some(({ name, isDefault }) => name === 'host' && !isDefault),
+    hasHost: !isLoopback(new URL(baseUrl).hostname),
     // The preview of an import is a job too. It ends with a message that says that nothing was changed.
     hasImport: jobs.some(
       ({ kind, state, message, rows }) => kind === 'import' && state === 'done' && !message && rows.new > 0,
@@ -79,7 +79,7 @@ function stepsOf({ hasAccount, hasHost, hasImport, hasBackup }) {
   const done = {
     account: hasAccount,
     link: pages.links.length > 0,
-    domain: hasHost || domainNames().length > 0,
+    domain: hasHost,
     import: hasImport,
     backup: hasBackup,
   };

@@ -17,7 +17,7 @@ import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { deletePermanently, dismissMark, restore, showMark, toggleArchived, toggleEnabled, trash } from './actions.js';
 import { hostOf } from '../fields/names.js';
-import { tabUrl } from './tabs.js';
+import { currentTab, tabUrl } from './tabs.js';
 import { readableHost, readableUrl } from '../urls/international.js';
 import { changeLimit, scopeLimit, unlessLimited } from '../ui/limits.js';
 
@@ -121,7 +121,7 @@ function actionMenu(/** @type {Draft} */ draft) {
 
 /** Tells a member why they cannot change someone else's link. */
 function ownerNotice(/** @type {Link} */ link) {
-  if (!may('write') || mayChange(link)) {
+  if (!may('write') || mayChange(link) || !['edit', 'rules'].includes(currentTab(link))) {
     return nothing;
   }
   const { owner, ownerName } = link;

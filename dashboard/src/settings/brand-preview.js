@@ -1,4 +1,4 @@
-// Shows the brand in the domain form as the user types.
+// Shows the brand in its form as the user types.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { redraw } from '../ui/redraw.js';
@@ -29,10 +29,10 @@ export class BrandPreview {
 
   #logoUrl = '';
 
-  /** @param {Api.Domain | null} domain */
+  /** @param {Api.Domain} domain */
   constructor(domain) {
-    this.#values = [domain?.brandName, domain?.brandColor, domain?.brandText];
-    this.#storedLogo = domain?.brandLogo ? toBlob(domain.brandLogo) : null;
+    this.#values = [domain.brandName, domain.brandColor, domain.brandText];
+    this.#storedLogo = domain.brandLogo ? toBlob(domain.brandLogo) : null;
     this.#setLogo(this.#storedLogo);
   }
 

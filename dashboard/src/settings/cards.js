@@ -62,8 +62,11 @@ export const facts = (/** @type {unknown[]} */ ...all) =>
 export const rowMenu = (index, name, entries) =>
   menu({ id: `item-menu-${index}`, label: t.settings.actions(name), classes: 'bare icon-only' }, entries);
 
-export const emptyCard = (/** @type {IconName} */ picture, /** @type {string} */ title, /** @type {unknown} */ more) =>
-  html`<div class="card">${empty(title, more, picture)}</div>`;
+export const emptyCard = (
+  /** @type {IconName} */ picture,
+  /** @type {string} */ title,
+  /** @type {unknown} */ more = nothing,
+) => html`<div class="card">${empty(title, more, picture)}</div>`;
 
 export const addButton = (/** @type {string} */ label, /** @type {() => unknown} */ add) =>
   html`<button type="button" id="add-item" @click=${add}>${icon('add')}${label}</button>`;

@@ -15,14 +15,13 @@ export function createdApiKey({ name, secret, compatibilityOnly }, done) {
   const texts = t.settings.createdApiKey;
   if (!secret) {
     const action = html`<button type="button" class="quiet" @click=${done}>${texts.done}</button>`;
-    const head = { id: 'created-key', title: texts.registered(name), about: texts.registeredText, action };
+    const head = { id: 'created-key', title: texts.registered(name), action };
     return card(head, hasCompatibleApi() ? nothing : html`<div class="card-body">${apisOffHint()}</div>`);
   }
-  const warning = html`<strong>${texts.once}</strong> ${texts.keep}`;
   const root = location.origin + BASE_PATH;
   const hint = compatibilityOnly ? texts.useCompatible(root) : texts.use(`${root}/-/`);
   return shownOnce(
-    { id: 'created-key', title: texts.title(name), label: t.session.apiKey, value: secret, warning, hint },
+    { id: 'created-key', title: texts.title(name), label: t.session.apiKey, value: secret, warning: texts.once, hint },
     done,
   );
 }

@@ -5,7 +5,6 @@ import { callJson, get } from '../api/client.js';
 import { focusOn } from '../ui/focus.js';
 import { Remote } from '../api/remote.js';
 import { isSsoOnly } from '../api/session.js';
-import { PASSWORD_LENGTH } from '../sign-in/form.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { addButton, card } from './cards.js';
@@ -37,12 +36,7 @@ async function changePassword(/** @type {Account} */ account) {
     title: texts.changePassword,
     action: t.common.save,
     fields: (form) => html`${confirmationFields(form, account)}
-      ${form.input('newPassword', t.session.newPassword, {
-        type: 'password',
-        autocomplete: 'new-password',
-        hint: t.session.passwordHint(PASSWORD_LENGTH),
-        isRequired: true,
-      })}`,
+      ${form.newPassword('newPassword', t.session.newPassword)}`,
     async send(data) {
       await callJson('POST', 'account/password', { body: Object.fromEntries(data) });
       return true;
@@ -87,7 +81,6 @@ function cards(/** @type {Account} */ account) {
       {
         id: 'own-keys',
         title: texts.keys,
-        about: texts.keysAbout,
         action: addButton(t.settings.apiKeys.new, () => createKey(account)),
       },
       personalKeys(account.keys, null, () => ownAccount.load()),

@@ -1,4 +1,4 @@
-// The checkboxes that restrict an API key or a user to domains.
+// The checkboxes that restrict an API key, a user or a webhook to domains.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { allDomains, domainName } from '../api/domains.js';

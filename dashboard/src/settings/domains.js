@@ -11,22 +11,21 @@ import { SEPARATOR } from '../ui/menu.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { addButton, facts, item, listCard, rowMenu } from './cards.js';
-import { showDnsRecord } from './dns.js';
-import { addDomain, editDomain } from './domain-form.js';
+import { editBrand } from './brand-form.js';
+import { addDomain, displayName, editDomain } from './domain-form.js';
+import { baseUrl, showSetup } from './domain-setup.js';
 import { serverInfo } from './server-info.js';
 import { refreshBrand } from './refresh-brand.js';
 import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Domain} Domain */
 
-const hostOfServer = () => new URL(serverInfo.value?.baseUrl ?? location.origin).hostname;
-
 async function add() {
   const domain = await addDomain();
   if (domain) {
     allDomains.refresh();
     refreshBrand();
-    await showDnsRecord(domain.name, hostOfServer());
+    await showSetup(domain.name);
   }
 }
 
@@ -34,7 +33,7 @@ async function remove(/** @type {Domain} */ domain) {
   try {
     await callJson('DELETE', path('domains/{name}', domain.name));
     toast(t.settings.domains.removed(domainName(domain.name)), {
-      undo: () => callJson('POST', 'domains', { body: domain }),
+      undo: () => callJson('POST', 'domains', { body: domain, hidesWarnings: true }),
     });
     focusOn('#part');
   } catch (error) {
@@ -64,20 +63,26 @@ function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
     unknownRedirect && texts.unknownRedirect(readable(unknownRedirect)),
     expiredRedirect && texts.expiredRedirect(readable(expiredRedirect)),
   ];
+  const { branding } = t.settings.domainForm;
+  const brandButton = html`<button type="button" class="quiet" aria-label=${t.common.labelled(branding, displayName(domain))}
+    @click=${() => editBrand(domain)}>${branding}</button>`;
   return item({
     picture: iconTile('globe'),
     title: html`<strong>${isDefault ? readable(readableUrl(serverInfo.value?.baseUrl ?? location.origin)) : domainName(name)}</strong>
       ${isDefault ? html`<span class="badge">${t.common.mainDomain}</span>` : nothing}
       ${domain.private ? html`<span class="badge">${t.settings.domainForm.private}</span>` : nothing}
-      ${certificate(isDefault ? hostOfServer() : name)}`,
-    details: redirects.some((each) => each) ? facts(...redirects) : facts(texts.noRedirects),
-    actions: rowMenu(index, domainName(name), () => [
-      { label: t.common.edit, icon: 'edit', run: () => editDomain(domain) },
-      { label: t.settings.viewLinks, icon: 'links', href: link('links', { domain: name }) },
-      !isDefault && { label: texts.dns, icon: 'server', run: () => showDnsRecord(name, hostOfServer()) },
-      !isDefault && SEPARATOR,
-      !isDefault && { label: texts.remove, icon: 'bin', isDestructive: true, run: () => remove(domain) },
-    ]),
+      ${certificate(isDefault ? baseUrl().hostname : name)}`,
+    details: facts(domain.brandName, ...redirects),
+    actions: [
+      brandButton,
+      rowMenu(index, domainName(name), () => [
+        { label: t.common.edit, icon: 'edit', run: () => editDomain(domain) },
+        { label: t.settings.viewLinks, icon: 'links', href: link('links', { domain: name }) },
+        !isDefault && { label: texts.dns, icon: 'server', run: () => showSetup(name) },
+        !isDefault && SEPARATOR,
+        !isDefault && { label: texts.remove, icon: 'bin', isDestructive: true, run: () => remove(domain) },
+      ]),
+    ],
   });
 }
 

@@ -3,10 +3,15 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { focusOn } from '../ui/focus.js';
 import { Remote } from '../api/remote.js';
-import { couldUseAccount, hasUsers } from '../api/session.js';
+import { callJson, path, Problem } from '../api/client.js';
+import { completeSignIn, couldUseAccount, hasUsers, isSsoOnly, signIn } from '../api/session.js';
+import { rememberBox } from '../sign-in/form.js';
+import { toastError } from '../ui/toasts.js';
 import { t } from '../texts.js';
 import { card } from './cards.js';
-import { createFirstAdmin } from './user-form.js';
+import { Form } from './form.js';
+import { runRequiredSetup } from './two-factor.js';
+import { identityFields, profileOf } from './user-form.js';
 
 const DISMISSED = 'goto-first-user-dismissed';
 
@@ -20,13 +25,42 @@ export function updateFirstUserOffer() {
   }
 }
 
-export async function createOwnAccount() {
-  const invited = await createFirstAdmin();
-  if (invited?.invitationUrl) {
-    // The link's host is the server's public one, which may not be the one in this browser.
-    // The offer promises that the account stays signed in after a restart.
-    location.hash = `${new URL(invited.invitationUrl).hash}&remember`;
+/**
+ * Invites the user and accepts the invitation.
+ *
+ * @param {FormData} data
+ * @returns {Promise<() => unknown>} the step that follows once the form has closed
+ */
+async function register(data) {
+  const user = await callJson('POST', 'users', { body: { ...profileOf(data), role: 'admin' } });
+  // The link's host is the server's public one, which may not be the one in this browser.
+  const { hash } = new URL(user.invitationUrl ?? '');
+  if (isSsoOnly) {
+    return () => location.assign(hash);
   }
+  const credentials = { password: String(data.get('password')), remember: data.has('remember') };
+  try {
+    await signIn({ invitation: new URLSearchParams(hash.slice(1)).get('invitation') ?? '', ...credentials });
+    return completeSignIn;
+  } catch (error) {
+    if (error instanceof Problem && error.type === 'two-factor-setup-required') {
+      return () => runRequiredSetup(user.email, credentials).then(completeSignIn, toastError);
+    }
+    // A rejected password must not leave an account behind that blocks the next attempt.
+    await callJson('DELETE', path('users/{number}', user.number));
+    throw error;
+  }
+}
+
+export async function createOwnAccount() {
+  const finish = await Form.open({
+    title: t.settings.firstUser.title,
+    action: t.settings.firstUser.create,
+    fields: (form) => html`${identityFields(form)}
+      ${isSsoOnly ? nothing : [form.newPassword('password', t.session.password), rememberBox()]}`,
+    send: register,
+  });
+  await finish?.();
 }
 
 function dismiss() {

@@ -3,6 +3,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { Problem } from '../api/client.js';
+import { PASSWORD_LENGTH } from '../api/session.js';
 import { openDialog } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
 import { redraw } from '../ui/redraw.js';
@@ -16,6 +17,9 @@ export class InvalidField extends Error {
     this.errors = { [field]: message };
   }
 }
+
+/** Keeps a form open without an error, after the user has declined a confirmation. */
+export class Declined extends Error {}
 
 /** Rejects a field that contains several URLs, which the server would accept as one URL with encoded spaces. */
 function requireSingleUrls(/** @type {HTMLFormElement} */ form) {
@@ -104,6 +108,10 @@ export class Form {
   }
 
   #show(/** @type {unknown} */ error, /** @type {HTMLFormElement} */ element) {
+    if (error instanceof Declined) {
+      focusOn('.settings-form [type=submit]');
+      return;
+    }
     if (!(error instanceof Problem || error instanceof InvalidField)) {
       throw error;
     }
@@ -152,6 +160,11 @@ export class Form {
         aria-invalid=${name in this.errors ? 'true' : nothing} aria-describedby="${name}-error ${name}-hint">
       ${this.notes(name, hint)}
     </div>`;
+  }
+
+  newPassword(/** @type {string} */ name, /** @type {string} */ label) {
+    const hint = t.session.passwordHint(PASSWORD_LENGTH);
+    return this.input(name, label, { type: 'password', autocomplete: 'new-password', hint, isRequired: true });
   }
 
   /**

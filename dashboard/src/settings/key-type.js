@@ -32,7 +32,7 @@ export function keyTypeFields(form, type, choose) {
       </select>
       ${form.notes('keyType', type === 'standard' ? '' : texts.compatibleHint)}${apisOffHint()}
     </div>
-    ${type === 'existing' ? form.input('value', texts.value, { hint: texts.valueHint, isRequired: true }) : nothing}
+    ${type === 'existing' ? form.input('value', texts.value, { isRequired: true }) : nothing}
     ${type === 'hashed' ? form.input('valueSha256', texts.hash, { hint: texts.hashHint, isRequired: true }) : nothing}
     ${type === 'existing' || type === 'generated' ? checkbox('timeLimitedTokens', texts.tokens, { hint: texts.tokensHint }) : nothing}`;
 }

@@ -85,7 +85,6 @@ const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="sc
       }),
     )}
   </div>
-  ${may('admin') ? nothing : html`<p class="hint">${t.limits.keyScopes}</p>`}
   ${form.notes('scopes')}
 </fieldset>`;
 
@@ -98,19 +97,19 @@ export function askForApiKey() {
   tags = [];
   allDomains.refresh();
   const fields = (/** @type {Form} */ form) => html`
-    ${form.input('name', texts.name, { hint: texts.nameHint, isRequired: true })}
+    ${form.input('name', texts.name, { isRequired: true })}
     ${hasCompatibleApi() ? keyTypeFields(form, keyType, chooseType) : nothing}
     ${scopes(form)}
     <fieldset class="settings-form" ?disabled=${isAdmin} ?hidden=${isAdmin}>
       ${domainsField(form, texts.domainsHint)}
       <div class="field">
         <label for="tags">${texts.tags}</label>
-        ${tagsInput(tags, keepTags, { describedBy: 'tags-error tags-hint', isInvalid: 'tags' in form.errors })}
-        ${form.notes('tags', texts.tagsHint)}
+        ${tagsInput(tags, keepTags, { describedBy: 'tags-error', isInvalid: 'tags' in form.errors })}
+        ${form.notes('tags')}
       </div>
       ${form.input('creationsPerHour', texts.quota, { placeholder: texts.noQuota, type: 'number' })}
     </fieldset>
-    ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}
+    ${form.input('expiresAt', texts.expires, { type: 'date' })}
     ${
       hasCompatibleApi()
         ? nothing
@@ -132,9 +131,9 @@ export function askForPersonalKey(account) {
   return Form.open({
     title: t.settings.apiKeys.new,
     action: texts.create,
-    fields: (form) => html`${form.input('name', texts.name, { hint: texts.personalNameHint, isRequired: true })}
+    fields: (form) => html`${form.input('name', texts.name, { isRequired: true })}
       ${scopes(form)}
-      ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}
+      ${form.input('expiresAt', texts.expires, { type: 'date' })}
       ${account.hasPassword && !isSsoOnly ? confirmationFields(form, account) : nothing}`,
     send: (data) => callJson('POST', 'account/keys', { body: { ...commonFields(data), ...confirmationOf(data) } }),
   });

@@ -11,6 +11,7 @@ import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { createCredential, PasskeyError } from '../sign-in/webauthn.js';
+import { isLoopback } from '../urls/parse.js';
 import { card, facts, item, items } from './cards.js';
 import { confirmationFields, confirmationOf } from './confirmation.js';
 import { Form, InvalidField, textOf } from './form.js';
@@ -106,28 +107,27 @@ function list(passkeys, owner, reload) {
   return items(passkeys.map(row));
 }
 
-/** Returns why no passkey can be added on this page, or an empty string. */
-function obstacle() {
-  const texts = t.settings.passkeys;
-  const base = new URL(currentUser()?.baseUrl ?? location.origin);
-  if (!allowsPasskeys(base)) {
-    return texts.insecure(base.origin);
-  }
-  if (base.hostname === 'localhost' ? location.hostname !== base.hostname : location.origin !== base.origin) {
-    return texts.elsewhere(base.origin);
-  }
-  return 'PublicKeyCredential' in window ? '' : texts.unsupported;
-}
-
-/** Renders the card with the signed-in user's own passkeys. */
+/** Renders the signed-in user's own passkeys, or nothing if they have none and cannot add one. */
 export function passkeysCard(/** @type {Account} */ account, /** @type {Reload} */ reload) {
   const texts = t.settings.passkeys;
-  const reason = obstacle();
-  const action = reason
-    ? nothing
-    : html`<button type="button" class="quiet" @click=${() => add(account, reload)}>${icon('add')}${texts.add}</button>`;
+  const base = new URL(currentUser()?.baseUrl ?? location.origin);
+  const isHere = base.hostname === 'localhost' ? location.hostname === base.hostname : location.origin === base.origin;
+  const isReachable = !isLoopback(base.hostname) || isLoopback(location.hostname);
+  const canWork = allowsPasskeys(base) && (isHere ? 'PublicKeyCredential' in window : isReachable);
+  if (!canWork && account.passkeys.length === 0) {
+    return nothing;
+  }
+  const action =
+    !canWork || !isHere
+      ? nothing
+      : html`<button type="button" class="quiet" @click=${() => add(account, reload)}>${icon('add')}${texts.add}</button>`;
   return card(
-    { id: 'own-passkeys', title: texts.title, about: reason || texts.about, action },
+    {
+      id: 'own-passkeys',
+      title: texts.title,
+      about: canWork && (isHere ? texts.about : texts.elsewhere(base.origin)),
+      action,
+    },
     list(account.passkeys, null, reload),
   );
 }

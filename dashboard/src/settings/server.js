@@ -1,4 +1,4 @@
-// The server page: health checks and configuration.
+// The server page: backup, health checks and configuration.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { link } from '../route.js';
@@ -7,6 +7,8 @@ import { icon } from '../ui/icons.js';
 import { hasFeature } from '../api/session.js';
 import { technicalDetails } from '../ui/states.js';
 import { t } from '../texts.js';
+import { followJobs, leaveJobs, refreshJobs } from '../transfer/jobs.js';
+import { backupCard } from './backup.js';
 import { card, facts, item, items } from './cards.js';
 import { countriesCard } from './countries.js';
 import { serverInfo } from './server-info.js';
@@ -31,9 +33,9 @@ const ORDER = ['error', 'warning', 'ok'];
 
 /**
  * Maps a health check to the settings page where the user can fix the problem that it reports.
- * @type {Record<string, 'jobs' | 'domains' | 'webhooks'>}
+ * @type {Record<string, 'domains' | 'webhooks'>}
  */
-const HELP = { backup: 'jobs', certificates: 'domains', webhooks: 'webhooks' };
+const HELP = { certificates: 'domains', webhooks: 'webhooks' };
 
 const subjectOf = (/** @type {Check} */ { what }) => SUBJECTS[what] ?? what;
 
@@ -62,10 +64,11 @@ const originals = (/** @type {string[]} */ lines) =>
   lines.length > 0 ? html`<div class="card-foot">${technicalDetails(...lines)}</div>` : nothing;
 
 /** Renders health checks, followed by the server's own messages if they are translated. */
-export const checkList = (/** @type {Check[]} */ checks) =>
+const checkList = (/** @type {Check[]} */ checks) =>
   html`${items(checks.map(checkRow))}${originals(checks.filter(translated).map((check) => `${check.what}: ${check.words}`))}`;
 
-function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health, settings }) {
+function content(/** @type {ServerInfo} */ server) {
+  const { baseUrl, version, startedAt, health, settings } = server;
   const texts = t.settings.server;
   const checks = health.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   return html`<dl class="card server-facts">
@@ -73,6 +76,7 @@ function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health
       <div><dt>${texts.version}</dt><dd>${version}</dd></div>
       <div><dt>${texts.since}</dt><dd>${moment(startedAt)}</dd></div>
     </dl>
+    ${backupCard(server)}
     ${card(
       {
         id: 'health',
@@ -92,8 +96,12 @@ function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health
 export const serverPart = {
   icon: 'server',
   scope: 'admin',
-  // The view loads the server's status for all pages.
-  show: () => {},
-  refresh: () => serverInfo.refresh(),
+  // A finished backup changes the server's status.
+  show: () => followJobs(() => serverInfo.refresh()),
+  refresh() {
+    serverInfo.refresh();
+    void refreshJobs();
+  },
+  leave: leaveJobs,
   render: () => serverInfo.show(content),
 };

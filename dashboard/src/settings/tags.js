@@ -41,7 +41,7 @@ async function rename(/** @type {Tag} */ { name }) {
   const renamed = await Form.open({
     title: texts.renameTitle(name),
     action: t.common.save,
-    fields: (form) => form.input('name', texts.newName, { value: name, hint: texts.renameHint, isRequired: true }),
+    fields: (form) => form.input('name', texts.newName, { value: name, isRequired: true }),
     send: (data) => setName(name, textOf(data, 'name')),
   });
   if (renamed) {

@@ -149,7 +149,7 @@ export function twoFactorCard(/** @type {Account} */ account, /** @type {() => P
   }
   const left = account.recoveryCodesLeft ?? 0;
   return card(
-    { ...head, about: texts.aboutOn, action: button(texts.turnOff, turnOff) },
+    { ...head, action: button(texts.turnOff, turnOff) },
     items([
       item({ title: html`<strong>${texts.app}</strong>`, actions: button(texts.replace, setUp) }),
       item({

@@ -14,7 +14,7 @@ import { changedFields } from '../api/changes.js';
 const ROLES = /** @type {const} */ (['viewer', 'member', 'editor', 'admin']);
 
 /** @param {Form} form @param {Account} [user] */
-const identityFields = (form, user) => html`
+export const identityFields = (form, user) => html`
   ${form.input('name', t.settings.users.name, { value: user?.name, isRequired: true })}
   ${form.input('email', t.session.email, { value: user?.email, keyboard: 'email', isRequired: user?.email !== '' })}`;
 
@@ -28,7 +28,7 @@ const roleField = (/** @type {Account['role']} */ chosen) => html`<fieldset clas
   )}
 </fieldset>`;
 
-const profileOf = (/** @type {FormData} */ data) => ({
+export const profileOf = (/** @type {FormData} */ data) => ({
   name: textOf(data, 'name'),
   email: textOf(data, 'email'),
   role: textOf(data, 'role'),
@@ -64,15 +64,6 @@ export function addProxyUser() {
       callJson('POST', 'proxy-users', { body: { subject: textOf(data, 'subject'), domains: domainsOf(data) } }),
   });
 }
-
-/** @returns {Promise<Account | null>} null if the form was dismissed */
-export const createFirstAdmin = () =>
-  Form.open({
-    title: t.settings.firstUser.title,
-    action: t.settings.firstUser.next,
-    fields: (form) => identityFields(form),
-    send: (data) => callJson('POST', 'users', { body: { ...profileOf(data), role: 'admin' } }),
-  });
 
 /**
  * Sends only the changed fields, so that another administrator's changes are not overwritten.

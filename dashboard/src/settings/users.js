@@ -274,7 +274,7 @@ function list(/** @type {Page} */ found) {
   const texts = t.settings.users;
   const { users, next, wanted, trail } = found;
   if (users.length === 0 && !wanted && !group && trail.length === 0) {
-    return emptyCard('user', texts.none, html`<p>${texts.noneText}</p>`);
+    return emptyCard('user', texts.none);
   }
   return html`<div class="list-search">
       <input type="search" aria-label=${texts.search} placeholder=${texts.search} .value=${search} @input=${filter}

@@ -106,8 +106,6 @@ export const utmTemplatesPart = {
     ),
   render: () =>
     utmTemplates.show(({ templates }) =>
-      templates.length > 0
-        ? listCard(templates.map(row))
-        : emptyCard('campaign', t.settings.utm.none, html`<p>${t.settings.utm.noneText}</p>`),
+      templates.length > 0 ? listCard(templates.map(row)) : emptyCard('campaign', t.settings.utm.none),
     ),
 };

@@ -2,7 +2,7 @@
 // #/settings?part=domains.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { route, link } from '../route.js';
+import { change, route, link } from '../route.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { afterDrawing } from '../ui/redraw.js';
@@ -13,7 +13,6 @@ import { accountPart } from './account.js';
 import { apiKeysPart } from './api-keys.js';
 import { auditLogPart } from './audit-log.js';
 import { domainsPart } from './domains.js';
-import { jobsPart } from './jobs.js';
 import { serverInfo } from './server-info.js';
 import { serverPart } from './server.js';
 import { sharesPart } from './shares.js';
@@ -44,7 +43,6 @@ const PARTS = {
   webhooks: webhooksPart,
   audit: auditLogPart,
   server: serverPart,
-  jobs: jobsPart,
 };
 
 /** @typedef {keyof typeof PARTS} PartName */
@@ -82,21 +80,10 @@ export function navigation(/** @type {PartName | 'moving' | null} */ current) {
 export const revealCurrent = () =>
   document.querySelector('.parts [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
 
-/** Names the pages that the navigation leaves out, and the role that they require. */
-const lockedPages = () =>
-  /** @type {const} */ (['write', 'admin'])
-    .filter((scope) => !may(scope))
-    .map((scope) => {
-      const names = NAMES.filter((name) => PARTS[name].scope === scope).map((name) => t.settings.parts[name]);
-      const all = scope === 'admin' ? [...names, t.sections.moving] : names;
-      return html`<p class="notice locked-pages">${icon('lock')}${t.limits.pages(all.join(', '))} ${t.limits[scope]}</p>`;
-    });
-
 const page = (/** @type {PartName} */ name) => html`<div class="part-head">
-    <div><h2 id="part" tabindex="-1">${t.settings.parts[name]}</h2><p>${t.settings.about[name]}</p></div>
+    <div><h2 id="part" tabindex="-1">${t.settings.parts[name]}</h2></div>
     ${PARTS[name].action?.()}
   </div>
-  ${name === 'account' ? lockedPages() : nothing}
   ${PARTS[name].render()}`;
 
 function unavailable() {
@@ -117,6 +104,11 @@ export const settingsView = {
   },
 
   show(query) {
+    // Bookmarks may still have this name for the page with the backup.
+    if (query.get('part') === 'jobs') {
+      change({ part: 'server' }, { replace: true });
+      return;
+    }
     const before = shown;
     shown = named(query);
     if (before !== shown) {

@@ -10,8 +10,6 @@ import { completeSignIn, currentInterruption, signIn } from '../api/session.js';
 import { t } from '../texts.js';
 import { readableHost } from '../urls/international.js';
 
-export const PASSWORD_LENGTH = { min: 12, max: 256 };
-
 /** The state of a form that starts a session. */
 export class SignInForm {
   error = '';
@@ -141,8 +139,16 @@ const explain = (/** @type {Problem} */ problem, /** @type {string} */ refusal) 
   problem.errors['password'] ??
   (problem.type === 'unauthenticated' || problem.status === 422 ? refusal : problem.message);
 
-export const rememberBox = (isChecked = false) =>
-  html`<label class="choice"><input type="checkbox" name="remember" ?checked=${isChecked}>${t.session.remember}</label>`;
+let isRemembered = true;
+
+function remember(/** @type {Event} */ event) {
+  isRemembered = /** @type {HTMLInputElement} */ (event.target).checked;
+  redraw();
+}
+
+/** A page with single sign-on has two of these boxes, which share their state. */
+export const rememberBox = () =>
+  html`<label class="choice"><input type="checkbox" name="remember" .checked=${isRemembered} @change=${remember}>${t.session.remember}</label>`;
 
 /**
  * @param {string} title

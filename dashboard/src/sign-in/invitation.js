@@ -2,8 +2,8 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { focusOn } from '../ui/focus.js';
-import { currentInterruption, currentUser, isSsoOnly } from '../api/session.js';
-import { PASSWORD_LENGTH, PasswordForm, rememberBox, signInPage } from './form.js';
+import { currentInterruption, currentUser, isSsoOnly, PASSWORD_LENGTH } from '../api/session.js';
+import { PasswordForm, rememberBox, signInPage } from './form.js';
 import { provider, signOnForm } from './single-sign-on.js';
 import { t } from '../texts.js';
 import { languageMenu } from '../ui/language-menu.js';
@@ -11,7 +11,6 @@ import { languageMenu } from '../ui/language-menu.js';
 let fragment = '';
 let token = '';
 let email = '';
-let isRemembered = false;
 let form = new PasswordForm();
 
 export const hasInvitation = () => token !== '';
@@ -29,7 +28,6 @@ export function takeInvitation() {
     history.replaceState(null, '', '#/');
     token = found;
     email = parameters.get('email') ?? '';
-    isRemembered = parameters.has('remember');
     form = new PasswordForm();
     focusOn('#password');
   }
@@ -56,7 +54,7 @@ function fields() {
       <p id="password-error" class="error" role="alert">${form.error || nothing}</p>
       <p id="password-hint" class="hint">${t.session.passwordHint(PASSWORD_LENGTH)}</p>
     </div>
-    ${rememberBox(isRemembered)}
+    ${rememberBox()}
     <button type="submit" ?disabled=${form.isBusy}>${t.session.setPassword}</button>
     <button type="button" class="quiet" @click=${() => location.reload()}>${t.common.cancel}</button>
   </form>`;

@@ -44,7 +44,7 @@ function download(/** @type {typeof FORMS[number] | typeof MORE_FORMS[number]} *
 
 export const exportCard = () =>
   card(
-    { id: 'export', level: 2, title: t.transfer.export, about: t.transfer.exportText },
+    { id: 'export', level: 2, title: t.transfer.export },
     html`<div class="downloads">
       ${items(FORMS.map(download))}
       <details><summary>${t.transfer.moreFormats}</summary>${items(MORE_FORMS.map(download))}</details>

@@ -19,6 +19,9 @@ const MAX_ALL_ROWS_BYTES = 5_000_000;
 
 /** @typedef {Record<string, string>} Options the import parameters that the user has set */
 
+/** The choice of domain that puts the rows of unknown hosts into the default domain. */
+export const EXISTING_DOMAINS = '*';
+
 const NOTHING = {
   /** @type {'none' | 'checking' | 'checked' | 'importing'} */
   step: 'none',
@@ -118,15 +121,10 @@ export async function setOption(/** @type {string} */ name, /** @type {string} *
  */
 const withDefaults = (/** @type {Options} */ options, /** @type {string} */ zone) => ({
   ...options,
-  hosts: options['domain'] ? 'ignore' : options['hosts'] || 'add',
+  hosts: options['domain'] ? 'ignore' : 'add',
+  ...(options['domain'] === EXISTING_DOMAINS && { domain: '', hosts: 'match' }),
   zone: options['zone'] || zone,
 });
-
-/** Goes back to importing each row into the domain of its short URL. */
-export async function useOwnDomains() {
-  state.options = { ...state.options, domain: '' };
-  await setOption('hosts', '');
-}
 
 const isSmall = (/** @type {Blob} */ content) => content.size <= MAX_ALL_ROWS_BYTES;
 

@@ -5,7 +5,7 @@ import { domainName, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
 import { selectField } from '../ui/select-field.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
-import { setOption, state } from './importer.js';
+import { EXISTING_DOMAINS, setOption, state } from './importer.js';
 import { hasLinks } from './jobs.js';
 
 const FORMATS = /** @type {const} */ ([
@@ -101,6 +101,15 @@ function remember(/** @type {Event} */ event) {
   state.areOptionsOpen = /** @type {HTMLDetailsElement} */ (event.target).open;
 }
 
+export const domainChoice = () =>
+  choice('domain', t.transfer.domain, [
+    recognised(),
+    ['default', domainName(DEFAULT_DOMAIN)],
+    ...domainNames().map((each) => /** @type {const} */ ([each, domainName(each)])),
+    [EXISTING_DOMAINS, t.transfer.existingDomains],
+    ['own', t.transfer.fileDomains],
+  ]);
+
 /** @typedef {import('../lib/lit-html.js').TemplateResult} Template */
 
 /** @type {Record<string, () => Template>} */
@@ -131,13 +140,7 @@ const FIELDS = {
       ['disable', t.transfer.disableArchived],
       ['skip', t.transfer.skip],
     ]),
-  domain: () =>
-    choice('domain', t.transfer.domain, [
-      ['', t.transfer.formatDomain],
-      ['default', domainName(DEFAULT_DOMAIN)],
-      ['own', t.transfer.fileDomains],
-      ...domainNames().map((each) => /** @type {const} */ ([each, domainName(each)])),
-    ]),
+  domain: domainChoice,
   defaultLinks: () =>
     choice('defaultLinks', t.transfer.defaultLinks, [
       ['', t.transfer.asInFile],
@@ -146,7 +149,7 @@ const FIELDS = {
 };
 
 /** @returns {[string, string]} */
-const recognised = () => ['', t.transfer.autoDetect];
+const recognised = () => ['', t.transfer.automatic];
 
 /**
  * @template {string} T
@@ -185,11 +188,12 @@ export const requiredOptions = () => (requestedOptions().length > 0 ? form(reque
  * Renders the import options that the server has not asked for. This section is expanded automatically if the dry run
  * found no links and the server did not suggest an option.
  */
-export function options() {
+export function options(/** @type {{withDomain: boolean}} */ { withDomain }) {
   const { areOptionsOpen, dryRun } = state;
   const isNeeded = !!dryRun && !hasLinks(dryRun) && requestedOptions().length === 0;
   const others = Object.keys(FIELDS).filter(
-    (name) => !requestedOptions().includes(name) && (name !== 'zone' || zone !== 'UTC'),
+    (name) =>
+      !requestedOptions().includes(name) && (name !== 'zone' || zone !== 'UTC') && (name !== 'domain' || withDomain),
   );
   return html`<details class="import-options" ?open=${areOptionsOpen || isNeeded} @toggle=${remember}>
     <summary>${t.transfer.options}</summary>

@@ -120,7 +120,7 @@ export function outcomes({ rows: all, aliases, clicks, redirects }, rows) {
   const count = (
     /** @type {Outcome} */ each,
   ) => html`<button type="button" class="quiet" aria-pressed=${chosen === each}
-    title=${t.transfer.outcomeHints[each]} @click=${() => filter(each)}><strong>${number(counts[each])}</strong> ${t.transfer.outcomes[each]}</button>`;
+    @click=${() => filter(each)}><strong>${number(counts[each])}</strong> ${t.transfer.outcomes[each]}</button>`;
   const explained = rows.filter(({ outcome }) => outcome !== 'new' && outcome !== 'same');
   return html`${redirectCounts(redirects, counts.refused + counts.taken + counts.renamed > 0)}<div class="outcomes">
     ${present.length > 0 ? html`<div class="counts" role="group" aria-label=${t.transfer.filter}>${present.map(count)}</div>` : nothing}

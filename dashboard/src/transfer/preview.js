@@ -6,11 +6,11 @@ import { iconTile } from '../ui/labels.js';
 import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
 import { many, t } from '../texts.js';
-import { startImport, check, chooseMember, leaveFile, setOption, state, useOwnDomains } from './importer.js';
+import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
 import { changed, changedText, hasLinks } from './jobs.js';
 import { hostsWith, notice, oldLinks } from './old-links.js';
-import { requestedOptions, options, requiredOptions } from './options.js';
+import { domainChoice, requestedOptions, options, requiredOptions } from './options.js';
 import { outcomes, warnings } from './outcomes.js';
 import { progressOf } from './progress.js';
 
@@ -27,7 +27,7 @@ export function preview() {
   return html`<section class="card import-step preview" aria-labelledby="step" aria-busy=${step === 'checking'}>
     ${chosenFile()}
     ${error ? failed(error, check) : dryRun ? verdict(dryRun) : nothing}
-    ${options()}
+    ${options({ withDomain: !!error || !dryRun || !hasLinks(dryRun) })}
     <p class="hidden" role="status">${step === 'checking' && !upload?.isCancelled ? t.transfer.checking : nothing}</p>
   </section>`;
 }
@@ -68,7 +68,7 @@ const head = (
 
 function verdict(/** @type {Job} */ dryRun) {
   if (dryRun.code === 'ambiguous-date') {
-    return html`${head(t.transfer.ambiguous, t.transfer.ambiguousText)}${requiredOptions()}`;
+    return html`${head(t.transfer.ambiguous, '')}${requiredOptions()}`;
   }
   return hasLinks(dryRun) ? found(dryRun) : nothingFound(dryRun);
 }
@@ -90,36 +90,24 @@ function startLabel() {
 }
 
 /** Renders the button that changes what a notice about hosts describes. */
-function remedy(/** @type {string} */ code) {
-  const texts = t.transfer.oldLinks;
-  const button = (/** @type {string} */ label, /** @type {() => Promise<void>} */ run) =>
-    html`<button type="button" class="quiet" ?disabled=${state.step === 'checking'} @click=${run}>${label}</button>`;
-  switch (code) {
-    case 'domain-added':
-      return state.options['domain'] || state.options['hosts']
-        ? nothing
-        : button(texts.useDefault, () => setOption('hosts', 'match'));
-    case 'unknown-host':
-    case 'other-domain':
-      return button(texts.useOwn, useOwnDomains);
-    case 'hides-default-links':
-      return button(texts.keepDefaultLinks, () => setOption('defaultLinks', 'on'));
-    default:
-      return nothing;
-  }
-}
+const remedy = (/** @type {string} */ code) =>
+  code === 'hides-default-links'
+    ? html`<button type="button" class="quiet" ?disabled=${state.step === 'checking'}
+        @click=${() => setOption('defaultLinks', 'on')}>${t.transfer.oldLinks.keepDefaultLinks}</button>`
+    : nothing;
 
 function found(/** @type {Job} */ dryRun) {
   const links = changed(dryRun);
   const clicks = dryRun.clicks?.new ?? 0;
   const start = html`<button type="button" ?disabled=${state.step === 'checking'} @click=${startImport}>${startLabel()}</button>`;
+  const controls = html`<div class="import-start">${domainChoice()}${links + clicks > 0 ? start : nothing}</div>`;
   // An undo moves links to the trash, but keeps clicks.
   const heading =
     links > 0
-      ? head(t.transfer.ready(changedText(dryRun)), t.transfer.undoable, start)
+      ? head(t.transfer.ready(changedText(dryRun)), t.transfer.undoable, controls)
       : clicks > 0
-        ? head(many(clicks, t.transfer.clicksReady), '', start)
-        : head(t.transfer.nothingNew, dryRun.rows.same > 0 ? t.transfer.trashHint : '');
+        ? head(many(clicks, t.transfer.clicksReady), '', controls)
+        : head(t.transfer.nothingNew, dryRun.rows.same > 0 ? t.transfer.trashHint : '', controls);
   return html`${heading}
     ${dryRun.state === 'done' ? nothing : notice(html`${t.transfer.truncated}${failureOf(dryRun)}`, true)}
     ${links > 0 ? oldLinks(state.report, remedy) : nothing}

@@ -13,15 +13,14 @@ import { beginDrops, dropCover, dropZone, endDrops } from './drop-zone.js';
 import { exportCard } from './export.js';
 import { state } from './importer.js';
 import { jobView, showJob } from './job.js';
-import { pastJobs, refreshJobs } from './jobs.js';
-import { notice } from './old-links.js';
+import { followJobs, leaveJobs, pastJobs, refreshJobs } from './jobs.js';
 import { preview } from './preview.js';
 import { sources } from './sources.js';
 
 const importCard = () =>
   card(
-    { id: 'import', level: 2, title: t.transfer.import, about: t.transfer.lead },
-    html`<div class="card-body">${dropZone()}${notice(t.transfer.oldLinks.general)}</div>${sources()}`,
+    { id: 'import', level: 2, title: t.transfer.import },
+    html`<div class="card-body">${dropZone()}</div>${sources()}`,
   );
 
 const start = () => html`<div class="start"><div>${importCard()}${pastJobs()}</div>${exportCard()}</div>`;
@@ -36,7 +35,7 @@ export const transferView = {
     beginDrops();
     afterDrawing(revealCurrent);
     void showJob(query.get('job') ?? '');
-    void refreshJobs();
+    followJobs();
     void allDomains.load();
   },
   refresh() {
@@ -47,7 +46,7 @@ export const transferView = {
   },
   render() {
     if (!may('admin')) {
-      return empty(t.transfer.forbidden, html`<p>${t.transfer.forbiddenText}</p>`, 'lock');
+      return empty(t.common.forbidden, html`<p>${t.limits.admin}</p>`, 'lock');
     }
     const isOfJob = route().query.has('job');
     return html`<div class="page-head"><h1>${t.sections.moving}</h1></div>
@@ -65,6 +64,7 @@ export const transferView = {
       : [],
   leave() {
     endDrops();
+    leaveJobs();
     void showJob('');
   },
 };

@@ -14,6 +14,9 @@ const WITH_HOST = /^(\/\/)?[\p{L}\p{N}-]+(\.[\p{L}\p{N}-]+)*\.(\p{L}{2,}|xn--[a-
 /** localhost and IP addresses only count as URLs if they have a port or a path. */
 const LOCAL = /^(\/\/)?(localhost|\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+\])(:\d+([/?#].*)?|\/.*)$/i;
 
+/** Whether a host name works only on the machine that uses it. */
+export const isLoopback = (/** @type {string} */ host) => /(^|\.)localhost$|^127\.[\d.]+$|^\[::1\]$/.test(host);
+
 /** Common file extensions. Without this check, "report.pdf" would look like a host name. */
 const FILE_ENDING =
   /\.(pdf|docx?|xlsx?|pptx?|od[tsp]|txt|csv|md|html?|aspx?|php|png|jpe?g|gif|svg|webp|mp[34]|mov|zip)([?#].*)?$/i;

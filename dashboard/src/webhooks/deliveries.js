@@ -146,7 +146,7 @@ export class Deliveries {
         : nothing;
     const action = html`<button type="button" class="quiet" @click=${this.#reload}>${icon('refresh')}${texts.refresh}</button>`;
     return card(
-      { id: 'deliveries', title: texts.title, about: this.#all.value?.length === 0 ? texts.none : texts.about, action },
+      { id: 'deliveries', title: texts.title, about: this.#all.value?.length === 0 && texts.none, action },
       this.#all.show(list),
     );
   }

@@ -1,9 +1,10 @@
 // The dialog that creates or edits a webhook. It never sends "enabled", which would resume a paused webhook.
 
-import { html, nothing } from '../lib/lit-html.js';
+import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
-import { allDomains, domainName } from '../api/domains.js';
+import { allDomains } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
+import { domainsField } from '../settings/domains-field.js';
 import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
@@ -42,8 +43,8 @@ const headerFields = (
   /** @type {string | null} */ name,
 ) => html`<details ?open=${Boolean(name)}>
   <summary>${texts.header}</summary>
-  ${form.input('headerName', texts.headerName, { hint: texts.headerNameHint, placeholder: 'Authorization', value: name })}
-  ${form.input('headerValue', texts.headerValue, { hint: name ? texts.headerValueKept : texts.headerValueHint, type: 'password', autocomplete: 'new-password' })}
+  ${form.input('headerName', texts.headerName, { placeholder: 'Authorization', value: name })}
+  ${form.input('headerValue', texts.headerValue, { hint: name ? texts.headerValueKept : '', type: 'password', autocomplete: 'new-password' })}
 </details>`;
 
 const eventsField = (
@@ -63,26 +64,6 @@ const eventsField = (
   </div>
   ${form.notes('events')}
 </fieldset>`;
-
-/** A selected domain is listed even if it no longer exists, so that saving cannot remove it unnoticed. */
-function domainsField(/** @type {Form} */ form, /** @type {string[]} */ chosen) {
-  const names = [...new Set([...chosen, ...(allDomains.value ?? []).map(({ name }) => name)])];
-  return names.length < 2 && chosen.length === 0
-    ? nothing
-    : html`<fieldset aria-describedby="domains-error domains-hint">
-        <legend>${texts.domains}</legend>
-        <div class="field-grid">
-          ${names.map((name) =>
-            checkbox('domains', domainName(name), {
-              value: name,
-              isChecked: chosen.includes(name),
-              isInvalid: 'domains' in form.errors,
-            }),
-          )}
-        </div>
-        ${form.notes('domains', texts.domainsHint)}
-      </fieldset>`;
-}
 
 /**
  * @template T
@@ -116,22 +97,22 @@ function open(labels, initial, save) {
     ...labels,
     fields: (form) => html`
       <div @input=${followUrl}>
-        ${form.input('url', texts.url, { hint: texts.urlHint, placeholder: 'https://example.com/webhooks', keyboard: 'url', value: initial.url, isRequired: true })}
+        ${form.input('url', texts.url, { placeholder: 'https://example.com/webhooks', keyboard: 'url', value: initial.url, isRequired: true })}
       </div>
       <div class="field">
         <label for="format">${texts.format}</label>
-        <select id="format" name="format" aria-describedby="format-error format-hint" @change=${chooseFormat}>
+        <select id="format" name="format" aria-describedby="format-error" @change=${chooseFormat}>
           ${Object.entries(t.webhooks.formats).map(([value, label]) => html`<option value=${value} .selected=${value === format}>${label}</option>`)}
         </select>
-        ${form.notes('format', format === 'json' ? texts.jsonHint : texts.chatHint)}
+        ${form.notes('format')}
       </div>
-      ${form.input('description', texts.description, { hint: texts.descriptionHint, value: initial.description })}
+      ${form.input('description', texts.description, { value: initial.description })}
       ${eventsField(form, initial.events)}
-      ${domainsField(form, initial.domains)}
+      ${domainsField(form, t.settings.newApiKey.domainsHint, initial.domains)}
       <div class="field">
-        <label for="tags">${texts.tags}</label>
-        ${tagsInput(tags, keepTags, { describedBy: 'tags-error tags-hint', isInvalid: 'tags' in form.errors })}
-        ${form.notes('tags', texts.tagsHint)}
+        <label for="tags">${t.settings.newApiKey.tags}</label>
+        ${tagsInput(tags, keepTags, { describedBy: 'tags-error', isInvalid: 'tags' in form.errors })}
+        ${form.notes('tags')}
       </div>
       ${headerFields(form, initial.headerName)}`,
     send(data) {

@@ -62,7 +62,7 @@ function row(/** @type {Webhook} */ webhook, /** @type {number} */ index) {
 const list = (/** @type {Webhook[]} */ all) =>
   all.length > 0
     ? html`<div class="webhooks">${listCard(all.map(row))}</div>`
-    : emptyCard('webhook', texts.none, html`<p>${texts.noneText}</p>`);
+    : emptyCard('webhook', texts.none, html`<p>${texts.purpose}</p>`);
 
 /** @type {import('../settings/view.js').Part} */
 export const webhooksPart = {

@@ -102,9 +102,8 @@ export class WebhookPage {
   }
 
   #secretCard() {
-    const { title, label, once, keep, use } = texts.secret;
-    const warning = html`<strong>${once}</strong> ${keep}`;
-    return shownOnce({ id: 'webhook-secret', title, label, value: this.#secret, warning, hint: use }, () => {
+    const { title, label, once, use } = texts.secret;
+    return shownOnce({ id: 'webhook-secret', title, label, value: this.#secret, warning: once, hint: use }, () => {
       this.#secret = '';
       focusOn('#send-test');
     });

@@ -86,7 +86,6 @@ export async function signOnTests(issuerPath, startProvider) {
     async ({ page, server }) => {
       const wanted = `${server.url}/-/#/settings?part=users`;
       await page.goto(wanted);
-      await page.getByLabel('Stay signed in').first().check();
       await button(page, 'Continue with SSO').click();
       await signInAtProvider(page, 'ada');
 

@@ -31,17 +31,11 @@ export const common = {
     /** @type {Record<string, string>} The texts by the code in a Goto-Warning header. */
     warnings: {
       'more-public': 'The link is now more public. Check its status, password, dates and visit limit.',
-      'hides-default-links':
-        'The default domain’s links no longer work on this domain. If you have published any there, turn on “Serve the default domain’s links”, or move them.',
       'hides-default-link': 'This link now hides a link of the default domain.',
       'hides-similar-code': 'This link now gets visitors of a link with a similar short code.',
       'spellings-unchecked':
         'The server has just started, so it could not check whether a link has a similar short code.',
       'hides-forwarded-path': 'This link now gets a path that another link forwarded.',
-      'hides-parent-links':
-        'The links of the domain without “www.” no longer work on this host. If you have published any there, remove the new domain.',
-      'stops-default-links':
-        'The default domain’s links no longer work on the other domains, even for signed-in visitors.',
       'drops-domain-redirects': 'The domain’s redirects and app link files no longer apply on its host.',
       'keys-keep-tag':
         'API keys that are limited to the old tag name can no longer access its links. An admin must replace or revoke them.',

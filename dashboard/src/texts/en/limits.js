@@ -13,7 +13,5 @@ export const limits = {
     utmTemplates:
       'All users share the UTM templates, so only editors and admins with access to all links can change them.',
     export: 'An API key that is restricted to domains or tags cannot export all links. Select links to export them.',
-    pages: (/** @type {string} */ names) => `You cannot open these pages: ${names}.`,
-    keyScopes: 'A personal API key cannot have more permissions than your role.',
   },
 };

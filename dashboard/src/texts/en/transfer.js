@@ -8,18 +8,13 @@ export const transfer = {
     translation: { position: (/** @type {string} */ row) => row, failure: (/** @type {Api.Job} */ _job) => '' },
     rowMessage,
     import: 'Import',
-    lead: 'Import links from another shortener or a spreadsheet. They keep their short codes, titles, tags and click counts.',
     oldLinks: {
       general:
         'Short links that you have already published reach Goto only if their domain points to this server. Links on a provider’s domain, such as bit.ly, keep going to that provider.',
       addAndImport: (/** @type {string} */ host) => `Add ${host} and import into it`,
       addAllAndImport: 'Add the domains and import',
-      useDefault: 'Import into the default domain instead',
-      useOwn: 'Import into the domains of the short links',
       keepDefaultLinks: 'Keep serving the default domain’s links',
     },
-    forbidden: 'Only administrators can import and export links.',
-    forbiddenText: 'Sign in with an admin API key, or contact your administrator.',
 
     drop: 'Drop a file here to import links',
     dropNow: 'Drop the file to preview it',
@@ -85,7 +80,6 @@ export const transfer = {
     nothingNew: 'Nothing new to import',
     noLinks: 'No links found in this file',
     ambiguous: 'Select a date format',
-    ambiguousText: 'Some dates in this file are ambiguous. Select whether the day or the month comes first.',
     truncated: 'The file could not be read to the end. Only the rows before the error can be imported.',
     emptyFile: 'The file is empty.',
     requiredColumns: 'The file needs one column with short codes or short links and one with destination URLs.',
@@ -112,14 +106,6 @@ export const transfer = {
       taken: 'skipped',
       refused: 'rejected',
     },
-    outcomeHints: {
-      new: 'Links that do not exist on this server yet',
-      same: 'Links that already exist with the same destination',
-      replaced: 'Existing links that are overwritten by the file',
-      renamed: 'Links that get a new short code because theirs is in use',
-      taken: 'Links that are skipped because their short code has a different destination',
-      refused: 'Rows that are invalid or not allowed on this server',
-    },
     rows: 'Rows in the file',
     tableColumns: ['Short link', 'Title and destination', 'Tags', 'Clicks', 'Result'],
     secondCodes: 'These additional short links are not imported:',
@@ -145,7 +131,7 @@ export const transfer = {
 
     options: 'Import options',
     pleaseChoose: 'Select…',
-    autoDetect: 'Detect automatically',
+    automatic: 'Automatic',
     format: 'File format',
     formats: {
       csv: 'CSV or other delimited text',
@@ -209,7 +195,7 @@ export const transfer = {
     defaultLinks: 'New domains',
     asInFile: 'Use the settings from the file',
     serveDefaultLinks: 'Also serve the default domain’s links',
-    formatDomain: 'Domain of each short link',
+    existingDomains: 'Automatic, without adding domains',
     fileDomains: 'All domains from the file, including those of providers',
 
     imported: (/** @type {string} */ what) => `${what} imported`,
@@ -235,7 +221,6 @@ export const transfer = {
       ],
     },
 
-    recent: 'Recent imports and exports',
     importOf: (/** @type {number} */ id) => `Import ${id}`,
     exportOf: (/** @type {string} */ form) => `Export: ${form}`,
     previewOf: (/** @type {number} */ id) => `Import preview ${id}`,
@@ -243,7 +228,6 @@ export const transfer = {
     undoJob: (/** @type {string} */ name) => `Undo: ${name}`,
 
     export: 'Export',
-    exportText: 'Links and clicks are separate files. To save everything at once, create a backup in the settings.',
     download: 'Download',
     moreFormats: 'More formats',
     forms: {

@@ -1,0 +1,74 @@
+// Tests what the dashboard says before and after a change to the domains.
+
+import assert from 'node:assert/strict';
+import { axeViolations } from './support/axe.js';
+import { browserTests } from './support/browser.js';
+
+/** @typedef {import('./support/browser.js').Page} Page */
+
+const browserTest = browserTests({ prepare: (server) => server.add({ longUrl: 'https://example.org/flyer' }) });
+
+const press = (/** @type {Page} */ page, /** @type {string} */ name) =>
+  page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
+
+async function add(/** @type {Page} */ page, /** @type {string} */ name) {
+  await page.goto('/-/#/settings?part=domains&new=true');
+  await page.getByLabel('Domain', { exact: true }).fill(name);
+  await press(page, 'Add domain');
+}
+
+browserTest(
+  'while -host is local, the checklist and a new domain lead to -host without a warning',
+  async ({ page, server }) => {
+    await add(page, 'shop.example');
+    await page.getByText('-host https://shop.example').waitFor();
+    assert.equal(await page.locator('.toast').count(), 0);
+
+    await page.goto('about:blank');
+    await page.goto((await server.call('POST', 'sign-in-links')).url);
+    await page.getByRole('button', { name: 'Add your domain' }).click();
+    await page.getByRole('dialog').getByLabel('Domain').fill('https://Main.example/');
+    await page.getByText('-host https://main.example').waitFor();
+    assert.deepEqual(await axeViolations(page), []);
+  },
+);
+
+browserTest(
+  'a public server asks before the default domain’s links stop working on a host',
+  async ({ page, server }) => {
+    const json = { ...(await server.call('GET', 'server')), baseUrl: 'https://main.example' };
+    await page.route('**/api/v1/server', (route) => route.fulfill({ json }));
+    await page.goto('/-/#/settings?part=domains');
+    await page.getByText('main.example').waitFor();
+    const warning = page.getByText('will not work on old.example');
+    await add(page, 'old.example');
+    await warning.waitFor();
+    assert.deepEqual(await axeViolations(page), []);
+    await press(page, 'Cancel');
+    await assert.rejects(server.call('GET', 'domains/old.example'), /404/);
+    await press(page, 'Add domain');
+    await press(page, 'Yes, keep them');
+    await page.getByRole('link', { name: 'https://old.example/' }).waitFor();
+    assert.deepEqual(await axeViolations(page), []);
+    assert.equal((await server.call('GET', 'domains/old.example')).useDefaultLinks, true);
+
+    await page.goto('/-/#/settings?part=domains&domain=DEFAULT');
+    await page.getByLabel('Private domain').check();
+    await press(page, 'Save');
+    await warning.waitFor();
+
+    await page.goto('/-/#/settings?part=domains&domain=old.example');
+    await page.getByLabel('Serve the default domain’s links').uncheck();
+    await press(page, 'Save');
+    await press(page, 'No, continue');
+    await page.getByText('old.example saved.').waitFor();
+    assert.equal(await page.locator('.toast').count(), 1);
+  },
+);
+
+browserTest('adding the www. name of a domain with links asks first', async ({ page, server }) => {
+  const { name } = await server.call('POST', 'domains', { name: 'zürich.example' });
+  await server.add({ longUrl: 'https://example.org/', domain: name });
+  await add(page, 'WWW.Zürich.example');
+  await page.getByText('the links of zürich.example will not work on www.zürich.example').waitFor();
+});
