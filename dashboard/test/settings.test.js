@@ -426,6 +426,7 @@ browserTest('a running job shows its progress, and can be stopped', async ({ pag
     kind: 'import',
     state: 'running',
     what: 'links.csv',
+    rows: { new: 0, replaced: 0, renamed: 0 },
     begunAt: hoursAgo(1),
     endedAt: null,
     message: null,
