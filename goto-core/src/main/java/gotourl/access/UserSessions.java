@@ -96,16 +96,17 @@ public final class UserSessions implements SessionStore {
                       SecretHash.ofText(token), browser.browser(), browser.system(), now, now));
             }
           });
+      if (remember) {
+        return new Started(token, credentials.of(verified));
+      }
     } catch (UserException e) {
-      // An ordinary session needs only the time of the sign-in saved. A full disk must not lock out
-      // the admin who is about to look into it.
-      if (remember || e.reason() != Reason.UNSAVED) {
+      // A full disk must not lock out the admin who is about to look into it. The user gets an
+      // ordinary session, which needs no write.
+      if (e.reason() != Reason.UNSAVED) {
         throw e;
       }
     }
-    return new Started(
-        remember ? token : ordinary.create(verified.sessionKey(), browser),
-        credentials.of(verified));
+    return new Started(ordinary.create(verified.sessionKey(), browser), credentials.of(verified));
   }
 
   private static void evictIfFull(List<RememberedSession> sessions) {

@@ -231,7 +231,9 @@ class PasswordSignInTest {
     accounts.refuseWith(TestAccounts.DISK_FULL);
 
     assertThat(accounts.withSession(accounts.signIn(ADA, PASSWORD)).isAuthenticated()).isTrue();
-    assertThat(accounts.staySignedIn(ADA).problem()).isEqualTo("not-saved");
+    Reply ordinary = accounts.staySignedIn(ADA);
+    assertThat(accounts.withSession(ordinary).isAuthenticated()).isTrue();
+    assertThat(ordinary.header("Set-Cookie")).doesNotContain("Max-Age");
   }
 
   @ParameterizedTest
