@@ -29,14 +29,10 @@ export const common = {
     },
     warnings: {
       'more-public': '此链接的公开范围已扩大。请检查其状态、密码、日期和访问次数上限。',
-      'hides-default-links':
-        '默认域名的链接在此域名上已失效。如果您发布过此类链接，请开启“Serve the default domain’s links”或移动这些链接。',
       'hides-default-link': '此链接现在会覆盖默认域名的一个链接。',
       'hides-similar-code': '此链接现在会接收短码相似的另一个链接的访客。',
       'spellings-unchecked': '服务器刚刚启动，无法检查是否存在短码相似的链接。',
       'hides-forwarded-path': '此链接现在会接收原先由另一个链接转发的路径。',
-      'hides-parent-links': '不带“www.”的域名的链接在此主机上已失效。如果您发布过此类链接，请移除新域名。',
-      'stops-default-links': '默认域名的链接在其他域名上已失效，已登录的访客也无法使用。',
       'drops-domain-redirects': '该域名的跳转设置和应用链接文件在其主机上不再生效。',
       'keys-keep-tag': '限定于旧标签名的 API 密钥已无法访问其链接，需要由管理员更换或撤销。',
       'owner-lacks-domain': '新所有者仅限访问其他域名，因此无法查看其中部分链接。',
@@ -108,7 +104,7 @@ export const common = {
     wrongPassword: '邮箱或密码不正确。',
     forgot: '忘记密码？',
     forgotHelp: '请向管理员索取密码重置链接。',
-    forgotOperator: '如果此服务器由您运维，请使用下方的其他方式登录，然后在“设置 > Users”中重置。',
+    forgotOperator: '如果此服务器由您运维，请使用下方的其他方式登录，然后在“设置 > 用户”中重置。',
     signedOut: '您已退出登录，请登录以继续。',
     signedOutWithChanges: '您已退出登录，请登录以保存更改。',
     choosePassword: '设置密码',
