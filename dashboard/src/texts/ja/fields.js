@@ -4,14 +4,10 @@
 export const fields = {
   fields: {
     shortCode: { label: '短縮コード' },
-    redirectOldCode: {
-      label: '以前のコードからもリダイレクトする',
-      hint: 'オフにすると、以前の短縮リンクは使えなくなります。',
-    },
     newDomain: { label: 'ドメイン' },
     longUrl: { label: 'リンク先URL' },
     title: { label: 'タイトル', hint: 'タイトルは共有した統計に表示されます。' },
-    note: { label: 'メモ', hint: 'チーム内でのみ表示されます。' },
+    note: { label: 'メモ' },
     tags: { label: 'タグ' },
     enabled: { turnedOff: '無効化', turnedOn: '有効化' },
     validSince: { label: '開始日時' },
@@ -24,7 +20,6 @@ export const fields = {
     },
     redirectStatus: {
       label: 'リダイレクトの種類',
-      hint: 'リダイレクトのHTTPステータスコードです。不明な場合はデフォルトのままにしてください。',
     },
     cacheSeconds: {
       label: 'ブラウザキャッシュ（秒）',
@@ -36,11 +31,11 @@ export const fields = {
       turnedOff: '検索エンジンをブロック',
       turnedOn: '検索エンジンを許可',
     },
-    maxVisits: { label: 'アクセス上限', hint: 'この回数に達するとリダイレクトを停止します。空欄の場合は無制限です。' },
+    maxVisits: { label: 'アクセス上限' },
     rules: { label: 'ルール' },
-    password: { label: 'パスワード', hint: '保存後は表示されません。' },
+    password: { label: 'パスワード' },
     hasPassword: { turnedOff: 'パスワードを削除', turnedOn: 'パスワードを設定' },
-    ogTitle: { label: 'プレビューのタイトル', hint: '多くのアプリでは半角で約60文字まで表示されます。' },
+    ogTitle: { label: 'プレビューのタイトル' },
     ogDescription: { label: 'プレビューの説明' },
     ogImage: {
       label: 'プレビュー画像のURL',
@@ -48,9 +43,14 @@ export const fields = {
     },
     extraPath: { label: 'パスの転送' },
     template: { label: 'URLテンプレート', hint: 'パスの各部分には {1}～{9}、パス全体には {path} を使用します。' },
-    aliases: { label: 'エイリアス', hint: 'このリンクの別の短縮コードです。設定と統計は共通です。' },
     owner: { label: '所有者' },
     private: { label: '非公開：訪問者はログインが必要', turnedOff: '公開に変更', turnedOn: '非公開に変更' },
     archived: { turnedOff: 'アーカイブを解除', turnedOn: 'アーカイブ' },
+    confirmVisit: {
+      label: '訪問者に確認を求める（メールスキャナー対策）',
+      turnedOff: '確認をオフに変更',
+      turnedOn: '確認をオンに変更',
+    },
+    expiredUrl: { label: '期限切れ・上限到達後のリンク先' },
   },
 };

@@ -1,4 +1,11 @@
-// The Japanese texts of the API's common errors, by problem type, error code and field name.
+// The Japanese texts of the API's errors, by problem type, error code and field name.
+
+const URL_TEXT =
+  'URLが無効か、このサーバーでは許可されていません。https://example.com/page のようなURLを入力してください。';
+const TEXT = 'テキストが長すぎるか、使用できない文字が含まれています。';
+const PASSWORD =
+  'パスワードは12～256文字で、推測されにくいものにしてください。よく使われるパスワード、連続した文字、名前、メールアドレスは避けてください。';
+const PERIOD = '期間が無効です。開始は終了より前にしてください。';
 
 /** @type {Translation} */
 export const problems = {
@@ -26,6 +33,39 @@ export const problems = {
       'outcome-unknown':
         '変更は保存された可能性がありますが、データベースが時間内に応答しませんでした。やり直す前に結果を確認してください。',
       busy: 'サーバーが混み合っています。しばらくしてからもう一度お試しください。',
+      malformed: 'サーバーがリクエストを読み取れませんでした。',
+      invalid: '未入力の項目があるか、形式が正しくありません。',
+      'secret-in-url': 'APIキーをURLに含めることはできません。',
+      'method-not-allowed': 'ここではこの操作を行えません。',
+      'too-slow': '送信がタイムアウトしました。接続を確認してください。',
+      'domain-exists': 'このドメインはすでに追加されています。',
+      'too-many-domains': 'ドメイン数が上限に達しています。先に不要なものを削除してください。',
+      'domain-in-use': 'ドメインにリンクが残っています。ゴミ箱内のものも含め、先に完全に削除してください。',
+      'tag-taken': '同じ名前のタグがすでにあります。',
+      'too-many-secrets': 'APIキーの数が上限に達しています。先に不要なものを取り消してください。',
+      'no-room': '共有、UTMテンプレート、Webhookをこれ以上保存できません。先に不要なものを削除してください。',
+      'email-taken': 'このメールアドレスは別のユーザーが使用しています。',
+      'user-disabled': 'このユーザーは無効になっています。先に有効にしてください。',
+      'too-many-users':
+        'ユーザー、セッション、個人用APIキーをこれ以上保存できません。管理者が不要なユーザーを削除する必要があります。',
+      'too-many-passkeys': 'パスキーの数が上限に達しています。先に不要なものを削除してください。',
+      'last-factor': 'このサーバーでは認証アプリまたはパスキーが必須です。先に別の認証方法を追加してください。',
+      'too-many-webhooks': 'Webhookの数が上限に達しています。先に不要なものを削除してください。',
+      'no-provider': 'このサーバーではシングルサインオンが設定されていません。',
+      'retry-in-hand': '同じリクエストを処理中です。しばらくしてからもう一度お試しください。',
+      'retry-gone': '元のリクエストのリンクはすでに削除されています。',
+      'too-large': '送信したデータが大きすぎます。',
+      unsupported: 'サーバーはこのデータ形式に対応していません。',
+      'expectation-unknown': 'サーバーはこの種類のリクエストに対応していません。',
+      refused: '許可されていない値があります。',
+      'no-backup-directory': 'バックアップの保存先が設定されていません。',
+      'not-undoable': 'このジョブは元に戻せません。',
+      'not-finished': 'ジョブが失敗しました。',
+      'retry-key-reused': 'リクエストが異なる内容で再送されました。ページを再読み込みしてください。',
+      'not-supported': 'このクエリはクラスタでは利用できません。',
+      'provider-unavailable':
+        'IDプロバイダーに接続できないか、設定が正しくありません。詳細はサーバーのログを確認してください。',
+      'no-free-code': '空いている短縮コードが見つかりませんでした。もう一度試すか、コードを指定してください。',
     },
     codes: {
       'empty-code': () => '短縮コードを入力してください。',
@@ -37,6 +77,8 @@ export const problems = {
       'trailing-plus': () => '短縮コードの末尾に「+」は使用できません。',
       'reserved-code': () => 'この短縮コードはサーバーで予約されています。別のコードを指定してください。',
       'alias-taken': (code) => `短縮コード「${code}」は使用中のため、エイリアスにできません。`,
+      'limited-admin': () =>
+        '管理者はドメインで制限できません。ドメインの選択を解除するか、別のロールを選択してください。',
       'invalid-owner': () => 'ユーザーまたはグループを選択してください。',
       'unknown-owner': (owner) => `ユーザー「${owner}」は存在しません。`,
       'disabled-owner': () => 'このユーザーは無効になっています。',
@@ -61,8 +103,64 @@ export const problems = {
       cacheSeconds: '1年以内の秒数を整数で入力してください。',
       ogImage: 'https://example.com/image.png のような画像の完全なURLを入力してください。',
       'session.code': 'コードが正しくないか、使用済みです。',
-      'session.password':
-        'パスワードは12～256文字で、推測されにくいものにしてください。よく使われるパスワード、連続した文字、名前、メールアドレスは避けてください。',
+      'session.password': PASSWORD,
+      newPassword: PASSWORD,
+      longUrl: URL_TEXT,
+      baseUrlRedirect: URL_TEXT,
+      expiredRedirect: URL_TEXT,
+      unknownRedirect: `${URL_TEXT}{path} と {1}～{9} は、ホストに続くスラッシュより後でのみ使用できます。`,
+      'replacements.find':
+        '一致条件に合わせて、https:// なしのホスト名、完全なURL、またはテキストを1,000文字以内で入力してください。',
+      'replacements.replace': '一致条件に合った、検索する文字列とは異なる値を1,000文字以内で入力してください。',
+      appleAppSiteAssociation: '16 KiB以内の有効なJSONオブジェクトを入力してください。',
+      assetLinks: '16 KiB以内の有効なJSONオブジェクトの配列を入力してください。',
+      template:
+        'テンプレートが無効か、長すぎます。https://example.com/{1} のように、ホスト名の後に {1}～{9} または {path} を指定してください。それ以外の波かっこは使用できません。',
+      shortCode: 'この短縮コードはこのリンクには使用できません。パスを転送する場合は5階層までです。',
+      aliases:
+        'エイリアスと以前のコードは合計10件までで、メインの短縮コードと同じものは使用できません。短縮コードの変更は、エイリアスとは別に保存してください。',
+      domain: 'このドメインは存在しないか、使用する権限がありません。',
+      tags: 'タグが多すぎるか、長すぎるか、無効です。または、APIキーに必須のタグがありません。',
+      rules: 'ルールが未完成か、多すぎます。',
+      conditions: 'ルールの条件がないか、多すぎます。',
+      value: '条件の値が未入力か、無効です。',
+      name: '名前が未入力か、長すぎるか、使用できない文字が含まれています。',
+      'domains.name':
+        'go.example.com のようなホスト名をポートなしで入力してください。デフォルトのドメインは追加できません。',
+      scopes: '権限を1つ以上選択してください。管理者権限のあるキーは制限できません。',
+      domains: '存在しないドメインがあるか、ドメインが多すぎます。',
+      creationsPerHour: '数値が小さすぎるか、大きすぎます。制限しない場合は空欄にしてください。',
+      expiresAt: '9999年までの未来の日付を指定してください。',
+      email: 'ada@example.org のようなメールアドレスを入力してください。',
+      groups: 'グループは1人につき50件まで、名前は100文字までです。',
+      currentPassword: 'パスワードが正しくありません。',
+      credential: 'パスキーを確認できませんでした。もう一度お試しください。',
+      setupToken: '設定の有効期限が切れました。最初からやり直してください。',
+      'account.code': 'コードが正しくないか、使用済みです。',
+      'account.password': 'パスワードが正しくありません。',
+      'account.scopes': '自分のロールで許可されている権限を1つ以上選択してください。',
+      'secrets.value': 'キーが登録済みか、無効です。スペースを除く10～256文字のASCII文字で入力してください。',
+      'secrets.valueSha256': 'ハッシュが登録済みか、無効です。64桁の16進数で入力してください。',
+      'webhooks.url': 'ユーザー名とパスワードを含まないhttpまたはhttpsのURLを、1,024文字以内で入力してください。',
+      'webhooks.headerName':
+        'Authorization などのヘッダー名を入力してください。GotoやHTTP自体が設定するヘッダーは使用できません。',
+      'webhooks.headerValue':
+        '1,024文字以内の半角英数字と記号で入力してください。URLのスキーム、ホスト、ポートを変更する場合は再入力が必要です。',
+      'webhooks.description': TEXT,
+      'webhooks.domains': 'このサーバーのドメインを10件以内で選択してください。',
+      'webhooks.tags': 'タグが10件を超えているか、長すぎるか、無効です。',
+      from: PERIOD,
+      to: PERIOD,
+      interval: 'この期間に対して間隔が短すぎます。',
+      zone: 'サーバーはこのタイムゾーンに対応していません。',
+      ogTitle: TEXT,
+      ogDescription: TEXT,
+      search: TEXT,
+      source: TEXT,
+      medium: TEXT,
+      campaign: TEXT,
+      term: TEXT,
+      content: TEXT,
     },
   },
 };
