@@ -124,6 +124,8 @@ export const audit = {
       brandColor: 'Akzentfarbe',
       brandText: 'Text in der Fußzeile',
       previewOutside: 'Hosts ohne Vorschauseite',
+      noReferrer: 'Referrer vor Zielen verbergen',
+      noIndex: 'Kurzlinks aus Suchergebnissen ausschließen',
       defaultExtraPath: 'Pfadweiterleitung für neue Links',
       useDefaultLinks: 'Links der Standarddomain bereitstellen',
       ignoreSeparators: 'Trennzeichen ignorieren',

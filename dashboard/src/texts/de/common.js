@@ -32,17 +32,11 @@ export const common = {
     warnings: {
       'more-public':
         'Der Link ist jetzt für mehr Besucher zugänglich. Prüfen Sie Status, Passwort, Zeitraum und Besuchslimit.',
-      'hides-default-links':
-        'Die Links der Standarddomain funktionieren auf dieser Domain nicht mehr. Falls Sie dort welche veröffentlicht haben, aktivieren Sie „Links der Standarddomain bereitstellen“ oder verschieben Sie die Links.',
       'hides-default-link': 'Dieser Link verdeckt jetzt einen Link der Standarddomain.',
       'hides-similar-code': 'Dieser Link erhält jetzt Besucher eines Links mit ähnlichem Kurzcode.',
       'spellings-unchecked':
         'Der Server wurde gerade gestartet und konnte nicht prüfen, ob ein Link einen ähnlichen Kurzcode hat.',
       'hides-forwarded-path': 'Dieser Link erhält jetzt einen Pfad, den ein anderer Link weitergeleitet hat.',
-      'hides-parent-links':
-        'Die Links der Domain ohne „www.“ funktionieren auf diesem Host nicht mehr. Falls Sie dort welche veröffentlicht haben, entfernen Sie die neue Domain.',
-      'stops-default-links':
-        'Die Links der Standarddomain funktionieren auf den anderen Domains nicht mehr, auch nicht für angemeldete Besucher.',
       'drops-domain-redirects': 'Die Weiterleitungen und App-Link-Dateien der Domain gelten auf ihrem Host nicht mehr.',
       'keys-keep-tag':
         'API-Schlüssel, die auf den alten Tag-Namen beschränkt sind, verlieren den Zugriff auf dessen Links. Ein Administrator muss sie ersetzen oder widerrufen.',

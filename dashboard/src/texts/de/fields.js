@@ -4,14 +4,10 @@
 export const fields = {
   fields: {
     shortCode: { label: 'Kurzcode' },
-    redirectOldCode: {
-      label: 'Bisherigen Code weiterleiten',
-      hint: 'Andernfalls funktioniert der bisherige Kurzlink nicht mehr.',
-    },
     newDomain: { label: 'Domain' },
     longUrl: { label: 'Ziel-URL' },
     title: { label: 'Titel', hint: 'Geteilte Statistiken zeigen den Titel.' },
-    note: { label: 'Notiz', hint: 'Nur Ihr Team sieht sie.' },
+    note: { label: 'Notiz' },
     tags: { label: 'Tags' },
     enabled: { turnedOff: 'Deaktiviert', turnedOn: 'Aktiviert' },
     validSince: { label: 'Gültig ab' },
@@ -24,7 +20,6 @@ export const fields = {
     },
     redirectStatus: {
       label: 'Weiterleitungstyp',
-      hint: 'Der HTTP-Statuscode der Weiterleitung. Behalten Sie im Zweifel den Standard bei.',
     },
     cacheSeconds: {
       label: 'Browser-Cache (Sekunden)',
@@ -38,12 +33,11 @@ export const fields = {
     },
     maxVisits: {
       label: 'Besuchslimit',
-      hint: 'Nach so vielen Besuchen leitet der Link nicht mehr weiter. Leer lassen für kein Limit.',
     },
     rules: { label: 'Regeln' },
-    password: { label: 'Passwort', hint: 'Nach dem Speichern wird es nicht mehr angezeigt.' },
+    password: { label: 'Passwort' },
     hasPassword: { turnedOff: 'Passwort entfernt', turnedOn: 'Passwort gesetzt' },
-    ogTitle: { label: 'Vorschautitel', hint: 'Die meisten Apps zeigen etwa 60 Zeichen.' },
+    ogTitle: { label: 'Vorschautitel' },
     ogDescription: { label: 'Vorschautext' },
     ogImage: {
       label: 'URL des Vorschaubilds',
@@ -54,10 +48,6 @@ export const fields = {
       label: 'URL-Vorlage',
       hint: 'Verwenden Sie {1} bis {9} für die Teile des Pfads oder {path} für den ganzen Pfad.',
     },
-    aliases: {
-      label: 'Aliasse',
-      hint: 'Weitere Kurzcodes für diesen Link. Sie teilen seine Einstellungen und Statistiken.',
-    },
     owner: { label: 'Eigentümer' },
     private: {
       label: 'Privat: Besucher müssen sich anmelden',
@@ -65,5 +55,11 @@ export const fields = {
       turnedOn: 'Auf privat gesetzt',
     },
     archived: { turnedOff: 'Aus dem Archiv geholt', turnedOn: 'Archiviert' },
+    confirmVisit: {
+      label: 'Besucher um Bestätigung bitten (stoppt E-Mail-Scanner)',
+      turnedOff: 'Bestätigung deaktiviert',
+      turnedOn: 'Bestätigung aktiviert',
+    },
+    expiredUrl: { label: 'Ziel nach Ablauf oder Limit' },
   },
 };

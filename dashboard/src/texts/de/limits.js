@@ -19,7 +19,5 @@ export const limits = {
       'Die UTM-Vorlagen gelten für alle Benutzer. Deshalb können nur Bearbeiter und Administratoren mit Zugriff auf alle Links sie ändern.',
     export:
       'Ein auf Domains oder Tags beschränkter API-Schlüssel kann nicht alle Links exportieren. Wählen Sie Links aus, um sie zu exportieren.',
-    pages: (names) => `Diese Seiten können Sie nicht öffnen: ${names}.`,
-    keyScopes: 'Ein persönlicher API-Schlüssel kann nicht mehr Berechtigungen haben als Ihre Rolle.',
   },
 };

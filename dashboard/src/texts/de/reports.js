@@ -111,6 +111,7 @@ export const CODES = {
     `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen zu Beginn dieses Tages ab. Sie können das in den Importoptionen ändern.`,
   'expiry-end-of-day': (date) =>
     `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen am Ende dieses Tages ab.`,
+  'assumed-utc': (time) => `Zeitangaben ohne Zeitzone, etwa ${quoted(time)}, werden als UTC gelesen.`,
   'ignored-directives': (names) => `Diese Direktiven werden ignoriert, weil sie nicht weiterleiten: ${quoted(names)}`,
   'ignored-columns': (names) => `Diese Spalten werden ignoriert: ${quoted(names)}`,
   'doubtful-column': (name) =>

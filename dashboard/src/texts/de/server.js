@@ -165,5 +165,10 @@ export const server = {
     'access-log-format': 'Format des Zugriffsprotokolls.',
     log: 'Format des Serverprotokolls.',
     'log-level': 'Niedrigste Stufe, die protokolliert wird.',
+    follow: 'Ob „goto backup“ und „goto import -from-data“ weiterlaufen und neue Änderungen übernehmen.',
+    repair: 'Verzeichnis, in das „goto verify“ eine bereinigte Kopie aller lesbaren Daten schreibt.',
+    server: 'Server, mit dem sich Befehle verbinden.',
+    secret: 'API-Schlüssel, den Befehle an den Server senden.',
+    'import-key': 'API-Schlüssel des Servers, von dem „goto import“ liest.',
   },
 };

@@ -17,22 +17,6 @@ export const settings = {
       webhooks: 'Webhooks',
       audit: 'Audit-Log',
       server: 'Server',
-      jobs: 'Backup und Jobs',
-    },
-    about: {
-      account: 'Ihre Berechtigungen und die Browser, in denen Sie angemeldet sind.',
-      domains: 'Verwenden Sie eigene Domains für Ihre Kurzlinks. Jede Domain hat ihre eigenen Kurzcodes.',
-      tags: 'Tags gruppieren Links in der Liste und in der Statistik.',
-      utm: 'Vorlagen füllen die UTM-Parameter eines Links aus. Alle auf diesem Server können sie verwenden.',
-      shares: 'Wer eine dieser URLs kennt, kann die Klickzahlen ohne Anmeldung sehen.',
-      users:
-        'Benutzer melden sich mit einem Passwort oder per Single Sign-on an. Ihre Rolle bestimmt, was sie tun dürfen.',
-      secrets:
-        'Erstellen Sie für jede Person und jedes Programm einen eigenen Schlüssel, damit Sie ihn einzeln widerrufen können.',
-      webhooks: 'Benachrichtigen Sie andere Systeme, wenn Links erstellt, geändert oder angeklickt werden.',
-      audit: 'Anmeldungen sowie Änderungen an Benutzern, API-Schlüsseln, Webhooks, Domains und Einstellungen.',
-      server: 'Der Zustand und die Konfiguration dieses Servers.',
-      jobs: 'Sichern Sie Ihre Daten und verfolgen Sie Importe und Exporte.',
     },
     actions: (name) => `Aktionen für ${name}`,
     viewLinks: 'Links anzeigen',
@@ -57,7 +41,6 @@ export const settings = {
     },
     twoFactor: {
       aboutOff: 'Schützen Sie Ihr Passwort mit einem Code aus einer Authenticator-App.',
-      aboutOn: 'Wenn Sie sich mit Ihrem Passwort anmelden, geben Sie zusätzlich einen Code ein.',
       setUp: 'Einrichten',
       setUpTitle: 'Zwei-Faktor-Authentifizierung einrichten',
       setUpText: 'Wenn Sie die Zwei-Faktor-Authentifizierung aktivieren, werden Ihre anderen Browser abgemeldet.',
@@ -94,10 +77,7 @@ export const settings = {
       title: 'Passkeys',
       about:
         'Melden Sie sich mit Fingerabdruck, Gesichtserkennung, Displaysperre oder Sicherheitsschlüssel statt mit Ihrem Passwort an.',
-      insecure: (url) =>
-        `Passkeys erfordern HTTPS und einen Hostnamen, aber die URL dieses Servers ist ${url}. Ein Administrator kann sie mit -host ändern.`,
       elsewhere: (url) => `Öffnen Sie das Dashboard unter ${url}, um einen Passkey hinzuzufügen.`,
-      unsupported: 'Dieser Browser unterstützt keine Passkeys.',
       count: (count) => `Passkeys (${count})`,
       synced: 'Synchronisiert',
       created: (time) => `Hinzugefügt ${time}`,
@@ -124,7 +104,6 @@ export const settings = {
       currentPassword: 'Aktuelles Passwort',
       passwordChanged: 'Passwort geändert.',
       keys: 'Persönliche API-Schlüssel',
-      keysAbout: 'Programme mit diesen Schlüsseln handeln in Ihrem Namen und haben nie mehr Berechtigungen als Sie.',
     },
     identity: {
       title: 'Single Sign-on',
@@ -138,12 +117,12 @@ export const settings = {
         `Als Nächstes melden Sie sich mit ${provider} an. Name, E-Mail-Adresse, Gruppen und Rolle können danach von dort übernommen werden. Ihr Passwort bleibt gültig.`,
     },
     firstUser: {
-      title: 'Eigenen Benutzer erstellen',
+      title: 'Eigenes Konto erstellen',
       about:
         'Verwenden Sie eine E-Mail-Adresse und ein Passwort statt eines API-Schlüssels. Ihr Schlüssel bleibt gültig.',
       accept: 'Einrichten',
       dismiss: 'Nein, danke',
-      next: 'Weiter',
+      create: 'Konto erstellen',
     },
     roles: {
       viewer: 'Betrachter',
@@ -166,7 +145,6 @@ export const settings = {
       name: 'Name',
       role: 'Rolle',
       none: 'Noch keine Benutzer',
-      noneText: 'Laden Sie Ihr Team ein, damit jede Person ein eigenes Passwort hat.',
       search: 'Benutzer suchen',
       notFound: 'Keine Benutzer gefunden',
       previous: 'Zurück',
@@ -271,17 +249,13 @@ export const settings = {
     },
     newApiKey: {
       name: 'Name',
-      nameHint: 'Die Person oder das Programm, für die der Schlüssel gedacht ist, etwa „Anna“ oder „Onlineshop“.',
-      personalNameHint: 'Das Programm, das den Schlüssel verwendet, etwa „Browser-Erweiterung“.',
       scopes: 'Berechtigungen',
       domains: 'Auf Domains beschränken',
       domainsHint: 'Ohne Auswahl sind alle Domains erlaubt.',
       tags: 'Auf Tags beschränken',
-      tagsHint: 'Der Schlüssel gilt nur für Links mit einem dieser Tags. Leer lassen, um alle Links zu erlauben.',
       quota: 'Neue Links pro Stunde',
       noQuota: 'Kein Limit',
       expires: 'Ablaufdatum',
-      expiresHint: 'Der Schlüssel gilt bis zum Ende dieses Tages. Leer lassen, wenn er nicht ablaufen soll.',
       create: 'API-Schlüssel erstellen',
     },
     keyType: {
@@ -298,7 +272,6 @@ export const settings = {
       off: 'Die APIs von Shlink und YOURLS sind ausgeschaltet. Schlüssel dafür funktionieren nach einem Neustart des Servers mit',
       or: 'oder',
       value: 'Vorhandener Schlüssel',
-      valueHint: 'Der Shlink-API-Schlüssel oder die YOURLS-Signatur, die Ihre Clients bereits verwenden.',
       hash: 'SHA-256-Hash',
       hashHint: 'Die 64 Hexadezimalziffern, die Shlink statt des Schlüssels in seiner Datenbank speichert.',
       tokens: 'Zeitlich begrenzte YOURLS-Tokens akzeptieren',
@@ -307,18 +280,15 @@ export const settings = {
     },
     createdApiKey: {
       registered: (name) => `„${name}“ wurde registriert`,
-      registeredText: 'Shlink- und YOURLS-Clients können ihren bisherigen Schlüssel mit diesem Server weiterverwenden.',
       useCompatible: (url) => `Tragen Sie ihn mit der Server-URL ${url} in einen Shlink- oder YOURLS-Client ein.`,
       title: (name) => `API-Schlüssel für „${name}“`,
       once: 'Dieser Schlüssel wird nur einmal angezeigt.',
-      keep: 'Kopieren Sie ihn jetzt und bewahren Sie ihn sicher auf.',
       use: (address) => `Verwenden Sie ihn für die Anmeldung unter ${address} oder für die API.`,
       done: 'Fertig',
     },
     domains: {
       add: 'Domain hinzufügen',
       dns: 'DNS-Eintrag',
-      noRedirects: 'Keine Standardweiterleitungen',
       none: (name) => `Die Domain ${name} existiert nicht.`,
       editOne: (name) => `${name} bearbeiten`,
       remove: 'Entfernen',
@@ -338,55 +308,38 @@ export const settings = {
     domainForm: {
       name: 'Domain',
       baseUrlRedirect: 'Weiterleitung der Startseite',
-      baseUrlRedirectHint:
-        'Gilt, wenn jemand die Domain ohne Kurzcode öffnet. Leer lassen, um die Startseite anzuzeigen.',
       unknownRedirect: 'Weiterleitung für unbekannte Links',
-      unknownRedirectHint:
-        'Gilt, wenn ein Kurzcode nicht existiert. {path} steht für den aufgerufenen Pfad. Leer lassen, um eine Fehlerseite anzuzeigen.',
       expiredRedirect: 'Weiterleitung für abgelaufene Links',
-      expiredRedirectHint:
-        'Gilt für abgelaufene, deaktivierte und geplante Links sowie bei erreichtem Besuchslimit. Leer lassen, um sie wie unbekannte Links zu behandeln.',
       expiredStatus: 'Besucher auf abgelaufene Links hinweisen',
-      expiredStatusHint:
-        'So wird erkennbar, dass es den Link gab (Status 410). Andernfalls erhalten Besucher den Status 404.',
       useDefaultLinks: 'Links der Standarddomain bereitstellen',
-      useDefaultLinksHint:
-        'Öffentliche Links der Standarddomain funktionieren auch hier, sofern diese Domain keinen eigenen Link mit demselben Kurzcode hat.',
-      hidesDefaultLinks:
-        'Falls dieser Host bereits auf diesen Server zeigt, funktionieren die Links der Standarddomain dort nicht mehr. Wählen Sie diese Option oder verschieben Sie die Links in die Domain, um sie zu erhalten.',
       ignoreSeparators: 'Binde- und Unterstriche ignorieren',
-      ignoreSeparatorsHint: '/team-plan, /team_plan und /teamplan öffnen denselben Link.',
       private: 'Private Domain',
       privateHint: 'Nur angemeldete Besucher können die Links dieser Domain öffnen.',
+      noReferrer: 'Referrer vor Zielen verbergen',
+      noIndex: 'Kurzlinks aus Suchergebnissen ausschließen',
       defaultExtraPath: 'Pfadweiterleitung für neue Links',
-      defaultExtraPathHint:
-        'Mit „Anhängen“ öffnet /handbuch/urlaub die Seite urlaub unterhalb des Ziels von /handbuch.',
       extraPaths: { '': 'Aus', append: 'Pfad anhängen', ignore: 'Pfad ignorieren' },
       branding: 'Markenauftritt',
       brandName: 'Markenname',
-      brandNameHint:
-        'Die Marke erscheint auf allen Seiten für Besucher. Eine Domain ohne Marke verwendet die der Standarddomain.',
       brandLogo: 'Logo',
-      brandLogoHint:
-        'Ein PNG-, JPEG-, WebP- oder SVG-Bild. Es erscheint neben dem Namen, daher eignet sich ein Symbol ohne Text am besten. Große Bilder werden verkleinert.',
       removeLogo: 'Aktuelles Logo entfernen',
       brandColor: 'Akzentfarbe',
-      brandColorHint: 'Text- und Linkfarben werden so angepasst, dass sie lesbar bleiben.',
       brandPreview: 'Vorschau',
       sampleButton: 'Weiter',
       brandText: 'Text in der Fußzeile',
       showsPreview: 'Vorschauseite vor externen Websites anzeigen',
-      showsPreviewHint: 'Besucher sehen das Ziel und bestätigen, dass sie es öffnen möchten.',
       previewOutside: 'Hosts ohne Vorschauseite',
-      previewOutsideHint:
-        'Mehrere Hosts durch Kommas trennen. Subdomains sind eingeschlossen. Ohne Eintrag erscheint die Seite immer.',
       appLinks: 'App-Links',
       appleAppSiteAssociation: 'Universal Links für iOS',
-      appleAppSiteAssociationHint: 'Das JSON, das unter /.well-known/apple-app-site-association ausgeliefert wird.',
       assetLinks: 'App Links für Android',
-      assetLinksHint: 'Das JSON, das unter /.well-known/assetlinks.json ausgeliefert wird.',
       caseSensitive: 'Groß- und Kleinschreibung unterscheiden',
       caseSensitiveHint: '/Menu und /menu sind verschiedene Links. Das lässt sich später nicht ändern.',
+    },
+    domainWarning: {
+      title: (hosts) => `Haben Sie Kurzlinks auf ${hosts} veröffentlicht?`,
+      text: (domain, hosts) => `Wenn Sie fortfahren, funktionieren die Links von ${domain} nicht auf ${hosts}.`,
+      keep: 'Ja, beibehalten',
+      proceed: 'Nein, fortfahren',
     },
     dns: {
       title: (domain) => `DNS für ${domain} einrichten`,
@@ -398,13 +351,13 @@ export const settings = {
       value: 'Wert',
       publicAddress: 'die öffentliche IP-Adresse dieses Servers',
       addressOf: (host) => `die IP-Adresse von ${host}`,
-      noCname:
-        'Falls Ihr Anbieter keinen CNAME-Eintrag erlaubt, legen Sie einen A-Eintrag mit der IP-Adresse dieses Servers an.',
-      wait: 'Es kann einige Stunden dauern, bis DNS-Änderungen wirksam werden.',
+      restart: 'Starten Sie den Server mit diesen Einstellungen neu:',
+      certificate: 'Fügen Sie die Domain Ihrem TLS-Zertifikat oder Reverse-Proxy hinzu.',
+      ready: (domain) => `${domain} ist bereit`,
+      test: 'Ausprobieren:',
       done: 'Fertig',
     },
     tags: {
-      renameHint: 'Wenn Sie einen Tag umbenennen, gilt das für alle Links mit diesem Tag.',
       none: 'Noch keine Tags',
       noneText: 'Hier erscheinen die Tags, die Sie Links hinzufügen.',
       search: 'Tags suchen',
@@ -423,8 +376,6 @@ export const settings = {
       new: 'Neue Vorlage',
       editTitle: 'Vorlage bearbeiten',
       none: 'Noch keine UTM-Vorlagen',
-      noneText:
-        'Speichern Sie häufig verwendete Parameter, etwa die Ihres Newsletters, und wählen Sie sie beim Erstellen eines Links aus.',
       taken: 'Es gibt bereits eine Vorlage mit diesem Namen.',
       noValues: 'Geben Sie mindestens einen Parameter ein.',
       saved: (name) => `Vorlage „${name}“ wurde gespeichert.`,
@@ -437,11 +388,12 @@ export const settings = {
       created: (day) => `Geteilt am ${day}`,
       createdBy: (name) => `Erstellt von: ${name}`,
       apiKey: 'API-Schlüssel',
+      hiddenLink: 'Gelöschter oder verschobener Link',
       inactive: 'Inaktiv',
       outsideHint:
         'Eine Freigabe ist inaktiv, solange ihr Ersteller auf Domains beschränkt ist, die sie nicht abdecken.',
       inactiveHint:
-        'Der Link ist privat, gelöscht oder hat einen anderen Eigentümer. Ändert sich das, funktioniert die URL wieder.',
+        'Der Link ist privat oder gelöscht, oder er hat einen anderen Eigentümer oder eine andere Domain. Ändert sich das, funktioniert die URL wieder.',
       zone: (zone) => `Zeitzone: ${zone}`,
       copyOne: (name) => `Kopieren: geteilte URL für ${name}`,
       copied: 'Die geteilte URL wurde kopiert.',
@@ -491,23 +443,15 @@ export const settings = {
       location: 'Speicherort:',
       last: (when) => `Letztes Backup: ${when}`,
       start: 'Jetzt sichern',
-      isRunning: 'Wird gesichert …',
-      continuous: 'Kontinuierliches Backup',
-      aboutContinuous: 'Der Server kopiert Links, Benutzer und Klicks laufend in sein Replikat.',
       none: 'Es ist kein Backup eingerichtet.',
       howToStartHere: 'Um Backups auf dieser Seite zu starten, starten Sie den Server mit einem Verzeichnis dafür neu:',
       nextLocation: 'Backups von dieser Seite werden gespeichert in:',
       copied: (size) => `Bisher ${size} kopiert`,
-      howToEnable: 'Starten Sie den Server dazu mit einem Verzeichnis für die Backups neu:',
       directory: 'VERZEICHNIS',
-      exportInstead: 'Bis dahin können Sie Ihre Links und Klicks als Dateien herunterladen.',
-      export: 'Zum Export',
       ofCluster: 'Ein Cluster wird mit den Snapshots von Cassandra gesichert.',
-      exportToo: 'Sie können außerdem alle Links als Datei herunterladen.',
     },
     jobs: {
       title: 'Jobs',
-      none: 'Hier erscheinen Importe, Exporte und Backups.',
       kinds: { import: 'Import', export: 'Export', backup: 'Backup', undo: 'Rücknahme', replace: 'Ersetzung' },
       states: {
         running: 'Läuft',
@@ -522,7 +466,6 @@ export const settings = {
       cancelTitle: (kind) => `Diesen Job stoppen (${kind})?`,
       cancelText:
         'Bisherige Änderungen bleiben erhalten. Ein gestoppter Job kann nicht fortgesetzt, aber neu gestartet werden.',
-      report: 'Bericht',
     },
   },
 };

@@ -8,18 +8,13 @@ export const transfer = {
     translation: { position: reports.position, failure: reports.failure },
     rowMessage: reports.message,
     import: 'Import',
-    lead: 'Importieren Sie Links aus einem anderen Dienst oder einer Tabelle. Kurzcodes, Titel, Tags und Klickzahlen bleiben erhalten.',
     oldLinks: {
       general:
         'Bereits veröffentlichte Kurzlinks erreichen Goto nur, wenn ihre Domain auf diesen Server zeigt. Links auf der Domain eines Anbieters, etwa bit.ly, führen weiterhin zu diesem Anbieter.',
       addAndImport: (host) => `${host} hinzufügen und importieren`,
       addAllAndImport: 'Domains hinzufügen und importieren',
-      useDefault: 'Stattdessen in die Standarddomain importieren',
-      useOwn: 'In die Domains der Kurzlinks importieren',
       keepDefaultLinks: 'Links der Standarddomain weiter bereitstellen',
     },
-    forbidden: 'Nur Administratoren können Links importieren und exportieren.',
-    forbiddenText: 'Melden Sie sich mit einem Admin-API-Schlüssel an oder wenden Sie sich an Ihren Administrator.',
 
     drop: 'Datei hier ablegen, um Links zu importieren',
     dropNow: 'Datei für die Vorschau ablegen',
@@ -94,7 +89,6 @@ export const transfer = {
     nothingNew: 'Nichts Neues zu importieren',
     noLinks: 'Keine Links in dieser Datei gefunden',
     ambiguous: 'Datumsformat auswählen',
-    ambiguousText: 'Einige Datumsangaben sind mehrdeutig. Wählen Sie aus, ob der Tag oder der Monat zuerst steht.',
     truncated:
       'Die Datei konnte nicht bis zum Ende gelesen werden. Nur die Zeilen vor dem Fehler können importiert werden.',
     emptyFile: 'Die Datei ist leer.',
@@ -121,14 +115,6 @@ export const transfer = {
       renamed: 'umbenannt',
       taken: 'übersprungen',
       refused: 'abgelehnt',
-    },
-    outcomeHints: {
-      new: 'Links, die es auf diesem Server noch nicht gibt',
-      same: 'Links, die bereits mit demselben Ziel vorhanden sind',
-      replaced: 'Vorhandene Links, die durch die Datei überschrieben werden',
-      renamed: 'Links, die einen neuen Kurzcode erhalten, weil ihrer vergeben ist',
-      taken: 'Links, die übersprungen werden, weil ihr Kurzcode ein anderes Ziel hat',
-      refused: 'Zeilen, die ungültig oder auf diesem Server nicht erlaubt sind',
     },
     rows: 'Zeilen der Datei',
     tableColumns: ['Kurzlink', 'Titel und Ziel', 'Tags', 'Klicks', 'Ergebnis'],
@@ -160,7 +146,7 @@ export const transfer = {
 
     options: 'Importoptionen',
     pleaseChoose: 'Bitte wählen',
-    autoDetect: 'Automatisch erkennen',
+    automatic: 'Automatisch',
     format: 'Dateiformat',
     formats: {
       csv: 'CSV oder anderer Text mit Trennzeichen',
@@ -224,7 +210,7 @@ export const transfer = {
     defaultLinks: 'Neue Domains',
     asInFile: 'Einstellungen aus der Datei verwenden',
     serveDefaultLinks: 'Auch die Links der Standarddomain bereitstellen',
-    formatDomain: 'Domain des jeweiligen Kurzlinks',
+    existingDomains: 'Automatisch, ohne Domains hinzuzufügen',
     fileDomains: 'Alle Domains aus der Datei, auch die von Anbietern',
 
     imported: (what) => `${what} importiert`,
@@ -249,8 +235,6 @@ export const transfer = {
         'Links übersprungen, weil sie später bearbeitet oder gelöscht wurden',
       ],
     },
-
-    recent: 'Letzte Importe und Exporte',
     importOf: (id) => `Import ${id}`,
     exportOf: (form) => `Export: ${form}`,
     previewOf: (id) => `Importvorschau ${id}`,
@@ -258,8 +242,6 @@ export const transfer = {
     undoJob: (name) => `Rückgängig machen: ${name}`,
 
     export: 'Export',
-    exportText:
-      'Links und Klicks sind getrennte Dateien. Um alles auf einmal zu sichern, erstellen Sie in den Einstellungen ein Backup.',
     download: 'Herunterladen',
     moreFormats: 'Weitere Formate',
     forms: {

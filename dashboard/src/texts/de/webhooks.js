@@ -5,8 +5,8 @@ export const webhooks = {
   webhooks: {
     new: 'Neuer Webhook',
     none: 'Noch keine Webhooks',
-    noneText:
-      'Ein Webhook sendet eine signierte HTTP-Anfrage an Ihre URL, wenn ein Link erstellt, geändert, gelöscht oder angeklickt wird. So binden Sie ein CRM, ein Automatisierungstool oder eigene Programme an.',
+    purpose:
+      'Benachrichtigen Sie Slack, Discord, Teams oder Ihre eigene Anwendung, wenn Links erstellt, geändert oder angeklickt werden.',
     all: 'Alle Webhooks',
     missing: 'Dieser Webhook existiert nicht',
     formats: { json: 'JSON', slack: 'Slack', discord: 'Discord', teams: 'Microsoft Teams' },
@@ -64,26 +64,19 @@ export const webhooks = {
       title: 'Ihr Signatur-Secret',
       label: 'Signatur-Secret',
       once: 'Dieses Secret wird nur einmal angezeigt.',
-      keep: 'Kopieren Sie es jetzt und bewahren Sie es sicher auf.',
       use: 'Ihr Empfänger prüft damit die Anfragen, etwa mit einer Bibliothek für Standard Webhooks.',
     },
     form: {
       editTitle: 'Webhook bearbeiten',
       create: 'Webhook erstellen',
       url: 'Endpunkt-URL',
-      urlHint: 'Ereignisse werden als POST-Anfragen an diese URL gesendet.',
       format: 'Format',
-      jsonHint: 'Eine Anfrage pro Ereignis, mit allen Daten.',
-      chatHint: 'Kurze englische Nachrichten für einen Kanal. Massenänderungen werden zusammengefasst.',
       header: 'Geheimer Header',
       headerName: 'Header-Name',
-      headerNameHint: 'Optional. Für Empfänger, die eine Authentifizierung verlangen, etwa n8n.',
       headerValue: 'Header-Wert',
-      headerValueHint: 'Zum Beispiel „Bearer“ und ein Token. Der Wert wird nie wieder angezeigt.',
       headerValueKept:
         'Lassen Sie das Feld leer, um den Wert zu behalten. Geben Sie ihn erneut ein, wenn Sie den Host der URL ändern.',
       description: 'Beschreibung',
-      descriptionHint: 'Optional. Sie wird als Name des Webhooks angezeigt.',
       eventHints: {
         'link.created': 'Ein Link wurde erstellt.',
         'link.updated': 'Ein Link wurde bearbeitet oder wiederhergestellt.',
@@ -93,14 +86,9 @@ export const webhooks = {
         'import.finished': 'Ein Ereignis pro Import.',
       },
       noEvents: 'Wählen Sie mindestens ein Ereignis.',
-      domains: 'Nach Domain filtern',
-      domainsHint: 'Ohne Auswahl gilt der Webhook für alle Domains.',
-      tags: 'Nach Tag filtern',
-      tagsHint: 'Der Webhook gilt nur für Links mit einem dieser Tags. Leer lassen, um alle Links einzuschließen.',
     },
     deliveries: {
       title: 'Letzte Zustellungen',
-      about: 'Wählen Sie eine Zustellung, um Anfrage und Antwort zu sehen.',
       none: 'Bisher wurde nichts gesendet. Senden Sie einen Test, um Ihren Empfänger zu prüfen.',
       refresh: 'Aktualisieren',
       error: 'Fehler',
