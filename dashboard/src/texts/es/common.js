@@ -34,17 +34,11 @@ export const common = {
     warnings: {
       'more-public':
         'El enlace es ahora más accesible. Revisa su estado, su contraseña, sus fechas y su límite de visitas.',
-      'hides-default-links':
-        'Los enlaces del dominio predeterminado ya no funcionan en este dominio. Si has publicado alguno, activa «Serve the default domain’s links» o muévelos.',
       'hides-default-link': 'Este enlace oculta ahora un enlace del dominio predeterminado.',
       'hides-similar-code': 'Este enlace recibe ahora los visitantes de un enlace con un código corto similar.',
       'spellings-unchecked':
         'El servidor acaba de iniciarse y no ha podido comprobar si algún enlace tiene un código corto similar.',
       'hides-forwarded-path': 'Este enlace recibe ahora una ruta que reenviaba otro enlace.',
-      'hides-parent-links':
-        'Los enlaces del dominio sin «www.» ya no funcionan en este host. Si has publicado alguno, elimina el nuevo dominio.',
-      'stops-default-links':
-        'Los enlaces del dominio predeterminado ya no funcionan en los demás dominios, ni siquiera con la sesión iniciada.',
       'drops-domain-redirects':
         'Las redirecciones y los archivos de enlaces de aplicaciones del dominio ya no se aplican en su host.',
       'keys-keep-tag':
@@ -127,7 +121,7 @@ export const common = {
     forgot: '¿Has olvidado tu contraseña?',
     forgotHelp: 'Pide a tu administrador un enlace para restablecerla.',
     forgotOperator:
-      'Si administras este servidor, usa uno de los otros métodos de abajo y restablécela en Configuración > Users.',
+      'Si administras este servidor, usa uno de los otros métodos de abajo y restablécela en Configuración > Usuarios.',
     signedOut: 'Tu sesión se ha cerrado. Inicia sesión para continuar.',
     signedOutWithChanges: 'Tu sesión se ha cerrado. Inicia sesión para guardar los cambios.',
     choosePassword: 'Elige una contraseña',

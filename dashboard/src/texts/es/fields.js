@@ -4,14 +4,10 @@
 export const fields = {
   fields: {
     shortCode: { label: 'Código corto' },
-    redirectOldCode: {
-      label: 'Seguir redirigiendo el código anterior',
-      hint: 'Si lo desactivas, el enlace corto anterior deja de funcionar.',
-    },
     newDomain: { label: 'Dominio' },
     longUrl: { label: 'URL de destino' },
     title: { label: 'Título', hint: 'El título aparece en las estadísticas compartidas.' },
-    note: { label: 'Nota', hint: 'Solo tu equipo puede verla.' },
+    note: { label: 'Nota' },
     tags: { label: 'Etiquetas' },
     enabled: { turnedOff: 'Desactivado', turnedOn: 'Activado' },
     validSince: { label: 'Inicio' },
@@ -22,10 +18,7 @@ export const fields = {
       turnedOff: 'Reenvío de parámetros desactivado',
       turnedOn: 'Reenvío de parámetros activado',
     },
-    redirectStatus: {
-      label: 'Tipo de redirección',
-      hint: 'El código de estado HTTP de la redirección. Si tienes dudas, deja el predeterminado.',
-    },
+    redirectStatus: { label: 'Tipo de redirección' },
     cacheSeconds: {
       label: 'Caché del navegador (segundos)',
       hint: 'Las visitas en caché no se cuentan ni reflejan los cambios posteriores. Déjalo vacío para desactivar la caché.',
@@ -36,17 +29,11 @@ export const fields = {
       turnedOff: 'Buscadores bloqueados',
       turnedOn: 'Buscadores permitidos',
     },
-    maxVisits: {
-      label: 'Límite de visitas',
-      hint: 'El enlace deja de redirigir tras este número de visitas. Déjalo vacío para no limitarlo.',
-    },
+    maxVisits: { label: 'Límite de visitas' },
     rules: { label: 'Reglas' },
-    password: { label: 'Contraseña', hint: 'No se vuelve a mostrar después de guardar.' },
+    password: { label: 'Contraseña' },
     hasPassword: { turnedOff: 'Contraseña eliminada', turnedOn: 'Contraseña establecida' },
-    ogTitle: {
-      label: 'Título de la vista previa',
-      hint: 'La mayoría de las aplicaciones muestran unos 60 caracteres.',
-    },
+    ogTitle: { label: 'Título de la vista previa' },
     ogDescription: { label: 'Descripción de la vista previa' },
     ogImage: {
       label: 'URL de la imagen de vista previa',
@@ -57,10 +44,6 @@ export const fields = {
       label: 'Plantilla de URL',
       hint: 'Usa de {1} a {9} para las partes de la ruta, o {path} para la ruta completa.',
     },
-    aliases: {
-      label: 'Alias',
-      hint: 'Otros códigos cortos de este enlace. Comparten su configuración y sus estadísticas.',
-    },
     owner: { label: 'Propietario' },
     private: {
       label: 'Privado: los visitantes deben iniciar sesión',
@@ -68,5 +51,11 @@ export const fields = {
       turnedOn: 'Cambiado a privado',
     },
     archived: { turnedOff: 'Desarchivado', turnedOn: 'Archivado' },
+    confirmVisit: {
+      label: 'Pedir confirmación a los visitantes (frena los escáneres de correo)',
+      turnedOff: 'Confirmación desactivada',
+      turnedOn: 'Confirmación activada',
+    },
+    expiredUrl: { label: 'Destino al caducar o alcanzar el límite' },
   },
 };
