@@ -118,6 +118,7 @@ const PERIOD = 'Der Zeitraum ist ungültig. Der Beginn muss vor dem Ende liegen.
  */
 const FIELDS = {
   longUrl: URL_TEXT,
+  expiredUrl: URL_TEXT,
   'replacements.find':
     'Geben Sie passend zum Suchmodus einen Hostnamen ohne https://, eine vollständige URL oder einen Text ein, mit höchstens 1.000 Zeichen.',
   'replacements.replace': 'Geben Sie einen anderen Wert ein, der zum Suchmodus passt und höchstens 1.000 Zeichen hat.',
