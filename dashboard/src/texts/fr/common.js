@@ -34,17 +34,11 @@ export const common = {
     warnings: {
       'more-public':
         'Le lien est désormais plus accessible. Vérifiez son statut, son mot de passe, ses dates et sa limite de visites.',
-      'hides-default-links':
-        'Les liens du domaine par défaut ne fonctionnent plus sur ce domaine. Si vous en avez publié, activez « Serve the default domain’s links » ou déplacez-les.',
       'hides-default-link': 'Ce lien masque désormais un lien du domaine par défaut.',
       'hides-similar-code': 'Ce lien reçoit désormais les visiteurs d’un lien au code court similaire.',
       'spellings-unchecked':
         'Le serveur vient de démarrer et n’a pas pu vérifier si un lien a un code court similaire.',
       'hides-forwarded-path': 'Ce lien reçoit désormais un chemin qu’un autre lien transmettait.',
-      'hides-parent-links':
-        'Les liens du domaine sans « www. » ne fonctionnent plus sur cet hôte. Si vous en avez publié, supprimez le nouveau domaine.',
-      'stops-default-links':
-        'Les liens du domaine par défaut ne fonctionnent plus sur les autres domaines, même pour les visiteurs connectés.',
       'drops-domain-redirects':
         'Les redirections et les fichiers de liens d’application du domaine ne s’appliquent plus sur son hôte.',
       'keys-keep-tag':
@@ -126,7 +120,7 @@ export const common = {
     forgot: 'Mot de passe oublié ?',
     forgotHelp: 'Demandez un lien de réinitialisation à votre administrateur.',
     forgotOperator:
-      'Si vous gérez ce serveur, utilisez l’une des autres méthodes ci-dessous, puis réinitialisez-le dans Paramètres > Users.',
+      'Si vous gérez ce serveur, utilisez l’une des autres méthodes ci-dessous, puis réinitialisez-le dans Paramètres > Utilisateurs.',
     signedOut: 'Votre session a pris fin. Connectez-vous pour continuer.',
     signedOutWithChanges: 'Votre session a pris fin. Connectez-vous pour enregistrer vos modifications.',
     choosePassword: 'Choisissez un mot de passe',

@@ -4,27 +4,22 @@
 export const fields = {
   fields: {
     shortCode: { label: 'Code court' },
-    redirectOldCode: {
-      label: 'Continuer à rediriger l’ancien code',
-      hint: 'Sinon, l’ancien lien court cesse de fonctionner.',
-    },
     newDomain: { label: 'Domaine' },
     longUrl: { label: 'URL de destination' },
     title: { label: 'Titre', hint: 'Le titre apparaît dans les statistiques partagées.' },
-    note: { label: 'Note', hint: 'Seule votre équipe peut la voir.' },
+    note: { label: 'Note' },
     tags: { label: 'Tags' },
     enabled: { turnedOff: 'Désactivé', turnedOn: 'Activé' },
     validSince: { label: 'Début' },
     validUntil: { label: 'Expiration' },
     forwardQuery: {
       label: 'Transmettre les paramètres d’URL',
-      hint: 'Les paramètres du lien court, comme ?couleur=rouge, sont ajoutés à l’URL de destination.',
+      hint: 'Les paramètres du lien court, comme ?couleur=rouge, sont ajoutés à l’URL de destination.',
       turnedOff: 'Transmission des paramètres désactivée',
       turnedOn: 'Transmission des paramètres activée',
     },
     redirectStatus: {
       label: 'Type de redirection',
-      hint: 'Le code HTTP de la redirection. En cas de doute, gardez la valeur par défaut.',
     },
     cacheSeconds: {
       label: 'Cache du navigateur (secondes)',
@@ -38,12 +33,11 @@ export const fields = {
     },
     maxVisits: {
       label: 'Limite de visites',
-      hint: 'Le lien cesse de rediriger après ce nombre de visites. Laissez vide pour ne pas limiter.',
     },
     rules: { label: 'Règles' },
-    password: { label: 'Mot de passe', hint: 'Il ne sera plus affiché après l’enregistrement.' },
+    password: { label: 'Mot de passe' },
     hasPassword: { turnedOff: 'Mot de passe supprimé', turnedOn: 'Mot de passe défini' },
-    ogTitle: { label: 'Titre de l’aperçu', hint: 'La plupart des applications affichent environ 60 caractères.' },
+    ogTitle: { label: 'Titre de l’aperçu' },
     ogDescription: { label: 'Description de l’aperçu' },
     ogImage: {
       label: 'URL de l’image d’aperçu',
@@ -54,10 +48,6 @@ export const fields = {
       label: 'Modèle d’URL',
       hint: 'Utilisez {1} à {9} pour les parties du chemin, ou {path} pour le chemin entier.',
     },
-    aliases: {
-      label: 'Alias',
-      hint: 'Autres codes courts de ce lien. Ils partagent ses paramètres et ses statistiques.',
-    },
     owner: { label: 'Propriétaire' },
     private: {
       label: 'Privé : les visiteurs doivent se connecter',
@@ -65,5 +55,11 @@ export const fields = {
       turnedOn: 'Rendu privé',
     },
     archived: { turnedOff: 'Désarchivé', turnedOn: 'Archivé' },
+    confirmVisit: {
+      label: 'Demander une confirmation aux visiteurs (bloque les scanners d’e-mails)',
+      turnedOff: 'Confirmation désactivée',
+      turnedOn: 'Confirmation activée',
+    },
+    expiredUrl: { label: 'Destination après expiration ou limite' },
   },
 };

@@ -17,7 +17,5 @@ export const limits = {
       'Les modèles UTM sont communs à tous. Seuls les éditeurs et les administrateurs ayant accès à tous les liens peuvent les modifier.',
     export:
       'Une clé API limitée à des domaines ou à des tags ne peut pas exporter tous les liens. Sélectionnez les liens à exporter.',
-    pages: (names) => `Vous ne pouvez pas ouvrir ces pages : ${names}.`,
-    keyScopes: 'Une clé API personnelle ne peut pas avoir plus d’autorisations que votre rôle.',
   },
 };

@@ -10,11 +10,10 @@ export const link = {
     changes: forms('modification non enregistrée', 'modifications non enregistrées'),
     discard: 'Abandonner',
     formLabel: (code) => `Paramètres de ${code}`,
-    inRule: (rule, reason) => `Règle ${rule} : ${reason}`,
     redirectsTo: 'Redirige vers',
     created: (day) => `Créé le ${day}`,
     missing: (code) => `Aucun lien n’a le code court « ${code} ».`,
-    moved: (code) => `Ce code court est un alias de ${code}`,
+    belongsTo: (code) => `Ce lien court est rattaché à ${code}`,
     open: 'Ouvrir',
     copyEncoded: 'Copier l’URL encodée',
     readOnly: 'Vous avez accès à ce lien en lecture seule.',
@@ -40,7 +39,7 @@ export const link = {
       expired: (time) => `Expiré le ${time}`,
       usedUp: 'Limite de visites atteinte',
       binned: 'Dans la corbeille',
-      moved: 'Alias',
+      released: 'Supprimé',
     },
     badges: {
       expires: (time) => `Expire le ${time}`,
@@ -73,6 +72,7 @@ export const link = {
     bulk: {
       destinationTitle: (n) => `Changer la destination de ${linkCount(n)}`,
       destinationChanged: (n) => `Destination modifiée pour ${linkCount(n)}.`,
+      columns: { shortUrl: 'Lien court', clicks: 'Clics', createdAt: 'Création' },
       keepUtm: 'Conserver les paramètres UTM de chaque lien',
       keepUtmHint: 'Les paramètres de la nouvelle URL sont prioritaires.',
       removeRules: (n) => `Supprimer les règles de redirection et les modèles d’URL de ${linkCount(n)}`,
@@ -103,35 +103,25 @@ export const link = {
     cards: {
       campaign: {
         title: 'Paramètres UTM',
-        hint: 'Les outils d’analyse s’en servent pour attribuer les visites à une campagne.',
       },
-      codes: {
-        title: 'Autres codes courts',
-        hint: 'Leurs clics comptent pour ce lien. Les modifications s’appliquent immédiatement.',
-      },
-      name: { title: 'Détails', hint: '' },
-      path: { title: 'Chemins', hint: 'Redirigez les URL qui se poursuivent après le code court.' },
-      social: { title: 'Aperçu social', hint: 'Choisissez ce qu’affichent les messageries et les réseaux sociaux.' },
+      name: { title: 'Détails' },
+      path: { title: 'Chemins' },
+      social: { title: 'Aperçu social' },
       time: {
         title: 'Planification et limites',
-        hint: 'Définissez un début, une expiration ou une limite de visites.',
       },
-      access: { title: 'Accès', hint: 'Exigez une connexion ou un mot de passe.' },
-      advanced: { title: 'Avancé', hint: 'Réglez la transmission, la redirection et le cache.' },
+      access: { title: 'Accès' },
+      advanced: { title: 'Avancé' },
       rules: {
         title: 'Règles de redirection',
-        hint: 'Redirigez selon l’appareil, la langue, le pays, etc. La première règle qui correspond s’applique.',
       },
-      history: { title: 'Historique', hint: 'Voyez qui a modifié quoi et restaurez une version antérieure.' },
+      history: { title: 'Historique' },
     },
     social: {
       label: 'Exemple d’aperçu',
       imageFrom: (host) => `Image de ${host}`,
       noImage: 'Aucune image',
-      notLoaded:
-        'Les applications chargent l’image elles-mêmes. Le tableau de bord ne charge pas d’images d’autres sites.',
       unset: 'Tant que ces champs sont vides, les applications affichent l’aperçu de la destination.',
-      varies: 'La mise en page varie selon l’application.',
     },
     statuses: {
       default: 'Valeur par défaut du serveur',
@@ -148,22 +138,23 @@ export const link = {
       available: 'Ce code court est disponible.',
       invalid:
         'Un code court ne peut contenir ni espace ni aucun des caractères " # % : < > ? @ [ \\ ] ^ ` { | }, et ne peut pas se terminer par +.',
-      old: (code) => `« ${code} » a peut-être déjà été partagé et reste donc réservé à ce lien.`,
-      own: 'Ce code court appartient déjà à ce lien. Vous pouvez l’utiliser.',
     },
     codes: {
-      alias: 'Alias',
-      previous: 'Ancien code',
-      trashTitle: (code) => `Placer ${code} dans la corbeille ?`,
+      title: 'Liens courts',
+      add: 'Ajouter un lien court',
+      newCode: 'Nouveau code court',
+      remove: (code) => `Retirer ${code}`,
+      listed: (code) => `« ${code} » figure déjà dans cette liste.`,
+      primary: 'Principal',
+      makePrimary: 'Rendre principal',
+      deleteTitle: (urls) => `Supprimer ${urls} ?`,
       trashText: (url) =>
         `${url} cessera de fonctionner, même là où il est déjà imprimé ou partagé. Le lien garde ses clics et son historique.`,
       releaseText: (url) =>
         `Cette action est irréversible. ${url} devient disponible pour d’autres liens. Ce lien garde ses clics et son historique.`,
     },
-    aliases: { add: 'Ajouter un alias', remove: (code) => `Supprimer l’alias ${code}` },
     password: {
       keep: 'Garder le mot de passe',
-      none: 'Aucun mot de passe n’est défini.',
       remove: 'Supprimer le mot de passe',
       removed: 'Le mot de passe sera supprimé à l’enregistrement.',
       set: 'Un mot de passe est défini. Saisissez-en un nouveau pour le changer.',
@@ -177,7 +168,6 @@ export const link = {
     },
     leaving: {
       title: (code) => `Enregistrer les modifications de ${code} ?`,
-      text: 'Vos modifications seront perdues si vous ne les enregistrez pas.',
       stay: 'Continuer à modifier',
     },
     release: {
@@ -222,9 +212,12 @@ export const link = {
     abTest: 'Test A/B',
     add: 'Ajouter une règle',
     addAbTest: 'Ajouter un test A/B',
-    ofVisitors: (share) => `${share} des visiteurs reçoivent cette variante.`,
-    ofOtherVisitors: (share) =>
-      `${share} des visiteurs reçoivent cette variante, sans compter ceux qui correspondent à une règle hors du test.`,
+    abTestOfOthers: 'Test A/B pour tous les autres visiteurs',
+    addVariant: 'Ajouter une variante',
+    variant: (letter) => `Variante ${letter}`,
+    removeVariant: (letter) => `Supprimer la variante ${letter}`,
+    removedVariant: 'Variante supprimée.',
+    clicksSince: (time) => `Clics depuis le ${time}`,
     keep: 'Garder cette variante',
     kept: 'Cette variante est désormais la destination. Le test prend fin à l’enregistrement.',
     shareOfRest: 'Le pourcentage s’applique aux visiteurs qui ne correspondent à aucune règle précédente.',
@@ -300,7 +293,6 @@ export const link = {
     removed: 'Règle supprimée.',
     removedCondition: 'Condition supprimée.',
     rule: (n) => `Règle ${n}`,
-    sameShare: 'Un visiteur qui revient obtient toujours la même destination.',
     search: 'Rechercher',
     sentence: (conditions, target) => `Si ${conditions.join(' et ')}, rediriger vers ${target}`,
     unfinished: 'Cette règle est incomplète et ne sera pas enregistrée.',
@@ -311,7 +303,6 @@ export const link = {
     value: 'Valeur du paramètre',
     anyValue: 'toute valeur',
     test: 'Tester les règles',
-    testHint: 'Simulez un visiteur pour voir quelle règle enregistrée s’applique.',
     visitor: {
       device: 'Appareil et navigateur',
       thisBrowser: 'Ce navigateur',
@@ -374,6 +365,7 @@ export const link = {
     copied: 'Code QR copié.',
     hex: (name) => `${name} en hexadécimal`,
     more: 'Plus d’options',
+    localOnly: (host) => `Les téléphones ne peuvent pas ouvrir ${host}. Démarrez Goto avec -host et votre domaine.`,
     margin: 'Marge',
     margins: { 0: 'Aucune', 2: 'Étroite', 4: 'Standard', 8: 'Large' },
     size: 'Taille',
@@ -389,7 +381,7 @@ export const link = {
     reset: 'Réinitialiser le style',
     track: 'Compter les scans séparément',
     trackHint:
-      'Ajoute ?qr=1 au lien court pour que les scans apparaissent comme « Code QR » dans les statistiques. La destination ne le reçoit jamais.',
+      'Ajoute ?qr=1 au lien court pour que les scans apparaissent comme « Code QR » dans les statistiques. La destination ne le reçoit jamais.',
     contrast: {
       unreadable:
         'Le contraste est trop faible pour scanner le code. Choisissez un premier plan bien plus sombre que l’arrière-plan.',

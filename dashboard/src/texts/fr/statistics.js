@@ -13,7 +13,6 @@ export const statistics = {
       'Ces visites n’ont abouti à aucun lien : le code court était inconnu ou absent, ou le lien était désactivé ou expiré.',
     domain: 'Domaine',
     domains: 'Domaines',
-    tags: 'Tags',
     editLink: 'Modifier le lien',
     period: 'Période',
     periods: {
@@ -45,10 +44,6 @@ export const statistics = {
     visitorsEstimated: 'Les nombres de visiteurs précédés de ≈ sont des estimations.',
     withoutVisitor: (n) =>
       `${count(n, 'clic n’a', 'clics n’ont')} pas de visiteur, par exemple à cause de Do Not Track.`,
-    versus: (now, then) => `${now} vs ${then}`,
-    trendDates: (now, then) => `Les tendances comparent la période ${now} à la période ${then}.`,
-    noTrendYet: 'Il est trop tôt pour comparer avec la période précédente.',
-    previously: (total) => `${total} sur la période précédente`,
     total: 'Total des clics',
     live: 'En direct',
     imported: (clicks) => `${clicks} avant l’import`,
@@ -105,7 +100,9 @@ export const statistics = {
     apps: { google: 'Application Google', bing: 'Application Bing', webview: 'Autre application' },
     channels: {
       search: 'Recherche',
+      'paid-search': 'Recherche payante',
       social: 'Réseaux sociaux',
+      'paid-social': 'Réseaux sociaux payants',
       email: 'E-mail',
       ai: 'Assistants IA',
       qr: 'Code QR',
@@ -114,9 +111,9 @@ export const statistics = {
     },
     qrCode: 'Code QR',
     defaultTarget: 'Destination par défaut',
-    defaultVariant: 'Variante par défaut du test A/B',
+    outsideTest: 'Hors test A/B',
     earlierRule: 'Ancienne règle',
-    earlierVariant: 'Variante du test A/B',
+    pastVariant: 'Ancienne variante',
     earlierDefault: 'Ancienne destination par défaut',
     formerRule: (id) => `Règle modifiée ou supprimée (${id})`,
     byPosition: (name) => `Clics plus anciens : ${name}`,
@@ -213,7 +210,7 @@ export const statistics = {
         'Les membres ne peuvent partager que leurs propres liens, car un tag, une campagne ou un domaine inclut les liens d’autres personnes. Partagez l’un de vos liens, ou adressez-vous à un éditeur ou à un administrateur.',
       notOwner:
         'Les membres ne peuvent partager que leurs propres liens. Adressez-vous au propriétaire de ce lien, à un éditeur ou à un administrateur.',
-      limitedKey: 'Votre accès est limité à certains tags ou domaines, et ce partage inclurait d’autres liens.',
+      limitedToTags: 'Votre accès est limité à certains tags, et ce partage inclurait d’autres liens.',
       private: 'Les statistiques des liens et des domaines privés ne peuvent pas être partagées.',
       shareOrphans:
         'Les visites sans lien ne peuvent pas être partagées. Sélectionnez un lien, un tag, une campagne ou un domaine.',
@@ -229,27 +226,22 @@ export const statistics = {
       withOthers: 'Comparer avec d’autres liens',
       title: 'Comparaison',
       name: 'Nom',
-      add: 'Ajouter un lien, un tag ou une campagne',
+      addSubject: 'Ajouter un lien, un tag, une campagne ou un domaine',
       results: 'Résultats',
       noResults: 'Aucun résultat',
       links: 'Éléments comparés',
       remove: (name) => `Retirer ${name} de la comparaison`,
       limit: (n) => `Vous pouvez comparer jusqu’à ${n} éléments.`,
       none: 'Qu’est-ce qui a le mieux fonctionné ?',
-      noneHint: (n) => `Recherchez jusqu’à ${n} liens, tags ou campagnes pour voir leurs clics côte à côte.`,
       chart: (time) => `Graphique : clics comparés, ${time}.`,
       trend: 'Tendance',
-      trendDates: (now, then) => `La tendance des clics compare la période ${now} à la période ${then}.`,
       topSource: 'Source principale',
       missing: 'Ce lien n’existe pas.',
     },
     sharing: {
       button: 'Partager',
       title: 'Partager les statistiques',
-      chooseHint: 'Choisissez ce que vous voulez partager. Pour un seul lien, ouvrez-le et sélectionnez Partager.',
-      subject: 'Tag, campagne ou domaine',
-      chooseLink: 'Choisir un lien',
-      chooseTag: 'Continuer',
+      find: 'Lien, tag, campagne ou domaine',
       ofLink: (name) =>
         `Toute personne disposant de l’URL peut voir les statistiques de « ${name} » sans se connecter.`,
       ofTag: (tag) =>
@@ -258,24 +250,18 @@ export const statistics = {
         `Toute personne disposant de l’URL peut voir les statistiques de la campagne « ${name} » sans se connecter.`,
       ofDomain: (name) =>
         `Toute personne disposant de l’URL peut voir les statistiques de tous les liens de ${name} sans se connecter.`,
-      revealsDomain:
-        'Les lecteurs voient les liens courts et leurs titres, y compris ceux créés plus tard. Les liens privés sont exclus, et un lien déplacé vers un autre domaine peut emporter ses clics.',
+      restrict: 'Limiter à des domaines (facultatif)',
       opensOn: 'Période affichée à l’ouverture',
-      fixedDates: (dates) => `Dates fixes : ${dates}`,
-      movingPeriod: (name) => `Période glissante : ${name}`,
       moving: (name) => `${name} (période glissante)`,
-      movingHint: 'Une période glissante dépend du jour où le rapport est ouvert.',
       anyPeriod: 'Les lecteurs peuvent choisir une autre période.',
       password: 'Mot de passe (facultatif)',
-      passwordHint: 'Les lecteurs auront besoin de l’URL et du mot de passe. Il ne pourra plus être affiché.',
       hasPassword: 'Protégé par mot de passe',
+      details: 'Ce que voient les lecteurs',
       reveals:
         'Les lecteurs voient les clics et les visiteurs, avec les totaux par source, campagne, pays, appareil et langue.',
       revealsLink: 'Les lecteurs voient le lien court et son titre.',
-      revealsLinks:
-        'Les lecteurs voient les liens courts et leurs titres, y compris ceux qui recevront ce tag plus tard. Les liens privés sont exclus.',
-      revealsCampaign:
-        'Les lecteurs voient le lien court et le titre de chaque lien qui reçoit un clic de cette campagne. Les liens privés ou supprimés définitivement sont exclus.',
+      revealsGroup:
+        'Les lecteurs voient les liens courts et leurs titres, y compris ceux ajoutés plus tard. Les liens privés sont exclus.',
       withoutFilters:
         'Vos autres filtres ne sont pas partagés. Les chiffres partagés seront donc différents de ceux que vous voyez.',
       name: 'Nom (facultatif)',
@@ -283,7 +269,7 @@ export const statistics = {
       hides: 'Ils ne peuvent ni voir les clics individuels ni modifier quoi que ce soit.',
       url: 'URL en lecture seule',
       create: 'Créer l’URL',
-      createAnother: 'Créer une autre URL',
+      newUrl: 'Nouvelle URL',
       created: 'URL créée',
       createdOn: (day) => `Créée le ${day}`,
       copied: 'URL copiée',

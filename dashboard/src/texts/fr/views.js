@@ -1,11 +1,27 @@
 // The French texts of the views that load on demand.
 
+import { audit } from './audit.js';
 import { fields } from './fields.js';
 import { home } from './home.js';
 import { limits } from './limits.js';
 import { link } from './link.js';
 import { owners } from './owners.js';
+import { replace } from './replace.js';
 import { settings } from './settings.js';
 import { statistics } from './statistics.js';
+import { transfer } from './transfer.js';
+import { webhooks } from './webhooks.js';
 
-export const views = { ...fields, ...home, ...limits, ...link, ...owners, ...settings, ...statistics };
+export const views = {
+  ...audit,
+  ...fields,
+  ...home,
+  ...limits,
+  ...link,
+  ...owners,
+  ...replace,
+  ...settings,
+  ...statistics,
+  ...transfer,
+  ...webhooks,
+};
