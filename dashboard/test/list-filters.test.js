@@ -117,6 +117,41 @@ browserTest('a row with a generated code leads with its title, and links to its 
   await page.waitForURL(/statistics\?utmCampaign=spring&period=all/);
 });
 
+browserTest('a domain that was opened by its URL keeps receiving new links', async ({ page }) => {
+  await page.goto('/-/#/links?domain=goto.test');
+  await page.getByRole('navigation').getByRole('link', { name: 'Links' }).click();
+  await shorten(page, 'example.org/internal', 'goto.test');
+});
+
+browserTest('a domain that is newer than the page receives the links of its list', async ({ page, server }) => {
+  await selector(page).waitFor();
+  await server.call('POST', 'domains', { name: 'late.example' });
+  await page.goto('/-/#/links?domain=late.example&new=true');
+  await eventually(() => page.getByRole('dialog').getByLabel('Domain').inputValue(), 'late.example');
+});
+
+browserTest('a link that returns to the list is not selected', async ({ page }) => {
+  await page.getByLabel('Select x7Kq2Zp').check();
+  await page.getByRole('button', { name: 'Archive', exact: true }).click();
+  await page.getByLabel('Select x7Kq2Zp').waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Undo' }).click();
+  assert.equal(await page.getByLabel('Select x7Kq2Zp').isChecked(), false);
+});
+
+browserTest('the focus stays on an edited link when the reload moves its row', async ({ page, server }) => {
+  await page.getByRole('button', { name: 'Actions for x7Kq2Zp' }).click();
+  await server.add({ shortCode: 'newer', longUrl });
+  await page.getByRole('menuitem', { name: 'Disable' }).click();
+  await page.getByLabel('Select newer').waitFor();
+  await eventually(() => page.locator('li:focus-within .row-name a').allInnerTexts(), ['x7Kq2Zp']);
+});
+
+browserTest('the sort menu names the order that the server has used', async ({ page }) => {
+  await page.route(/v1\/links\?.*order=created/, (route) => route.fulfill({ status: 501, json: {} }));
+  await page.goto('/-/#/links?domain=DEFAULT&order=created');
+  await eventually(() => page.getByLabel('Sort by').inputValue(), 'newest');
+});
+
 test('codes that people choose do not look generated', () => {
   const generated = ['x7Kq2Zp', 'QhTzaPw', 'k3mp9wxa', 'akqzmpwe', '3xYz9'];
   const chosen = ['handbook', 'OrgChart', 'orgChart', 'sale2026', 'q3plan', 'SALE25', 'spring-26', 'b2b', 'menü'];

@@ -120,6 +120,19 @@ describe('optional two-factor authentication', () => {
   );
 });
 
+describe('the first account with required two-factor authentication', () => {
+  browserTests({ servers, flags: ['-require-2fa'] })('its form leads to the setup', async ({ page }) => {
+    await page.goto('/-/#/settings?part=users');
+    await button(page, 'Get started').click();
+    await page.getByLabel('Name').fill('Ada');
+    await page.getByLabel('Email').fill(EMAIL);
+    await page.getByRole('dialog').getByLabel('Password').fill(PASSWORD);
+    await button(page, 'Create account').click();
+    await finishSetup(page);
+    await button(page, 'Account: Ada').waitFor();
+  });
+});
+
 describe('required two-factor authentication', () => {
   browserTests({ servers, flags: ['-require-2fa'] })(
     'an invitation leads to the setup, and so does a sign-in after a reset',

@@ -27,10 +27,8 @@ export function codeLabel(/** @type {Link} */ link, /** @type {string} */ refere
 /** Returns the code and domain that a link has now, or had in this version. */
 export const currentKey = (/** @type {Link} */ link) => resolveCode(link, link.movedTo ?? link.shortCode);
 
-export const previousCodes = (/** @type {Link} */ link) => link.allFormerCodes ?? link.formerCodes;
-
 /** Returns the references to a link's aliases and previous codes. */
-export const otherCodes = (/** @type {Link} */ link) => [...link.aliases, ...previousCodes(link)];
+export const otherCodes = (/** @type {Link} */ link) => [...link.aliases, ...(link.allFormerCodes ?? link.formerCodes)];
 
 export const otherCodeLabels = (/** @type {Link} */ link) =>
   otherCodes(link).map((reference) => codeLabel(link, reference, '/'));

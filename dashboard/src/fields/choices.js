@@ -45,8 +45,9 @@ export const rememberDomain = (/** @type {string} */ name) => localStorage.setIt
 
 /** Waits for the domains, and throws if they cannot be loaded. A new link could otherwise get the wrong one. */
 export async function whenDomainsLoaded() {
-  if (may('read')) {
-    allDomains.value ??= (await get('domains')).domains;
+  const listed = route().query.get('domain');
+  if (may('read') && (!allDomains.value || (listed && !exists(listed)))) {
+    allDomains.value = (await get('domains')).domains;
   }
 }
 

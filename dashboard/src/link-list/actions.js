@@ -9,7 +9,6 @@ import { toast, toastError } from '../ui/toasts.js';
 import { changeLinks, restoreLinks, sendEach } from './changes.js';
 import { reloadPages, removeLinks } from './pages.js';
 import { removeFromResult } from './result.js';
-import { deselect } from './selection.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -67,7 +66,6 @@ export async function trash(/** @type {Link[]} */ links) {
   const done = await run(links, (notify) => changeLinks(links, () => ({ remove: 'bin' }), notify));
   removeLinks(done);
   removeFromResult(done);
-  deselect(done);
   if (done.length > 0) {
     toast(t.links.trashed(done.length), { undo: () => run(done, (notify) => restoreLinks(done, notify)) });
   }
@@ -76,7 +74,6 @@ export async function trash(/** @type {Link[]} */ links) {
 export async function restore(/** @type {Link[]} */ links) {
   const done = await run(links, (notify) => restoreLinks(links, notify));
   removeLinks(done);
-  deselect(done);
   if (done.length > 0) {
     toast(done.every((link) => link.movedTo) ? t.links.restoredCodes(done.length) : t.links.restored(done.length));
   }
@@ -100,7 +97,6 @@ export async function deletePermanently(/** @type {Link[]} */ links) {
   if (await confirm(title, text, t.links.deletePermanently)) {
     const done = await run(links, (notify) => changeLinks(links, () => ({ remove: 'release' }), notify));
     removeLinks(done);
-    deselect(done);
     if (done.length > 0) {
       toast(areAllCodes ? t.links.deletedCodes(done.length) : t.links.deleted(done.length));
     }

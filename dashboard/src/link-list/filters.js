@@ -14,7 +14,7 @@ import { filterSelect } from './filter-select.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { defaultHost, DEFAULT_DOMAIN } from '../api/domains.js';
-import { ownDomains, rememberDomain } from '../fields/choices.js';
+import { ownDomains } from '../fields/choices.js';
 import { pages } from './pages.js';
 import { authorText, filteredOwner, handOver, hasMyLinksButton, mayHandOver, ownerText } from './people.js';
 import { DEFAULT_ORDER, without } from './query.js';
@@ -25,21 +25,15 @@ import { listOf } from '../ui/format.js';
 export function domainField() {
   const choices = ownDomains().map((name) => [name || DEFAULT_DOMAIN, readableHost(name || defaultHost())]);
   const chosen = route().query.get('domain') ?? '';
-  const choose = (/** @type {string} */ domain) => {
-    if (domain) {
-      rememberDomain(domain);
-    }
-    change({ domain });
-  };
   return choices.length > 1 || chosen
-    ? filterSelect('domain', [['', t.links.allDomains], ...choices], chosen, choose)
+    ? filterSelect('domain', [['', t.links.allDomains], ...choices], chosen, (domain) => change({ domain }))
     : nothing;
 }
 
 /** The order of arrival is listed only while it is in use: after an import, or if the server cannot sort by date. */
 export function orderField() {
-  const isByArrival = pages.query.get('order') === 'newest';
-  const chosen = route().query.get('order') ?? (isByArrival ? 'newest' : DEFAULT_ORDER);
+  const isByArrival = !pages.isOpening && pages.query.get('order') === 'newest';
+  const chosen = isByArrival ? 'newest' : (route().query.get('order') ?? DEFAULT_ORDER);
   const choices = Object.entries(t.links.sortOrders).filter(([order]) => order !== 'newest' || order === chosen);
   return html`<div class="order">${filterSelect('order', choices, chosen, (order) => change({ order }))}</div>`;
 }

@@ -10,7 +10,6 @@ import { confirmTakeovers, isTakeover } from '../api/takeovers.js';
 import { toast } from '../ui/toasts.js';
 import { run } from './actions.js';
 import { BATCH_SIZE, changeLinks, inBatches } from './changes.js';
-import { deselect } from './selection.js';
 import { domainSelect, ownDomains } from '../fields/choices.js';
 
 /** @typedef {Api.Link} Link */
@@ -43,7 +42,6 @@ async function moveToDomain(links, change) {
       ? changeLinks(links, () => change, notify)
       : { done: [], failed: [] },
   );
-  deselect(done);
   if (done.length > 0 || links.length === 0) {
     toast(t.links.movedToDomain(done.length));
   }

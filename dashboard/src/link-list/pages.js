@@ -52,6 +52,14 @@ let loading = Promise.resolve();
 /** @type {Promise<void>} */
 let opening = Promise.resolve();
 
+/** @type {(before: Link[]) => void} */
+let whenReplaced = () => {};
+
+/** Sets the function that runs after rows were reloaded or removed. */
+export function onReplaced(/** @type {typeof whenReplaced} */ listener) {
+  whenReplaced = listener;
+}
+
 /** Returns a unique key for a link. The short code alone is not unique, because two domains can have the same code. */
 export const keyOf = (/** @type {Pick<Link, 'domain' | 'shortCode'>} */ link) =>
   `${link.domain ?? ''}/${link.shortCode}`;
@@ -137,10 +145,9 @@ async function append(/** @type {Cursor | null} */ cursor, /** @type {number} */
 /**
  * Reloads all listed links and replaces them in one step. If that fails, the list is unchanged.
  *
- * @param {(before: Link[]) => void} [whenReplaced]
  * @throws {import('../api/client.js').Problem}
  */
-export async function reloadPages(whenReplaced) {
+export async function reloadPages() {
   reloading?.abort();
   const { signal } = (reloading = new AbortController());
   const outdated = new Set(created.map(keyOf));
@@ -154,7 +161,7 @@ export async function reloadPages(whenReplaced) {
         created = before.filter((link) => isNew(link) && !outdated.has(keyOf(link)));
         Object.assign(pages, page, { links: unique([...created, ...links]), failure: null });
         updateTotal();
-        whenReplaced?.(before);
+        whenReplaced(before);
         redraw();
         return;
       }
@@ -231,21 +238,18 @@ export function addLinks(/** @type {Link[]} */ added) {
   redraw();
 }
 
-/**
- * Replaces listed links with updated versions.
- *
- * @param {Link[]} changed
- */
-export function replaceLinks(changed) {
-  const byKey = new Map(changed.map((link) => [keyOf(link), link]));
-  pages.links = pages.links.map((link) => byKey.get(keyOf(link)) ?? link);
+/** Replaces a row, unless the list has been reloaded or has lost it in the meantime. */
+export function replaceLink(/** @type {Link} */ link, /** @type {Link} */ updated) {
+  pages.links = pages.links.map((each) => (each === link ? updated : each));
   redraw();
 }
 
 export function removeLinks(/** @type {Link[]} */ gone) {
   const keys = new Set(gone.map(keyOf));
-  pages.links = pages.links.filter((link) => !keys.has(keyOf(link)));
+  const before = pages.links;
+  pages.links = before.filter((link) => !keys.has(keyOf(link)));
   created = created.filter((link) => !keys.has(keyOf(link)));
+  whenReplaced(before);
   updateTotal();
   redraw();
 }

@@ -54,10 +54,9 @@ export function selectLoaded() {
   redraw();
 }
 
-export function deselect(/** @type {Link[]} */ links) {
-  selected = new Set(selected);
-  links.forEach((link) => selected.delete(keyOf(link)));
-  redraw();
+/** Deselects the links that have left the list, so that they are not selected if they return. */
+export function deselectUnlisted() {
+  selected = new Set(selectedLinks().map(keyOf));
 }
 
 export function clearSelection() {

@@ -2,7 +2,7 @@
 
 import { get, path } from '../api/client.js';
 import { hasFeature, may } from '../api/session.js';
-import { keyOf, pages, replaceLinks } from './pages.js';
+import { keyOf, pages, replaceLink } from './pages.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -28,8 +28,7 @@ export async function followTitles(/** @type {Link[]} */ links) {
 
 async function loadTitle(/** @type {Link} */ link) {
   const { title } = await get(path('links/{shortCode}', link.shortCode), { domain: link.domain });
-  // The row is replaced only if the user has not changed it in the meantime.
-  if (title && pages.links.includes(link)) {
-    replaceLinks([{ ...link, title }]);
+  if (title) {
+    replaceLink(link, { ...link, title });
   }
 }

@@ -12,17 +12,17 @@ import { toastError } from '../ui/toasts.js';
 import { failures, trash } from './actions.js';
 import { bulkBar } from './bulk.js';
 import { checklist, updateChecklist } from './checklist.js';
-import { loadChoices } from '../fields/choices.js';
+import { loadChoices, rememberDomain } from '../fields/choices.js';
 import { duplicate, openCreateDialog } from '../create-dialog/open.js';
 import { chips, domainField, filterMenu, orderField } from './filters.js';
 import { keys } from './keys.js';
 import { createWithOptions, holdsUrls, omnibox, openOmnibox } from './omnibox.js';
-import { MAX_LINKS, openPages, pages, reloadPages, retry } from './pages.js';
+import { MAX_LINKS, onReplaced, openPages, pages, reloadPages, retry } from './pages.js';
 import { myLinksButton } from './people.js';
 import { isFiltered, listQuery, listUrl, rememberList, showAll } from './query.js';
 import { closeResult, resultCard } from './result.js';
 import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows } from './rows.js';
-import { clearSelection, countSelected, selectLoaded } from './selection.js';
+import { clearSelection, countSelected, deselectUnlisted, selectLoaded } from './selection.js';
 import { tools } from './tools.js';
 import { total } from './total.js';
 import { explain, scopeLimit, unlessLimited } from '../ui/limits.js';
@@ -43,12 +43,19 @@ export const linksView = {
   },
 };
 
+onReplaced((before) => {
+  deselectUnlisted();
+  followLink(before);
+  afterDrawing(fill);
+});
+
 function show(/** @type {URLSearchParams} */ query) {
   if (['url', 'new', 'duplicate'].some((name) => query.has(name))) {
     startLink(query);
     return;
   }
   rememberList(query);
+  query.getAll('domain').forEach(rememberDomain);
   openOmnibox(query);
   const isArriving = !isShowingRows();
   if (isArriving) {
@@ -122,11 +129,7 @@ function refresh() {
   }
 }
 
-const reloadList = () =>
-  void reloadPages(followLink).then(() => {
-    afterDrawing(fill);
-    updateChecklist(isEmpty() && !hasDomain());
-  }, toastError);
+const reloadList = () => void reloadPages().then(() => updateChecklist(isEmpty() && !hasDomain()), toastError);
 
 /** Whether the user has no links in the selected domain, as opposed to no matching ones. */
 const isEmpty = () =>

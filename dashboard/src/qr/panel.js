@@ -12,6 +12,7 @@ import { styleOf } from './stored-design.js';
 import { customLogo, logoChoice, logoFile } from './logo.js';
 import { qrOptions } from './options.js';
 import { readableUrl } from '../urls/international.js';
+import { isLoopback } from '../urls/parse.js';
 
 /** @typedef {Pick<Api.Link, 'shortCode' | 'shortUrl' | 'domain'>} Link */
 
@@ -20,8 +21,6 @@ const PREVIEW_SIZE = '720';
 
 /** A colour picker reports every movement of the pointer, so the preview waits for a pause. */
 const PAUSE_MILLIS = 100;
-
-const LOOPBACK = /(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
 
 /** The last image that was drawn. It stays visible until the next one arrives. */
 let preview = { shortUrl: '', source: '' };
@@ -155,7 +154,7 @@ function downloads(/** @type {Link} */ link) {
 export function qrCode(link) {
   void updatePreview(link);
   const { hostname } = new URL(link.shortUrl);
-  return html`${LOOPBACK.test(hostname) ? html`<p class="notice warning">${icon('warning')}${t.qr.localOnly(hostname)}</p>` : nothing}
+  return html`${isLoopback(hostname) ? html`<p class="notice warning">${icon('warning')}${t.qr.localOnly(hostname)}</p>` : nothing}
   <div class="qr">
     ${downloads(link)}
     <figure class="qr-preview">

@@ -10,11 +10,11 @@ import { moment } from '../ui/format.js';
 import { initial } from '../ui/labels.js';
 import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
-import { toastError, toast } from '../ui/toasts.js';
 import { addButton, facts, item, listCard } from './cards.js';
 import { createdApiKey } from './created-api-key.js';
 import { askForApiKey } from './new-api-key.js';
 import { lastUse, limitsOf, scopeBadges } from './permissions.js';
+import { showOutcome } from './outcome.js';
 
 /**
  * @typedef {Api.Secret} ApiKey
@@ -45,19 +45,10 @@ function forget() {
 
 async function revoke(/** @type {ApiKey} */ key) {
   const texts = t.settings.apiKeys;
-  if (
-    !(await confirm(texts.revokeTitle(key.name), isOwn(key) ? texts.revokeOwnText : texts.revokeText, texts.revoke))
-  ) {
-    return;
+  if (await confirm(texts.revokeTitle(key.name), isOwn(key) ? texts.revokeOwnText : texts.revokeText, texts.revoke)) {
+    const request = callJson('DELETE', path('secrets/{number}', key.number));
+    await showOutcome(request, texts.revoked(key.name), () => allApiKeys.load());
   }
-  try {
-    await callJson('DELETE', path('secrets/{number}', key.number));
-    toast(texts.revoked(key.name));
-  } catch (error) {
-    toastError(error);
-  }
-  await allApiKeys.load();
-  focusOn('#part');
 }
 
 function row(/** @type {ApiKey} */ key) {

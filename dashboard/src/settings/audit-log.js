@@ -281,7 +281,7 @@ const pager = (/** @type {Page} */ { next, trail }) => html`<div class="actions"
 
 const list = (/** @type {Page} */ found) => html`
   ${found.warning ? html`<p class="notice warning" role="alert">${icon('warning')}${t.audit.notWritten}</p>` : nothing}
-  ${found.events.length > 0 ? listCard(found.events.map(row)) : emptyCard('history', t.audit.none, nothing)}
+  ${found.events.length > 0 ? listCard(found.events.map(row)) : emptyCard('history', t.audit.none)}
   ${found.next || found.trail.length > 0 ? pager(found) : nothing}`;
 
 /** @type {import('./view.js').Part} */

@@ -4,8 +4,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { toSmallPng } from '../qr/logo.js';
 import { t } from '../texts.js';
 import { BrandPreview } from './brand-preview.js';
-import { changeDomain, displayName, textsOf } from './domain-form.js';
+import { changeDomain, textsOf } from './domain-form.js';
 import { checkbox, InvalidField } from './form.js';
+import { displayName } from './domain-setup.js';
 
 /** The server's limit for a logo. */
 const MAX_LOGO_BYTES = 32 * 1024;

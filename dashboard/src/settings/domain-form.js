@@ -2,12 +2,12 @@
 
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
-import { allDomains, DEFAULT_DOMAIN, defaultHost, domainName } from '../api/domains.js';
+import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { checkbox, Form, textOf } from './form.js';
 import { changedFields, inverseOf } from '../api/changes.js';
-import { hostIn } from './domain-setup.js';
+import { displayName, hostIn } from './domain-setup.js';
 import { confirmAdding, confirmChanging } from './domain-warnings.js';
 import { refreshBrand } from './refresh-brand.js';
 
@@ -26,9 +26,6 @@ const EXAMPLES = {
 };
 
 const texts = t.settings.domainForm;
-
-export const displayName = (/** @type {Domain} */ { name }) =>
-  name === DEFAULT_DOMAIN ? defaultHost() : domainName(name);
 
 export const textsOf = (/** @type {FormData} */ data, /** @type {string[]} */ fields) =>
   Object.fromEntries(fields.map((field) => [field, textOf(data, field) || null]));

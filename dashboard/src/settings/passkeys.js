@@ -3,19 +3,19 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
-import { focusOn } from '../ui/focus.js';
 import { relative } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { allowsPasskeys } from '../sign-in/passkey-button.js';
 import { currentUser } from '../api/session.js';
 import { t } from '../texts.js';
-import { toast, toastError } from '../ui/toasts.js';
+import { toast } from '../ui/toasts.js';
 import { createCredential, PasskeyError } from '../sign-in/webauthn.js';
 import { isLoopback } from '../urls/parse.js';
 import { card, facts, item, items } from './cards.js';
 import { confirmationFields, confirmationOf } from './confirmation.js';
 import { Form, InvalidField, textOf } from './form.js';
 import { lastUse } from './permissions.js';
+import { showOutcome } from './outcome.js';
 
 /**
  * @typedef {Api.User} Account
@@ -72,20 +72,10 @@ async function remove(
   /** @type {Reload} */ reload,
 ) {
   const texts = t.settings.passkeys;
-  if (!(await confirm(texts.removeTitle(name), texts.removeText, texts.remove))) {
-    return;
+  if (await confirm(texts.removeTitle(name), texts.removeText, texts.remove)) {
+    const where = owner === null ? path('account/passkeys/{id}', id) : path('users/{number}/passkeys/{id}', owner, id);
+    await showOutcome(callJson('DELETE', where), texts.removed(name), reload);
   }
-  try {
-    await callJson(
-      'DELETE',
-      owner === null ? path('account/passkeys/{id}', id) : path('users/{number}/passkeys/{id}', owner, id),
-    );
-    toast(texts.removed(name));
-  } catch (error) {
-    toastError(error);
-  }
-  await reload();
-  focusOn('#part');
 }
 
 /**

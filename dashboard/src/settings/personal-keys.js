@@ -3,11 +3,10 @@
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
-import { focusOn } from '../ui/focus.js';
 import { t } from '../texts.js';
-import { toastError, toast } from '../ui/toasts.js';
 import { facts, item, items } from './cards.js';
 import { lastUse, limitsOf, scopeBadges } from './permissions.js';
+import { showOutcome } from './outcome.js';
 
 /** @typedef {Api.PersonalKey} PersonalKey */
 
@@ -20,20 +19,10 @@ export function personalKeys(keys, owner, reload) {
   const texts = t.settings.apiKeys;
 
   async function revoke(/** @type {PersonalKey} */ { id, name }) {
-    if (!(await confirm(texts.revokeTitle(name), texts.revokeText, texts.revoke))) {
-      return;
+    if (await confirm(texts.revokeTitle(name), texts.revokeText, texts.revoke)) {
+      const where = owner === null ? path('account/keys/{id}', id) : path('users/{number}/keys/{id}', owner, id);
+      await showOutcome(callJson('DELETE', where), texts.revoked(name), reload);
     }
-    try {
-      await callJson(
-        'DELETE',
-        owner === null ? path('account/keys/{id}', id) : path('users/{number}/keys/{id}', owner, id),
-      );
-      toast(texts.revoked(name));
-    } catch (error) {
-      toastError(error);
-    }
-    await reload();
-    focusOn('#part');
   }
 
   const row = (/** @type {PersonalKey} */ key) =>

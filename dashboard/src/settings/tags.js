@@ -10,9 +10,10 @@ import { tagLabel } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { Remote } from '../api/remote.js';
 import { many, t } from '../texts.js';
-import { toastError, toast } from '../ui/toasts.js';
+import { toast } from '../ui/toasts.js';
 import { emptyCard, item, listCard, rowMenu } from './cards.js';
 import { Form, textOf } from './form.js';
+import { showOutcome } from './outcome.js';
 
 /**
  * @typedef {Api.Tag} Tag
@@ -53,19 +54,9 @@ async function rename(/** @type {Tag} */ { name }) {
 
 async function remove(/** @type {Tag} */ tag) {
   const texts = t.settings.tags;
-  if (
-    !(await confirm(texts.deleteTitle(tag.name), texts.deleteText(many(tag.links, t.common.links)), t.common.delete))
-  ) {
-    return;
+  if (await confirm(texts.deleteTitle(tag.name), texts.deleteText(many(tag.links, t.common.links)), t.common.delete)) {
+    await showOutcome(callJson('DELETE', path('tags/{tag}', tag.name)), texts.deleted(tag.name), () => tags.load());
   }
-  try {
-    await callJson('DELETE', path('tags/{tag}', tag.name));
-    toast(texts.deleted(tag.name));
-  } catch (error) {
-    toastError(error);
-  }
-  await tags.load();
-  focusOn('#part');
 }
 
 function row(/** @type {Tag} */ tag, /** @type {number} */ index) {

@@ -21,6 +21,7 @@ import { passkeysOf } from './passkeys.js';
 import { personalKeys } from './personal-keys.js';
 import { shownOnce } from './shown-once.js';
 import { addProxyUser, editUser, inviteUser, resetPassword } from './user-form.js';
+import { showOutcome } from './outcome.js';
 
 /**
  * @typedef {Api.User} Account
@@ -111,17 +112,12 @@ async function edit(/** @type {Account} */ user) {
  * @param {string} success
  */
 async function changeAccess(user, request, success) {
-  try {
-    await request;
-    toast(success);
+  const forgetInvalidLink = () => {
     if (invited?.number === user.number) {
-      invited = null; // The link no longer works.
+      invited = null;
     }
-  } catch (error) {
-    toastError(error);
-  }
-  await reload();
-  focusOn('#part');
+  };
+  await showOutcome(request.then(forgetInvalidLink), success, reload);
 }
 
 const warn = (/** @type {Account} */ user, /** @type {string} */ text) =>
@@ -167,14 +163,7 @@ async function removePassword(/** @type {Account} */ user) {
 async function resetTwoFactor(/** @type {Account} */ user) {
   const texts = t.settings.twoFactor;
   if (await confirm(texts.resetTitle(user.name), texts.resetText, texts.reset)) {
-    try {
-      await callJson('DELETE', path('users/{number}/two-factor', user.number));
-      toast(texts.wasReset);
-    } catch (error) {
-      toastError(error);
-    }
-    await reload();
-    focusOn('#part');
+    await showOutcome(callJson('DELETE', path('users/{number}/two-factor', user.number)), texts.wasReset, reload);
   }
 }
 

@@ -2,17 +2,17 @@
 
 import { html } from '../lib/lit-html.js';
 import { callJson, get, path } from '../api/client.js';
-import { focusOn } from '../ui/focus.js';
 import { iconTile } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { t } from '../texts.js';
-import { toastError, toast } from '../ui/toasts.js';
+import { toast } from '../ui/toasts.js';
 import { templateLimit, utmTemplates } from '../fields/utm-builder.js';
 import { UTM_NAMES } from '../urls/utm.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
 import { Form, InvalidField, textOf } from './form.js';
 import { changedFields } from '../api/changes.js';
 import { unlessLimited } from '../ui/limits.js';
+import { showOutcome } from './outcome.js';
 
 /** @typedef {import('../fields/utm-builder.js').UtmTemplate} Template */
 
@@ -66,14 +66,9 @@ async function edit(/** @type {Template | null} */ template) {
 }
 
 async function remove(/** @type {Template} */ template) {
-  try {
-    await callJson('DELETE', path('utm-templates/{name}', template.name));
-    toast(t.settings.utm.deleted(template.name), { undo: () => put(template) });
-  } catch (error) {
-    toastError(error);
-  }
-  await utmTemplates.load();
-  focusOn('#part');
+  const request = callJson('DELETE', path('utm-templates/{name}', template.name));
+  const undo = () => put(template);
+  await showOutcome(request, t.settings.utm.deleted(template.name), () => utmTemplates.load(), { undo });
 }
 
 const row = (/** @type {Template} */ template, /** @type {number} */ index) =>

@@ -50,14 +50,6 @@ export function changedText(/** @type {Job} */ job) {
 export const hasLinks = (/** @type {Job} */ { rows, clicks }) =>
   rows.new + rows.replaced + rows.renamed + rows.same + rows.taken > 0 || !!clicks;
 
-/**
- * @returns {Promise<Job[]>} newest first
- * @throws {import('../api/client.js').Problem}
- */
-export async function allJobs() {
-  return (await get('jobs')).jobs;
-}
-
 /** Reloads the jobs, and keeps polling while a page shows them and one is running. */
 export async function refreshJobs() {
   await jobs.load({ keepsValue: true });
@@ -82,16 +74,11 @@ export function leaveJobs() {
 
 async function cancel(/** @type {Job} */ job) {
   const texts = t.settings.jobs;
-  if (!(await confirm(texts.cancelTitle(texts.kinds[job.kind]), texts.cancelText, texts.cancel))) {
-    return;
+  if (await confirm(texts.cancelTitle(texts.kinds[job.kind]), texts.cancelText, texts.cancel)) {
+    await callJson('DELETE', path('jobs/{id}', job.id)).catch(toastError);
+    await refreshJobs();
+    focusOn('#recent, #backup');
   }
-  try {
-    await callJson('DELETE', path('jobs/{id}', job.id));
-  } catch (error) {
-    toastError(error);
-  }
-  await refreshJobs();
-  focusOn('#recent, #backup');
 }
 
 export async function undo(/** @type {Job} */ job) {

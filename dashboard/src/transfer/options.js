@@ -8,48 +8,6 @@ import { zone } from '../api/zone.js';
 import { EXISTING_DOMAINS, setOption, state } from './importer.js';
 import { hasLinks } from './jobs.js';
 
-const FORMATS = /** @type {const} */ ([
-  'csv',
-  'xlsx',
-  'json',
-  'yaml',
-  'toml',
-  'yourls-sql',
-  'golink',
-  'trotto',
-  'redirection',
-  'vercel',
-  'firebase',
-  'netlify-toml',
-  'netlify',
-  'apache',
-  'nginx-map',
-  'caddy',
-  'goto',
-  'goto-csv',
-  'goto-static',
-  'clicks',
-  'clicks-csv',
-  'gob',
-  'jsonl',
-]);
-
-/** Character encodings that the user can select if detection fails. */
-const CHARSETS = /** @type {const} */ ([
-  'UTF-8',
-  'windows-1252',
-  'windows-1250',
-  'windows-1251',
-  'windows-1253',
-  'windows-1254',
-  'windows-1255',
-  'windows-1256',
-  'Shift_JIS',
-  'GB18030',
-  'Big5',
-  'EUC-KR',
-]);
-
 /**
  * @param {string} name the parameter name
  * @param {string} label
@@ -114,9 +72,9 @@ export const domainChoice = () =>
 
 /** @type {Record<string, () => Template>} */
 const FIELDS = {
-  from: () => choice('from', t.transfer.format, [recognised(), ...named(FORMATS, t.transfer.formats)]),
+  from: () => choice('from', t.transfer.format, [recognised(), ...Object.entries(t.transfer.formats)]),
   columns: () => html`${column('code')} ${column('url')} ${column('ignore')}`,
-  charset: () => choice('charset', t.transfer.charset, [recognised(), ...named(CHARSETS, t.transfer.charsets)]),
+  charset: () => choice('charset', t.transfer.charset, [recognised(), ...Object.entries(t.transfer.charsets)]),
   dates: () =>
     choice('dates', t.transfer.dates, [
       requestedOptions().includes('dates') ? ['', t.transfer.pleaseChoose] : recognised(),
@@ -150,14 +108,6 @@ const FIELDS = {
 
 /** @returns {[string, string]} */
 const recognised = () => ['', t.transfer.automatic];
-
-/**
- * @template {string} T
- * @param {readonly T[]} values
- * @param {Record<T, string>} names
- * @returns {[string, string][]}
- */
-const named = (values, names) => values.map((each) => [each, names[each]]);
 
 /** The option that solves a problem, by the problem's code in the job or its report. */
 const REMEDIES = {

@@ -4,7 +4,6 @@
 import { callJson, call, get, path, Problem } from '../api/client.js';
 import { redraw } from '../ui/redraw.js';
 import { currentUser } from '../api/session.js';
-import { allJobs } from './jobs.js';
 
 /** @typedef {Api.Job} Job */
 
@@ -36,7 +35,7 @@ export class Upload {
    */
   async run(file, query) {
     this.#hasResponse = false;
-    this.#before = (await allJobs())[0]?.id ?? 0;
+    this.#before = (await get('jobs')).jobs[0]?.id ?? 0;
     if (this.isCancelled) {
       throw new DOMException('cancelled', 'AbortError');
     }
@@ -84,7 +83,7 @@ export class Upload {
   async #look() {
     const job = this.job
       ? await get(path('jobs/{id}', this.job.id))
-      : (await allJobs()).findLast((each) => this.#isOurs(each));
+      : (await get('jobs')).jobs.findLast((each) => this.#isOurs(each));
     if (!this.#hasResponse) {
       this.job = job ?? null;
       this.isOffline = false;

@@ -15,7 +15,8 @@ const WITH_HOST = /^(\/\/)?[\p{L}\p{N}-]+(\.[\p{L}\p{N}-]+)*\.(\p{L}{2,}|xn--[a-
 const LOCAL = /^(\/\/)?(localhost|\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+\])(:\d+([/?#].*)?|\/.*)$/i;
 
 /** Whether a host name works only on the machine that uses it. */
-export const isLoopback = (/** @type {string} */ host) => /(^|\.)localhost$|^127\.[\d.]+$|^\[::1\]$/.test(host);
+export const isLoopback = (/** @type {string} */ host) =>
+  /(^|\.)localhost$|^(127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(host);
 
 /** Common file extensions. Without this check, "report.pdf" would look like a host name. */
 const FILE_ENDING =

@@ -78,18 +78,12 @@ function open(labels, initial, save) {
     tags = now;
     redraw();
   };
-  let { format } = initial;
   let isFormatChosen = false;
-  const chooseFormat = (/** @type {Event} */ event) => {
-    format = /** @type {Webhook['format']} */ (/** @type {HTMLSelectElement} */ (event.target).value);
-    isFormatChosen = true;
-    redraw();
-  };
   // The format follows the URL until the user selects one.
   const followUrl = (/** @type {Event} */ event) => {
-    if (!isFormatChosen) {
-      format = formatOf(/** @type {HTMLInputElement} */ (event.target).value) ?? initial.format;
-      redraw();
+    const { form, value } = /** @type {HTMLInputElement} */ (event.target);
+    if (form && !isFormatChosen) {
+      form['format'].value = formatOf(value) ?? initial.format;
     }
   };
   allDomains.refresh();
@@ -101,8 +95,8 @@ function open(labels, initial, save) {
       </div>
       <div class="field">
         <label for="format">${texts.format}</label>
-        <select id="format" name="format" aria-describedby="format-error" @change=${chooseFormat}>
-          ${Object.entries(t.webhooks.formats).map(([value, label]) => html`<option value=${value} .selected=${value === format}>${label}</option>`)}
+        <select id="format" name="format" aria-describedby="format-error" @change=${() => (isFormatChosen = true)}>
+          ${Object.entries(t.webhooks.formats).map(([value, label]) => html`<option value=${value} ?selected=${value === initial.format}>${label}</option>`)}
         </select>
         ${form.notes('format')}
       </div>
@@ -127,7 +121,7 @@ function open(labels, initial, save) {
         events,
         domains: data.getAll('domains').map(String),
         tags,
-        format,
+        format: /** @type {Webhook['format']} */ (textOf(data, 'format')),
         headerName: textOf(data, 'headerName') || null,
         ...(headerValue ? { headerValue } : {}),
       });
