@@ -15,7 +15,7 @@ export const hasCompatibleApi = () => hasFeature('shlinkApi') || hasFeature('you
 export const apisOffHint = () =>
   hasCompatibleApi()
     ? nothing
-    : html`<p class="hint">${texts.off} <code>-shlink-api on</code> ${texts.or} <code>-yourls-api on</code>.</p>`;
+    : html`<p class="hint">${texts.off} <code>-shlink-api on</code> ${texts.or} <code>-yourls-api on</code></p>`;
 
 /**
  * @param {import('./form.js').Form} form

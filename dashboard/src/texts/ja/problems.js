@@ -106,6 +106,7 @@ export const problems = {
       'session.password': PASSWORD,
       newPassword: PASSWORD,
       longUrl: URL_TEXT,
+      expiredUrl: URL_TEXT,
       baseUrlRedirect: URL_TEXT,
       expiredRedirect: URL_TEXT,
       unknownRedirect: `${URL_TEXT}{path} と {1}～{9} は、ホストに続くスラッシュより後でのみ使用できます。`,

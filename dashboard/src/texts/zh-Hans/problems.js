@@ -93,6 +93,7 @@ export const problems = {
       cacheSeconds: '请输入整数秒数，最长为一年。',
       ogImage: '请输入图片的完整网址，例如 https://example.com/image.png。',
       longUrl: URL_TEXT,
+      expiredUrl: URL_TEXT,
       baseUrlRedirect: URL_TEXT,
       expiredRedirect: URL_TEXT,
       unknownRedirect: `${URL_TEXT}占位符 {path} 和 {1} 到 {9} 只能位于主机名后的斜杠之后。`,
