@@ -267,3 +267,17 @@ browserTest('a report says so if its counts may be too low', async ({ page }) =>
   await page.goto('/-/#/statistics?utmCampaign=spring&from=2025-03-01&to=2025-03-31');
   await page.getByText('counts may be too low').waitFor();
 });
+
+browserTest('the rest of the destinations has no percentage beside those of an A/B test', async ({ page, server }) => {
+  const conditions = [{ type: 'share', value: '10' }];
+  const rules = [...'bcdefghi'].map((name) => ({ longUrl: `https://example.org/${name}`, conditions }));
+  await server.add({ longUrl: 'https://example.org/a', shortCode: 'variants', rules });
+  const { ruleIds, createdAt: time } = await server.call('GET', 'links/variants');
+  await server.import(
+    'clicks',
+    ruleIds.map((/** @type {string} */ rule) => ({ time, shortCode: 'variants', rule })),
+  );
+  await page.goto('/-/#/link?code=variants');
+  const rest = page.getByRole('region', { name: 'Destinations' }).locator('.screen-only .percent');
+  assert.equal(await rest.textContent(), '');
+});

@@ -73,6 +73,51 @@ test('a variant keeps its clicks when the campaign changes, and earlier clicks a
   }));
   assert.deepEqual(
     countDestinations(link, values).map(({ kind, index = '-', page, clicks }) => `${kind} ${index} ${page} ${clicks}`),
-    ['outsideTest - a 200', 'variant 0 a 50', 'variant 1 b 3', 'variant 2 b 12'],
+    ['outsideTest - a 200', 'variant 0 a 50', 'variant 1 b?utm_content=b 3', 'variant 2 b?utm_content=c 12'],
   );
+});
+
+/**
+ * Counts one click on each earlier variant of a link whose campaign has changed during its test.
+ *
+ * @param {string[]} earlier the URLs of the earlier rules
+ * @param {string[]} [current] the URLs of the variants that are still running
+ */
+function rowsAfter(earlier, current = []) {
+  const rules = earlier.map((longUrl) => ({ id: longUrl, longUrl, variant: true }));
+  const defaults = ['old', 'new'].map((name) => ({
+    longUrl: `a?utm_campaign=${name}`,
+    variant: true,
+    current: name === 'new',
+    clicks: 1,
+  }));
+  const link = {
+    longUrl: 'a?utm_campaign=new',
+    rules: current.map((url) => variant('50', url)),
+    destinations: { rules, defaults },
+  };
+  const values = earlier.map((value) => ({ value, clicks: 1 }));
+  return countDestinations(link, values).map(({ kind, page, clicks }) => `${kind} ${page} ${clicks}`);
+}
+
+test('after a test, variants that differed only in a UTM parameter keep one row each', () => {
+  for (const name of ['content', 'term', 'source']) {
+    const pages = [`a?utm_${name}=b`, `a?utm_${name}=c`];
+    const urls = pages.flatMap((page) => [`${page}&utm_campaign=old`, `${page}&utm_campaign=new`]);
+    assert.deepEqual(
+      rowsAfter(urls),
+      pages.map((page) => `pastVariant ${page} 2`),
+    );
+  }
+  assert.deepEqual(rowsAfter(['b?utm_campaign=old', 'b?utm_campaign=new']), ['variant b 2']);
+});
+
+test('the clicks of a removed variant do not go to another one with the same page', () => {
+  const [b, c] = ['a?utm_content=b', 'a?utm_content=c'];
+  assert.deepEqual(rowsAfter([b, c], [b]), [`variant ${b} 1`, `pastVariant ${c} 1`]);
+});
+
+test('variants that differ only in their source keep their clicks when the shares change', () => {
+  const urls = ['a?utm_source=b', 'a?utm_source=c'];
+  assert.deepEqual(rowsAfter(urls, urls), ['variant a 1', 'variant a 1']);
 });

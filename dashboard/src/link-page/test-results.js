@@ -1,12 +1,9 @@
 // Loads the clicks of the variants in a link's A/B test.
 
 import { get, path } from '../api/client.js';
-import { Remote } from '../api/remote.js';
+import { lazyRemote } from '../api/lazy-remote.js';
 import { firstVariant } from '../fields/variants.js';
-import { countDestinations, isSamePage } from '../statistics/destinations.js';
-
-/** @type {WeakMap<Api.Link, Remote<import('../fields/ab-test.js').Results>>} */
-const loaded = new WeakMap();
+import { countDestinations, isSameVariant } from '../statistics/destinations.js';
 
 const variantUrls = (/** @type {Pick<Api.Link, 'longUrl' | 'rules'>} */ { longUrl, rules }) => [
   longUrl,
@@ -14,12 +11,12 @@ const variantUrls = (/** @type {Pick<Api.Link, 'longUrl' | 'rules'>} */ { longUr
 ];
 
 /** Counts from the time when the newest variant was added, so that no variant has a head start. */
-async function load(/** @type {Api.Link} */ link) {
+const resultsOf = lazyRemote(async (/** @type {Api.Link} */ link) => {
   const [{ shortCode: code, domain }, urls] = [link, variantUrls(link)];
   const { versions } = await get(path('links/{shortCode}/history', code), { domain });
   const before = versions
     .map(variantUrls)
-    .findIndex((old) => old.length < urls.length || urls.some((url) => !old.some((each) => isSamePage(each, url))));
+    .findIndex((old) => old.length < urls.length || urls.some((url) => !old.some((each) => isSameVariant(each, url))));
   const first = (before < 0 ? versions.at(-1) : versions[before - 1]) ?? link;
   const since = first.version === 1 ? link.createdAt : first.changedAt;
   const query = { code, domain, from: `${since.slice(0, 16)}:00Z` };
@@ -32,16 +29,11 @@ async function load(/** @type {Api.Link} */ link) {
     since,
     clicks: urls.map((_, at) => rows.find((row) => row.kind === 'variant' && row.index === at)?.clicks ?? 0),
   };
-}
+});
 
 /** Returns the clicks of the variants in the form, or null if they have not loaded, or if the form has other variants. */
 export function testResults(/** @type {import('./draft.js').Draft} */ { link, destinations }) {
   const [saved, edited] = [variantUrls(link), variantUrls(destinations)];
-  if (saved.length > 1 && !loaded.has(link)) {
-    const results = new Remote(() => load(link));
-    loaded.set(link, results);
-    results.refresh();
-  }
-  const isSaved = saved.length === edited.length && saved.every((url, index) => isSamePage(url, edited[index] ?? ''));
-  return (isSaved && loaded.get(link)?.value) || null;
+  const isSaved = saved.length === edited.length && saved.every((url, at) => isSameVariant(url, edited[at] ?? ''));
+  return isSaved && saved.length > 1 ? resultsOf(link).value : null;
 }

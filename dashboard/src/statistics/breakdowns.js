@@ -116,9 +116,10 @@ function list(context, dimension) {
   const shown = rows.slice(0, printedRows(dimension));
   const restAfter = (/** @type {number} */ count) =>
     rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
+  const all = rows.some((each) => 'total' in each) ? 0 : statistics.clicks;
   // A click counts for each tag of its link, so the sum of the other tags is not a number of clicks.
   const others = (/** @type {number} */ clicks, /** @type {string} */ medium) =>
-    clicks > 0 && dimension !== 'tag' ? restRow(clicks, statistics.clicks, medium) : nothing;
+    clicks > 0 && dimension !== 'tag' ? restRow(clicks, all, medium) : nothing;
   return html`<ul>
       ${repeat(
         shown,

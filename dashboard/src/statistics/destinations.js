@@ -1,8 +1,8 @@
 // Adds up a link's clicks by destination. A rule gets a new ID with each edit, such as another share or campaign, so its
-// earlier IDs are recognized by their URL without UTM parameters.
+// earlier IDs are recognized by their URL. Its utm_term and utm_content tell variants apart, and the campaign does not.
 
 import { firstVariant, isAbTest } from '../fields/variants.js';
-import { readUtm, withoutUtm } from '../urls/utm.js';
+import { readUtm, UTM_NAMES, withoutUtm, writeUtm } from '../urls/utm.js';
 
 /**
  * @typedef {Pick<Api.Link, 'longUrl' | 'rules' | 'ruleIds'> & {destinations: Api.Destinations}} Source
@@ -11,29 +11,43 @@ import { readUtm, withoutUtm } from '../urls/utm.js';
  * @property {'variant' | 'rule' | 'defaultTarget' | 'outsideTest' | 'earlierDefault' | 'earlierRule' | 'pastVariant' |
  *   'unknown'} kind
  * @property {number} [index] the index of a rule, or of a variant, which is 0 for A
- * @property {string} page the URL without UTM parameters, or the ID of an unknown rule
+ * @property {string} page the URL with only the UTM parameters that identify a variant, or the ID of an unknown rule
  * @property {boolean} isInTest
  */
 
-/** Returns the index of the only current rule that an earlier one can have become, or -1. */
-function successorOf(/** @type {Source} */ { rules }, /** @type {Api.Destinations['rules'][number]} */ old) {
-  const alike = rules.filter((rule) => isAbTest(rule) === old.variant && isSamePage(rule.longUrl, old.longUrl));
-  const [match, other] = alike.filter(
-    ({ longUrl }) => alike.length === 1 || readUtm(longUrl, 'content') === readUtm(old.longUrl, 'content'),
-  );
-  return match && !other ? rules.indexOf(match) : -1;
+const VARIANT_NAMES = ['term', 'content'];
+
+const pageWith = (/** @type {string} */ url, names = VARIANT_NAMES) =>
+  names.reduce((page, name) => writeUtm(page, name, readUtm(url, name)), withoutUtm(url));
+
+export const isSameVariant = (/** @type {string} */ a, /** @type {string} */ b) => pageWith(a) === pageWith(b);
+
+/** Identifies a variant. A source, medium or campaign counts only if the link's destination is known not to have had it. */
+function variantPage(/** @type {Source} */ { longUrl, destinations: { defaults } }, /** @type {string} */ url) {
+  const isOwn = (/** @type {string} */ name) =>
+    defaults.some(({ variant }) => variant) &&
+    [{ longUrl }, ...defaults].every((each) => readUtm(each.longUrl ?? '', name) !== readUtm(url, name));
+  return pageWith(url, [...VARIANT_NAMES, ...UTM_NAMES.filter(isOwn)]);
 }
 
-export const isSamePage = (/** @type {string} */ one, /** @type {string} */ other) =>
-  withoutUtm(one) === withoutUtm(other);
+/** Returns the index of the only current rule that an earlier one can have become, or -1. Stricter keys break ties. */
+function successorOf(/** @type {Source} */ link, /** @type {Api.Destinations['rules'][number]} */ old) {
+  const alike = link.rules.filter((rule) => isAbTest(rule) === old.variant);
+  const keys = [old.variant ? pageWith : withoutUtm, (/** @type {string} */ url) => variantPage(link, url), String];
+  const matches = keys.map((key) => alike.filter(({ longUrl }) => key(longUrl) === key(old.longUrl)));
+  const match = matches.find((rules) => rules.length === 1)?.[0];
+  return match ? link.rules.indexOf(match) : -1;
+}
 
 /** @param {Source} link @param {string} url @param {boolean} isInTest @returns {Destination} */
 function ofDefault(link, url, isInTest) {
-  const [page, isCurrent] = [withoutUtm(url), isSamePage(url, link.longUrl)];
-  const hasTest = link.destinations.defaults.some(({ variant }) => variant);
-  return isInTest
-    ? { kind: isCurrent || !link.rules.some(isAbTest) ? 'variant' : 'pastVariant', index: 0, page, isInTest }
-    : { kind: hasTest ? 'outsideTest' : isCurrent ? 'defaultTarget' : 'earlierDefault', page, isInTest };
+  if (isInTest) {
+    const isA = isSameVariant(url, link.longUrl) || !link.rules.some(isAbTest);
+    return { kind: isA ? 'variant' : 'pastVariant', index: 0, page: pageWith(url), isInTest };
+  }
+  const page = withoutUtm(url);
+  const kind = page === withoutUtm(link.longUrl) ? 'defaultTarget' : 'earlierDefault';
+  return { kind: link.destinations.defaults.some(({ variant }) => variant) ? 'outsideTest' : kind, page, isInTest };
 }
 
 /** Returns where the clicks with a rule ID went. @returns {Destination} */
@@ -51,15 +65,15 @@ export function destinationOf(/** @type {Source} */ link, /** @type {string} */ 
   if (rule) {
     return index < first
       ? { kind: 'rule', index, page, isInTest: isAbTest(rule) }
-      : { kind: 'variant', index: index - first + 1, page, isInTest: true };
+      : { kind: 'variant', index: index - first + 1, page: pageWith(rule.longUrl), isInTest: true };
   }
   if (!old?.variant) {
     return { kind: old ? 'earlierRule' : 'unknown', page, isInTest: false };
   }
   // The order of a past test's variants is not stored, so only a single one is known to have been B.
-  const isB =
-    !rules.some(isAbTest) && destinations.rules.every((each) => !each.variant || isSamePage(each.longUrl, page));
-  return { kind: isB ? 'variant' : 'pastVariant', index: 1, page, isInTest: true };
+  const own = variantPage(link, old.longUrl);
+  const isAlone = destinations.rules.every((each) => !each.variant || variantPage(link, each.longUrl) === own);
+  return { kind: isAlone && !rules.some(isAbTest) ? 'variant' : 'pastVariant', index: 1, page: own, isInTest: true };
 }
 
 /** @param {Source} link @param {{value: string, clicks: number}[]} values the clicks by rule ID */
