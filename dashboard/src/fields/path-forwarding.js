@@ -6,6 +6,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { fieldTexts } from './link-fields.js';
 import { placeholderIn } from '../urls/placeholders.js';
+import { textOf } from '../link-page/field.js';
 import { t } from '../texts.js';
 import { exampleOf, toTemplate } from '../urls/template.js';
 
@@ -24,9 +25,7 @@ const EXTRA_PATHS = /** @type {const} */ (['none', 'append', 'ignore']);
 
 const MODES = /** @type {const} */ ([...EXTRA_PATHS, 'template']);
 
-const valueOf = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).value;
-
-const extraPathOf = (/** @type {Event} */ event) => EXTRA_PATHS.find((each) => each === valueOf(event)) ?? 'none';
+const extraPathOf = (/** @type {Event} */ event) => EXTRA_PATHS.find((each) => each === textOf(event)) ?? 'none';
 
 /** Describes the settings of a link in the words of the control. */
 export function forwardingText(/** @type {Forwarding} */ { extraPath, template }) {
@@ -65,7 +64,7 @@ export function pathForwarding(/** @type {Form} */ form) {
   const { id, values, errors, set } = form;
   const mode = values.template === null ? values.extraPath : 'template';
   const choose = (/** @type {Event} */ event) => {
-    set('template', valueOf(event) === 'template' ? '' : null);
+    set('template', textOf(event) === 'template' ? '' : null);
     set('extraPath', extraPathOf(event));
   };
   return html`<div class="path-forwarding">
@@ -95,7 +94,7 @@ function templateFields(/** @type {Form} */ form) {
       <input id="${id}-template" inputmode="url" autocomplete="off" autocapitalize="off" spellcheck="false"
         placeholder="https://jira.example.com/browse/{1}" .value=${live(values.template ?? '')}
         aria-describedby="${id}-template-help" aria-invalid=${'template' in errors}
-        @input=${(/** @type {Event} */ event) => set('template', valueOf(event))}>
+        @input=${(/** @type {Event} */ event) => set('template', textOf(event))}>
       ${help(form, 'template', fieldTexts('template').hint)}
     </div>
     <div class="field" ?hidden=${isOff}>

@@ -106,7 +106,7 @@ export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = un
 const unsavedWarning = (/** @type {Row} */ { complete, isVariant }) =>
   isVariant ? '' : complete ? t.rules.unfinishedChange : t.rules.unfinished;
 
-export const isFull = (/** @type {RulesDraft} */ { rows }) => rows.length >= MAX_RULES;
+const isFull = (/** @type {RulesDraft} */ { rows }) => rows.length >= MAX_RULES;
 
 /** Starts an A/B test, or adds a variant to it. */
 export const addAbTest = (/** @type {RulesDraft} */ draft) => focusTarget(draft.addVariant());

@@ -27,21 +27,19 @@ async function act(draft, method, { body, action = '' } = {}) {
   draft.adopt(response ?? (await getLink(draft.link)));
 }
 
-export async function toggleEnabled(/** @type {Draft} */ draft) {
-  const enabled = !draft.link.enabled;
-  await act(draft, 'PATCH', { body: { enabled } });
-  const undo = () => act(draft, 'PATCH', { body: { enabled: !enabled } });
-  toast(t.link.done[enabled ? 'enabled' : 'disabled'](draft.link.shortCode), { undo });
+/** @param {Draft} draft @param {'enabled' | 'archived'} name @param {string} message */
+async function toggle(draft, name, message) {
+  const before = draft.link[name];
+  await act(draft, 'PATCH', { body: { [name]: !before } });
+  toast(message, { undo: () => act(draft, 'PATCH', { body: { [name]: before } }) });
   focusOn('[popovertarget="link-menu"]');
 }
 
-export async function toggleArchived(/** @type {Draft} */ draft) {
-  const archived = !draft.link.archived;
-  await act(draft, 'PATCH', { body: { archived } });
-  const undo = () => act(draft, 'PATCH', { body: { archived: !archived } });
-  toast((archived ? t.links.archivedCount : t.links.unarchivedCount)(1), { undo });
-  focusOn('[popovertarget="link-menu"]');
-}
+export const toggleEnabled = (/** @type {Draft} */ draft) =>
+  toggle(draft, 'enabled', t.link.done[draft.link.enabled ? 'disabled' : 'enabled'](draft.link.shortCode));
+
+export const toggleArchived = (/** @type {Draft} */ draft) =>
+  toggle(draft, 'archived', (draft.link.archived ? t.links.unarchivedCount : t.links.archivedCount)(1));
 
 export async function trash(/** @type {Draft} */ draft) {
   await act(draft, 'DELETE');

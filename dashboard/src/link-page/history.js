@@ -6,46 +6,32 @@ import { callJson, get, path } from '../api/client.js';
 import { moment, relative } from '../ui/format.js';
 import { mayChange } from '../api/ownership.js';
 import { redraw } from '../ui/redraw.js';
-import { failed, loading } from '../ui/states.js';
+import { lazyRemote } from '../api/lazy-remote.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
-import { authorLabel, loadAuthors } from './authors.js';
+import { allApiKeys, authorName } from '../api/api-keys.js';
+import { may } from '../api/session.js';
 import { changesOf } from './changes.js';
 import { getLink } from './draft.js';
 import { changeLimit, unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
- * @typedef {Api.LinkHistory} History
  * @typedef {(link: Link) => void} Restored called with the link after a version was restored
  */
 
 /** The number of versions shown before the list is expanded. */
 const FIRST = 20;
 
-/** The link whose history is shown, and the version of that link for which the history was last requested. */
-let owner = '';
-let requested = '';
+/** The short URL of the link whose list is expanded. */
+let expanded = '';
 
-/** @type {History | null} */
-let loaded = null;
-/** @type {unknown} */
-let failure = null;
-let isWhole = false;
-
-async function load(/** @type {Link} */ { shortCode, domain }) {
-  const now = requested;
-  const [found] = await Promise.allSettled([
-    get(path('links/{shortCode}/history', shortCode), { domain }),
-    loadAuthors(),
-  ]);
-  if (now !== requested) {
-    return;
-  }
-  failure = found.status === 'rejected' ? found.reason : null;
-  loaded = found.status === 'fulfilled' ? found.value : loaded;
-  redraw();
-}
+/** The names of users come with each version. Only an administrator can load those of API keys. */
+const historyOf = lazyRemote(async (/** @type {Link} */ { shortCode, domain }) => {
+  const request = get(path('links/{shortCode}/history', shortCode), { domain });
+  const [history] = await Promise.all([request, may('admin') && allApiKeys.load()]);
+  return history;
+});
 
 /**
  * @param {Link} link
@@ -70,34 +56,17 @@ async function restore(link, version, restored, headers = {}) {
  * @param {Restored} restored
  */
 export function linkHistory(link, restored) {
-  const key = `${link.domain} ${link.shortCode}`;
-  if (owner !== key) {
-    owner = key;
-    requested = '';
-    loaded = null;
-    isWhole = false;
-  }
-  if (requested !== `${key} ${link.version}`) {
-    requested = `${key} ${link.version}`;
-    failure = null;
-    void load(link);
-  }
-  return html`<div class="history">${content(link, restored)}</div>`;
+  const history = historyOf(link, { key: link.version, subject: link.shortUrl });
+  return html`<div class="history">${history.show((loaded) => content(loaded, link, restored))}</div>`;
 }
 
-/** @param {Link} link @param {Restored} restored */
-function content(link, restored) {
-  if (failure) {
-    return failed(failure, () => {
-      requested = '';
-      redraw();
-    });
-  }
-  if (!loaded) {
-    return loading();
-  }
-  const all = loaded.versions;
-  const shown = isWhole ? all : all.slice(0, FIRST);
+/** @param {Api.LinkHistory} history @param {Link} link @param {Restored} restored */
+function content({ versions: all, truncated }, link, restored) {
+  const shown = expanded === link.shortUrl ? all : all.slice(0, FIRST);
+  const showAll = () => {
+    expanded = link.shortUrl;
+    redraw();
+  };
   return html`<ol aria-label=${t.history.versions}>
       ${repeat(
         shown,
@@ -110,12 +79,7 @@ function content(link, restored) {
         ? html`<button type="button" class="quiet" @click=${showAll}>${t.history.showAll(all.length)}</button>`
         : nothing
     }
-    ${loaded.truncated ? html`<p class="hint">${t.history.truncated}</p>` : nothing}`;
-}
-
-function showAll() {
-  isWhole = true;
-  redraw();
+    ${truncated ? html`<p class="hint">${t.history.truncated}</p>` : nothing}`;
 }
 
 /**
@@ -125,13 +89,13 @@ function showAll() {
  * @param {Restored} restored
  */
 function versionRow(version, before, link, restored) {
-  const { version: number, changedAt, author, authorName } = version;
+  const { version: number, changedAt, author } = version;
   const canRestore = number < link.version && !link.movedTo;
   return html`<p>
       <strong>${t.history.version(number)}</strong>
       ${number === link.version ? html`<span class="badge good">${t.history.current}</span>` : nothing}
       <span class="soft"><time datetime=${changedAt} title=${moment(changedAt)}>${relative(changedAt)}</time>
-        ${author === null ? t.history.anonymous : t.history.by(authorLabel(author, authorName))}</span>
+        ${author === null ? t.history.anonymous : t.history.by(version.authorName ?? authorName(author) ?? t.history.unknownAuthor(author))}</span>
       ${
         canRestore
           ? unlessLimited(

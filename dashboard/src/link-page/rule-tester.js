@@ -8,7 +8,7 @@ import { icon } from '../ui/icons.js';
 import { countries, languageOf, languages } from '../ui/names.js';
 import { redraw } from '../ui/redraw.js';
 import { selectField } from '../ui/select-field.js';
-import { failed, loading } from '../ui/states.js';
+import { lazyRemote } from '../api/lazy-remote.js';
 import { t, withMarkup } from '../texts.js';
 import { conditionText, isAboutLanguage, valuesOf } from '../fields/conditions.js';
 import { textOf } from './field.js';
@@ -39,13 +39,6 @@ const visitor = {
 
 let isOpen = false;
 
-/** Identifies the most recent request, so that re-rendering the page does not send the same request again. */
-let requested = '';
-/** @type {Explanation | null} */
-let explanation = null;
-/** @type {unknown} */
-let failure = null;
-
 /** Whether the order of the visitor's languages matters. */
 const ranksLanguages = (/** @type {import('../types.js').Rule[]} */ rules) =>
   rules.some(({ conditions }) => conditions.some((condition) => condition.type === 'preferredLanguage'));
@@ -65,34 +58,12 @@ function visitorQuery({ domain, rules }) {
   };
 }
 
-/** Requests a new result if the link or the visitor has changed. */
-async function explain(/** @type {Link} */ link) {
-  const parameters = visitorQuery(link);
-  const now = JSON.stringify([link.shortCode, link.version, link.state, parameters]);
-  if (now === requested) {
-    return;
-  }
-  requested = now;
-  failure = null;
-  try {
-    const given = await get(path('links/{shortCode}/explain', link.shortCode), parameters);
-    if (now === requested) {
-      explanation = given;
-    }
-  } catch (error) {
-    if (now === requested) {
-      explanation = null;
-      failure = error;
-    }
-  }
-  redraw();
-}
+const explanationOf = lazyRemote((/** @type {Link} */ link) =>
+  get(path('links/{shortCode}/explain', link.shortCode), visitorQuery(link)),
+);
 
 /** @param {Link} link */
 export function ruleTester(link) {
-  if (isOpen) {
-    void explain(link);
-  }
   return html`<details class="card try" ?open=${isOpen} @toggle=${(/** @type {Event} */ event) => {
     isOpen = /** @type {HTMLDetailsElement} */ (event.target).open;
     redraw();
@@ -140,18 +111,14 @@ function change(/** @type {keyof typeof visitor} */ name, /** @type {string} */ 
 }
 
 function result(/** @type {Link} */ link) {
-  if (failure instanceof Problem && failure.errors['path']) {
-    return html`<p class="error">${t.rules.invalidPath}</p>`;
-  }
-  if (failure) {
-    return failed(failure, () => {
-      requested = '';
-      redraw();
-    });
-  }
-  if (!explanation) {
-    return loading();
-  }
+  const key = JSON.stringify([link.version, link.state, visitorQuery(link)]);
+  const explanation = explanationOf(link, { key, subject: link.shortUrl });
+  return explanation.error instanceof Problem && explanation.error.errors['path']
+    ? html`<p class="error">${t.rules.invalidPath}</p>`
+    : explanation.show((loaded) => describe(link, loaded));
+}
+
+function describe(/** @type {Link} */ link, /** @type {Explanation} */ explanation) {
   const { leadsTo, needsPassword, obstacle, obstacleCode, decidedBy, rules } = explanation;
   const withoutRule = /[^/]/.test(visitor.path) ? t.rules.byPath : rules.length > 0 ? t.rules.noMatch : t.rules.noRules;
   const byRules = decidedBy === null ? withoutRule : t.rules.decidedBy(decidedBy + 1);

@@ -2,10 +2,11 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
-import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { describeTakeover } from '../api/takeovers.js';
 import { domainSelect, ownDomains } from '../fields/choices.js';
+import { isPrivateDomain } from '../statistics/limits.js';
 import { copyShortUrl } from '../ui/copy.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
@@ -159,9 +160,6 @@ function otherRow(/** @type {Draft} */ draft, /** @type {Link} */ code, /** @typ
   </li>`;
 }
 
-const isPrivate = (/** @type {string} */ domain) =>
-  !!allDomains.value?.some((each) => each.name === domain && each.private);
-
 export function shortLinks(/** @type {Draft} */ draft) {
   const { codes } = dataOf(draft.link);
   const others = [draft.link, ...(codes.value ?? [])].filter((code) => keyOf(code) !== draft.primaryKey);
@@ -170,7 +168,7 @@ export function shortLinks(/** @type {Draft} */ draft) {
     focusOn(`#${idOf(`code-${draft.value('newCodes').length}`)}`);
     draft.set('newCodes', [...draft.value('newCodes'), '']);
   };
-  const staysPrivate = isPrivate(draft.saved('newDomain')) && !isPrivate(draft.value('newDomain'));
+  const staysPrivate = isPrivateDomain(draft.saved('newDomain')) && !isPrivateDomain(draft.value('newDomain'));
   return html`<fieldset class="short-links" id=${idOf('codeStates')}><legend>${t.link.codes.title}</legend>
     <ul>
       ${primaryRow(draft, others.length + added.length > 0)} ${others.map((code, index) => otherRow(draft, code, index))}

@@ -1,12 +1,11 @@
 // The page of one link: its header, and tabs for statistics, editing, redirect rules, the QR code and history.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { change, route, go, link as linkTo } from '../route.js';
+import { change, go, link as linkTo } from '../route.js';
 import { Problem } from '../api/client.js';
 import { currentKey, hasCode } from '../api/code-reference.js';
 import { copyShortUrl } from '../ui/copy.js';
-import { DEFAULT_DOMAIN } from '../api/domains.js';
-import { allDomains } from '../api/domains.js';
+import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { lastListUrl } from '../link-list/query.js';
@@ -20,6 +19,7 @@ import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { utmTemplates } from '../fields/utm-builder.js';
 import { card } from './card.js';
+import { findCode, keyOf } from './codes.js';
 import { Draft, getLink } from './draft.js';
 import { idOf } from './field.js';
 import { editCards, rulesCard } from './fields.js';
@@ -47,16 +47,9 @@ const isShown = (/** @type {Choice} */ { shortCode, domain }) =>
   shortCode === choice.shortCode && domain === choice.domain;
 
 /** Returns the link of an alias or previous code. A code that no visible link lists has a page of its own. */
-async function linkOf(/** @type {Api.Link} */ named, /** @type {AbortSignal} */ signal) {
-  try {
-    const link = named.movedTo ? await getLink(currentKey(named), signal) : named;
-    return hasCode(link, named) ? link : named;
-  } catch (error) {
-    if (error instanceof Problem && error.status === 404) {
-      return named;
-    }
-    throw error;
-  }
+async function linkOf(/** @type {Api.Link} */ named) {
+  const link = named.movedTo && (await findCode(keyOf(currentKey(named))));
+  return link && hasCode(link, named) ? link : named;
 }
 
 async function load() {
@@ -71,7 +64,7 @@ async function load() {
   }
   try {
     const named = await getLink(choice, signal);
-    const link = await linkOf(named, signal);
+    const link = await linkOf(named);
     if (!signal.aborted) {
       draft = new Draft(link);
       if (link !== named) {
@@ -137,14 +130,7 @@ function closeDraft() {
 function followCode() {
   if (draft && !isShown(draft.link)) {
     choice = draft.link;
-    const { query } = route();
-    query.set('code', choice.shortCode);
-    if (choice.domain) {
-      query.set('domain', choice.domain);
-    } else {
-      query.delete('domain');
-    }
-    go(linkTo('link', query), { replace: true });
+    change({ code: choice.shortCode, domain: choice.domain }, { replace: true });
   }
 }
 

@@ -3,6 +3,7 @@
 import { get } from '../api/client.js';
 import { allDomains, domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
+import { may } from '../api/session.js';
 import { FIRST_DAY } from './period.js';
 
 /** @type {Remote<Api.Tag[]>} */
@@ -42,5 +43,7 @@ export function loadCampaigns() {
 
 export function loadChoices() {
   areCampaignsCurrent = false;
-  [allTags, allDomains, isEmpty].forEach((remote) => remote.refresh());
+  if (may('read')) {
+    [allTags, allDomains, isEmpty].forEach((remote) => remote.refresh());
+  }
 }

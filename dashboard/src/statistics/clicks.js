@@ -5,9 +5,9 @@ import { callJson } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
 import { day, moment } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
-import { redraw } from '../ui/redraw.js';
 import { shortLinkText } from '../ui/short-link.js';
-import { failed, loading } from '../ui/states.js';
+import { Remote } from '../api/remote.js';
+import { loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { getInZone } from '../api/zone.js';
@@ -23,19 +23,10 @@ const PAGE = 50;
 /** @type {import('../api/client.js').Parameters} */
 let selection = {};
 
-/** @type {Click[] | null} */
-let clicks = null;
-
-/** @type {string | null} */
-let next = null;
-
-/** @type {unknown} */
-let failure = null;
+/** All clicks that have been loaded, and the cursor of the next page. @type {Remote<Api.ClickPage> | null} */
+let log = null;
 
 let isOpen = false;
-
-/** A request counter, used to ignore outdated responses. */
-let requested = 0;
 
 /**
  * Sets the query of the click log. Clicks are only loaded while the log is open.
@@ -47,35 +38,27 @@ export function chooseClicks(chosen) {
     return;
   }
   selection = chosen;
-  requested++;
-  clicks = null;
+  log = null;
   if (isOpen) {
-    void load(null);
+    load();
   }
 }
 
-async function load(/** @type {string | null} */ cursor) {
-  const request = ++requested;
-  failure = null;
-  redraw();
-  try {
-    const response = await getInZone('clicks', { ...selection, limit: PAGE, cursor });
-    if (request === requested) {
-      clicks = [...(cursor ? (clicks ?? []) : []), ...response.clicks];
-      next = response.next;
-    }
-  } catch (error) {
-    if (request === requested) {
-      failure = error;
-    }
-  }
-  redraw();
+/** @param {Api.ClickPage} [newer] the clicks to continue from */
+function load(newer) {
+  const shown = log?.value ?? null;
+  log = new Remote(async () => {
+    const page = await getInZone('clicks', { ...selection, limit: PAGE, cursor: newer?.next });
+    return { ...page, clicks: [...(newer?.clicks ?? []), ...page.clicks] };
+  });
+  log.value = shown;
+  void log.load();
 }
 
 function toggle(/** @type {Event} */ event) {
   isOpen = /** @type {HTMLDetailsElement} */ (event.currentTarget).open;
   if (isOpen) {
-    void load(null);
+    load();
   }
 }
 
@@ -99,7 +82,7 @@ async function deleteVisitor({ visitor, time }, whenDeleted) {
       );
       toast(t.statistics.deleted(deleted));
       document.getElementById('single-clicks')?.focus();
-      void load(null);
+      load();
       whenDeleted();
     } catch (error) {
       toastError(error);
@@ -110,13 +93,13 @@ async function deleteVisitor({ visitor, time }, whenDeleted) {
 /** @param {() => void} whenDeleted called after clicks were deleted */
 export const clickLog = (whenDeleted) => html`<details class="card click-log" ?open=${isOpen} @toggle=${toggle}>
   <summary id="single-clicks">${t.statistics.clickLog}</summary>
-  ${failure ? failed(failure, () => load(null)) : clicks ? list(clicks, whenDeleted) : loading()}
+  ${log?.show((page) => list(page, whenDeleted)) ?? loading()}
 </details>`;
 
-const list = (/** @type {Click[]} */ shown, /** @type {() => void} */ whenDeleted) =>
-  html`${shown.length === 0 ? html`<p class="soft">${t.statistics.none}</p>` : nothing}
+const list = (/** @type {Api.ClickPage} */ page, /** @type {() => void} */ whenDeleted) =>
+  html`${page.clicks.length === 0 ? html`<p class="soft">${t.statistics.none}</p>` : nothing}
     <ol class="clicks">
-      ${shown.map(
+      ${page.clicks.map(
         (click) => html`<li>
           <time datetime=${click.time ?? ''}>${click.time ? moment(click.time) : t.statistics.unknown}</time>
           <span class="what">${what(click)}</span>
@@ -131,8 +114,8 @@ const list = (/** @type {Click[]} */ shown, /** @type {() => void} */ whenDelete
       )}
     </ol>
     ${
-      next || shown.length > PAGE
-        ? html`<button type="button" class="quiet" aria-disabled=${!next} @click=${() => next && load(next)}>${t.statistics.older}</button>`
+      page.next || page.clicks.length > PAGE
+        ? html`<button type="button" class="quiet" aria-disabled=${!page.next} @click=${() => page.next && load(page)}>${t.statistics.older}</button>`
         : nothing
     }`;
 

@@ -17,7 +17,7 @@ export const titleOf = (/** @type {string} */ limit) => limit || nothing;
 
 const isLimitedToTags = () => !!currentUser()?.tags.length;
 
-const isPrivateDomain = (/** @type {string | null | undefined} */ domain) =>
+export const isPrivateDomain = (/** @type {string | null | undefined} */ domain) =>
   !!allDomains.value?.find(({ name }) => name === (domain ?? DEFAULT_DOMAIN))?.private;
 
 export const writeLimit = () => (may('write') ? '' : words.readOnly);

@@ -5,7 +5,7 @@ import { html, nothing, svg } from '../lib/lit-html.js';
 import { guard } from '../lib/directives/guard.js';
 import { share } from '../ui/format.js';
 import { countryName } from '../ui/names.js';
-import { Remote } from '../api/remote.js';
+import { lazyRemote } from '../api/lazy-remote.js';
 import { change, route } from '../route.js';
 import { t } from '../texts.js';
 import { pictureOf } from './pictures.js';
@@ -16,9 +16,7 @@ import { hideTooltip, showTooltip } from './tooltip.js';
 /** The radius of the dot that marks a small country, in map units. */
 const DOT_RADIUS = 6;
 
-/** @type {Remote<World>} */
-const world = new Remote(() => import('./world.js'));
-let isRequested = false;
+const world = lazyRemote(() => import('./world.js'));
 
 const countryAt = (/** @type {Event} */ { target }) => /** @type {SVGElement} */ (target).dataset['country'];
 const tooltipOf = (/** @type {Event} */ { currentTarget }) =>
@@ -47,10 +45,6 @@ function countries({ BORDERS, DOTS }, clicks) {
  * @param {boolean} canFilter whether clicking a country filters the statistics
  */
 export function worldMap(statistics, canFilter) {
-  if (!isRequested) {
-    isRequested = true;
-    void world.load();
-  }
   const clicks = new Map(
     statistics.by.country?.values.filter(({ value }) => value).map((each) => [each.value, each.clicks]),
   );
@@ -75,7 +69,7 @@ export function worldMap(statistics, canFilter) {
       change({ country: route().query.get('country') === code ? null : code });
     }
   };
-  return html`<div class="world-map ${canFilter ? 'filters-by-click' : ''}">${world.show(
+  return html`<div class="world-map ${canFilter ? 'filters-by-click' : ''}">${world(null).show(
     (shapes) => html`<svg viewBox="0 0 ${shapes.WIDTH} ${shapes.HEIGHT}" role="img" aria-label=${t.statistics.map}
         @pointerdown=${point} @pointermove=${point} @pointerleave=${leave} @pointercancel=${hide} @click=${filter}
         >${guard([statistics], () => countries(shapes, clicks))}</svg>

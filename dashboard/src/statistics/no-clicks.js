@@ -5,7 +5,7 @@ import { link } from '../route.js';
 import { get, path } from '../api/client.js';
 import { copy } from '../ui/copy.js';
 import { icon } from '../ui/icons.js';
-import { redraw } from '../ui/redraw.js';
+import { lazyRemote } from '../api/lazy-remote.js';
 import { hasFeature, may } from '../api/session.js';
 import { empty } from '../ui/states.js';
 import { t } from '../texts.js';
@@ -17,32 +17,12 @@ import { readableUrl } from '../urls/international.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
-/** The example link to copy, or null if there is none. @type {Api.Link | null | undefined} */
-let example;
-
-/** The selection that the example link was loaded for. @type {Choice | undefined} */
-let requestedFor;
-
-/**
- * Loads an example link: the selected link if there is one, and otherwise the most visited link that matches the
- * selection.
- */
-async function findLink(/** @type {Choice} */ choice) {
-  const { code, domain, tag } = choice;
-  requestedFor = choice;
-  example = undefined;
-  try {
-    const found = code
-      ? await get(path('links/{shortCode}', code), { domain })
-      : (await get('links', { domain, tag, order: 'visits', limit: 1 })).links[0];
-    if (requestedFor === choice) {
-      example = found ?? null;
-      redraw();
-    }
-  } catch {
-    // The example link is optional. The empty state is shown without it.
-  }
-}
+/** Loads the link to copy: the selected one, or else the most visited one in the selection, if it has any. */
+const examplesOf = lazyRemote(async (/** @type {Choice} */ { code, domain, tag }) =>
+  code
+    ? [await get(path('links/{shortCode}', code), { domain })]
+    : (await get('links', { domain, tag, order: 'visits', limit: 1 })).links,
+);
 
 /**
  * @param {Choice} choice
@@ -75,9 +55,8 @@ export function noClicks(choice, query, bots, isFirst) {
 }
 
 function firstClick(/** @type {Choice} */ choice) {
-  if (requestedFor !== choice) {
-    void findLink(choice);
-  }
+  const examples = examplesOf(choice).value;
+  const example = examples?.[0];
   const url = example && readableUrl(example.shortUrl);
   const isImported = !!example?.importedVisits;
   if (isImported && !choice.code) {
@@ -91,6 +70,6 @@ function firstClick(/** @type {Choice} */ choice) {
           <button type="button" @click=${() => copy(url)}>${icon('copy')} ${t.common.copy}</button>`
       : nothing
   }
-    ${url === null && may('create') ? html`<a class="button" href=${link('links', { new: true, domain: choice.domain })}>${t.statistics.createLink}</a>` : nothing}`;
+    ${examples?.length === 0 && may('create') ? html`<a class="button" href=${link('links', { new: true, domain: choice.domain })}>${t.statistics.createLink}</a>` : nothing}`;
   return empty(isImported ? t.statistics.noneSinceImport : t.statistics.noneYet, help, 'chart');
 }

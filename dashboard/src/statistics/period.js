@@ -74,7 +74,7 @@ const PRESETS = {
 export const presets = /** @type {(keyof typeof PRESETS)[]} */ (Object.keys(PRESETS));
 
 /** The default period, which matches the API's default. */
-export const DEFAULT_PRESET = '30d';
+const DEFAULT_PRESET = '30d';
 const DEFAULT_DAYS = 30;
 
 export const ALL_TIME = 'all';

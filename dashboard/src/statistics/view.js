@@ -29,18 +29,9 @@ let query = new URLSearchParams();
 /** The part of the view that is shown. @type {typeof statisticsPanel | typeof comparison | null} */
 let shown = null;
 
-function refreshChoices() {
-  if (may('read')) {
-    loadChoices();
-  }
-}
-
 /** @returns {Choice} */
 function choiceOf(/** @type {URLSearchParams} */ parameters) {
-  const named = ['code', 'tag', 'domain'].flatMap((name) => {
-    const value = parameters.get(name);
-    return value ? [[name, value]] : [];
-  });
+  const named = ['code', 'tag', 'domain'].map((name) => [name, parameters.get(name)]).filter(([, value]) => value);
   return { ...Object.fromEntries(named), ...(parameters.get('orphans') === 'true' && { orphans: true }) };
 }
 
@@ -100,7 +91,7 @@ export const statisticsView = {
     if (part !== shown) {
       shown?.leave();
       shown = part;
-      refreshChoices();
+      loadChoices();
     }
     query = parameters;
     choice = choiceOf(query);
@@ -112,7 +103,7 @@ export const statisticsView = {
   },
 
   refresh() {
-    refreshChoices();
+    loadChoices();
     shown?.refresh();
   },
 
