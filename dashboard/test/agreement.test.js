@@ -182,14 +182,12 @@ browserTest('the list agrees with the raw clicks, also for a renamed or moved li
 });
 
 browserTest(
-  'a shortened month shows one total, and its trend reveals the compared dates and counts',
+  'a month that has ended is compared with the whole month before it',
   async ({ page, server }) => {
     const count = (/** @type {string} */ month) =>
-      CLICKS.filter(
-        ({ time, bot, shortCode }) => !bot && hasTag(shortCode) && time > `${month}-01` && time < `${month}-29`,
-      ).length;
+      CLICKS.filter(({ time, bot, shortCode }) => !bot && hasTag(shortCode) && time.startsWith(month)).length;
     const inMarch = count('2025-03').toLocaleString('en');
-    const details = new RegExp(`^1\\s?–\\s?28 Mar 2025: ${inMarch}\\s1\\s?–\\s?28 Feb 2025: ${count('2025-02')}$`);
+    const details = new RegExp(`^1\\s?–\\s?31 Mar 2025: ${inMarch}\\s1\\s?–\\s?28 Feb 2025: ${count('2025-02')}$`);
     const march = 'from=2025-03-01&to=2025-03-31';
     const shared = await share(server, { tag: 'sale', zone: 'UTC' });
     for (const url of [
@@ -200,7 +198,7 @@ browserTest(
       await page.goto('about:blank');
       await page.goto(url);
       await page.locator('.trend').first().waitFor();
-      assert.ok(!(await page.locator('main').innerText()).includes(inMarch));
+      assert.ok((await page.locator('main').innerText()).includes(inMarch));
       await page.getByTitle(details).click();
       await page.getByText(details).waitFor();
     }
@@ -243,11 +241,13 @@ for (const kept of ['a', 'b']) {
       rule: id,
     });
     await server.import('clicks', [click(-90), click(-2), click(-1), click(-4, rule), click(-3, rule), click(1)]);
+    const label = (/** @type {string} */ name) =>
+      `Earlier variant example.org/${name}${name === kept ? ' Current destination' : ''}`;
     await page.goto(`/-/#/link?code=${shortCode}`);
     const rows = page.getByRole('region', { name: 'Destinations' }).getByRole('listitem');
     await eventually(
       async () => (await rows.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
-      ['Variant A example.org/a 3 60%', 'Variant B example.org/b 2 40%', `Outside the A/B test example.org/${kept} 1`],
+      [`${label('a')} 3 60%`, `${label('b')} 2 40%`, `Outside the A/B test example.org/${kept} 1`],
     );
     assert.deepEqual(await download(page, 'Destinations'), [3, 2, 1]);
     const output = await stats(server, NOON_ZONE, [shortCode, '-by', 'rule']);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { axeViolations } from './support/axe.js';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually } from './support/browser.js';
 import { chooseForSelection } from './support/menus.js';
 
 const browserTest = browserTests();
@@ -138,3 +138,24 @@ browserTest('a code is replaced in one Save when the link has no room for more',
   await save(page, { deletes: true });
   assert.deepEqual((await server.call('GET', 'links/full')).aliases, [...aliases.slice(1), 'full10']);
 });
+
+browserTest(
+  'a move to or from a private domain shows before saving, and saving moves no row',
+  async ({ page, server }) => {
+    await server.call('POST', 'domains', { name: 'staff.example', private: true });
+    await server.add({ shortCode: 'memo', longUrl: 'https://example.org/memo', aliases: ['memo2'] });
+    await page.goto('/-/#/link?code=memo&tab=edit');
+    const rows = async () =>
+      (await page.locator('.other-code').allInnerTexts()).map((text) =>
+        text.replace(/.*\//, '').replace(/\s+/g, ' ').trim(),
+      );
+    await eventually(rows, ['memo2 Active']);
+    for (const domain of ['staff.example', '']) {
+      await page.getByLabel('Domain', { exact: true }).selectOption(domain);
+      await page.locator('.short-links').getByText('visitors must sign in').waitFor();
+      await eventually(rows, ['memo2 Private', 'memo Private']);
+      await save(page);
+      await eventually(rows, ['memo2 Private', 'memo Private']);
+    }
+  },
+);

@@ -75,14 +75,14 @@ browserTest(
   },
 );
 
-browserTest('domains are compared, and all time starts with their first click', async ({ page }) => {
+browserTest('domains are compared, and all time starts with their first click', async ({ page, server }) => {
   await page.goto('/-/#/statistics?domain=shop.example&period=all');
   await page.getByRole('link', { name: 'Compare' }).click();
   await page.getByText(/^Clicks, 5 Mar 2025/).waitFor();
-  await page.getByRole('combobox', { name: 'Add a link' }).fill('default');
-  await page.getByRole('option', { name: 'Default domain' }).click();
+  await page.getByRole('combobox', { name: 'Add a link' }).fill('localhost');
+  await page.getByRole('option', { name: /^localhost:\d+ Domain/ }).click();
   await page.getByText(/^Clicks, 1 Mar 2025/).waitFor();
-  await hasRows(page, ['shop.example Domain 1 1 – X', 'Default domain Domain 3 3 – Facebook']);
+  await hasRows(page, ['shop.example Domain 1 1 – X', `${new URL(server.url).host} Domain 3 3 – Facebook`]);
 });
 
 browserTest(

@@ -73,7 +73,7 @@ browserTest('a past campaign is found by its name, and opens on the time since i
   assert.deepEqual(await axeViolations(page), []);
   await pick(page, 'last summer', 'last_summer Campaign');
   await eventually(() => shownClicks(page), 3);
-  assert.match(page.url(), /statistics\?utmCampaign=last_summer$/);
+  assert.match(page.url(), /statistics\?utmCampaign=last_summer&period=all$/);
   assert.equal(await page.getByLabel('Clicks on').inputValue(), 'Campaign: last_summer');
   assert.equal(await page.locator('.trend, .chip').count(), 0);
   await page.getByLabel('Period').selectOption('Custom range');

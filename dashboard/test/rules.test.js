@@ -289,6 +289,13 @@ browserTest('an A/B test is a table with the real shares and the clicks of the t
     ['1 click (50%)', '0 clicks (0%)', '1 click (50%)'],
   );
   assert.deepEqual(await axeViolations(page), []);
+  await server.import('clicks', [click(ruleIds[2], 2)]);
+  await page.locator('.link-tabs').getByText('Statistics').click();
+  await eventually(
+    () => page.locator('.destination-label').getByText('Variant').allInnerTexts(),
+    ['Variant A', 'Variant C'],
+  );
+  await page.locator('.link-tabs').getByText('Redirect rules').click();
   await page.getByRole('row').last().getByRole('button', { name: 'Keep this variant' }).click();
   assert.deepEqual(await save(fixture, 'table'), [RULE('app', IOS)]);
   assert.equal((await server.call('GET', 'links/table')).longUrl, 'https://example.org/c');

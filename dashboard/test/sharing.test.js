@@ -124,7 +124,7 @@ browserTest(
     await page.getByRole('option', { name: 'Lunch menu' }).waitFor();
     assert.deepEqual(await axeViolations(page), []);
     await page.getByRole('option', { name: 'food Tag' }).click();
-    await page.getByRole('dialog').getByText('all links tagged “food”').waitFor();
+    await page.getByRole('dialog').getByText('Tag: food').waitFor();
     const { secret } = await server.call('POST', 'secrets', { name: 'reader', scopes: ['read'] });
     await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { secret } });
     await page.goto('/-/#/statistics?tag=food');
@@ -141,7 +141,7 @@ browserTest('a shared month keeps its dates, unless the user chooses a moving pe
   await page.goto('/-/#/link?code=monthly&period=month');
   const url = await createUrl(page);
   await page.getByRole('button', { name: 'New URL' }).click();
-  await page.getByLabel('The report opens on').selectOption('This month (moving)');
+  await page.getByLabel('Default period').selectOption('This month (moving)');
   await page.getByRole('button', { name: 'Create URL' }).click();
   await page.getByRole('listitem').getByText('This month (moving)').waitFor();
 
@@ -158,6 +158,7 @@ browserTest('a domain is shared with a password, which the reader enters once', 
   await page.getByLabel('Password (optional)').fill('grün 100%');
   await page.getByRole('button', { name: 'Create URL' }).click();
   const url = await page.getByLabel('Read-only URL').inputValue();
+  assert.doesNotMatch(await page.getByRole('dialog').innerText(), /Anyone/);
   await page.goto('/-/#/settings?part=shares');
   await page.getByRole('listitem').getByText('Password protected').waitFor();
 

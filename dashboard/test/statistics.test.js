@@ -107,8 +107,8 @@ browserTest('a click on a row filters everything, and a click on the filter remo
 
 browserTest('rows work by keyboard, and keep the focus', async ({ page }) => {
   await open(page);
-  await tab(page, 'Operating systems').press('Enter');
-  const row = list(page, 'Operating systems').getByRole('button', { name: 'Linux' });
+  await tab(page, 'OS').press('Enter');
+  const row = list(page, 'OS').getByRole('button', { name: 'Linux' });
   await row.press('Enter');
   await figure(page, 'Clicks', '1');
   await eventually(() => row.evaluate((element) => element === document.activeElement), true);
@@ -441,4 +441,25 @@ browserTest('the chart has the colour of the brand, or blue if the brand is grey
     const [red = 0, , blue = 0] = await colourWith(grey);
     assert.ok(blue - red > 100, grey);
   }
+});
+
+browserTest('the click log loads older pages until it has every click once', async ({ page, server }) => {
+  await server.add({ longUrl: 'https://example.org/busy', shortCode: 'busy' });
+  const times = Array.from({ length: 110 }, (_, index) => Date.parse('2025-06-10T12:00:00Z') - index * 60_000);
+  await server.import(
+    'clicks',
+    times.map((time) => ({ time: new Date(time).toISOString(), shortCode: 'busy' })),
+  );
+  await open(page, 'code=busy&from=2025-06-01&to=2025-06-30');
+  await page.getByText('Click log').click();
+  const shown = () =>
+    page
+      .locator('.click-log time')
+      .evaluateAll((all) => all.map((each) => Date.parse(each.getAttribute('datetime') ?? '')));
+  for (const count of [50, 100]) {
+    await eventually(shown, times.slice(0, count));
+    await page.getByRole('button', { name: 'Load more' }).click();
+  }
+  await eventually(shown, times);
+  await page.getByRole('button', { name: 'Load more', disabled: true }).and(page.locator(':focus')).waitFor();
 });

@@ -109,7 +109,7 @@ test('after a test, variants that differed only in a UTM parameter keep one row 
       pages.map((page) => `pastVariant ${page} 2`),
     );
   }
-  assert.deepEqual(rowsAfter(['b?utm_campaign=old', 'b?utm_campaign=new']), ['variant b 2']);
+  assert.deepEqual(rowsAfter(['b?utm_campaign=old', 'b?utm_campaign=new']), ['pastVariant b 2']);
 });
 
 test('the clicks of a removed variant do not go to another one with the same page', () => {
@@ -120,4 +120,17 @@ test('the clicks of a removed variant do not go to another one with the same pag
 test('variants that differ only in their source keep their clicks when the shares change', () => {
   const urls = ['a?utm_source=b', 'a?utm_source=c'];
   assert.deepEqual(rowsAfter(urls, urls), ['variant a 1', 'variant a 1']);
+});
+
+test('only the kept variant is marked, even if the variants differ only in their source', () => {
+  const keptOf = (/** @type {string} */ b, /** @type {string} */ longUrl) => {
+    const defaults = [{ longUrl: 'a', variant: true, current: false, clicks: 1 }];
+    const destinations = { defaults, rules: [{ id: 'b', longUrl: b, variant: true }] };
+    const values = ['default', 'b'].map((value) => ({ value, clicks: 1 }));
+    return countDestinations({ longUrl, rules: [], destinations }, values).map(({ isKept }) => isKept);
+  };
+  assert.deepEqual(keptOf('b', 'b?utm_campaign=later'), [false, true]);
+  assert.deepEqual(keptOf('a?utm_source=b', 'a?utm_source=b'), [false, true]);
+  assert.deepEqual(keptOf('a?utm_source=b', 'a'), [true, false]);
+  assert.deepEqual(keptOf('b', 'c'), [false, false]);
 });

@@ -7,7 +7,7 @@ import { icon } from '../ui/icons.js';
 import { t } from '../texts.js';
 import { textOf } from '../link-page/field.js';
 import { withoutUtm } from '../urls/utm.js';
-import { letterOf, variantName } from './names.js';
+import { breakable, letterOf, variantName } from './names.js';
 import { sharesOf } from './variants.js';
 
 /**
@@ -46,7 +46,7 @@ export function abTestTable(variants, fallback, hasRules, results, editor) {
     const clicks = results?.clicks[index] ?? 0;
     return html`<tr>
       <th scope="row">${letterOf(index)}</th>
-      <td class="page">${editor?.destination(index)}<bdi title=${url}>${readable(withoutUtm(url))}</bdi></td>
+      <td class="page">${editor?.destination(index)}<bdi title=${url}>${breakable(readable(withoutUtm(url)))}</bdi></td>
       <td class="split">${editor ? shareInput(index, part / 100, editor) : number(part / 100)} %</td>
       <td class="result">${results ? html`${t.statistics.clicks(clicks)} <span class="soft">(${share(clicks, total)})</span>` : nothing}</td>
       <td class="keep">${editor?.keepButton(index)}</td>

@@ -1,5 +1,6 @@
 // Display names of devices, browsers, languages, countries, sites and rules.
 
+import { html } from '../lib/lit-html.js';
 import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
 import { firstVariant } from './variants.js';
@@ -40,6 +41,9 @@ export function nameOf(type, value) {
 /** Returns the host of a URL without "www.", or an empty string if it has none. */
 export const hostOf = (/** @type {string} */ url) =>
   URL.canParse(url) ? new URL(url).hostname.replace(/^www\./, '') : '';
+
+/** Renders a URL that wraps between its parts. */
+export const breakable = (/** @type {string} */ url) => url.split(/(?=[/?&])/).map((part) => html`${part}<wbr>`);
 
 /** Returns A to Z, and then AA, BB and so on. */
 export const letterOf = (/** @type {number} */ index) => String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26);

@@ -27,6 +27,9 @@ export class RulesDraft {
   /** @type {Row[]} */
   rows = [];
 
+  /** Receives all complete rules after each edit. @type {((rules: Rule[]) => void) | undefined} */
+  onChange;
+
   /** The link being edited, and the rules last received from the form (as JSON). */
   #link = '';
   #given = '';
@@ -43,12 +46,17 @@ export class RulesDraft {
     this.rows = rowsOf(rules);
   }
 
+  #update(/** @type {Row[]} */ rows) {
+    this.rows = rows;
+    this.onChange?.(this.completeRules);
+  }
+
   get variants() {
     return this.rows.filter(({ isVariant }) => isVariant);
   }
 
   set variants(rows) {
-    this.rows = [...this.plainRows, ...rows];
+    this.#update([...this.plainRows, ...rows]);
   }
 
   get plainRows() {
@@ -112,7 +120,7 @@ export class RulesDraft {
   }
 
   insert(/** @type {Row} */ row, /** @type {number} */ place) {
-    this.rows = [...this.plainRows.toSpliced(place, 0, row), ...this.variants];
+    this.#update([...this.plainRows.toSpliced(place, 0, row), ...this.variants]);
   }
 
   /** Adds a variant, and splits the visitors evenly. @returns {Row} */
@@ -140,7 +148,7 @@ export class RulesDraft {
   }
 
   remove(/** @type {Row} */ { id }) {
-    this.rows = this.rows.filter((each) => each.id !== id);
+    this.#update(this.rows.filter((each) => each.id !== id));
   }
 
   /**
@@ -150,18 +158,16 @@ export class RulesDraft {
    * @param {(rule: Rule) => Partial<Rule>} change
    */
   edit({ id }, change) {
-    this.rows = this.rows.map((each) => {
-      if (each.id !== id) {
-        return each;
-      }
-      const rule = { ...each.rule, ...change(each.rule) };
-      return { ...each, rule, complete: each.isVariant || isWhole(rule) ? rule : each.complete };
-    });
+    const edited = (/** @type {Row} */ row) => {
+      const rule = { ...row.rule, ...change(row.rule) };
+      return { ...row, rule, complete: row.isVariant || isWhole(rule) ? rule : row.complete };
+    };
+    this.#update(this.rows.map((row) => (row.id === id ? edited(row) : row)));
   }
 
   move(/** @type {Row} */ { id }, /** @type {number} */ by) {
     const { rows } = this;
     const place = rows.findIndex((each) => each.id === id);
-    this.rows = rows.toSpliced(place, 1).toSpliced(place + by, 0, ...rows.slice(place, place + 1));
+    this.#update(rows.toSpliced(place, 1).toSpliced(place + by, 0, ...rows.slice(place, place + 1)));
   }
 }

@@ -24,7 +24,6 @@ import { firstVariant, isAbTest } from './variants.js';
  * @typedef {import('./rules-draft.js').RulesDraft} RulesDraft
  * @typedef {import('./ab-test.js').Results | null} Results
  * @typedef {(how: (rule: Rule) => Partial<Rule>) => void} Change
- * @typedef {() => void} Notify notifies the form of a change
  */
 
 /** The server's limits on rules per link and conditions per rule. */
@@ -56,7 +55,7 @@ export function rulesText(/** @type {Rule[]} */ rules, /** @type {string} */ fal
  */
 export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = unsavedWarning, keep, results }) {
   const { plainRows: rows, variants } = draft;
-  const notify = () => changed(draft.completeRules);
+  draft.onChange = changed;
   const keepButton = (/** @type {Row | undefined} */ row) =>
     keep && (!row || (isAbTest(row.rule) && !isUnfinished(row)))
       ? html`<button type="button" class="quiet" @click=${() => keep(row?.rule.longUrl ?? null)}>${t.rules.keep}</button>`
@@ -71,33 +70,26 @@ export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = un
   const editor = {
     destination(index) {
       const row = variants[index - 1];
-      return row && [targetInput(row, draft, notify, variantName(index)), notes(row)];
+      return row && [targetInput(row, draft, variantName(index)), notes(row)];
     },
-    setShare(index, share) {
-      draft.setShare(index, share);
-      notify();
-    },
-    remove: (index) => removeVariant(index, draft, notify),
+    setShare: (index, share) => draft.setShare(index, share),
+    remove: (index) => removeVariant(index, draft),
     keepButton: (index) => keepButton(variants[index - 1]),
   };
   const addRule = () => focusOn(`#${idOf(draft.add(), 'condition-0')}`);
-  const addVariant = () => {
-    addAbTest(draft);
-    notify();
-  };
   const tested = variants.map(({ rule }) => rule);
   return html`<div class="rules">
     <ol aria-label=${t.rules.title}>
       ${repeat(
         rows,
         ({ id }) => id,
-        (row, place) => html`<li>${ruleField(row, place, draft, notify, [notes(row), keepButton(row)])}</li>`,
+        (row, place) => html`<li>${ruleField(row, place, draft, [notes(row), keepButton(row)])}</li>`,
       )}
     </ol>
     ${tested.length > 0 ? abTestTable(tested, fallback, rows.length > 0, results, editor) : otherwise(rows.length > 0, fallback)}
     <div class="add-rules">
       <button type="button" class="quiet" id="${draft.id}-add" ?disabled=${isFull(draft)} @click=${addRule}>${icon('add')} ${t.rules.add}</button>
-      <button type="button" class="quiet" ?disabled=${isFull(draft)} @click=${addVariant}
+      <button type="button" class="quiet" ?disabled=${isFull(draft)} @click=${() => focusTarget(draft.addVariant())}
         >${icon('shuffle')} ${tested.length > 0 ? t.rules.addVariant : t.rules.addAbTest}</button>
     </div>
   </div>`;
@@ -107,9 +99,6 @@ const unsavedWarning = (/** @type {Row} */ { complete, isVariant }) =>
   isVariant ? '' : complete ? t.rules.unfinishedChange : t.rules.unfinished;
 
 const isFull = (/** @type {RulesDraft} */ { rows }) => rows.length >= MAX_RULES;
-
-/** Starts an A/B test, or adds a variant to it. */
-export const addAbTest = (/** @type {RulesDraft} */ draft) => focusTarget(draft.addVariant());
 
 export const focusTarget = (/** @type {Row} */ row) => focusOn(`#${idOf(row, 'target')}`);
 
@@ -136,17 +125,13 @@ const idOf = (/** @type {Row} */ { id }, /** @type {string} */ part) => `rule-${
  * @param {Row} row
  * @param {number} place
  * @param {RulesDraft} draft
- * @param {Notify} notify
  * @param {unknown} notes
  */
-function ruleField(row, place, draft, notify, notes) {
+function ruleField(row, place, draft, notes) {
   const { rule } = row;
   const number = place + 1;
   /** @type {Change} */
-  const change = (how) => {
-    draft.edit(row, how);
-    notify();
-  };
+  const change = (how) => draft.edit(row, how);
   const addCondition = () => {
     const unused = types.find((type) => !rule.conditions.some((each) => each.type === type)) ?? 'device';
     change(({ conditions }) => ({ conditions: [...conditions, EMPTY[unused]] }));
@@ -155,8 +140,8 @@ function ruleField(row, place, draft, notify, notes) {
   return html`<div class="rule" role="group" aria-labelledby=${idOf(row, 'title')}>
     <div class="rule-head">
       <span id=${idOf(row, 'title')}>${t.rules.rule(number)}</span>
-      ${moveButton('up', row, place, draft, notify)} ${moveButton('down', row, place, draft, notify)}
-      <button type="button" class="bare" aria-label=${t.rules.remove(number)} @click=${() => removeRule(row, draft, notify)}
+      ${moveButton('up', row, place, draft)} ${moveButton('down', row, place, draft)}
+      <button type="button" class="bare" aria-label=${t.rules.remove(number)} @click=${() => removeRule(row, draft)}
         >${icon('bin')}</button>
     </div>
     ${rule.conditions.map((condition, index) => conditionLine(row, condition, index, change))}
@@ -166,7 +151,7 @@ function ruleField(row, place, draft, notify, notes) {
       @click=${addCondition}>${icon('add')} ${t.rules.addCondition}</button>
     <div class="line">
       <label class="lead-in" for=${idOf(row, 'target')}>${t.rules.redirectTo}</label>
-      <div class="phrase">${targetInput(row, draft, notify)}
+      <div class="phrase">${targetInput(row, draft)}
       <span class="hint" id=${idOf(row, 'missing')}
         >${isTarget(rule.longUrl) ? nothing : html`<strong>${t.rules.missing.target}</strong>`}</span></div>
     </div>
@@ -207,14 +192,12 @@ function conditionLine(row, condition, index, change) {
  * @param {Row} row
  * @param {number} place
  * @param {RulesDraft} draft
- * @param {Notify} notify
  */
-function moveButton(way, row, place, draft, notify) {
+function moveButton(way, row, place, draft) {
   const target = way === 'up' ? place - 1 : place + 1;
   const isEnd = target === 0 || target === draft.plainRows.length - 1;
   const press = () => {
     draft.move(row, target - place);
-    notify();
     // This button becomes disabled when the rule reaches the top or bottom of the list, so the focus then moves to the
     // button for the opposite direction.
     focusOn(`#${idOf(row, isEnd ? (way === 'up' ? 'down' : 'up') : way)}`);
@@ -223,41 +206,30 @@ function moveButton(way, row, place, draft, notify) {
     ?disabled=${target < 0 || target >= draft.plainRows.length} @click=${press}>${icon(way)}</button>`;
 }
 
-/** @param {Row} row @param {RulesDraft} draft @param {Notify} notify */
-function removeRule(row, draft, notify) {
+/** @param {Row} row @param {RulesDraft} draft */
+function removeRule(row, draft) {
   const place = draft.rows.indexOf(row);
   draft.remove(row);
-  notify();
   focusOn(`#${draft.id}-add`);
   toast(t.rules.removed, {
     undo: () => {
       draft.insert(row, place);
-      notify();
       focusOn(`#${idOf(row, 'up')}`);
     },
   });
 }
 
-/** @param {number} index @param {RulesDraft} draft @param {Notify} notify */
-function removeVariant(index, draft, notify) {
+/** @param {number} index @param {RulesDraft} draft */
+function removeVariant(index, draft) {
   const { variants } = draft;
   draft.removeVariant(index);
-  notify();
   focusOn(`#${draft.id}-add + button`);
-  toast(t.rules.removedVariant, {
-    undo: () => {
-      draft.variants = variants;
-      notify();
-    },
-  });
+  toast(t.rules.removedVariant, { undo: () => (draft.variants = variants) });
 }
 
-/** @param {Row} row @param {RulesDraft} draft @param {Notify} notify @param {string} [label] */
-function targetInput(row, draft, notify, label) {
-  const type = (/** @type {Event} */ event) => {
-    draft.edit(row, () => ({ longUrl: textOf(event) }));
-    notify();
-  };
+/** @param {Row} row @param {RulesDraft} draft @param {string} [label] */
+function targetInput(row, draft, label) {
+  const type = (/** @type {Event} */ event) => draft.edit(row, () => ({ longUrl: textOf(event) }));
   return html`<input class="url" id=${idOf(row, 'target')} inputmode="url" autocomplete="off" spellcheck="false" maxlength="8192"
     placeholder="https://example.com/app" .value=${live(row.rule.longUrl)} aria-label=${label ?? nothing}
     aria-describedby=${label ? nothing : idOf(row, 'missing')} @input=${type}>`;

@@ -24,7 +24,6 @@ import { rulesEditor, rulesText } from '../fields/rules.js';
 import { socialPreview } from '../fields/social-preview.js';
 import { isAbTest } from '../fields/variants.js';
 import { focusOn } from '../ui/focus.js';
-import { toast } from '../ui/toasts.js';
 import { readableHost } from '../urls/international.js';
 
 /**
@@ -116,8 +115,6 @@ function keepVariant(/** @type {Draft} */ draft, /** @type {string | null} */ ur
     draft.keepVariant(url);
   }
   rulesDraft.rows.filter(({ rule }) => isAbTest(rule)).forEach((row) => rulesDraft.remove(row));
-  draft.set('rules', rulesDraft.completeRules);
-  toast(t.rules.kept);
   focusOn('.save-bar [type=submit]');
 }
 

@@ -33,6 +33,15 @@ const INVALID = /[\s"#%:<>?@[\\\]^`{|}]|(^|\/)\.{0,2}(\/|$)|\+$/;
 let shown = null;
 let timer = 0;
 
+/** The keys of the other codes in the order in which they first appeared, so that saving moves no row. @type {string[]} */
+let order = [];
+
+/** Returns whether visitors must sign in after saving. A link that leaves a private domain becomes private by default. */
+const willBePrivate = (/** @type {Draft} */ draft) =>
+  isPrivateDomain(draft.value('newDomain')) || (draft.changes.private ?? wasPrivate(draft.link));
+
+const wasPrivate = (/** @type {Link} */ link) => link.private || isPrivateDomain(link.domain);
+
 /** Returns what is known about a link's codes, which starts over whenever the link was loaded again. */
 function dataOf(/** @type {Link} */ link) {
   if (shown?.link !== link) {
@@ -143,10 +152,11 @@ function otherRow(/** @type {Draft} */ draft, /** @type {Link} */ code, /** @typ
     setPrimary(draft, code.domain, code.shortCode);
     focusOn(`#${idOf('shortCode')}`);
   };
+  const isPrivate = state === 'active' && (willBePrivate(draft) || isPrivateDomain(code.domain));
   const isDeleted = state === 'binned' || state === 'released';
   return html`<li class="other-code ${state}"><bdi>${labelOf(key)}</bdi>
-    <span class="badge ${isDeleted ? 'bad' : state === 'active' ? 'good' : 'warning'}"
-      ?hidden=${state === 'active' && draft.link.state !== 'active'}>${t.link.states[state]}</span>
+    <span class="badge ${isDeleted ? 'bad' : state === 'active' && !isPrivate ? 'good' : 'warning'}"
+      ?hidden=${state === 'active' && draft.link.state !== 'active'}>${isPrivate ? t.links.private : t.link.states[state]}</span>
     ${menu({ id: `code-menu-${index}`, label: t.links.actionsFor(labelOf(key)), classes: 'bare icon-only' }, () => [
       !isDeleted && { label: t.common.copy, icon: 'copy', run: () => copyShortUrl(code) },
       !isDeleted && { label: t.link.codes.makePrimary, icon: 'up', run: makePrimary },
@@ -163,18 +173,21 @@ function otherRow(/** @type {Draft} */ draft, /** @type {Link} */ code, /** @typ
 export function shortLinks(/** @type {Draft} */ draft) {
   const { codes } = dataOf(draft.link);
   const others = [draft.link, ...(codes.value ?? [])].filter((code) => keyOf(code) !== draft.primaryKey);
+  order = [...new Set([...order, ...others.map(keyOf)])];
+  others.sort((one, other) => order.indexOf(keyOf(one)) - order.indexOf(keyOf(other)));
   const added = draft.value('newCodes');
   const add = () => {
     focusOn(`#${idOf(`code-${draft.value('newCodes').length}`)}`);
     draft.set('newCodes', [...draft.value('newCodes'), '']);
   };
-  const staysPrivate = isPrivateDomain(draft.saved('newDomain')) && !isPrivateDomain(draft.value('newDomain'));
+  const changesAccess = isPrivateDomain(draft.link.domain) !== isPrivateDomain(draft.value('newDomain'));
   return html`<fieldset class="short-links" id=${idOf('codeStates')}><legend>${t.link.codes.title}</legend>
     <ul>
       ${primaryRow(draft, others.length + added.length > 0)} ${others.map((code, index) => otherRow(draft, code, index))}
       ${added.map((code, index) => newRow(draft, code, index))}
     </ul>
-    ${codes.show(() => nothing)} ${staysPrivate ? html`<p class="note">${t.link.code.staysPrivate}</p>` : nothing}
+    ${codes.show(() => nothing)}
+    <div role="status">${changesAccess && willBePrivate(draft) ? html`<p class="notice warning">${icon('private')} ${t.links.privateHint}</p>` : nothing}</div>
     <button type="button" class="bare" id=${idOf('newCodes')} @click=${add}>${icon('add')} ${t.link.codes.add}</button>
   </fieldset>`;
 }

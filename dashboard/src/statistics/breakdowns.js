@@ -10,7 +10,7 @@ import { hasValue, isWide, selectedTabs, sourceDetails, tabsOf, withTab } from '
 import { worldMap } from './map.js';
 import { textKey } from './names.js';
 import { rankedRows, showRanking } from './ranking.js';
-import { restRow, row } from './rows.js';
+import { restRows, row } from './rows.js';
 
 /**
  * @typedef {import('./query.js').Dimension} Dimension
@@ -26,8 +26,8 @@ import { restRow, row } from './rows.js';
  * @property {boolean} isPublic whether this is a shared page, whose readers cannot use the dashboard
  */
 
-/** The number of rows on a card. */
-const ROWS = 7;
+/** The number of rows on a card. All channels fit, so that "Other" does not appear beside "Other sources". */
+const cardRows = (/** @type {Dimension} */ dimension) => (dimension === 'channelGroup' ? 9 : 7);
 
 /** The number of rows on paper, where the reader cannot select "Show all". */
 const printedRows = (/** @type {Dimension} */ dimension) => (dimension === 'link' ? 50 : 25);
@@ -114,18 +114,18 @@ function list(context, dimension) {
   }
   const rows = rankedRows(context, dimension);
   const shown = rows.slice(0, printedRows(dimension));
-  const restAfter = (/** @type {number} */ count) =>
-    rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
-  const all = rows.some((each) => 'total' in each) ? 0 : statistics.clicks;
-  // A click counts for each tag of its link, so the sum of the other tags is not a number of clicks.
-  const others = (/** @type {number} */ clicks, /** @type {string} */ medium) =>
-    clicks > 0 && dimension !== 'tag' ? restRow(clicks, all, medium) : nothing;
+  const most = Math.max(1, ...rows.map(({ isRemainder, clicks }) => (isRemainder ? 0 : clicks)));
+  const total = rows.some((each) => 'total' in each) ? 0 : statistics.clicks;
+  const restAfter = (/** @type {number} */ count, /** @type {string} */ medium) => {
+    const rest = rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
+    return restRows(dimension, rest).map((each) => row(context, { ...each, total }, most, medium));
+  };
   return html`<ul>
       ${repeat(
         shown,
         ({ key }) => key,
-        (each, index) => row(context, each, rows[0]?.clicks ?? 1, index < ROWS ? '' : 'print-only'),
+        (each, index) => row(context, each, most, index < cardRows(dimension) ? '' : 'print-only'),
       )}
-      ${others(restAfter(ROWS), 'screen-only')} ${others(restAfter(shown.length), 'print-only')}
+      ${restAfter(cardRows(dimension), 'screen-only')} ${restAfter(shown.length, 'print-only')}
     </ul>`;
 }

@@ -134,7 +134,7 @@ class LineChart extends HTMLElement {
     const label = (/** @type {number} */ index) => (index in (parts[0]?.values ?? []) ? chart.label(index) : '');
     return {
       ...this.#size(),
-      padding: [8, 20, 0, 0],
+      padding: [8, 36, 0, 0],
       legend: { show: false },
       cursor: {
         ...cursor,

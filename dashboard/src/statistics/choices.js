@@ -4,19 +4,21 @@ import { get } from '../api/client.js';
 import { allDomains, domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { may } from '../api/session.js';
-import { FIRST_DAY } from './period.js';
+import { daysAgo, FIRST_DAY } from './period.js';
 
 /** @type {Remote<Api.Tag[]>} */
 export const allTags = new Remote(async () => (await get('tags', { limit: 1000 })).tags);
 
 /**
- * The campaigns with the most clicks ever.
+ * The campaigns with the most clicks in the last 7 days, and then those with the most clicks ever.
  * @type {Remote<string[]>}
  */
 export const allCampaigns = new Remote(async () => {
-  /** @type {Api.Statistics} */
-  const { by } = await get('stats', { from: FIRST_DAY, interval: 'year', by: 'utmCampaign', top: 1000 });
-  return (by.utmCampaign?.values ?? []).map(({ value }) => value).filter(Boolean);
+  const since = (/** @type {string} */ from) => get('stats', { from, interval: 'year', by: 'utmCampaign', top: 1000 });
+  const lists = await Promise.all([daysAgo(6), FIRST_DAY].map(since));
+  return [...new Set(lists.flatMap(({ by }) => by.utmCampaign?.values ?? []).map(({ value }) => value))].filter(
+    Boolean,
+  );
 });
 
 /** @type {Remote<boolean>} */

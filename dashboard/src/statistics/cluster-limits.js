@@ -2,7 +2,7 @@
 // and lead to a selection that it can filter.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { allDomains, domainName } from '../api/domains.js';
+import { allDomains } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { link } from '../route.js';
 import { empty } from '../ui/states.js';
@@ -11,6 +11,7 @@ import { clearFiltersButton } from './filters.js';
 import { keepFilters } from './following.js';
 import { clickLimit } from './limits.js';
 import { campaignOf, filtersOf } from './query.js';
+import { hostName } from './subject.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -24,7 +25,7 @@ function nextSteps({ orphans, domain, tag }, query) {
   return orphans
     ? (allDomains.value ?? []).map(
         ({ name }) =>
-          html`<a class="button quiet" href=${link('statistics', { ...Object.fromEntries(query), domain: name })}>${domainName(name)}</a>`,
+          html`<a class="button quiet" href=${link('statistics', { ...Object.fromEntries(query), domain: name })}>${hostName(name)}</a>`,
       )
     : html`<a class="button quiet" href=${link('links', { domain, tag, order: 'clicks' })}
         @click=${() => keepFilters(query)}>${t.statistics.cluster.chooseLink}</a>`;

@@ -146,11 +146,8 @@ function chart() {
 
 function cells(/** @type {Entry} */ { report, colour }) {
   const { statistics, failure } = report;
-  if (failure instanceof Problem && failure.status === 501) {
-    return html`<td colspan="4" class="soft">${t.statistics.cluster.oneLink}</td>`;
-  }
-  if (failure instanceof Problem && failure.status === 404) {
-    return html`<td colspan="4" class="soft">${words.missing}</td>`;
+  if (failure instanceof Problem && [404, 501].includes(failure.status)) {
+    return html`<td colspan="4" class="soft">${failure.status === 404 ? words.missing : t.statistics.cluster.oneLink}</td>`;
   }
   if (failure) {
     return html`<td colspan="4">${/** @type {Error} */ (failure).message}
@@ -222,12 +219,10 @@ export const comparison = {
       change({ utmCampaign: null }, { replace: true }); // The filter would hide every other campaign.
       return;
     }
-    if (!isShown) {
-      isShown = true;
-      if (references.length < 2) {
-        focusOn('#picker');
-      }
+    if (!isShown && references.length < 2) {
+      focusOn('#picker');
     }
+    isShown = true;
     query = new URLSearchParams(parameters);
     select(references);
     whenDatesAreKnown(query, references.map(parametersOf), load);

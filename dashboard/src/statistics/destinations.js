@@ -13,6 +13,7 @@ import { readUtm, UTM_NAMES, withoutUtm, writeUtm } from '../urls/utm.js';
  * @property {number} [index] the index of a rule, or of a variant, which is 0 for A
  * @property {string} page the URL with only the UTM parameters that identify a variant, or the ID of an unknown rule
  * @property {boolean} isInTest
+ * @property {boolean} [isKept] whether this variant of an ended test is now the link's destination
  */
 
 const VARIANT_NAMES = ['term', 'content'];
@@ -39,11 +40,26 @@ function successorOf(/** @type {Source} */ link, /** @type {Api.Destinations['ru
   return match ? link.rules.indexOf(match) : -1;
 }
 
+/** @param {Source} link @param {string} url @param {0 | 1} index 0 for A, as no other letter is stored @returns {Destination} */
+function pastVariant(link, url, index) {
+  const page = variantPage(link, url);
+  const alike = [link.destinations.defaults, link.destinations.rules].flatMap((list, at) =>
+    list
+      .filter((each) => each.variant && isSameVariant(each.longUrl ?? '', link.longUrl))
+      .map(({ longUrl }) => ({
+        isExact: longUrl === link.longUrl,
+        isThis: at === index && variantPage(link, longUrl ?? '') === page,
+      })),
+  );
+  const isKept = alike.some(({ isThis, isExact }) => isThis && (isExact || alike.every((each) => each.isThis)));
+  return { kind: 'pastVariant', index, page, isInTest: true, isKept: isKept && !link.rules.some(isAbTest) };
+}
+
 /** @param {Source} link @param {string} url @param {boolean} isInTest @returns {Destination} */
 function ofDefault(link, url, isInTest) {
   if (isInTest) {
-    const isA = isSameVariant(url, link.longUrl) || !link.rules.some(isAbTest);
-    return { kind: isA ? 'variant' : 'pastVariant', index: 0, page: pageWith(url), isInTest };
+    const isA = isSameVariant(url, link.longUrl) && link.rules.some(isAbTest);
+    return isA ? { kind: 'variant', index: 0, page: pageWith(url), isInTest } : pastVariant(link, url, 0);
   }
   const page = withoutUtm(url);
   const kind = page === withoutUtm(link.longUrl) ? 'defaultTarget' : 'earlierDefault';
@@ -67,13 +83,9 @@ export function destinationOf(/** @type {Source} */ link, /** @type {string} */ 
       ? { kind: 'rule', index, page, isInTest: isAbTest(rule) }
       : { kind: 'variant', index: index - first + 1, page: pageWith(rule.longUrl), isInTest: true };
   }
-  if (!old?.variant) {
-    return { kind: old ? 'earlierRule' : 'unknown', page, isInTest: false };
-  }
-  // The order of a past test's variants is not stored, so only a single one is known to have been B.
-  const own = variantPage(link, old.longUrl);
-  const isAlone = destinations.rules.every((each) => !each.variant || variantPage(link, each.longUrl) === own);
-  return { kind: isAlone && !rules.some(isAbTest) ? 'variant' : 'pastVariant', index: 1, page: own, isInTest: true };
+  return old?.variant
+    ? pastVariant(link, old.longUrl, 1)
+    : { kind: old ? 'earlierRule' : 'unknown', page, isInTest: false };
 }
 
 /** @param {Source} link @param {{value: string, clicks: number}[]} values the clicks by rule ID */

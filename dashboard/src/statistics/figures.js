@@ -6,7 +6,7 @@ import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
 import { exactRangeName } from './period.js';
-import { METRICS } from './query.js';
+import { comparedTotals, METRICS } from './query.js';
 
 /**
  * @typedef {Api.Statistics} Statistics
@@ -26,15 +26,14 @@ export const totalText = (totals, metric) =>
 const MAX_PERCENT = 999;
 
 /**
- * Renders the change from the previous period, unless the earlier value is 0. The badge reveals the compared counts,
- * which cover equal elapsed times and can therefore differ from the total.
+ * Renders the change from the previous period, unless the earlier value is 0. The badge reveals the compared counts.
  *
  * @param {Statistics} statistics
  * @param {Metric} metric
  * @param {string} [id] unique on the page
  */
 export function trend(statistics, metric, id = `trend-${metric}`) {
-  const { current, previous } = statistics.trend ?? { current: statistics, previous: statistics.previous };
+  const { current, previous } = comparedTotals(statistics);
   const [now, then] = [totalOf(current, metric), totalOf(previous, metric)];
   if (then === 0) {
     return nothing;

@@ -1,13 +1,13 @@
 // The active filters, as chips that remove them.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { domainName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
 import { namesOf, textKey } from './names.js';
 import { filtersOf } from './query.js';
+import { hostName } from './subject.js';
 import { keepFocus } from './toolbar.js';
 
 /** @returns {Record<string, null>} the URL changes that remove all filters */
@@ -46,7 +46,7 @@ export function filterChips(query, { code, tag, domain, orphans } = {}, rules = 
   const chips = [
     // A tag on its own is shown by the field that selects the links.
     tag && (code || domain || orphans) && chip('tag', t.statistics.of.tag, tag, tagLabel(tag)),
-    orphans && domain && chip('domain', t.statistics.domain, domainName(domain)),
+    orphans && domain && chip('domain', t.statistics.domain, hostName(domain)),
     ...filters.map(([dimension, value]) =>
       chip(dimension, t.statistics.of[textKey(dimension)], namesOf(dimension, value, rules)),
     ),

@@ -40,8 +40,9 @@ export function nameOf(dimension, value, rules = null) {
       return rules ? destinationName(destinationOf(rules, value)).name : value;
     case 'source':
       return value === QR_SOURCE ? t.statistics.qrCode : value;
-    case 'channel':
     case 'channelGroup':
+      return t.statistics.organic[value] ?? nameOf('channel', value);
+    case 'channel':
       return t.statistics.channels[value] ?? value;
     case 'path':
       return `/${value}`;
@@ -57,17 +58,12 @@ export function nameOf(dimension, value, rules = null) {
 
 /** Returns a destination's title, such as "Variant B", its URL, and a name with both. */
 export function destinationName(/** @type {import('./destinations.js').Destination} */ { kind, index = 0, page }) {
-  const title = {
-    variant: variantName(index),
-    rule: t.rules.rule(index + 1),
-    defaultTarget: t.statistics.defaultTarget,
-    outsideTest: t.statistics.outsideTest,
-    earlierDefault: t.statistics.earlierDefault,
-    earlierRule: t.statistics.earlierRule,
-    pastVariant: t.statistics.pastVariant,
-    unknown: t.statistics.formerRule(page),
-  }[kind];
-  const url = kind === 'unknown' ? '' : readable(page);
+  if (kind === 'unknown') {
+    return { title: t.statistics.formerRule(page), url: '', name: t.statistics.formerRule(page) };
+  }
+  const title =
+    kind === 'variant' ? variantName(index) : kind === 'rule' ? t.rules.rule(index + 1) : t.statistics[kind];
+  const url = readable(page);
   return { title, url, name: url ? t.common.labelled(title, url) : title };
 }
 

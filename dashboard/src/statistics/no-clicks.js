@@ -12,7 +12,7 @@ import { t } from '../texts.js';
 import { apply, clearFiltersButton } from './filters.js';
 import { ALL_TIME, relativePeriod } from './period.js';
 import { filtersOf } from './query.js';
-import { choosePeriod, keepFocus } from './toolbar.js';
+import { showAllTime } from './toolbar.js';
 import { readableUrl } from '../urls/international.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
@@ -32,7 +32,7 @@ const examplesOf = lazyRemote(async (/** @type {Choice} */ { code, domain, tag }
  */
 export function noClicks(choice, query, bots, isFirst) {
   const action = (/** @type {string} */ text, /** @type {() => void} */ run) =>
-    html`<button type="button" class="quiet" @click=${run}>${text}</button>`;
+    html`<button type="button" class="quiet" @click=${() => run()}>${text}</button>`;
   if (filtersOf(query).length > 0) {
     return empty(t.statistics.noneWithFilters, clearFiltersButton(query), 'filter');
   }
@@ -46,10 +46,6 @@ export function noClicks(choice, query, bots, isFirst) {
       'clicks',
     );
   }
-  const showAllTime = () => {
-    keepFocus();
-    choosePeriod(ALL_TIME);
-  };
   const widen = relativePeriod(query) === ALL_TIME ? nothing : action(t.statistics.showAllTime, showAllTime);
   return isFirst ? firstClick(choice) : empty(t.statistics.noneInPeriod, widen, 'calendar');
 }

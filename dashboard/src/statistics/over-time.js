@@ -6,7 +6,7 @@ import { number } from '../ui/format.js';
 import { t } from '../texts.js';
 import './chart.js';
 import { names, rangeName, shortNames } from './period.js';
-import { pointsOf } from './query.js';
+import { isRunning, pointsOf } from './query.js';
 
 /**
  * @typedef {Api.Statistics} Statistics
@@ -15,7 +15,7 @@ import { pointsOf } from './query.js';
 
 /** Returns the index of the period that is in progress, or Infinity if all periods have ended. */
 const unfinishedIndex = (/** @type {Statistics} */ statistics) =>
-  new Date(statistics.to).getTime() > Date.now() ? pointsOf(statistics).length - 1 : Infinity;
+  isRunning(statistics) ? pointsOf(statistics).length - 1 : Infinity;
 
 /**
  * Returns the line of a metric, which ends at the present.

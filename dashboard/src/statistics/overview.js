@@ -5,8 +5,8 @@ import { number } from '../ui/format.js';
 import { t } from '../texts.js';
 import { figures, visitorNotes } from './figures.js';
 import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './over-time.js';
-import { names, rangeName } from './period.js';
-import { METRICS, metricOf, pointsOf } from './query.js';
+import { exactRangeName, names, rangeName } from './period.js';
+import { comparedTotals, METRICS, metricOf, pointsOf } from './query.js';
 
 /**
  * @typedef {Api.Statistics} Statistics
@@ -19,18 +19,10 @@ const PREVIOUS = '--chart-previous';
 
 /** @param {Statistics} statistics @param {Metric} metric */
 function summary(statistics, metric) {
-  const peak = pointsOf(statistics).reduce((best, point) => (point[metric] > best[metric] ? point : best), {
-    from: '',
-    clicks: 0,
-    visitors: 0,
-  });
+  const [peak] = pointsOf(statistics).sort((one, other) => other[metric] - one[metric]);
+  const best = peak?.[metric] ? names[statistics.interval](peak.from) : '';
   const time = rangeName(statistics.from, statistics.to);
-  return t.statistics.chart(
-    t.statistics.metrics[metric],
-    time,
-    peak.from && names[statistics.interval](peak.from),
-    number(peak[metric]),
-  );
+  return t.statistics.chart(t.statistics.metrics[metric], time, best, number(peak?.[metric] ?? 0));
 }
 
 /** @param {Statistics} statistics @param {Point[]} before @param {Metric} metric */
@@ -65,12 +57,14 @@ function chart(statistics, before, metric) {
  */
 export function overview(statistics, before, query, intervalField, allTime = nothing) {
   const metric = metricOf(query);
-  const { from, to, previous, periods } = statistics;
+  const { from, to, periods } = statistics;
+  const compared = comparedTotals(statistics).previous;
+  const previous = compared.clicks > 0 ? compared : statistics.previous;
   return html`<div class="card overview">
     ${figures(statistics, metric, allTime)} ${chart(statistics, before, metric)}
     <div class="chart-foot">
       <p class="legend"><span>${swatch(CURRENT)}${rangeName(from, to)}</span>
-        ${before.length > 0 ? html`<span>${swatch(PREVIOUS)}${rangeName(previous.from, previous.to)}</span>` : nothing}</p>
+        ${before.length > 0 ? html`<span>${swatch(PREVIOUS)}${exactRangeName(previous.from, previous.to)}</span>` : nothing}</p>
       ${intervalField}
     </div>
     <div class="chart-notes">

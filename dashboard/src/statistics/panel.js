@@ -26,7 +26,7 @@ import { countOf, follow, unfollow } from './live.js';
 import { noClicks } from './no-clicks.js';
 import { overview } from './overview.js';
 import { ALL_TIME, FIRST_DAY, hasPeriod } from './period.js';
-import { campaignOf, canListClicks, filtersOf, intervalOf, selection } from './query.js';
+import { campaignOf, canListClicks, filtersOf, intervalOf, isRunning, selection } from './query.js';
 import { Report } from './report.js';
 import { shareButton } from './share-dialog.js';
 import { subjectOf, subjectText } from './subject.js';
@@ -108,7 +108,7 @@ function stop() {
 function listen(/** @type {import('./live.js').Total | null} */ now) {
   const isNew = now && total && now.total !== total.total;
   total = now;
-  if (isNew && report.statistics && new Date(report.statistics.to).getTime() > Date.now()) {
+  if (isNew && report.statistics && isRunning(report.statistics)) {
     refreshSoon();
   }
   redraw();
@@ -150,7 +150,7 @@ function load() {
 
 /** Switches to "All time" if the panel has opened on the default period, and all clicks are older. */
 async function widenIfEmpty() {
-  const [shown, shownCampaign] = [report, campaign()];
+  const shown = report;
   if (shown.statistics?.clicks !== 0 || hasPeriod(query) || filtersOf(filterQuery()).length > 0 || choice.orphans) {
     widening = 'no';
     return;
@@ -162,7 +162,7 @@ async function widenIfEmpty() {
     ({ clicks }) => clicks > 0,
     () => false,
   );
-  if (shown === report && shownCampaign === campaign()) {
+  if (shown === report) {
     widening = hasOlder ? 'yes' : 'no';
     if (hasOlder && !hasPeriod(query)) {
       report = new Report();
@@ -250,8 +250,6 @@ export const statisticsPanel = {
     }
     if (!isShown || JSON.stringify(scope) !== JSON.stringify(choice)) {
       start(scope);
-    } else if (subjectOf(scope, parameters).utmCampaign !== campaign()) {
-      widening = 'unknown';
     }
     query = new URLSearchParams(parameters);
     load();

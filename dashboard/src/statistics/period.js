@@ -55,7 +55,7 @@ function daysBefore(/** @type {Date} */ date, /** @type {number} */ days) {
   return dateOf(new Date(date.getFullYear(), date.getMonth(), date.getDate() - days));
 }
 
-const daysAgo = (/** @type {number} */ days) => daysBefore(now(), days);
+export const daysAgo = (/** @type {number} */ days) => daysBefore(now(), days);
 const month = () => now().getMonth();
 
 export const today = () => daysAgo(0);
@@ -131,16 +131,13 @@ export function periodParameters(/** @type {string} */ period) {
   return to ? { from, to } : { period };
 }
 
-/** Names the period of a share, as in "Last 90 days". */
-function periodName(/** @type {string} */ period) {
+/** Names the period of a share, as in "Last 90 days (moving)". */
+export function sharedPeriodName(/** @type {string} */ period) {
   const query = new URLSearchParams(periodParameters(period));
   const relative = relativePeriod(query);
-  return relative === ALL_TIME ? t.statistics.allTime : relative ? t.statistics.periods[relative] : datesOf(query);
+  const { allTime, periods, sharing } = t.statistics;
+  return relative === ALL_TIME ? allTime : relative ? sharing.moving(periods[relative]) : datesOf(query);
 }
-
-/** Names the period of a share, and says if it moves. */
-export const sharedPeriodName = (/** @type {string} */ period) =>
-  period.includes('/') || period === ALL_TIME ? periodName(period) : t.statistics.sharing.moving(periodName(period));
 
 /** Formats the dates of the URL's period. */
 export function datesOf(/** @type {URLSearchParams} */ query) {

@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { unaccented } from '../ui/accents.js';
 import { live } from '../lib/directives/live.js';
 import { get } from '../api/client.js';
-import { allDomains, DEFAULT_DOMAIN, defaultHost } from '../api/domains.js';
+import { allDomains } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
@@ -23,8 +23,7 @@ const PAUSE_MILLIS = 150;
 /** Returns the subjects that have all words of a text, with an exact match first. "black friday" finds black_friday. */
 function matching(/** @type {Subject[]} */ subjects, /** @type {string} */ text) {
   const wanted = unaccented(text.trim());
-  const nameOf = (/** @type {Subject} */ subject) =>
-    unaccented(subjectName(subject) + (subject.domain === DEFAULT_DOMAIN ? ` ${defaultHost()}` : ''));
+  const nameOf = (/** @type {Subject} */ subject) => unaccented(subjectName(subject));
   return subjects
     .filter((subject) => wanted.split(/\s+/).every((word) => nameOf(subject).includes(word)))
     .sort((one, other) => Number(nameOf(other) === wanted) - Number(nameOf(one) === wanted));

@@ -54,13 +54,6 @@ const MAIL_SOURCES = [
   ...['Telekom Mail', 'Orange Mail', 'Mail.ru', 'Yandex Mail', 'Samsung Email', 'Thunderbird', 'Mailchimp'],
 ];
 
-/** The icons of sources. The empty source stands for direct visits. @type {Map<string, IconName>} */
-const SOURCES = new Map([
-  ['', 'links'],
-  [QR_SOURCE, 'qr'],
-  ...MAIL_SOURCES.map((name) => /** @type {const} */ ([name, 'mail'])),
-]);
-
 const symbol = (/** @type {IconName} */ name) => html`<span class="symbol">${icon(name)}</span>`;
 
 /**
@@ -73,7 +66,7 @@ export function pictureOf(dimension, value) {
   switch (dimension) {
     case 'source':
     case 'referrer': {
-      const picture = SOURCES.get(value);
+      const picture = !value ? 'links' : value === QR_SOURCE ? 'qr' : MAIL_SOURCES.includes(value) && 'mail';
       return picture ? symbol(picture) : lettered();
     }
     case 'channelGroup':

@@ -11,7 +11,7 @@ import { toast, toastError } from '../ui/toasts.js';
 import { saveTable } from './downloads.js';
 import { RAW_SOURCES, SOURCES, withTab } from './groups.js';
 import { textKey } from './names.js';
-import { control, destinationRows, rowsOf } from './rows.js';
+import { control, destinationRows, restRows, rowsOf } from './rows.js';
 import { rankingSearch } from './ranking-search.js';
 
 /**
@@ -33,9 +33,9 @@ export function rankedRows(context, dimension) {
     dimension === 'rule'
       ? destinationRows(context, values)
       : values.flatMap((each) => rowsOf(context, dimension, each));
-  return rows.sort(
-    (one, other) => Number(!!one.isRemainder) - Number(!!other.isRemainder) || other.clicks - one.clicks,
-  );
+  const placeOf = (/** @type {Row} */ { place, isRemainder }) =>
+    place ?? Number.MAX_SAFE_INTEGER - Number(!isRemainder);
+  return rows.sort((one, other) => placeOf(one) - placeOf(other) || other.clicks - one.clicks);
 }
 
 /**
@@ -48,11 +48,9 @@ function latest(context, dimension) {
   const statistics = context.report.statistics ?? context.statistics;
   const others = statistics.by[dimension]?.others ?? 0;
   const ranked = rankedRows({ ...context, statistics }, dimension);
-  /** @type {Row[]} A click counts for each tag of its link, so the sum of the other tags is not a number of clicks. */
-  const rest = others > 0 && dimension !== 'tag' ? [{ key: '', name: t.statistics.others, clicks: others }] : [];
   return {
     statistics,
-    rows: [...ranked, ...rest],
+    rows: ranked.concat(restRows(dimension, others)),
     limitNote: others > 0 ? t.statistics.topOnly(number(ranked.length)) : '',
   };
 }

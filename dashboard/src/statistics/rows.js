@@ -7,6 +7,7 @@ import { tagLabel } from '../ui/labels.js';
 import { change, link } from '../route.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
+import { breakable } from '../fields/names.js';
 import { following } from './following.js';
 import { attempt, scopeLimit, explain } from '../ui/limits.js';
 import { filterLimit, titleOf } from './limits.js';
@@ -29,6 +30,7 @@ import { readableHost } from '../urls/international.js';
  * @property {boolean} [isRemainder] whether the row counts the clicks without a value, which do not compete with the
  *   others
  * @property {number} [total] what the percentage refers to, if not to all clicks. With 0, the row has no percentage.
+ * @property {number} [place] a fixed position, before the rows that are ranked by clicks
  * @property {unknown} [label] shown instead of the name
  * @property {unknown} [picture]
  * @property {string} [href]
@@ -99,13 +101,15 @@ export function destinationRows(/** @type {Context} */ context, /** @type {Value
   const total = all.reduce((sum, { isInTest, clicks }) => sum + (isInTest ? clicks : 0), 0);
   const outside = total > 0 && { total: 0, isRemainder: true };
   const rows = all.map((destination) => {
-    const { key, clicks, ids, isInTest } = destination;
+    const { key, clicks, ids, kind, index = 0, isInTest, isKept } = destination;
     const { title, url, name } = destinationName(destination);
-    const label = html`<span class="destination-label"><span>${title}</span> <bdi>${url}</bdi></span>`;
+    const label = html`<span class="destination-label"><span>${title}</span> <bdi>${breakable(url)}</bdi>
+      ${isKept ? html`<span class="badge good">${t.statistics.currentTarget}</span>` : nothing}</span>`;
     // The API can only select the clicks of all default destinations together.
     const canFilter = all.every((other) => other === destination || other.ids[0] !== ids[0]);
     const filter = { rule: ids.join(',') };
-    return { key, name, label, clicks, ...(canFilter && { filter }), ...(isInTest ? { total } : outside) };
+    const inTest = { total, ...(kind === 'variant' && { place: index }) };
+    return { key, name, label, clicks, ...(canFilter && { filter }), ...(isInTest ? inTest : outside) };
   });
   const older = values.filter(({ value }) => !value).flatMap((value) => rowsOf(context, 'rule', value));
   return [...older.map((each) => ({ ...each, ...outside })), ...rows];
@@ -138,19 +142,17 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
   return { name, ...(domain && { label: shortLink(domain, code) }), action };
 }
 
-const counts = (/** @type {number} */ clicks, /** @type {number} */ all) =>
-  html`<span class="count">${number(clicks)}</span> <span class="percent">${all > 0 ? share(clicks, all) : nothing}</span>`;
-
 /**
  * @param {Context} context
  * @param {Row} entry
- * @param {number} most the clicks of the first row, whose bar has the full width
+ * @param {number} most the clicks of the largest row, whose bar has the full width
  * @param {string} medium the class that limits the row to the screen or to paper, if any
  */
 export function row(context, entry, most, medium) {
-  const { name, clicks, isRemainder, label, picture, action } = entry;
+  const { name, clicks, isRemainder, label, picture, action, total = context.statistics.clicks } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
-    >${label ?? html`<bdi>${name}</bdi>`}</span></span> ${counts(clicks, entry.total ?? context.statistics.clicks)}`;
+    >${label ?? html`<bdi>${name}</bdi>`}</span></span>
+    <span class="count">${number(clicks)}</span> <span class="percent">${total > 0 ? share(clicks, total) : nothing}</span>`;
   return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }
 
@@ -178,6 +180,6 @@ export function control({ query }, { href, filter, limit = '' }, content) {
     @click=${() => attempt(limit, toggle)}>${content}</button>`;
 }
 
-/** Renders the sum of the rows that are not listed. */
-export const restRow = (/** @type {number} */ clicks, /** @type {number} */ all, /** @type {string} */ medium) =>
-  html`<li class="remainder ${medium}"><span class="value"><span class="meter">${t.statistics.others}</span> ${counts(clicks, all)}</span></li>`;
+/** Returns a row for the clicks that are not listed. Tags have none, because a click counts for each tag of its link. */
+export const restRows = (/** @type {Dimension} */ dimension, /** @type {number} */ clicks) =>
+  clicks > 0 && dimension !== 'tag' ? [{ key: '', name: t.statistics.others, clicks, isRemainder: true }] : [];

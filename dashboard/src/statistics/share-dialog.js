@@ -1,16 +1,16 @@
 // The dialog that creates, copies and revokes the read-only URLs for the statistics of a link, tag, campaign or domain.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { live } from '../lib/directives/live.js';
 import { callJson, get, path } from '../api/client.js';
 import { copy } from '../ui/copy.js';
 import { confirm, openDialog } from '../ui/dialogs.js';
-import { allDomains, DEFAULT_DOMAIN, defaultHost, domainName } from '../api/domains.js';
+import { allDomains } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { day } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { redraw } from '../ui/redraw.js';
 import { Remote } from '../api/remote.js';
-import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { hasNoLinks } from './choices.js';
@@ -20,6 +20,7 @@ import { groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limi
 import { ALL_TIME, fixedPeriod, isCalendarPeriod, relativePeriod, sharedPeriodName } from './period.js';
 import { createPicker } from './picker.js';
 import { campaignOf, filtersOf } from './query.js';
+import { hostName, referenceOf, subjectText } from './subject.js';
 
 /**
  * @typedef {import('./query.js').Choice} Choice
@@ -37,7 +38,7 @@ const words = t.statistics.sharing;
  * @param {URLSearchParams} query provides the period and the campaign
  */
 export function shareButton(choice, shown, query) {
-  const subject = coverageOf(choice, query);
+  const subject = referenceOf(choice, query);
   if (choice.code ? !shown : !subject && hasNoLinks()) {
     return nothing;
   }
@@ -46,23 +47,6 @@ export function shareButton(choice, shown, query) {
   const open = () => (subject ? openShareDialog(subject, query) : askForSubject(query));
   return html`<button type="button" class="quiet" title=${titleOf(limit)} @click=${() => attempt(limit, open)}
     >${icon('share')}<span class="optional">${words.button}</span></button>`;
-}
-
-/**
- * Returns what a share of the current view covers, if that is clear.
- *
- * @param {Choice} choice
- *
- * @param {URLSearchParams} query
- * @returns {Reference | null}
- */
-function coverageOf(choice, query) {
-  const { code, domain = null, tag } = choice;
-  const utmCampaign = campaignOf(query);
-  if (code) {
-    return choice;
-  }
-  return tag ? { tag, domain } : utmCampaign ? { utmCampaign, domain } : domain ? { domain } : null;
 }
 
 /** Offers the links, and the tags, campaigns and domains that the user may share. */
@@ -85,21 +69,17 @@ async function askForSubject(/** @type {URLSearchParams} */ query) {
   }
 }
 
-/** Says what a share covers. */
-function describe(/** @type {Reference} */ { code, domain, tag, utmCampaign }, /** @type {string[]} */ domains) {
-  if (code) {
-    return words.ofLink(shortLinkText(domain, code));
-  }
-  const hosts = domains.map((name) => (name === DEFAULT_DOMAIN ? defaultHost() : domainName(name)));
-  return tag ? words.ofTag(tag) : utmCampaign ? words.ofCampaign(utmCampaign) : words.ofDomain(hosts.join(', '));
-}
-
 /** Offers the URL's period as fixed dates and as a moving period, and "All time". The first is the default. */
-function periodChoice(/** @type {URLSearchParams} */ query) {
+function periodChoice(/** @type {URLSearchParams} */ query, /** @type {boolean} */ prefersAllTime) {
   const fixed = fixedPeriod(query);
   const moving = relativePeriod(query) ?? fixed;
-  const periods = new Set([isCalendarPeriod(moving) ? fixed : moving, fixed, moving, ALL_TIME]);
-  return html`<div class="field"><label for="share-period">${words.opensOn}</label>
+  const periods = new Set([
+    prefersAllTime ? ALL_TIME : isCalendarPeriod(moving) ? fixed : moving,
+    fixed,
+    moving,
+    ALL_TIME,
+  ]);
+  return html`<div class="field"><label for="share-period">${words.defaultPeriod}</label>
     <select id="share-period" name="period"
       >${[...periods].map((period) => html`<option value=${period}>${sharedPeriodName(period)}</option>`)}</select></div>`;
 }
@@ -107,24 +87,21 @@ function periodChoice(/** @type {URLSearchParams} */ query) {
 /**
  * Offers the domains that a share can be restricted to, if there are several.
  *
- * @param {Set<string>} chosen is updated by the checkboxes
+ * @param {string[]} chosen empty for all domains
+ * @param {(names: string[]) => void} choose
  * @param {string | null | undefined} required the domain whose links are shared
  */
-function domainChoice(chosen, required) {
+function domainChoice(chosen, choose, required) {
   const names = (allDomains.value ?? []).filter((domain) => !domain.private).map(({ name }) => name);
-  function toggle(/** @type {string} */ name) {
-    if (!chosen.delete(name)) {
-      chosen.add(name);
-    }
-    redraw();
-  }
+  const all = html`<label><input type="checkbox" .checked=${live(chosen.length === 0)}
+    @change=${() => choose(chosen.length > 0 ? [] : names.slice(0, 1))}> ${t.links.allDomains}</label>`;
   const box = (/** @type {string} */ name) =>
-    html`<label><input type="checkbox" ?checked=${chosen.has(name)} ?disabled=${name === required}
-      @change=${() => toggle(name)}> ${domainName(name)}</label>`;
+    html`<label><input type="checkbox" .checked=${live(chosen.includes(name))} ?disabled=${name === required}
+      @change=${() => choose(chosen.includes(name) ? chosen.filter((each) => each !== name) : [...chosen, name])}> ${hostName(name)}</label>`;
   return names.length < 2
     ? nothing
-    : html`<fieldset class="field share-choice"><legend>${required ? t.statistics.domains : words.restrict}</legend>
-      <div class="share-domains">${names.map(box)}</div></fieldset>`;
+    : html`<fieldset class="field share-choice" @change=${redraw}><legend>${words.includeFrom}</legend>
+      <div class="share-domains">${required ? nothing : all}${names.map(box)}</div></fieldset>`;
 }
 
 /** @param {Reference} subject @param {URLSearchParams} query */
@@ -132,7 +109,7 @@ function openShareDialog(subject, query) {
   const { code, domain, tag, utmCampaign } = subject;
   const isOfDomain = !code && !tag && !utmCampaign;
   const ownDomains = !code && domain ? [domain] : [];
-  let domains = new Set(ownDomains);
+  let domains = ownDomains;
   const dropsFilters =
     query.has('bots') ||
     (!code && !domain && query.has('domain')) ||
@@ -148,7 +125,7 @@ function openShareDialog(subject, query) {
 
   /** Switches between the form and the existing URLs. */
   function showForm(/** @type {boolean} */ isShown, focus = '#share-name, .shares button') {
-    [isCreating, domains, status, error] = [isShown, new Set(ownDomains), '', ''];
+    [isCreating, domains, status, error] = [isShown, ownDomains, '', ''];
     focusOn(focus);
   }
 
@@ -179,7 +156,7 @@ function openShareDialog(subject, query) {
     const fields = new FormData(/** @type {HTMLFormElement} */ (event.target));
     const body = {
       ...(code ? { shortCode: code, domain } : { tag, utmCampaign }),
-      ...(domains.size > 0 && { domains: [...domains] }),
+      ...(domains.length > 0 && { domains }),
       name: fields.get('name'),
       period: fields.get('period'),
       password: fields.get('password') || null,
@@ -210,7 +187,7 @@ function openShareDialog(subject, query) {
     <input readonly aria-label=${words.url} .value=${share.url}
       @focus=${(/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select()}>
     <button type="button" id="copy-share-${share.id}" @click=${() => copyUrl(share)}>${icon('copy')} ${t.common.copy}</button>
-    <span class="hint">${share.domains && !share.domain && !code ? `${share.domains.map(domainName).join(', ')} · ` : nothing}${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? `${words.hasPassword} · ` : nothing}${words.createdOn(day(share.createdAt))}
+    <span class="hint">${share.domains && !share.domain && !code ? `${share.domains.map(hostName).join(', ')} · ` : nothing}${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? words.hasPassword : words.noPassword} · ${words.createdOn(day(share.createdAt))}
       ${share.active ? nothing : html`<span class="badge warning">${t.settings.shares.inactive}</span>`}</span>
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
@@ -219,9 +196,9 @@ function openShareDialog(subject, query) {
     ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
     <div class="field"><label for="share-name">${words.name}</label>
       <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
-    ${code ? nothing : domainChoice(domains, isOfDomain ? domain : null)} ${periodChoice(query)}
+    ${code ? nothing : domainChoice(domains, (names) => (domains = names), isOfDomain ? domain : null)} ${periodChoice(query, !!utmCampaign && !campaignOf(query))}
     <div class="field"><label for="share-password">${words.password}</label>
-      <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password"></div>
+      <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password" placeholder=${words.noPassword}></div>
   </form>`;
 
   function content(/** @type {Share[]} */ all) {
@@ -242,7 +219,7 @@ function openShareDialog(subject, query) {
   void openDialog(
     words.title,
     () => html`<div class="share-dialog">
-    <p>${describe(subject, [...domains])}</p>
+    <p><bdi>${subjectText(subject)}</bdi></p>
     <details><summary>${words.details}</summary>
       <p class="hint">${words.reveals} ${code ? words.revealsLink : words.revealsGroup} ${words.anyPeriod} ${words.hides}</p></details>
     ${shares.show(content)}

@@ -1,7 +1,7 @@
 // The subject of a report: a link, a tag, a campaign, a domain, the unmatched visits or all links.
 
 import { html } from '../lib/lit-html.js';
-import { domainName } from '../api/domains.js';
+import { DEFAULT_DOMAIN, defaultHost, domainName } from '../api/domains.js';
 import { tagLabel } from '../ui/labels.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
@@ -25,9 +25,18 @@ export function subjectOf({ code, domain, tag, orphans }, query) {
   return domain ? { domain } : tag ? { tag } : utmCampaign ? { utmCampaign } : {};
 }
 
+/** Returns what Share and Compare start from. A tag or a campaign keeps the selected domain. @returns {Subject | null} */
+export function referenceOf(/** @type {import('./query.js').Choice} */ choice, /** @type {URLSearchParams} */ query) {
+  const { domain = null, ...rest } = choice;
+  const subject = { ...subjectOf({ ...rest, orphans: false }, query), domain };
+  return Object.values(subject).some(Boolean) ? subject : null;
+}
+
+export const hostName = (/** @type {string} */ name) => (name === DEFAULT_DOMAIN ? defaultHost() : domainName(name));
+
 export function subjectName(/** @type {Subject} */ { code, domain, tag, utmCampaign, orphans }) {
   const all = orphans ? t.statistics.orphansTitle : t.statistics.everything;
-  return code ? shortLinkText(domain, code) : (tag ?? utmCampaign ?? (domain ? domainName(domain) : all));
+  return code ? shortLinkText(domain, code) : (tag ?? utmCampaign ?? (domain ? hostName(domain) : all));
 }
 
 /** Returns "Tag", "Campaign" or "Domain", or an empty string for any other subject. */

@@ -51,13 +51,18 @@ const compactSelect = (label, picture, options, choose) => html`<span class="com
     >${options}</select></span>`;
 
 /** Selects a preset, ALL_TIME or RANGE. The URL names a relative period, so that a bookmark stays current. */
-export function choosePeriod(/** @type {string} */ period) {
+function choosePeriod(/** @type {string} */ period, otherChanges = {}) {
   isEnteringRange = period === RANGE;
   rangeError = '';
   if (!isEnteringRange) {
-    change({ period, from: null, to: null, interval: null });
+    change({ ...otherChanges, period, from: null, to: null, interval: null });
   }
   redraw();
+}
+
+export function showAllTime(otherChanges = {}) {
+  keepFocus();
+  choosePeriod(ALL_TIME, otherChanges);
 }
 
 /** Applies a custom range, unless a date is missing or the dates are in the wrong order. */

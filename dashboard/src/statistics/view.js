@@ -2,22 +2,22 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { icon } from '../ui/icons.js';
-import { change, link } from '../route.js';
+import { link } from '../route.js';
 import { may } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { hasNoLinks, isDistinct, loadChoices } from './choices.js';
 import { comparisonUrl, parametersOf } from './compared.js';
 import { comparison } from './comparison.js';
-import { withoutFilters } from './filters.js';
+import { apply, withoutFilters } from './filters.js';
 import { following } from './following.js';
 import { attempt } from '../ui/limits.js';
 import { orphansLimit } from './limits.js';
 import { statisticsPanel } from './panel.js';
 import { createPicker } from './picker.js';
-import { campaignOf, canListClicks } from './query.js';
-import { subjectOf, subjectText } from './subject.js';
-import { keepFocus } from './toolbar.js';
+import { canListClicks } from './query.js';
+import { referenceOf, subjectOf, subjectText } from './subject.js';
+import { showAllTime } from './toolbar.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -40,8 +40,8 @@ function choose(/** @type {import('./subject.js').Subject} */ subject) {
   const selected = subject.orphans ? { orphans: 'true' } : parametersOf(subject);
   const kept = canListClicks(choiceOf(new URLSearchParams(selected))) ? following(query) : {};
   const noSubject = { code: null, domain: null, tag: null, utmCampaign: null, orphans: null };
-  keepFocus();
-  change({ ...withoutFilters(query), ...kept, ...noSubject, ...selected });
+  const show = subject.utmCampaign ? showAllTime : apply;
+  show({ ...withoutFilters(query), ...kept, ...noSubject, ...selected });
 }
 
 const picker = createPicker({
@@ -58,7 +58,7 @@ function scopeField() {
 }
 
 function actions() {
-  const { code, domain, tag } = choice;
+  const { code, domain } = choice;
   const button = (
     /** @type {string} */ href,
     /** @type {import('../ui/icons.js').IconName} */ picture,
@@ -70,8 +70,7 @@ function actions() {
   if (code) {
     return button(link('link', { code, domain, tab: 'edit' }), 'edit', t.statistics.editLink);
   }
-  const utmCampaign = campaignOf(query);
-  const first = tag ? [{ tag }] : utmCampaign ? [{ utmCampaign }] : domain ? [{ domain }] : [];
+  const first = [referenceOf(choice, query)].filter((each) => each !== null);
   return hasNoLinks() ? nothing : button(comparisonUrl(first, query), 'compare', t.statistics.compare.button);
 }
 

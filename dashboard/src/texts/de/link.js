@@ -136,7 +136,6 @@ export const link = {
     code: {
       taken: 'Dieser Kurzcode ist bereits vergeben. Wählen Sie einen anderen.',
       inTrash: 'Dieser Kurzcode gehört zu einem Link im Papierkorb.',
-      staysPrivate: 'Der Link verlässt eine private Domain und wird deshalb als privat markiert.',
       available: 'Dieser Kurzcode ist verfügbar.',
       invalid:
         'Ein Kurzcode darf weder Leerzeichen noch " # % : < > ? @ [ \\ ] ^ ` { | } enthalten und nicht auf + enden.',
@@ -217,7 +216,6 @@ export const link = {
     removedVariant: 'Variante entfernt.',
     clicksSince: (time) => `Klicks seit ${time}`,
     keep: 'Diese Variante behalten',
-    kept: 'Diese Variante ist jetzt das Ziel. Der Test endet, wenn Sie speichern.',
     shareOfRest: 'Der Prozentsatz gilt für die Besucher, auf die keine frühere Regel zutrifft.',
     addCondition: 'Bedingung hinzufügen',
     and: 'und',

@@ -130,7 +130,6 @@ export const link = {
     code: {
       taken: 'This short code is already in use. Choose another one.',
       inTrash: 'This short code belongs to a link in the trash.',
-      staysPrivate: 'The link is leaving a private domain, so it will be marked as private.',
       available: 'This short code is available.',
       invalid: 'A short code cannot contain spaces or any of " # % : < > ? @ [ \\ ] ^ ` { | }, and cannot end with +.',
     },
@@ -211,7 +210,6 @@ export const link = {
     removedVariant: 'Variant removed.',
     clicksSince: (/** @type {string} */ time) => `Clicks since ${time}`,
     keep: 'Keep this variant',
-    kept: 'This variant is now the destination. The test ends when you save.',
     shareOfRest: 'The percentage applies to the visitors that no earlier rule matches.',
     addCondition: 'Add condition',
     and: 'and',

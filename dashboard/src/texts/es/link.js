@@ -128,7 +128,6 @@ export const link = {
     code: {
       taken: 'Este código corto ya está en uso. Elige otro.',
       inTrash: 'Este código corto pertenece a un enlace de la papelera.',
-      staysPrivate: 'El enlace sale de un dominio privado, por lo que se marcará como privado.',
       available: 'Este código corto está disponible.',
       invalid:
         'Un código corto no puede contener espacios ni los caracteres " # % : < > ? @ [ \\ ] ^ ` { | }, ni terminar en +.',
@@ -210,7 +209,6 @@ export const link = {
     removedVariant: 'Variante eliminada.',
     clicksSince: (time) => `Clics desde el ${time}`,
     keep: 'Conservar esta variante',
-    kept: 'Esta variante es ahora el destino. La prueba termina al guardar.',
     shareOfRest: 'El porcentaje se aplica a los visitantes que no coinciden con ninguna regla anterior.',
     addCondition: 'Añadir condición',
     and: 'y',

@@ -134,7 +134,6 @@ export const link = {
     code: {
       taken: 'Ce code court est déjà utilisé. Choisissez-en un autre.',
       inTrash: 'Ce code court appartient à un lien de la corbeille.',
-      staysPrivate: 'Le lien quitte un domaine privé et sera donc marqué comme privé.',
       available: 'Ce code court est disponible.',
       invalid:
         'Un code court ne peut contenir ni espace ni aucun des caractères " # % : < > ? @ [ \\ ] ^ ` { | }, et ne peut pas se terminer par +.',
@@ -219,7 +218,6 @@ export const link = {
     removedVariant: 'Variante supprimée.',
     clicksSince: (time) => `Clics depuis le ${time}`,
     keep: 'Garder cette variante',
-    kept: 'Cette variante est désormais la destination. Le test prend fin à l’enregistrement.',
     shareOfRest: 'Le pourcentage s’applique aux visiteurs qui ne correspondent à aucune règle précédente.',
     addCondition: 'Ajouter une condition',
     and: 'et',

@@ -12,7 +12,6 @@ export const statistics = {
     orphansHint:
       'Ces visites n’ont abouti à aucun lien : le code court était inconnu ou absent, ou le lien était désactivé ou expiré.',
     domain: 'Domaine',
-    domains: 'Domaines',
     editLink: 'Modifier le lien',
     period: 'Période',
     periods: {
@@ -109,11 +108,13 @@ export const statistics = {
       direct: 'Accès direct',
       other: 'Autres sources',
     },
+    organic: { search: 'Recherche naturelle', social: 'Réseaux sociaux organiques' },
     qrCode: 'Code QR',
     defaultTarget: 'Destination par défaut',
     outsideTest: 'Hors test A/B',
     earlierRule: 'Ancienne règle',
     pastVariant: 'Ancienne variante',
+    currentTarget: 'Destination actuelle',
     earlierDefault: 'Ancienne destination par défaut',
     formerRule: (id) => `Règle modifiée ou supprimée (${id})`,
     byPosition: (name) => `Clics plus anciens : ${name}`,
@@ -242,20 +243,13 @@ export const statistics = {
       button: 'Partager',
       title: 'Partager les statistiques',
       find: 'Lien, tag, campagne ou domaine',
-      ofLink: (name) =>
-        `Toute personne disposant de l’URL peut voir les statistiques de « ${name} » sans se connecter.`,
-      ofTag: (tag) =>
-        `Toute personne disposant de l’URL peut voir les statistiques de tous les liens portant le tag « ${tag} » sans se connecter.`,
-      ofCampaign: (name) =>
-        `Toute personne disposant de l’URL peut voir les statistiques de la campagne « ${name} » sans se connecter.`,
-      ofDomain: (name) =>
-        `Toute personne disposant de l’URL peut voir les statistiques de tous les liens de ${name} sans se connecter.`,
-      restrict: 'Limiter à des domaines (facultatif)',
-      opensOn: 'Période affichée à l’ouverture',
+      includeFrom: 'Inclure les liens de',
+      defaultPeriod: 'Période par défaut',
       moving: (name) => `${name} (période glissante)`,
       anyPeriod: 'Les lecteurs peuvent choisir une autre période.',
       password: 'Mot de passe (facultatif)',
       hasPassword: 'Protégé par mot de passe',
+      noPassword: 'Visible par quiconque a l’URL',
       details: 'Ce que voient les lecteurs',
       reveals:
         'Les lecteurs voient les clics et les visiteurs, avec les totaux par source, campagne, pays, appareil et langue.',

@@ -125,7 +125,6 @@ export const link = {
     code: {
       taken: '此短码已被使用，请换一个。',
       inTrash: '此短码属于回收站中的链接。',
-      staysPrivate: '链接将移出私有域名，因此会被标记为私有。',
       available: '此短码可用。',
       invalid: '短码不能包含空格或 " # % : < > ? @ [ \\ ] ^ ` { | } 中的任何字符，也不能以 + 结尾。',
     },
@@ -197,7 +196,6 @@ export const link = {
     removedVariant: '已移除版本。',
     clicksSince: (time) => `自 ${time} 以来的点击次数`,
     keep: '采用此版本',
-    kept: '此版本现已成为目标网址。保存后测试即结束。',
     shareOfRest: '该百分比适用于未匹配前面任何规则的访客。',
     addCondition: '添加条件',
     and: '并且',
