@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually } from './support/browser.js';
 
 /** @typedef {import('./support/browser.js').Page} Page */
 
@@ -21,7 +21,10 @@ browserTest(
   'while -host is local, the checklist and a new domain lead to -host without a warning',
   async ({ page, server }) => {
     await add(page, 'shop.example');
-    await page.getByText('-host https://shop.example').waitFor();
+    await page.getByRole('heading', { name: 'Set up shop.example' }).waitFor();
+    assert.doesNotMatch(await page.getByRole('dialog').innerText(), /-host|public/);
+    await press(page, 'Set up default domain');
+    await page.getByText('-host https://go.example.com').waitFor();
     assert.equal(await page.locator('.toast').count(), 0);
 
     await page.goto('about:blank');
@@ -65,6 +68,20 @@ browserTest(
     assert.equal(await page.locator('.toast').count(), 1);
   },
 );
+
+browserTest('a private domain gets case-insensitive codes, unless the user has chosen', async ({ page, server }) => {
+  await page.goto('/-/#/settings?part=domains&new=true');
+  const box = page.getByLabel('Case-sensitive');
+  await page.getByLabel('Private domain').check();
+  await eventually(() => box.isChecked(), false);
+  await box.check();
+  await page.getByLabel('Private domain').uncheck();
+  await page.getByLabel('Private domain').check();
+  await page.getByLabel('Domain', { exact: true }).fill('go');
+  await press(page, 'Add domain');
+  await page.getByRole('heading', { name: 'Set up go' }).waitFor();
+  assert.equal((await server.call('GET', 'domains/go')).caseSensitive, true);
+});
 
 browserTest('adding the www. name of a domain with links asks first', async ({ page, server }) => {
   const { name } = await server.call('POST', 'domains', { name: 'zürich.example' });

@@ -157,3 +157,25 @@ test('codes that people choose do not look generated', () => {
   const chosen = ['handbook', 'OrgChart', 'orgChart', 'sale2026', 'q3plan', 'SALE25', 'spring-26', 'b2b', 'menü'];
   assert.deepEqual([...generated, ...chosen].filter(looksGenerated), generated);
 });
+
+browserTest('the move dialog marks private domains, and its button says what happens to privacy', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  for (const { code, label, name } of [
+    { code: 'x7Kq2Zp', label: 'goto.test (private)', name: 'Move and make private' },
+    { code: 'x7Kq2Zp', label: 'shop.example', name: 'Move' },
+    { code: 'goto.test/wiki', label: 'shop.example', name: 'Move and keep private' },
+  ]) {
+    await page.getByLabel(`Select ${code}`).check();
+    await chooseForSelection(page, 'Edit', 'Move');
+    await dialog.getByRole('combobox').selectOption({ label });
+    await dialog.getByRole('button', { name, exact: true }).waitFor();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+  }
+});
+
+browserTest('the variants of an A/B test do not count as rules', async ({ page, server }) => {
+  const rules = ['b', 'c'].map((name) => ({ longUrl: longUrl + name, conditions: [{ type: 'share', value: '50' }] }));
+  await server.add({ shortCode: 'split', longUrl, rules });
+  await page.goto('/-/#/links?search=split');
+  await eventually(() => page.locator('.row-badges .badge').allInnerTexts(), ['A/B test']);
+});

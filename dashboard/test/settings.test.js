@@ -204,7 +204,7 @@ browserTest(
     await page.getByRole('button', { name: 'Add domain' }).click();
     await page.getByLabel('Domain', { exact: true }).fill('https://Go.Example.org/');
     await dialogButton(page, 'Add domain').click();
-    await page.getByRole('heading', { name: 'Point go.example.org to this server' }).waitFor();
+    await page.getByRole('heading', { name: 'Set up go.example.org' }).waitFor();
     await dialogButton(page, 'Done').click();
     await chooseAction(page, 'go.example.org', 'Edit');
     await page.getByLabel('Not found redirect').fill('example.com/search');

@@ -14,12 +14,20 @@ export const DEFAULT_DOMAIN = 'DEFAULT';
 /** @type {Remote<Domain[]>} */
 export const allDomains = new Remote(async () => (await get('domains')).domains);
 
+/** Returns a domain if it has been loaded. An empty name means the default domain. */
+export const findDomain = (/** @type {string | null} */ name) =>
+  allDomains.value?.find((domain) => domain.name === (name || DEFAULT_DOMAIN));
+
 /** Returns the names of all domains except the default one. */
 export const domainNames = () =>
   (allDomains.value ?? []).map(({ name }) => name).filter((name) => name !== DEFAULT_DOMAIN);
 
 /** Returns the host of the default domain's short URLs. The dashboard itself may be open on another host. */
 export const defaultHost = () => readableHost(new URL(currentUser()?.baseUrl ?? location.origin).host);
+
+/** Returns the label under which a domain is offered for links. It marks a private domain. */
+export const domainLabel = (/** @type {string} */ name, host = readableHost(name || defaultHost())) =>
+  findDomain(name)?.private ? t.links.privateDomain(host) : host;
 
 export const domainName = (/** @type {string} */ name) =>
   name === DEFAULT_DOMAIN ? t.common.mainDomain : readableHost(name);

@@ -35,7 +35,7 @@ import { readableUrl } from '../urls/international.js';
  *   'domain' | 'utm'>} Values
  */
 
-const texts = t.links.dialog;
+const texts = t.createDialog;
 
 /** How often a random code that is taken gets replaced, before the user sees the error. */
 const MAX_REPLACEMENTS = 3;

@@ -1,6 +1,6 @@
 // The values in the create dialog, and the API requests that result from them.
 
-import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { DEFAULT_DOMAIN, findDomain } from '../api/domains.js';
 import { fromLocal, toLocal } from '../ui/format.js';
 import { campaignChanges, inheritUtm } from '../urls/campaign.js';
 import { RulesDraft } from '../fields/rules-draft.js';
@@ -77,7 +77,7 @@ export class Draft {
 
   /** The path forwarding that new links in the chosen domain get by default. */
   get defaultExtraPath() {
-    const domain = allDomains.value?.find(({ name }) => name === (this.domain || DEFAULT_DOMAIN));
+    const domain = findDomain(this.domain);
     return domain?.defaultExtraPath ?? 'none';
   }
 

@@ -23,7 +23,7 @@ import { readableHost } from '../urls/international.js';
 
 const MAX_ROWS = 6;
 
-const texts = t.links.dialog;
+const texts = t.createDialog;
 
 export const typeInto = (/** @type {Form} */ form, /** @type {TextName} */ name) => (/** @type {Event} */ event) =>
   form.set(name, /** @type {HTMLInputElement} */ (event.target).value);

@@ -28,7 +28,7 @@ export const randomCode = () =>
 
 /** @returns {Verdict | null} null if the code is well-formed */
 export function syntaxError(/** @type {string} */ code) {
-  const texts = t.links.dialog;
+  const texts = t.createDialog;
   const character = code.match(FORBIDDEN)?.[0].charAt(0);
   if (character) {
     const suggestion = code
@@ -99,7 +99,7 @@ async function lookUp(/** @type {string} */ code, /** @type {string} */ domain, 
   }
   try {
     const { state } = await get(path('links/{shortCode}', code), { domain });
-    return { error: state === 'binned' ? t.links.dialog.codeInTrash : t.links.codeTaken };
+    return { error: state === 'binned' ? t.createDialog.codeInTrash : t.links.codeTaken };
   } catch (error) {
     if (!(error instanceof Problem)) {
       throw error;

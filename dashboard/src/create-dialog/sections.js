@@ -35,7 +35,7 @@ import { readableHost } from '../urls/international.js';
 
 const STORED = 'goto-create-sections';
 
-const texts = t.links.dialog;
+const texts = t.createDialog;
 
 /** @type {Record<Name, Section>} */
 const SECTIONS = {

@@ -1,6 +1,6 @@
 // The domains and authors offered in the filters and in the form for new links.
 
-import { allDomains, defaultHost, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
+import { allDomains, domainLabel, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
 import { allApiKeys } from '../api/api-keys.js';
 import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
@@ -8,7 +8,6 @@ import { checkForUsers } from '../api/ownership.js';
 import { get } from '../api/client.js';
 import { route } from '../route.js';
 import { may, currentUser } from '../api/session.js';
-import { readableHost } from '../urls/international.js';
 
 const CHOSEN_DOMAIN = 'goto-domain';
 
@@ -61,7 +60,7 @@ export async function whenDomainsLoaded() {
  */
 export const domainSelect = (id, label, chosen, choose) => html`<select id=${id} aria-label=${label} title=${label}
   @change=${(/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value)}>
-  ${ownDomains().map((name) => html`<option value=${name} .selected=${live(name === chosen)}>${readableHost(name || defaultHost())}</option>`)}
+  ${ownDomains().map((name) => html`<option value=${name} .selected=${live(name === chosen)}>${domainLabel(name)}</option>`)}
 </select>`;
 
 /** Returns the other users' API keys, for the author filter. Only administrators can see them. */

@@ -106,7 +106,7 @@ export const focusTarget = (/** @type {Row} */ row) => focusOn(`#${idOf(row, 'ta
 export const finalUrlHint = (/** @type {string} */ url, /** @type {string} */ saved) =>
   saved === url
     ? nothing
-    : html`<p class="hint saved-url">${withMarkup(t.links.dialog.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
+    : html`<p class="hint saved-url">${withMarkup(t.createDialog.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
 
 /** @param {boolean} hasRules @param {string} fallback */
 const otherwise = (hasRules, fallback) => html`<div class="otherwise">${icon('destination')}

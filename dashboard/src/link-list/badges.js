@@ -31,6 +31,9 @@ export const takesPath = (/** @type {Partial<Link>} */ { extraPath = 'none', tem
 
 export function badges(/** @type {Link} */ link) {
   const { state, broken, hasPassword, rules, template, validUntil, maxVisits, visitsCounted } = link;
+  // The last rules are the variants of an A/B test if their only condition is a share.
+  const ruleCount =
+    rules.findLastIndex(({ conditions }) => conditions.length > 1 || conditions[0]?.type !== 'share') + 1;
   return [
     state === 'active' ? nothing : html`<span class="badge ${TONES[state] ?? ''}">${t.links.states[state]}</span>`,
     link.archived ? html`<span class="badge">${t.links.archived}</span>` : nothing,
@@ -40,7 +43,8 @@ export function badges(/** @type {Link} */ link) {
     broken ? brokenBadge(broken) : nothing,
     link.private ? setting('private', t.links.private, t.links.privateHint) : nothing,
     hasPassword ? setting('lock', t.links.password) : nothing,
-    rules.length > 0 ? setting('rules', t.links.rules(rules.length)) : nothing,
+    ruleCount > 0 ? setting('rules', t.links.rules(ruleCount)) : nothing,
+    ruleCount < rules.length ? setting('shuffle', t.links.abTest) : nothing,
     takesPath(link) ? setting('path', t.links.takesPath, template ?? t.links.takesPath) : nothing,
     validUntil && state !== 'expired'
       ? setting('clock', t.links.expires(day(validUntil)), t.links.expires(moment(validUntil)))

@@ -83,8 +83,8 @@ function moreMenu(links, own) {
       },
       broken.length > 0 && { label: t.links.dismiss, icon: 'broken', run: () => dismissMarks(broken) },
       isLive && SEPARATOR,
-      { label: t.links.exportCsv, icon: 'download', run: () => download('saveCsv', links) },
-      { label: t.links.exportLines, icon: 'download', run: () => download('saveLines', links) },
+      { label: t.links.exportAs('CSV'), icon: 'download', run: () => download('saveCsv', links) },
+      { label: t.links.exportAs('NDJSON'), icon: 'download', run: () => download('saveLines', links) },
     ];
   });
 }
@@ -127,21 +127,19 @@ const changeButtons = (/** @type {Link[]} */ links) =>
 function editMenu(/** @type {Link[]} */ links) {
   const open = (/** @type {'changeDestination' | 'setExpiry' | 'showMove' | 'showChangeOwner'} */ dialog) => () =>
     withEdits((edits) => edits[dialog](links));
+  const content = html`${icon('edit')}<span>${t.common.edit} ${icon('expand')}</span>`;
   return links.length === 0
     ? nothing
-    : menu(
-        { id: 'edit-menu', label: t.common.edit, content: labelled('edit', t.common.edit), classes: 'quiet' },
-        () => [
-          { label: t.links.changeDestination, icon: 'destination', run: open('changeDestination') },
-          { label: t.links.setExpiry, icon: 'clock', run: open('setExpiry') },
-          ownDomains().length > 1 && {
-            label: t.links.changeDomain,
-            icon: 'globe',
-            run: open('showMove'),
-          },
-          usesOwners() && { label: t.links.changeOwner, icon: 'user', run: open('showChangeOwner') },
-        ],
-      );
+    : menu({ id: 'edit-menu', label: t.common.edit, content, classes: 'quiet' }, () => [
+        { label: t.links.changeDestination, icon: 'destination', run: open('changeDestination') },
+        { label: t.links.setExpiry, icon: 'clock', run: open('setExpiry') },
+        ownDomains().length > 1 && {
+          label: t.links.changeDomain,
+          icon: 'globe',
+          run: open('showMove'),
+        },
+        usesOwners() && { label: t.links.changeOwner, icon: 'user', run: open('showChangeOwner') },
+      ]);
 }
 
 /** Offers to unarchive the links if all of them are archived. */

@@ -1,9 +1,8 @@
 // The dialog that moves the selected links to another domain.
 
-import { DEFAULT_DOMAIN } from '../api/domains.js';
+import { DEFAULT_DOMAIN, findDomain } from '../api/domains.js';
 import { html } from '../lib/lit-html.js';
-import { redraw } from '../ui/redraw.js';
-import { Form } from '../settings/form.js';
+import { checkbox, Form } from '../settings/form.js';
 import { t } from '../texts.js';
 import { sendChanges } from '../api/client.js';
 import { confirmTakeovers, isTakeover } from '../api/takeovers.js';
@@ -32,19 +31,13 @@ async function takeoversOfAll(/** @type {Link[]} */ links, /** @type {object} */
   return found;
 }
 
-/**
- * @param {Link[]} links
- * @param {{newDomain: string, redirectOldCode: boolean}} change
- */
-async function moveToDomain(links, change) {
-  const done = await run(links, async (notify) =>
-    (await confirmTakeovers(await takeoversOfAll(links, change)))
-      ? changeLinks(links, () => change, notify)
-      : { done: [], failed: [] },
-  );
-  if (done.length > 0 || links.length === 0) {
-    toast(t.links.movedToDomain(done.length));
+/** A move never makes a link public, because the server marks a link as private when it leaves a private domain. */
+function actionLabel(/** @type {Link[]} */ links, /** @type {string} */ domain) {
+  const isPrivate = (/** @type {Link} */ link) => link.private || findDomain(link.domain)?.private;
+  if (findDomain(domain)?.private) {
+    return links.every(isPrivate) ? t.links.move : t.links.moveMakesPrivate;
   }
+  return links.some((link) => findDomain(link.domain)?.private) ? t.links.moveKeepsPrivate : t.links.move;
 }
 
 export async function showMove(/** @type {Link[]} */ links) {
@@ -52,24 +45,24 @@ export async function showMove(/** @type {Link[]} */ links) {
   const label = t.fields.newDomain.label;
   const change = await Form.open({
     title: t.links.moveTitle(links.length),
-    action: t.links.move,
+    action: () => actionLabel(links, chosen),
     fields: () => html`<div class="field">
         <label for="move-domain">${label}</label>
-        ${domainSelect('move-domain', label, chosen, (name) => {
-          chosen = name;
-          redraw();
-        })}
-        <p class="hint">${t.links.moveHint}</p>
+        ${domainSelect('move-domain', label, chosen, (name) => (chosen = name))}
       </div>
-      <div class="field">
-        <label class="choice"><input type="checkbox" name="redirectOldCode" checked>${t.links.moveKeepsOld}</label>
-      </div>`,
+      ${checkbox('redirectOldCode', t.links.moveKeepsOld, { isChecked: true })}`,
     send: async (data) => ({ newDomain: chosen || DEFAULT_DOMAIN, redirectOldCode: data.has('redirectOldCode') }),
   });
-  if (change) {
-    await moveToDomain(
-      links.filter(({ domain }) => chosen !== (domain ?? '')),
-      change,
-    );
+  if (!change) {
+    return;
+  }
+  const moving = links.filter(({ domain }) => chosen !== (domain ?? ''));
+  const done = await run(moving, async (notify) =>
+    (await confirmTakeovers(await takeoversOfAll(moving, change)))
+      ? changeLinks(moving, () => change, notify)
+      : { done: [], failed: [] },
+  );
+  if (done.length > 0 || moving.length === 0) {
+    toast(t.links.movedToDomain(done.length));
   }
 }

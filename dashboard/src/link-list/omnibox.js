@@ -3,7 +3,7 @@
 import { BASE_PATH } from '../base-path.js';
 import { change, route } from '../route.js';
 import { Problem } from '../api/client.js';
-import { defaultHost, domainNames } from '../api/domains.js';
+import { defaultHost, domainLabel, domainNames } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { number } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
@@ -14,7 +14,6 @@ import { redraw } from '../ui/redraw.js';
 import { may } from '../api/session.js';
 import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { readableHost } from '../urls/international.js';
 import { insertedText, isList } from '../fields/url-fields.js';
 import { findUrls, hasSeveralUrls, isBareName, isUrl, linesOf } from '../urls/parse.js';
 import { chosenDomain, whenDomainsLoaded } from '../fields/choices.js';
@@ -231,7 +230,7 @@ function help(/** @type {string[]} */ urls) {
   if (urls.length > MAX_BATCH) {
     return html`<p class="error">${t.links.tooManyUrls(MAX_BATCH)}</p>`;
   }
-  const host = html`<strong>${readableHost(chosenDomain() || defaultHost())}</strong>`;
+  const host = html`<strong>${domainLabel(chosenDomain())}</strong>`;
   if (urls.length > 1) {
     return html`<div class="hint">${withMarkup(t.links.enterCreatesAllOn, host)}${lineList(urls)}</div>`;
   }

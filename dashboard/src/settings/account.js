@@ -10,10 +10,10 @@ import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
 import { limitsOf, scopeBadges } from './permissions.js';
 import { loadSessions, refreshSessions, sessions } from './sessions.js';
 
-/** A proxy user's role is only an approximation of their scopes, so it is left out. */
+/** Leaves out an admin's role, which the badge shows, and a proxy user's, which only approximates their scopes. */
 function membership(/** @type {Api.User} */ { role, groups, signIn }) {
   return [
-    signIn !== 'proxy' && t.settings.roles[role],
+    signIn !== 'proxy' && role !== 'admin' && t.settings.roles[role],
     groups.length > 0 && t.settings.account.groups(groups.join(', ')),
   ];
 }

@@ -37,13 +37,14 @@ export const textsOf = (/** @type {FormData} */ data, /** @type {string[]} */ fi
  */
 export function addDomain() {
   const isCaseSensitive = allDomains.value?.[0]?.caseSensitive ?? true;
+  // A browser ignores the checked attribute once the user has changed the checkbox.
   return Form.open({
     title: t.settings.domains.add,
     action: t.settings.domains.add,
     fields: (form) => html`
       ${form.input('name', texts.name, { placeholder: 'go.example.com', isRequired: true, keyboard: 'url' })}
       ${checkbox('private', texts.private, { hint: texts.privateHint })}
-      ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive })}`,
+      ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive && !form.data.has('private') })}`,
     async send(data) {
       const name = hostIn(textOf(data, 'name'));
       const privacy = data.has('private') && { private: true, noReferrer: true, noIndex: true };

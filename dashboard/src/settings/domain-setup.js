@@ -37,7 +37,7 @@ export function hostIn(/** @type {string} */ text) {
  */
 function entry(domain, server) {
   if (isLoopback(server) || !/[.:]/.test(server)) {
-    return { type: 'A', description: texts.publicAddress };
+    return { type: 'A', description: texts.serverAddress };
   }
   if (server.startsWith('[')) {
     return { type: 'AAAA', value: server.slice(1, -1) };
@@ -73,7 +73,7 @@ const lacksCertificate = (/** @type {string} */ domain) =>
   !serverInfo.value?.settings.some(({ name, value }) => name === 'acme' && value) &&
   !serverInfo.value?.certificates.some(({ host, expiresAt }) => host === domain && expiresAt);
 
-/** Shows the steps that a domain still needs, and its URL unless that depends on a restart. */
+/** Shows the steps that an added domain still needs. The server has one -host, so that step has its own dialog. */
 export function showSetup(/** @type {string} */ domain) {
   const { protocol, hostname, port } = baseUrl();
   const isReached = isLoopback(domain) || domain === location.hostname;
@@ -83,13 +83,13 @@ export function showSetup(/** @type {string} */ domain) {
     protocol === 'https:' && !domain.includes('.') ? `http://${name}` : `${protocol}//${name}${port && `:${port}`}`;
   const url = `${origin}${BASE_PATH}/`;
   return openDialog(
-    isReached && !needsHost ? texts.ready(name) : texts.title(name),
+    isReached && !needsHost ? texts.ready(name) : texts.setUp(name),
     (close) => html`${isReached ? nothing : dnsStep(domain)}
       ${!isReached && !needsHost && url.startsWith('https:') && lacksCertificate(domain) ? html`<p>${texts.certificate}</p>` : nothing}
-      ${needsHost ? restartStep(domain) : html`<p class="domain-url">${texts.test} <a href=${url} target="_blank" rel="noopener">${url}</a></p>`}
+      ${needsHost ? nothing : html`<p class="domain-url">${texts.test} <a href=${url} target="_blank" rel="noopener">${url}</a></p>`}
       <div class="actions">
-        ${needsHost ? nothing : html`<a class="button quiet" href=${link('links', { domain, new: true })}>${t.links.create}</a>`}
-        <button type="button" autofocus @click=${() => close(null)}>${texts.done}</button>
+        ${needsHost ? html`<button type="button" @click=${showHostSetup}>${texts.setUpDefault}</button>` : html`<a class="button quiet" href=${link('links', { domain, new: true })}>${t.links.create}</a>`}
+        <button type="button" class=${needsHost ? 'quiet' : ''} autofocus @click=${() => close(null)}>${texts.done}</button>
       </div>`,
   );
 }
@@ -102,7 +102,7 @@ export function showHostSetup() {
     redraw();
   }
   return openDialog(
-    t.links.checklist.steps.domain.action,
+    texts.setUpDefault,
     (close) => html`<div class="field">
         <label for="host">${t.settings.domainForm.name}</label>
         <input id="host" placeholder=${EXAMPLE} inputmode="url" autocapitalize="none" spellcheck="false" @input=${rename}>

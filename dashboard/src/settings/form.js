@@ -54,6 +54,9 @@ export class Form {
   /** @type {Record<string, string>} errors by field name */
   errors = {};
 
+  /** The values after the user's last change, for fields that depend on others. It is empty until then. */
+  data = new FormData();
+
   /** An error that does not belong to a single field. */
   #problem = '';
 
@@ -65,7 +68,7 @@ export class Form {
    * @template T
    * @param {object} how
    * @param {string} how.title
-   * @param {string} how.action the label of the submit button
+   * @param {string | (() => string)} how.action the label of the submit button
    * @param {(form: Form) => unknown} how.fields
    * @param {(data: FormData) => Promise<T>} how.send
    * @returns {Promise<T | null>} the result of send, or null if the form was dismissed
@@ -75,15 +78,21 @@ export class Form {
     return openDialog(
       title,
       (/** @type {(result: T | null) => void} */ close) => html`<form class="settings-form"
+        @change=${(/** @type {Event} */ event) => form.#read(event)}
         @submit=${(/** @type {SubmitEvent} */ event) => form.#submit(event, async (data) => close(await send(data)))}>
         ${fields(form)}
         <p class="error" role="alert">${form.#problem || nothing}</p>
         <div class="actions">
           <button type="button" class="quiet" @click=${() => close(null)}>${t.common.cancel}</button>
-          <button type="submit" ?disabled=${form.#isBusy}>${action}</button>
+          <button type="submit" ?disabled=${form.#isBusy}>${typeof action === 'string' ? action : action()}</button>
         </div>
       </form>`,
     );
+  }
+
+  #read(/** @type {Event} */ event) {
+    this.data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    redraw();
   }
 
   async #submit(/** @type {SubmitEvent} */ event, /** @type {(data: FormData) => Promise<void>} */ send) {

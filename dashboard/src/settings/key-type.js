@@ -17,17 +17,13 @@ export const apisOffHint = () =>
     ? nothing
     : html`<p class="hint">${texts.off} <code>-shlink-api on</code> ${texts.or} <code>-yourls-api on</code></p>`;
 
-/**
- * @param {import('./form.js').Form} form
- * @param {KeyType} type
- * @param {(type: KeyType) => void} choose
- */
-export function keyTypeFields(form, type, choose) {
-  const change = (/** @type {Event} */ event) =>
-    choose(/** @type {KeyType} */ (/** @type {HTMLSelectElement} */ (event.target).value));
+export const keyTypeOf = (/** @type {FormData} */ data) => /** @type {KeyType} */ (data.get('keyType') ?? 'standard');
+
+export function keyTypeFields(/** @type {import('./form.js').Form} */ form) {
+  const type = keyTypeOf(form.data);
   return html`<div class="field">
       <label for="keyType">${texts.label}</label>
-      <select id="keyType" aria-describedby="keyType-hint" @change=${change}>
+      <select id="keyType" name="keyType" aria-describedby="keyType-hint">
         ${Object.entries(texts.types).map(([value, label]) => html`<option value=${value}>${label}</option>`)}
       </select>
       ${form.notes('keyType', type === 'standard' ? '' : texts.compatibleHint)}${apisOffHint()}
@@ -38,7 +34,8 @@ export function keyTypeFields(form, type, choose) {
 }
 
 /** Returns the request fields for a type of key. */
-export function keyTypeValues(/** @type {FormData} */ data, /** @type {KeyType} */ type) {
+export function keyTypeValues(/** @type {FormData} */ data) {
+  const type = keyTypeOf(data);
   return type === 'standard'
     ? {}
     : {

@@ -3,26 +3,20 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson } from '../api/client.js';
 import { allDomains } from '../api/domains.js';
-import { redraw } from '../ui/redraw.js';
 import { isSsoOnly, may } from '../api/session.js';
-import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { confirmationFields, confirmationOf } from './confirmation.js';
 import { domainsField, domainsOf } from './domains-field.js';
 import { checkbox, Form, textOf } from './form.js';
-import { hasCompatibleApi, keyTypeFields, keyTypeValues } from './key-type.js';
+import { hasCompatibleApi, keyTypeFields, keyTypeOf, keyTypeValues } from './key-type.js';
+import { TagsField } from './tags-field.js';
 
 const SCOPES = /** @type {const} */ (['create', 'read', 'write', 'admin']);
 const DEFAULT_SCOPES = ['create', 'read'];
 
 /** Whether the admin scope is selected. An admin key cannot be restricted. */
-let isAdmin = false;
-
-/** @type {import('./key-type.js').KeyType} */
-let keyType = 'standard';
-
-/** The tags that the key is restricted to. An empty list allows all links. @type {string[]} */
-let tags = [];
+const isAdmin = (/** @type {FormData} */ data) =>
+  keyTypeOf(data) === 'standard' && data.getAll('scopes').includes('admin');
 
 /** Returns the end of a day in the user's time zone, so that the key is still valid on its expiration date. */
 function endOf(/** @type {string} */ date) {
@@ -37,50 +31,32 @@ function commonFields(/** @type {FormData} */ data) {
 }
 
 /** @returns {Promise<import('../api/api-keys.js').CreatedApiKey>} */
-function create(/** @type {FormData} */ data) {
+function create(/** @type {FormData} */ data, /** @type {string[]} */ tags) {
   const quota = textOf(data, 'creationsPerHour');
   return callJson('POST', 'secrets', {
     body: {
       ...commonFields(data),
-      ...keyTypeValues(data, keyType),
+      ...keyTypeValues(data),
       domains: domainsOf(data),
-      tags: isAdmin ? [] : tags,
+      tags: isAdmin(data) ? [] : tags,
       creationsPerHour: quota ? Number(quota) : null,
     },
   });
 }
 
-function chooseScope(/** @type {Event} */ event) {
-  const box = /** @type {HTMLInputElement} */ (event.target);
-  if (box.value === 'admin') {
-    isAdmin = box.checked;
-    redraw();
-  }
-}
-
-function chooseType(/** @type {import('./key-type.js').KeyType} */ type) {
-  keyType = type;
-  isAdmin &&= type === 'standard';
-  redraw();
-}
-
 /** A key for Shlink and YOURLS clients cannot have the admin scope. */
-const offeredScopes = () => SCOPES.filter((scope) => may(scope) && (scope !== 'admin' || keyType === 'standard'));
+const offeredScopes = (/** @type {FormData} */ data) =>
+  SCOPES.filter((scope) => may(scope) && (scope !== 'admin' || keyTypeOf(data) === 'standard'));
 
-function keepTags(/** @type {string[]} */ now) {
-  tags = now;
-  redraw();
-}
-
-const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="scopes-error" @change=${chooseScope}>
+const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="scopes-error">
   <legend>${t.settings.newApiKey.scopes}</legend>
   <div class="field-grid">
-    ${offeredScopes().map((scope) =>
+    ${offeredScopes(form.data).map((scope) =>
       checkbox('scopes', t.settings.scopes[scope], {
         value: scope,
         hint: t.settings.scopeHints[scope],
         isChecked: DEFAULT_SCOPES.includes(scope),
-        isDisabled: isAdmin && scope !== 'admin',
+        isDisabled: isAdmin(form.data) && scope !== 'admin',
         isInvalid: 'scopes' in form.errors,
       }),
     )}
@@ -91,31 +67,29 @@ const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="sc
 /** Shows the form, and returns the new key, or null if the user cancels. */
 export function askForApiKey() {
   const texts = t.settings.newApiKey;
-  const tagsInput = tagField('tags');
-  isAdmin = false;
-  keyType = 'standard';
-  tags = [];
+  const tags = new TagsField([]);
   allDomains.refresh();
   const fields = (/** @type {Form} */ form) => html`
     ${form.input('name', texts.name, { isRequired: true })}
-    ${hasCompatibleApi() ? keyTypeFields(form, keyType, chooseType) : nothing}
+    ${hasCompatibleApi() ? keyTypeFields(form) : nothing}
     ${scopes(form)}
-    <fieldset class="settings-form" ?disabled=${isAdmin} ?hidden=${isAdmin}>
+    <fieldset class="settings-form" ?disabled=${isAdmin(form.data)} ?hidden=${isAdmin(form.data)}>
       ${domainsField(form, texts.domainsHint)}
-      <div class="field">
-        <label for="tags">${texts.tags}</label>
-        ${tagsInput(tags, keepTags, { describedBy: 'tags-error', isInvalid: 'tags' in form.errors })}
-        ${form.notes('tags')}
-      </div>
+      ${tags.render(form)}
       ${form.input('creationsPerHour', texts.quota, { placeholder: texts.noQuota, type: 'number' })}
     </fieldset>
     ${form.input('expiresAt', texts.expires, { type: 'date' })}
     ${
       hasCompatibleApi()
         ? nothing
-        : html`<details><summary>${t.settings.keyType.more}</summary><div class="settings-form">${keyTypeFields(form, keyType, chooseType)}</div></details>`
+        : html`<details><summary>${t.settings.keyType.more}</summary><div class="settings-form">${keyTypeFields(form)}</div></details>`
     }`;
-  return Form.open({ title: t.settings.apiKeys.new, action: texts.create, fields, send: create });
+  return Form.open({
+    title: t.settings.apiKeys.new,
+    action: texts.create,
+    fields,
+    send: (data) => create(data, tags.names),
+  });
 }
 
 /**
@@ -126,8 +100,6 @@ export function askForApiKey() {
  */
 export function askForPersonalKey(account) {
   const texts = t.settings.newApiKey;
-  isAdmin = false;
-  keyType = 'standard';
   return Form.open({
     title: t.settings.apiKeys.new,
     action: texts.create,

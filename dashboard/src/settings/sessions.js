@@ -3,15 +3,15 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, get, path, Problem } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
-import { focusOn } from '../ui/focus.js';
 import { moment, relative } from '../ui/format.js';
 import { iconTile } from '../ui/labels.js';
 import { products } from '../ui/names.js';
 import { Remote } from '../api/remote.js';
 import { signOut, currentUser } from '../api/session.js';
 import { t } from '../texts.js';
-import { toastError, toast } from '../ui/toasts.js';
+import { toastError } from '../ui/toasts.js';
 import { card, facts, item, items } from './cards.js';
+import { showOutcome } from './outcome.js';
 
 /** @typedef {Api.SessionList['sessions'][number]} Session */
 
@@ -31,17 +31,9 @@ const nameOf = (/** @type {Session} */ { browser, system }) =>
 
 async function end(/** @type {Session[]} */ ended, /** @type {string} */ title) {
   const texts = t.settings.sessions;
-  if (!(await confirm(title, texts.endText, t.session.signOut))) {
-    return;
+  if (await confirm(title, texts.endText, t.session.signOut)) {
+    await showOutcome(Promise.all(ended.map(endOne)), texts.ended, loadSessions);
   }
-  try {
-    await Promise.all(ended.map(endOne));
-    toast(texts.ended);
-  } catch (error) {
-    toastError(error);
-  }
-  await remote.load();
-  focusOn('#part');
 }
 
 /** Ends a session. A session that has already ended is not an error. */

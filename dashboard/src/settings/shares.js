@@ -6,7 +6,6 @@ import { callJson, get, path } from '../api/client.js';
 import { domainName } from '../api/domains.js';
 import { copy } from '../ui/copy.js';
 import { confirm } from '../ui/dialogs.js';
-import { focusOn } from '../ui/focus.js';
 import { anyOf, day, readable } from '../ui/format.js';
 import { iconTile, tagLabel } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
@@ -14,8 +13,8 @@ import { Remote } from '../api/remote.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { sharedPeriodName } from '../statistics/period.js';
 import { t } from '../texts.js';
-import { toastError, toast } from '../ui/toasts.js';
 import { emptyCard, facts, item, listCard, rowMenu } from './cards.js';
+import { showOutcome } from './outcome.js';
 import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Share} Share */
@@ -41,17 +40,9 @@ const nameOf = (/** @type {Share} */ share) => share.name ?? subjectOf(share);
 
 async function revoke(/** @type {Share} */ share) {
   const texts = t.settings.shares;
-  if (!(await confirm(texts.revokeTitle(nameOf(share)), texts.revokeText, texts.revoke))) {
-    return;
+  if (await confirm(texts.revokeTitle(nameOf(share)), texts.revokeText, texts.revoke)) {
+    await showOutcome(callJson('DELETE', path('shares/{id}', share.id)), texts.revoked, () => shares.load());
   }
-  try {
-    await callJson('DELETE', path('shares/{id}', share.id));
-    toast(texts.revoked);
-  } catch (error) {
-    toastError(error);
-  }
-  await shares.load();
-  focusOn('#part');
 }
 
 function row(/** @type {Share} */ share, /** @type {number} */ index) {

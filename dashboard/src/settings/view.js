@@ -5,7 +5,6 @@ import { html, nothing } from '../lib/lit-html.js';
 import { change, route, link } from '../route.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
-import { afterDrawing } from '../ui/redraw.js';
 import { may } from '../api/session.js';
 import { t } from '../texts.js';
 import { webhooksPart } from '../webhooks/list.js';
@@ -76,10 +75,6 @@ export function navigation(/** @type {PartName | 'moving' | null} */ current) {
   return names.length > 1 ? html`<nav class="parts" aria-label=${t.settings.title}>${entries}</nav>` : nothing;
 }
 
-/** On a phone, the navigation is one row that scrolls. */
-export const revealCurrent = () =>
-  document.querySelector('.parts [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
-
 const page = (/** @type {PartName} */ name) => html`<div class="part-head">
     <div><h2 id="part" tabindex="-1">${t.settings.parts[name]}</h2></div>
     ${PARTS[name].action?.()}
@@ -116,7 +111,6 @@ export const settingsView = {
         PARTS[before].leave?.();
         focusOn('#part');
       }
-      afterDrawing(revealCurrent);
       if (may('admin')) {
         void serverInfo.load();
       }

@@ -60,7 +60,7 @@ function guarded(/** @type {unknown} */ english, /** @type {unknown} */ translat
  * @template {Group} T
  * @param {T} english
  * @param {unknown} translation
- * @param {string} [path] the key of the group, such as links.dialog
+ * @param {string} [path] the key of the group, such as links.checklist
  * @returns {T}
  */
 export function withFallback(english, translation, path = '') {

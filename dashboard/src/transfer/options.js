@@ -1,7 +1,7 @@
 // The import options, for files whose format the server cannot detect.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { domainName, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
+import { domainLabel, domainName, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
 import { selectField } from '../ui/select-field.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
@@ -62,8 +62,8 @@ function remember(/** @type {Event} */ event) {
 export const domainChoice = () =>
   choice('domain', t.transfer.domain, [
     recognised(),
-    ['default', domainName(DEFAULT_DOMAIN)],
-    ...domainNames().map((each) => /** @type {const} */ ([each, domainName(each)])),
+    ['default', domainLabel('', domainName(DEFAULT_DOMAIN))],
+    ...domainNames().map((each) => /** @type {const} */ ([each, domainLabel(each)])),
     [EXISTING_DOMAINS, t.transfer.existingDomains],
     ['own', t.transfer.fileDomains],
   ]);

@@ -3,10 +3,9 @@
 import { html } from '../lib/lit-html.js';
 import { route } from '../route.js';
 import { allDomains } from '../api/domains.js';
-import { afterDrawing } from '../ui/redraw.js';
 import { may } from '../api/session.js';
 import { card } from '../settings/cards.js';
-import { navigation, revealCurrent } from '../settings/view.js';
+import { navigation } from '../settings/view.js';
 import { empty } from '../ui/states.js';
 import { t } from '../texts.js';
 import { beginDrops, dropCover, dropZone, endDrops } from './drop-zone.js';
@@ -33,7 +32,6 @@ export const transferView = {
       return;
     }
     beginDrops();
-    afterDrawing(revealCurrent);
     void showJob(query.get('job') ?? '');
     followJobs();
     void allDomains.load();

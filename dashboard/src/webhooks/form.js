@@ -3,10 +3,9 @@
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
 import { allDomains } from '../api/domains.js';
-import { redraw } from '../ui/redraw.js';
 import { domainsField } from '../settings/domains-field.js';
 import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
-import { tagField } from '../fields/tag-field.js';
+import { TagsField } from '../settings/tags-field.js';
 import { t } from '../texts.js';
 import { changedFields } from '../api/changes.js';
 
@@ -72,12 +71,7 @@ const eventsField = (
  * @param {(values: Values) => Promise<T>} save
  */
 function open(labels, initial, save) {
-  const tagsInput = tagField('tags');
-  let { tags } = initial;
-  const keepTags = (/** @type {string[]} */ now) => {
-    tags = now;
-    redraw();
-  };
+  const tags = new TagsField(initial.tags);
   let isFormatChosen = false;
   // The format follows the URL until the user selects one.
   const followUrl = (/** @type {Event} */ event) => {
@@ -103,11 +97,7 @@ function open(labels, initial, save) {
       ${form.input('description', texts.description, { value: initial.description })}
       ${eventsField(form, initial.events)}
       ${domainsField(form, t.settings.newApiKey.domainsHint, initial.domains)}
-      <div class="field">
-        <label for="tags">${t.settings.newApiKey.tags}</label>
-        ${tagsInput(tags, keepTags, { describedBy: 'tags-error', isInvalid: 'tags' in form.errors })}
-        ${form.notes('tags')}
-      </div>
+      ${tags.render(form)}
       ${headerFields(form, initial.headerName)}`,
     send(data) {
       const events = data.getAll('events').map(String);
@@ -120,7 +110,7 @@ function open(labels, initial, save) {
         description: textOf(data, 'description'),
         events,
         domains: data.getAll('domains').map(String),
-        tags,
+        tags: tags.names,
         format: /** @type {Webhook['format']} */ (textOf(data, 'format')),
         headerName: textOf(data, 'headerName') || null,
         ...(headerValue ? { headerValue } : {}),

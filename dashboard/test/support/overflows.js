@@ -10,9 +10,7 @@ export const overflows = (/** @type {Page} */ page) =>
     const outside = [...document.querySelectorAll('button, input, select, textarea, summary, nav a, dialog')].filter(
       (each) => {
         const { left, right } = each.getBoundingClientRect();
-        const isInScrollingRow =
-          getComputedStyle(each.closest('nav') ?? each).overflowX === 'auto' && each.matches('nav a');
-        return each.checkVisibility() && !isInScrollingRow && (left < 0 || right > clientWidth + 0.5);
+        return each.checkVisibility() && (left < 0 || right > clientWidth + 0.5);
       },
     );
     const scrolling = [...document.querySelectorAll('dialog, :popover-open')].filter(

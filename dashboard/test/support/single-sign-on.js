@@ -216,7 +216,7 @@ export async function signOnTests(issuerPath, startProvider) {
       const [tab] = await Promise.all([page.waitForEvent('popup'), button(page, 'Continue with SSO').click()]);
       await signInAtProvider(tab, 'ada');
       await eventually(() => tab.isClosed(), true);
-      await page.getByRole('heading', { name: 'Point kept.example to this server' }).waitFor();
+      await page.getByRole('heading', { name: 'Set up kept.example' }).waitFor();
     },
     { signedIn: false },
   );

@@ -1,4 +1,4 @@
-// The German texts of the link list and the create dialog.
+// The German texts of the link list.
 
 import { many } from '../../numbers.js';
 
@@ -8,6 +8,7 @@ export const links = {
     title: 'Links',
     aboutTrash:
       'Links im Papierkorb leiten nicht weiter, behalten aber ihren Kurzcode. Sie lassen sich wiederherstellen, bis sie endgültig gelöscht werden, standardmäßig nach 30 Tagen.',
+    abTest: 'A/B-Test',
     actionsFor: (link) => `Aktionen für ${link}`,
     addTags: 'Hinzufügen',
     allDomains: 'Alle Domains',
@@ -47,8 +48,8 @@ export const links = {
     changeOwner: 'Eigentümer ändern',
     move: 'Verschieben',
     moveTitle: (count) => `${many(count, ['Link', 'Links'])} in eine andere Domain verschieben`,
-    moveHint:
-      'Kurzcodes, Einstellungen und Statistiken bleiben erhalten. Links aus einer privaten Domain bleiben privat.',
+    moveMakesPrivate: 'Verschieben und privat machen',
+    moveKeepsPrivate: 'Verschieben und privat lassen',
     moveKeepsOld: 'Bisherige Kurzlinks weiterleiten',
     movedToDomain: (count) => `${many(count, ['Link', 'Links'])} verschoben.`,
     checklist: {
@@ -89,34 +90,6 @@ export const links = {
     deletePermanently: 'Endgültig löschen',
     deleteText: 'Das kann nicht rückgängig gemacht werden. Die Kurzcodes werden für andere Links frei.',
     deleteTitle: (count) => `${many(count, ['Link', 'Links'])} endgültig löschen?`,
-    dialog: {
-      clear: 'Formular leeren',
-      codeAvailable: 'Dieser Kurzcode ist verfügbar.',
-      codeEndsWithPlus: 'Ein Kurzcode darf nicht auf „+“ enden.',
-      codeHint: 'Leer lassen, um einen zu generieren.',
-      codesGenerated: 'Jeder Link erhält einen generierten Code.',
-      codeHasCharacter: (character) => `Ein Kurzcode darf kein „${character}“ enthalten.`,
-      codeHasEmptySegment: 'Die Teile eines Kurzcodes zwischen Schrägstrichen dürfen nicht leer, „.“ oder „..“ sein.',
-      codeHasSpace: 'Ein Kurzcode darf keine Leerzeichen enthalten.',
-      codeInTrash: 'Dieser Kurzcode gehört zu einem Link im Papierkorb. Wählen Sie einen anderen.',
-      codeReserved: (name) => `„${name}“ ist für den Server reserviert. Wählen Sie einen anderen Kurzcode.`,
-      destinationHint: 'Für mehrere Links fügen Sie eine URL pro Zeile ein.',
-      duplicateTitle: 'Link duplizieren',
-      finalUrl: (url) => `Besucher gelangen zu ${url}`,
-      incompleteDate: 'Geben Sie Datum und Uhrzeit ein, oder leeren Sie das Feld.',
-      noUrl: 'Geben Sie die URL ein, zu der der Kurzlink weiterleiten soll.',
-      passwordNotCopied: 'Das Passwort wird nicht übernommen. Geben Sie eines ein, um den neuen Link zu schützen.',
-      pastDate: 'Dieser Zeitpunkt liegt in der Vergangenheit. Wählen Sie einen späteren, oder leeren Sie das Feld.',
-      qrForEach: 'Jeder Link erhält einen eigenen QR-Code.',
-      qrNeedsCode: 'Der QR-Code erscheint, sobald der Link einen Kurzcode hat.',
-      qrOf: (url) => `QR-Code für ${url}`,
-      randomCode: 'Zufälligen Code wählen',
-      restored: 'Ihre nicht gespeicherten Eingaben wurden wiederhergestellt.',
-      titleFetched: 'Wird sonst von der Seite übernommen',
-      useCode: (code) => `${code} verwenden`,
-      utm: 'UTM-Parameter',
-      utmForAll: 'Diese Parameter werden an jede URL angehängt.',
-    },
     disable: 'Deaktivieren',
     disabled: (count) => `${many(count, ['Link', 'Links'])} deaktiviert.`,
     domain: 'Domain',
@@ -130,8 +103,7 @@ export const links = {
     enterShortensOn: (host) => `Drücken Sie Enter, um einen Kurzlink auf ${host} zu erstellen.`,
     expires: (time) => `Gültig bis ${time}`,
     exportAll: (format) => `Alle als ${format} exportieren`,
-    exportCsv: 'CSV für Tabellen',
-    exportLines: 'NDJSON für Skripte',
+    exportAs: (format) => `${format} exportieren`,
     field: 'URL kürzen oder suchen',
     filter: 'Filter',
     filters: 'Filter',
@@ -176,6 +148,7 @@ export const links = {
     ownerChanged: (count) => `Eigentümer von ${many(count, ['Link', 'Links'])} geändert.`,
     password: 'Passwort',
     private: 'Privat',
+    privateDomain: (host) => `${host} (privat)`,
     privateHint: 'Privat: Besucher müssen sich anmelden',
     progress: (done, total) => `${done} von ${total}`,
     qrCode: 'QR-Code',

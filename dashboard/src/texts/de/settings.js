@@ -342,14 +342,15 @@ export const settings = {
       proceed: 'Nein, fortfahren',
     },
     dns: {
-      title: (domain) => `DNS für ${domain} einrichten`,
+      setUp: (domain) => `${domain} einrichten`,
+      setUpDefault: 'Standarddomain einrichten',
       about: 'Legen Sie diesen Eintrag bei Ihrem DNS-Anbieter an, falls er noch nicht existiert:',
       aboutSingleLabel: (domain) =>
         `Legen Sie diesen Eintrag in der DNS-Suchdomain Ihres Netzwerks an. Bei corp.example lautet der vollständige Name ${domain}.corp.example:`,
       type: 'Typ',
       name: 'Name',
       value: 'Wert',
-      publicAddress: 'die öffentliche IP-Adresse dieses Servers',
+      serverAddress: 'die IP-Adresse dieses Servers',
       addressOf: (host) => `die IP-Adresse von ${host}`,
       restart: 'Starten Sie den Server mit diesen Einstellungen neu:',
       certificate: 'Fügen Sie die Domain Ihrem TLS-Zertifikat oder Reverse-Proxy hinzu.',

@@ -334,14 +334,15 @@ export const settings = {
       proceed: 'No, continue',
     },
     dns: {
-      title: (/** @type {string} */ domain) => `Point ${domain} to this server`,
+      setUp: (/** @type {string} */ domain) => `Set up ${domain}`,
+      setUpDefault: 'Set up default domain',
       about: 'Add this record at your DNS provider if it does not exist yet:',
       aboutSingleLabel: (/** @type {string} */ domain) =>
         `Add this record to your network’s DNS search domain. If that is corp.example, the full name is ${domain}.corp.example:`,
       type: 'Type',
       name: 'Name',
       value: 'Value',
-      publicAddress: 'the public IP address of this server',
+      serverAddress: 'the IP address of this server',
       addressOf: (/** @type {string} */ server) => `the IP address of ${server}`,
       restart: 'Restart the server with these settings:',
       certificate: 'Add the domain to your TLS certificate or reverse proxy.',

@@ -1,4 +1,4 @@
-// The Spanish texts of the link list and the create dialog.
+// The Spanish texts of the link list.
 
 import { number } from '../../numbers.js';
 import { count, forms, linkCount } from './plurals.js';
@@ -9,6 +9,7 @@ export const links = {
     title: 'Enlaces',
     aboutTrash:
       'Los enlaces de la papelera no redirigen, pero conservan su código corto. Puedes restaurarlos hasta que se eliminen definitivamente, de forma predeterminada a los 30 días.',
+    abTest: 'Prueba A/B',
     actionsFor: (link) => `Acciones de ${link}`,
     addTags: 'Añadir',
     allDomains: 'Todos los dominios',
@@ -48,8 +49,8 @@ export const links = {
     changeOwner: 'Cambiar propietario',
     move: 'Mover',
     moveTitle: (n) => `Mover ${linkCount(n)} a otro dominio`,
-    moveHint:
-      'Los enlaces conservan sus códigos, su configuración y sus estadísticas. Los de un dominio privado siguen siendo privados.',
+    moveMakesPrivate: 'Mover y hacer privados',
+    moveKeepsPrivate: 'Mover y mantener privados',
     moveKeepsOld: 'Seguir redirigiendo los enlaces cortos anteriores',
     movedToDomain: (n) => `${count(n, 'enlace movido', 'enlaces movidos')}.`,
     checklist: {
@@ -93,34 +94,6 @@ export const links = {
     deletePermanently: 'Eliminar definitivamente',
     deleteText: 'Esta acción no se puede deshacer. Los códigos cortos quedarán disponibles para otros enlaces.',
     deleteTitle: (n) => `¿Eliminar definitivamente ${linkCount(n)}?`,
-    dialog: {
-      clear: 'Vaciar formulario',
-      codeAvailable: 'Este código corto está disponible.',
-      codeEndsWithPlus: 'Un código corto no puede terminar en «+».',
-      codeHint: 'Déjalo vacío para generar uno.',
-      codesGenerated: 'Cada enlace recibe un código generado.',
-      codeHasCharacter: (character) => `Un código corto no puede contener «${character}».`,
-      codeHasEmptySegment: 'Las partes de un código corto entre barras no pueden estar vacías ni ser «.» o «..».',
-      codeHasSpace: 'Un código corto no puede contener espacios.',
-      codeInTrash: 'Este código corto pertenece a un enlace de la papelera. Elige otro.',
-      codeReserved: (name) => `«${name}» está reservado para el servidor. Elige otro código corto.`,
-      destinationHint: 'Para crear varios enlaces, pega una URL por línea.',
-      duplicateTitle: 'Duplicar enlace',
-      finalUrl: (url) => `Los visitantes van a ${url}`,
-      incompleteDate: 'Introduce una fecha y una hora, o vacía el campo.',
-      noUrl: 'Introduce la URL a la que debe redirigir el enlace corto.',
-      passwordNotCopied: 'La contraseña no se copia. Introduce una para proteger el nuevo enlace.',
-      pastDate: 'Esta fecha ya ha pasado. Elige una posterior o vacía el campo.',
-      qrForEach: 'Cada enlace recibe su propio código QR.',
-      qrNeedsCode: 'El código QR aparece cuando el enlace tiene un código corto.',
-      qrOf: (url) => `Código QR de ${url}`,
-      randomCode: 'Elegir un código aleatorio',
-      restored: 'Se han restaurado los datos sin guardar.',
-      titleFetched: 'Si está vacío, el de la página',
-      useCode: (code) => `Usar ${code}`,
-      utm: 'Parámetros UTM',
-      utmForAll: 'Estos parámetros se añaden a todas las URL.',
-    },
     disable: 'Desactivar',
     disabled: (n) => `${count(n, 'enlace desactivado', 'enlaces desactivados')}.`,
     domain: 'Dominio',
@@ -134,8 +107,7 @@ export const links = {
     enterShortensOn: (host) => `Pulsa Intro para crear un enlace corto en ${host}.`,
     expires: (time) => `Caduca el ${time}`,
     exportAll: (format) => `Exportar todo como ${format}`,
-    exportCsv: 'CSV para hojas de cálculo',
-    exportLines: 'NDJSON para scripts',
+    exportAs: (format) => `Exportar ${format}`,
     field: 'Pega una URL o busca',
     filter: 'Filtrar',
     filters: 'Filtros',
@@ -179,6 +151,7 @@ export const links = {
     ownerChanged: (n) => `Se ha cambiado el propietario de ${linkCount(n)}.`,
     password: 'Contraseña',
     private: 'Privado',
+    privateDomain: (host) => `${host} (privado)`,
     privateHint: 'Privado: los visitantes deben iniciar sesión',
     progress: (done, total) => `${done} de ${total}`,
     qrCode: 'Código QR',

@@ -323,14 +323,15 @@ export const settings = {
       proceed: 'No, continuar',
     },
     dns: {
-      title: (domain) => `Apunta ${domain} a este servidor`,
+      setUp: (domain) => `Configurar ${domain}`,
+      setUpDefault: 'Configurar dominio predeterminado',
       about: 'Añade este registro en tu proveedor de DNS si aún no existe:',
       aboutSingleLabel: (domain) =>
         `Añade este registro al dominio de búsqueda DNS de tu red. Si es corp.example, el nombre completo será ${domain}.corp.example:`,
       type: 'Tipo',
       name: 'Nombre',
       value: 'Valor',
-      publicAddress: 'la dirección IP pública de este servidor',
+      serverAddress: 'la dirección IP de este servidor',
       addressOf: (host) => `la dirección IP de ${host}`,
       restart: 'Reinicia el servidor con estas opciones:',
       certificate: 'Añade el dominio a tu certificado TLS o a tu proxy inverso.',

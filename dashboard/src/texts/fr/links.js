@@ -1,4 +1,4 @@
-// The French texts of the link list and the create dialog.
+// The French texts of the link list.
 
 import { number } from '../../numbers.js';
 import { count, forms, linkCount } from './plurals.js';
@@ -9,6 +9,7 @@ export const links = {
     title: 'Liens',
     aboutTrash:
       'Les liens de la corbeille ne redirigent plus, mais gardent leur code court. Vous pouvez les restaurer jusqu’à leur suppression définitive, par défaut après 30 jours.',
+    abTest: 'Test A/B',
     actionsFor: (link) => `Actions pour ${link}`,
     addTags: 'Ajouter',
     allDomains: 'Tous les domaines',
@@ -48,8 +49,8 @@ export const links = {
     changeOwner: 'Changer de propriétaire',
     move: 'Déplacer',
     moveTitle: (n) => `Déplacer ${linkCount(n)} vers un autre domaine`,
-    moveHint:
-      'Les liens gardent leurs codes, leurs paramètres et leurs statistiques. Ceux d’un domaine privé restent privés.',
+    moveMakesPrivate: 'Déplacer et rendre privés',
+    moveKeepsPrivate: 'Déplacer et garder privés',
     moveKeepsOld: 'Continuer à rediriger les anciens liens courts',
     movedToDomain: (n) => `${count(n, 'lien déplacé', 'liens déplacés')}.`,
     checklist: {
@@ -91,35 +92,6 @@ export const links = {
     deletePermanently: 'Supprimer définitivement',
     deleteText: 'Cette action est irréversible. Les codes courts deviennent disponibles pour d’autres liens.',
     deleteTitle: (n) => `Supprimer définitivement ${linkCount(n)} ?`,
-    dialog: {
-      clear: 'Vider le formulaire',
-      codeAvailable: 'Ce code court est disponible.',
-      codeEndsWithPlus: 'Un code court ne peut pas se terminer par « + ».',
-      codeHint: 'Laissez vide pour en générer un.',
-      codesGenerated: 'Chaque lien reçoit un code généré.',
-      codeHasCharacter: (character) => `Un code court ne peut pas contenir « ${character} ».`,
-      codeHasEmptySegment:
-        'Les parties d’un code court entre les barres obliques ne peuvent pas être vides, ni valoir « . » ou « .. ».',
-      codeHasSpace: 'Un code court ne peut pas contenir d’espaces.',
-      codeInTrash: 'Ce code court appartient à un lien de la corbeille. Choisissez-en un autre.',
-      codeReserved: (name) => `« ${name} » est réservé au serveur. Choisissez un autre code court.`,
-      destinationHint: 'Pour créer plusieurs liens, collez une URL par ligne.',
-      duplicateTitle: 'Dupliquer le lien',
-      finalUrl: (url) => `Les visiteurs arrivent sur ${url}`,
-      incompleteDate: 'Saisissez une date et une heure, ou videz le champ.',
-      noUrl: 'Saisissez l’URL vers laquelle le lien court doit rediriger.',
-      passwordNotCopied: 'Le mot de passe n’est pas copié. Saisissez-en un pour protéger le nouveau lien.',
-      pastDate: 'Cette date est passée. Choisissez-en une ultérieure ou videz le champ.',
-      qrForEach: 'Chaque lien reçoit son propre code QR.',
-      qrNeedsCode: 'Le code QR apparaît dès que le lien a un code court.',
-      qrOf: (url) => `Code QR de ${url}`,
-      randomCode: 'Choisir un code aléatoire',
-      restored: 'Votre saisie non enregistrée a été restaurée.',
-      titleFetched: 'Par défaut, celui de la page',
-      useCode: (code) => `Utiliser ${code}`,
-      utm: 'Paramètres UTM',
-      utmForAll: 'Ces paramètres sont ajoutés à chaque URL.',
-    },
     disable: 'Désactiver',
     disabled: (n) => `${count(n, 'lien désactivé', 'liens désactivés')}.`,
     domain: 'Domaine',
@@ -133,8 +105,7 @@ export const links = {
     enterShortensOn: (host) => `Appuyez sur Entrée pour créer un lien court sur ${host}.`,
     expires: (time) => `Expire le ${time}`,
     exportAll: (format) => `Tout exporter en ${format}`,
-    exportCsv: 'CSV pour les tableurs',
-    exportLines: 'NDJSON pour les scripts',
+    exportAs: (format) => `Exporter en ${format}`,
     field: 'Collez une URL ou recherchez',
     filter: 'Filtrer',
     filters: 'Filtres',
@@ -179,6 +150,7 @@ export const links = {
     ownerChanged: (n) => `Propriétaire modifié pour ${linkCount(n)}.`,
     password: 'Mot de passe',
     private: 'Privé',
+    privateDomain: (host) => `${host} (privé)`,
     privateHint: 'Privé : les visiteurs doivent se connecter',
     progress: (done, total) => `${done} sur ${total}`,
     qrCode: 'Code QR',

@@ -325,14 +325,15 @@ export const settings = {
       proceed: 'Non, continuer',
     },
     dns: {
-      title: (domain) => `Faire pointer ${domain} vers ce serveur`,
+      setUp: (domain) => `Configurer ${domain}`,
+      setUpDefault: 'Configurer le domaine par défaut',
       about: 'Ajoutez cet enregistrement chez votre fournisseur DNS s’il n’existe pas encore :',
       aboutSingleLabel: (domain) =>
         `Ajoutez cet enregistrement au domaine de recherche DNS de votre réseau. Pour corp.example, le nom complet est ${domain}.corp.example :`,
       type: 'Type',
       name: 'Nom',
       value: 'Valeur',
-      publicAddress: 'l’adresse IP publique de ce serveur',
+      serverAddress: 'l’adresse IP de ce serveur',
       addressOf: (host) => `l’adresse IP de ${host}`,
       restart: 'Redémarrez le serveur avec ces paramètres :',
       certificate: 'Ajoutez le domaine à votre certificat TLS ou à votre proxy inverse.',

@@ -316,14 +316,15 @@ export const settings = {
       proceed: 'いいえ、続行する',
     },
     dns: {
-      title: (domain) => `${domain} をこのサーバーに向ける`,
+      setUp: (domain) => `${domain} を設定`,
+      setUpDefault: 'デフォルトのドメインを設定',
       about: '未登録の場合は、DNSプロバイダーで次のレコードを追加してください：',
       aboutSingleLabel: (domain) =>
         `ネットワークのDNS検索ドメインに次のレコードを追加してください。検索ドメインが corp.example の場合、完全な名前は ${domain}.corp.example です：`,
       type: 'タイプ',
       name: '名前',
       value: '値',
-      publicAddress: 'このサーバーのパブリックIPアドレス',
+      serverAddress: 'このサーバーのIPアドレス',
       addressOf: (host) => `${host} のIPアドレス`,
       restart: '次の設定でサーバーを再起動してください：',
       certificate: 'TLS証明書またはリバースプロキシにドメインを追加してください。',

@@ -1,6 +1,7 @@
 // The Japanese texts of the views that load on demand.
 
 import { audit } from './audit.js';
+import { createDialog } from './create-dialog.js';
 import { fields } from './fields.js';
 import { home } from './home.js';
 import { limits } from './limits.js';
@@ -14,6 +15,7 @@ import { webhooks } from './webhooks.js';
 
 export const views = {
   ...audit,
+  ...createDialog,
   ...fields,
   ...home,
   ...limits,

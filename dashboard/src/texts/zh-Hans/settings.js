@@ -307,14 +307,15 @@ export const settings = {
       proceed: '否，继续',
     },
     dns: {
-      title: (domain) => `将 ${domain} 解析到此服务器`,
+      setUp: (domain) => `设置 ${domain}`,
+      setUpDefault: '设置默认域名',
       about: '如果还没有以下记录，请在您的 DNS 服务商处添加：',
       aboutSingleLabel: (domain) =>
         `请将以下记录添加到所在网络的 DNS 搜索域。如果搜索域是 corp.example，则完整名称为 ${domain}.corp.example：`,
       type: '记录类型',
       name: '名称',
       value: '记录值',
-      publicAddress: '此服务器的公网 IP 地址',
+      serverAddress: '此服务器的 IP 地址',
       addressOf: (host) => `${host} 的 IP 地址`,
       restart: '使用以下设置重启服务器：',
       certificate: '将该域名添加到您的 TLS 证书或反向代理。',

@@ -1,0 +1,32 @@
+// The English texts of the create dialog.
+
+export const createDialog = {
+  createDialog: {
+    clear: 'Clear form',
+    codeAvailable: 'This short code is available.',
+    codeEndsWithPlus: 'A short code cannot end with “+”.',
+    codeHint: 'Leave empty to generate one.',
+    codesGenerated: 'Each link gets a generated code.',
+    codeHasCharacter: (/** @type {string} */ character) => `A short code cannot contain “${character}”.`,
+    codeHasEmptySegment: 'The parts of a short code between slashes cannot be empty, “.” or “..”.',
+    codeHasSpace: 'A short code cannot contain spaces.',
+    codeInTrash: 'This short code belongs to a link in the trash. Choose another one.',
+    codeReserved: (/** @type {string} */ name) => `“${name}” is reserved for the server. Choose another short code.`,
+    destinationHint: 'To create several links, paste one URL per line.',
+    duplicateTitle: 'Duplicate link',
+    finalUrl: (/** @type {string} */ url) => `Visitors go to ${url}`,
+    incompleteDate: 'Enter both a date and a time, or clear the field.',
+    noUrl: 'Enter the URL that the short link should redirect to.',
+    passwordNotCopied: 'The password is not copied. Enter one to protect the new link.',
+    pastDate: 'This time is in the past. Choose a later one, or clear the field.',
+    qrForEach: 'Each link gets its own QR code.',
+    qrNeedsCode: 'The QR code appears once the link has a short code.',
+    qrOf: (/** @type {string} */ url) => `QR code for ${url}`,
+    randomCode: 'Pick a random code',
+    restored: 'Your unsaved input was restored.',
+    titleFetched: 'Taken from the page if empty',
+    useCode: (/** @type {string} */ code) => `Use ${code}`,
+    utm: 'UTM parameters',
+    utmForAll: 'These parameters are added to every URL.',
+  },
+};
