@@ -3,6 +3,7 @@
 import { loadViewTexts, t } from './texts.js';
 
 const STYLES = [
+  'create-dialog/style.css',
   'link-page/style.css',
   'owners/style.css',
   'statistics/style.css',

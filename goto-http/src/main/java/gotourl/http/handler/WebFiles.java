@@ -39,6 +39,7 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
       List.of(
           "style.css",
           "link-list/style.css",
+          "create-dialog/style.css",
           "link-page/style.css",
           "owners/style.css",
           "statistics/style.css",
