@@ -268,7 +268,7 @@ browserTest('a report says so if its counts may be too low', async ({ page }) =>
   await page.getByText('counts may be too low').waitFor();
 });
 
-browserTest('the rest of the destinations has no percentage beside those of an A/B test', async ({ page, server }) => {
+browserTest('destinations outside an A/B test have no percentage', async ({ page, server }) => {
   const conditions = [{ type: 'share', value: '10' }];
   const rules = [...'bcdefghi'].map((name) => ({ longUrl: `https://example.org/${name}`, conditions }));
   await server.add({ longUrl: 'https://example.org/a', shortCode: 'variants', rules });

@@ -1,4 +1,4 @@
-// Guesses whether a short code is random. The server cannot know that for imported codes, or for those of the dialog.
+// Guesses whether a short code is random. The server cannot know if an import or the create dialog has supplied it.
 
 const WORDS = /^([a-z]\d)?([a-z]+|[A-Z]+|([A-Z]?[a-z]{2,}){2}|[A-Z][a-z]+)?\d*$/;
 

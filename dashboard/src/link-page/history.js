@@ -26,7 +26,7 @@ const FIRST = 20;
 /** The short URL of the link whose list is expanded. */
 let expanded = '';
 
-/** The names of users come with each version. Only an administrator can load those of API keys. */
+/** Each version has its user's name. Only an administrator can load the names of API keys. */
 const historyOf = lazyRemote(async (/** @type {Link} */ { shortCode, domain }) => {
   const request = get(path('links/{shortCode}/history', shortCode), { domain });
   const [history] = await Promise.all([request, may('admin') && allApiKeys.load()]);

@@ -42,7 +42,7 @@ const willBePrivate = (/** @type {Draft} */ draft) =>
 
 const wasPrivate = (/** @type {Link} */ link) => link.private || isPrivateDomain(link.domain);
 
-/** Returns what is known about a link's codes, which starts over whenever the link was loaded again. */
+/** Returns the state of a link's codes, which is reset whenever the link is reloaded. */
 function dataOf(/** @type {Link} */ link) {
   if (shown?.link !== link) {
     const codes = new Remote(async () =>

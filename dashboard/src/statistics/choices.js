@@ -29,7 +29,7 @@ const isEmpty = new Remote(async () => {
 
 export const hasNoLinks = () => isEmpty.value === true;
 
-/** Returns false for the only domain of a server, whose report would repeat that of all links. */
+/** Returns false for the only domain of a server, because its report would cover all links. */
 export const isDistinct = (/** @type {import('./compared.js').Reference} */ { domain }) =>
   !domain || domainNames().length > 0;
 
