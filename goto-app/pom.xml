@@ -235,6 +235,15 @@
                   </includes>
                 </filter>
                 <filter>
+                  <!-- Drops the protocols that no other class in the jar refers to. -->
+                  <artifact>io.netty:netty-codec-http</artifact>
+                  <excludes>
+                    <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
+                    <exclude>io/netty/handler/codec/rtsp/**</exclude>
+                    <exclude>io/netty/handler/codec/spdy/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>org.webjars.npm:lit-html</artifact>
                   <includes>
                     <include>META-INF/resources/webjars/lit-html/*/*.js</include>
