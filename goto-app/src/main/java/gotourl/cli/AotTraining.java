@@ -80,6 +80,7 @@ final class AotTraining {
       List.of(
           "GET /add HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\n\r\n",
           "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n",
+          "GET /robots.txt HTTP/1.1\r\nHost: localhost\r\n\r\n",
           "GET /goto.css HTTP/1.1\r\nHost: localhost\r\n\r\n",
           "GET /nobody-made-this HTTP/1.1\r\nHost: localhost\r\n\r\n",
           "GET /a?b=c HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\nCookie: a=b\r\n\r\n",
@@ -180,8 +181,7 @@ final class AotTraining {
   }
 
   /** Runs the commands in this process, so that the cache contains their classes. */
-  private void runCommands() throws CommandException {
-    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+  private void runCommands() throws CommandException, IOException {
     Map<String, String> environment =
         Map.of(
             Setting.SERVER.environmentName(),
@@ -189,12 +189,19 @@ final class AotTraining {
             Setting.SECRET.fileEnvironmentName(),
             directory.resolve(AdminApiKey.FILE).toString());
     for (List<String> command : COMMANDS) {
-      int code =
-          Main.run(new Terminal(nowhere, nowhere), environment, command.toArray(String[]::new));
-      if (code != ExitCode.DONE) {
-        throw new CommandException(
-            "goto " + String.join(" ", command) + " exited with code " + code);
-      }
+      runCommand(environment, command.toArray(String[]::new));
+    }
+    Path file = Files.writeString(directory.resolve("links.csv"), "code,url\ndocs," + TARGET);
+    Path imported = directory.resolve("imported");
+    runCommand(Map.of(), "import", file.toString(), "-file", imported.toString());
+  }
+
+  private static void runCommand(Map<String, String> environment, String... words)
+      throws CommandException {
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    int code = Main.run(new Terminal(nowhere, nowhere), environment, words);
+    if (code != ExitCode.DONE) {
+      throw new CommandException("goto " + String.join(" ", words) + " exited with code " + code);
     }
   }
 
