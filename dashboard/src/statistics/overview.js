@@ -5,8 +5,8 @@ import { number } from '../ui/format.js';
 import { t } from '../texts.js';
 import { figures, visitorNotes } from './figures.js';
 import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './over-time.js';
-import { exactRangeName, names, rangeName } from './period.js';
-import { comparedTotals, METRICS, metricOf, pointsOf } from './query.js';
+import { names, rangeName } from './period.js';
+import { METRICS, metricOf, pointsOf } from './query.js';
 
 /**
  * @typedef {Api.Statistics} Statistics
@@ -57,14 +57,12 @@ function chart(statistics, before, metric) {
  */
 export function overview(statistics, before, query, intervalField, allTime = nothing) {
   const metric = metricOf(query);
-  const { from, to, periods } = statistics;
-  const compared = comparedTotals(statistics).previous;
-  const previous = compared.clicks > 0 ? compared : statistics.previous;
+  const { from, to, previous, periods } = statistics;
   return html`<div class="card overview">
     ${figures(statistics, metric, allTime)} ${chart(statistics, before, metric)}
     <div class="chart-foot">
       <p class="legend"><span>${swatch(CURRENT)}${rangeName(from, to)}</span>
-        ${before.length > 0 ? html`<span>${swatch(PREVIOUS)}${exactRangeName(previous.from, previous.to)}</span>` : nothing}</p>
+        ${before.length > 0 ? html`<span>${swatch(PREVIOUS)}${rangeName(previous.from, previous.to)}</span>` : nothing}</p>
       ${intervalField}
     </div>
     <div class="chart-notes">
