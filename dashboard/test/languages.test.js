@@ -112,6 +112,10 @@ const SCREENS = [
   ['link', 'link?code=menu', '.breakdowns li'],
   ['statistics', 'statistics', '.breakdowns li'],
   ['share', 'statistics?tag=print', '.breakdowns li', '.toolbar-actions > button', 'dialog .shares'],
+  ['account', 'settings?part=account', '.items li'],
+  ['import', 'moving', 'main label.button'],
+  ['domains', 'settings?part=domains', '.items li'],
+  ['server', 'settings?part=server', '.items .badge.good'],
 ];
 
 for (const tag of translated) {
