@@ -302,7 +302,7 @@ export const settings = {
       noIndex: 'Exclure les liens courts des résultats de recherche',
       defaultExtraPath: 'Transmission du chemin des nouveaux liens',
       extraPaths: { '': 'Désactivée', append: 'Ajouter le chemin', ignore: 'Ignorer le chemin' },
-      branding: 'Image de marque',
+      branding: 'Marque',
       brandName: 'Nom de la marque',
       brandLogo: 'Logo',
       removeLogo: 'Supprimer le logo actuel',
