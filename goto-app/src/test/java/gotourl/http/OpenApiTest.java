@@ -981,6 +981,12 @@ class OpenApiTest {
       ada.post("account/password", change.formatted(PASSWORD, "short"));
       ada.delete("account/keys/none");
       accounts.anonymous().post("session", "{'invitation': 'x', 'password': 'short'}");
+      Reply invited = accounts.invite("invited@example.org", "viewer");
+      accounts.refuseWith(TestAccounts.DISK_FULL);
+      accounts.accept(invited, PASSWORD);
+      accounts.refuseWith(null);
+      accounts.admin().post("domains", "{'name': 'h'}");
+      assertThat(ada.get("session").field("hostDomain")).isEqualTo("h");
       Caller other =
           accounts.withSession(
               failAndSucceed(accounts, accounts.anonymous(), "POST", "session", remember));
