@@ -155,20 +155,22 @@ final class ServeCommand implements Command {
     if (admin != null) {
       log().log(Level.INFO, "metrics and health are served on " + admin.text());
     }
-    terminal.println("Server listening at " + configuration.host());
-    if (ControllingTerminal.showsErrors()) {
-      wiring
-          .signInLink(configuration.base())
-          .ifPresent(link ->
-              terminal.printError(
-                  "Open " + link + " to manage links (single use, valid for ten minutes)"));
-    } else if (!configuration.isRedirectOnly()) {
+    boolean isInTerminal = ControllingTerminal.showsErrors();
+    if (!isInTerminal && !configuration.isRedirectOnly()) {
       log()
           .log(
               Level.INFO,
               "the dashboard is at "
                   + configuration.base().url()
                   + "/-/; run \"goto signin\" to get a sign-in link");
+    }
+    terminal.println("Server listening at " + configuration.host());
+    if (isInTerminal) {
+      wiring
+          .signInLink(configuration.base())
+          .ifPresent(link ->
+              terminal.printError(
+                  "Open " + link + " to manage links (single use, valid for ten minutes)"));
     }
     supervisor.ready();
     hangup.started(wiring.reloadable());
