@@ -171,7 +171,7 @@ class GeneratedClientTest {
               .listClicks(
                   "visited", null, null, null, null, null, null, "include", null, null, null, null,
                   null, null, null, null, null, null, null, null, null, null, null, null, null,
-                  null, null, null)
+                  null, null, null, null)
               .getClicks();
     }
 
