@@ -80,8 +80,9 @@ final class BackupRestore {
         && !Files.isDirectory(data)) {
       server = Optional.of(locator.find());
     }
-    try (BackupSource source = BackupSource.open(configuration, backup, day);
+    try (BackupSource source = BackupSource.open(configuration, backup, day, true);
         TemporaryDirectory temporary = TemporaryDirectory.create("goto-restore")) {
+      source.gaps().forEach(terminal::printError);
       Path tempDirectory = temporary.path();
       if (server.isPresent()) {
         intoServer(source, server.get(), tempDirectory);
@@ -93,6 +94,9 @@ final class BackupRestore {
         terminal.printError(
             "the link was in the trash at the time of the backup; run \"goto restore\" "
                 + "without -from to restore it from the trash");
+      }
+      if (!source.gaps().isEmpty()) {
+        throw new CommandException("the replica is damaged, so links may be missing or outdated");
       }
     }
   }

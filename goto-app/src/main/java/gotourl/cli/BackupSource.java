@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,22 +30,28 @@ final class BackupSource implements AutoCloseable {
 
   private final Path typed;
   private final @Nullable TemporaryDirectory download;
+  private final List<String> gaps;
 
-  private BackupSource(Path typed, @Nullable TemporaryDirectory download) {
+  private BackupSource(Path typed, @Nullable TemporaryDirectory download, List<String> gaps) {
+    this.gaps = gaps;
     this.typed = typed;
     this.download = download;
   }
 
-  static BackupSource open(Configuration configuration, Path typed, Optional<LocalDate> day)
+  /** Opens a backup. With {@code onlyJournal}, its clicks and audit log may be missing. */
+  static BackupSource open(
+      Configuration configuration, Path typed, Optional<LocalDate> day, boolean onlyJournal)
       throws CommandException {
     Optional<ReplicaLocation> replica = replica(typed, day);
     if (replica.isEmpty()) {
-      return new BackupSource(typed, null);
+      return new BackupSource(typed, null, List.of());
     }
     TemporaryDirectory download = TemporaryDirectory.create("goto-replica");
     try {
-      download(configuration, replica.get(), day, download.path());
-      return new BackupSource(typed, download);
+      return new BackupSource(
+          typed,
+          download,
+          download(configuration, replica.get(), day, onlyJournal, download.path()));
     } catch (CommandException | RuntimeException e) {
       download.close();
       throw e;
@@ -61,14 +68,16 @@ final class BackupSource implements AutoCloseable {
     return replica;
   }
 
-  static void download(
+  /** See {@link ReplicaDownload#to}. */
+  static List<String> download(
       Configuration configuration,
       ReplicaLocation location,
       Optional<LocalDate> day,
+      boolean onlyJournal,
       Path directory)
       throws CommandException {
     try (Replica replica = ReplicaSetup.open(configuration, location)) {
-      ReplicaDownload.to(directory, replica, day);
+      return ReplicaDownload.to(directory, replica, day, onlyJournal);
     } catch (IOException e) {
       throw ReplicaSetup.failure(location, e);
     }
@@ -89,6 +98,11 @@ final class BackupSource implements AutoCloseable {
     return ReplicaLocation.of(typed) instanceof ReplicaLocation.Bucket bucket
         ? bucket.toString()
         : typed.toString();
+  }
+
+  /** Returns a message for each part of a replica that could not be read. */
+  List<String> gaps() {
+    return gaps;
   }
 
   Path path() {

@@ -14,6 +14,7 @@ import gotourl.store.embedded.StoreBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 
 /** {@code goto backup} with a replica as its source or its target. */
@@ -26,10 +27,24 @@ final class ReplicaBackup {
       Configuration configuration, Path source, Optional<LocalDate> day, Path target)
       throws CommandException, OpenException {
     if (DataDirectory.isUnused(target)) {
-      BackupSource.download(configuration, ReplicaLocation.of(source), day, target);
+      List<String> gaps =
+          BackupSource.download(configuration, ReplicaLocation.of(source), day, false, target);
+      if (!gaps.isEmpty()) {
+        throw new CommandException(
+            "the replica is damaged, and %s has all that is readable; run \"goto verify %<s\", start a server on it with a new URL as -replica, and import the missing links from any older copy"
+                .formatted(target),
+            gaps);
+      }
       return StoreBackup.of(target);
     }
-    try (BackupSource backup = BackupSource.open(configuration, source, day)) {
+    try (BackupSource backup = BackupSource.open(configuration, source, day, false)) {
+      if (!backup.gaps().isEmpty()) {
+        throw new CommandException(
+            "the replica is damaged, so "
+                + target
+                + " was not changed; use a new directory to rescue all that is readable",
+            backup.gaps());
+      }
       return DataCopy.create(backup.path(), target, _ -> true);
     }
   }

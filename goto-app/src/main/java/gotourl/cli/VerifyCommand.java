@@ -97,15 +97,19 @@ final class VerifyCommand implements Command {
             : inspect(configuration, replica.get(), results, findings);
     try (BackupSource source =
             BackupSource.open(
-                configuration, directory, replica.isPresent() ? day : Optional.empty());
+                configuration, directory, replica.isPresent() ? day : Optional.empty(), false);
         BackupSource other =
             copy.isEmpty()
                 ? null
                 : BackupSource.open(
-                    configuration, copy.get(), replica.isPresent() ? Optional.empty() : day)) {
+                    configuration,
+                    copy.get(),
+                    replica.isPresent() ? Optional.empty() : day,
+                    true)) {
+      source.gaps().forEach(findingSink(results, findings));
       return clean == null
           ? verify(source, other, states, results, findings)
-          : repair(source.path(), clean, results);
+          : repair(source.path(), clean, results, findings);
     }
   }
 
@@ -140,9 +144,9 @@ final class VerifyCommand implements Command {
     return results.json() ? findings::add : results.terminal()::println;
   }
 
-  private static int repair(Path directory, Path clean, ResultPrinter results)
+  private static int repair(
+      Path directory, Path clean, ResultPrinter results, List<String> findings)
       throws CommandException {
-    List<String> findings = new ArrayList<>();
     try {
       Repair done = Repair.repair(directory, clean, findingSink(results, findings));
       int clickFiles = repairClicks(directory, clean, findingSink(results, findings));
@@ -200,6 +204,7 @@ final class VerifyCommand implements Command {
       Path directory, BackupSource copy, ResultPrinter results, List<String> findings)
       throws CommandException {
     DataDirectory.requireExisting(copy.path());
+    copy.gaps().forEach(findingSink(results, findings));
     try {
       return BackupComparison.compare(directory, copy.path(), findingSink(results, findings));
     } catch (IOException e) {
@@ -229,7 +234,8 @@ final class VerifyCommand implements Command {
                 }
               });
       ClickVerification clicks = ClickVerification.verify(directory, sink);
-      int damages = found.damages() + clicks.damagedFiles() + states.damage().size();
+      int damages =
+          found.damages() + clicks.damagedFiles() + states.damage().size() + source.gaps().size();
       BackupComparison compared = copy == null ? null : compare(directory, copy, results, findings);
       Map<String, Object> result = new LinkedHashMap<>();
       result.put("directory", source.toString());

@@ -188,10 +188,10 @@ public final class AdminApiKey {
    * hash of the admin secret. The key from an earlier restore is revoked, since its file was lost
    * too.
    *
-   * @return a message for the operator, or empty if the file exists
+   * @return a message for the operator, or empty if the file has a valid key
    */
   static Optional<String> forLocalCommands(Path directory, ApiKeyService secrets) {
-    if (Files.exists(directory.resolve(FILE))) {
+    if (hasValidFile(directory, secrets)) {
       return Optional.empty();
     }
     if (!revokeRestoredKey(secrets)) {
@@ -216,6 +216,16 @@ public final class AdminApiKey {
             + FILE
             + " cannot be written: "
             + failure);
+  }
+
+  private static boolean hasValidFile(Path directory, ApiKeyService secrets) {
+    try {
+      return ApiKey.parse(Files.readString(directory.resolve(FILE)).strip())
+          .flatMap(key -> secrets.find(key.hash()))
+          .isPresent();
+    } catch (IOException missing) {
+      return false;
+    }
   }
 
   /** Returns false if a revocation was not saved. */

@@ -64,17 +64,17 @@ record EmbeddedEngine(
         Optional.empty());
   }
 
-  /** Works like {@link #open}, but also restores from the configured replica, and writes to it. */
+  /** Works like {@link #open}, but also restores from the configured replica. */
   static EmbeddedEngine openForServer(Configuration configuration) throws CommandException {
     Optional<ReplicaLocation> location = configuration.replica().location();
     if (location.isEmpty()) {
       return open(configuration);
     }
-    ReplicaSetup replica = ReplicaSetup.restore(configuration, location.get());
+    ReplicaSetup replica = ReplicaSetup.prepare(configuration, location.get());
     EmbeddedEngine plain = null;
     try {
       plain = open(configuration);
-      replica.start(plain.links);
+      replica.attach();
       return new EmbeddedEngine(
           plain.links, plain.directory, plain.auditFiles, plain.audit, Optional.of(replica));
     } catch (CommandException | RuntimeException e) {
@@ -98,9 +98,12 @@ record EmbeddedEngine(
   @Override
   public void start(Configuration configuration, ApiKeyService secrets, Terminal terminal) {
     AdminApiKey.atStart(configuration, secrets, terminal);
-    if (replica.isPresent()) {
-      replica.get().finishRestore(configuration, secrets, links);
-    }
+  }
+
+  @Override
+  public boolean tryBeginServing(Configuration configuration, ApiKeyService secrets)
+      throws CommandException {
+    return replica.isEmpty() || replica.get().tryStart(configuration, secrets, links);
   }
 
   @Override

@@ -43,8 +43,8 @@ final class HttpSetup {
       OutboundSetup outbound,
       Webhooks webhooks) {}
 
-  /** Starts the HTTP server. {@code rings} is {@code null} if clicks are not recorded. */
-  static HttpServer start(
+  /** Binds the HTTP server. {@code rings} is {@code null} if clicks are not recorded. */
+  static HttpServer bind(
       Configuration configuration,
       Links links,
       AccessServices services,
@@ -56,7 +56,7 @@ final class HttpSetup {
       HttpServer.Acme acme)
       throws CommandException {
     try {
-      return HttpServer.start(
+      return HttpServer.bind(
           configuration.http(),
           links.engine.links(),
           links.shortener,

@@ -16,7 +16,7 @@ import gotourl.replica.BucketAccess;
 import gotourl.replica.DamagedObjectException;
 import gotourl.replica.Replica;
 import gotourl.replica.ReplicaLocation;
-import gotourl.replica.ReplicaRestore;
+import gotourl.replica.ReplicaStart;
 import gotourl.replica.Replicator;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreBackup;
@@ -44,12 +44,18 @@ public final class ReplicaSetup implements AutoCloseable {
   /** The lag from which the health check warns, as it does for a standby. */
   private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
+  private static final String SAME_DEVICE =
+      "on the same device as the data directory, so one failure can destroy both; check that its disk is mounted";
+
   private final Path data;
   private final Replica replica;
   private final int days;
+  private final ReplicaStart start;
   private @Nullable Replicator replicator;
+  private volatile boolean sharesDevice;
 
-  private ReplicaSetup(Path data, Replica replica, int days) {
+  private ReplicaSetup(Path data, Replica replica, int days) throws IOException {
+    this.start = ReplicaStart.prepare(data, replica);
     this.data = data;
     this.replica = replica;
     this.days = days;
@@ -72,8 +78,8 @@ public final class ReplicaSetup implements AutoCloseable {
     }
   }
 
-  /** Restores the data directory if it is empty. Call it before the directory is opened. */
-  static ReplicaSetup restore(Configuration configuration, ReplicaLocation location)
+  /** Downloads what the data directory lacks. Call it before the directory is opened. */
+  static ReplicaSetup prepare(Configuration configuration, ReplicaLocation location)
       throws CommandException {
     Path data = DataDirectory.requireLinks(configuration);
     DataDirectory.requireNotFile(data);
@@ -82,21 +88,14 @@ public final class ReplicaSetup implements AutoCloseable {
       throw CommandException.usageError(
           "-replica: " + path + " is inside the data directory; use another disk");
     }
-    ReplicaSetup setup;
+    Replica replica = null;
     try {
-      setup = new ReplicaSetup(data, open(configuration, location), configuration.replica().days());
+      replica = open(configuration, location);
+      return new ReplicaSetup(data, replica, configuration.replica().days());
     } catch (IOException e) {
-      throw failure(location, e);
-    }
-    try {
-      ReplicaRestore.ifEmpty(
-          data,
-          setup.replica,
-          () -> LOG.log(Level.INFO, "restoring " + data + " from " + location));
-      return setup;
-    } catch (IOException e) {
-      setup.close();
-      throw failure(location, e);
+      try (Replica _ = replica) {
+        throw failure(location, e);
+      }
     }
   }
 
@@ -107,34 +106,51 @@ public final class ReplicaSetup implements AutoCloseable {
             + location
             + ": "
             + Replica.reason(e)
-            + (e instanceof DamagedObjectException
-                ? "; \"goto verify " + location + "\" lists the earlier states"
-                : ""),
+            + (e instanceof DamagedObjectException damage ? "; " + damage.advice(location) : ""),
         e);
   }
 
-  void start(EmbeddedStore store) throws CommandException {
+  /** Prepares the monitoring. Call it once the data directory is open. */
+  void attach() throws CommandException {
     try {
-      Replicator opened = Replicator.open(data, replica, days);
-      replicator = opened;
-      opened.start(() -> {
-        store.refuseChanges();
-        LOG.log(Level.ERROR, takeover());
-      });
+      replicator = Replicator.open(data, replica, days);
     } catch (IOException e) {
       throw failure(replica.location(), e);
     }
   }
 
+  /** See {@link StorageEngine#tryBeginServing}. */
+  boolean tryStart(Configuration configuration, ApiKeyService secrets, EmbeddedStore store)
+      throws CommandException {
+    Runnable superseded =
+        () -> {
+          store.refuseChanges();
+          LOG.log(Level.ERROR, takeover());
+        };
+    try {
+      if (!replicator().tryStart(start, superseded)) {
+        return false;
+      }
+    } catch (IOException e) {
+      throw failure(replica.location(), e);
+    }
+    sharesDevice = replica.location().sharesDeviceWith(data);
+    if (sharesDevice) {
+      LOG.log(Level.WARNING, "the replica " + replica.location() + " is " + SAME_DEVICE);
+    }
+    finishRestore(configuration, secrets, store);
+    return true;
+  }
+
   private String takeover() {
     return "another server has taken over the replica "
         + replica.location()
-        + ", so this one only redirects and accepts no changes; to rescue the links that only it has, run \"goto export FILE -sensitive\" here and"
-        + " \"goto import FILE\" on the other server; to continue with this server's data instead, restart it with a new URL as -replica";
+        + ", or this data directory is an older snapshot, so this server only redirects and accepts no changes; "
+        + start.advice();
   }
 
   /** Gives local commands a key after a restore, and logs what else the operator must know. */
-  void finishRestore(Configuration configuration, ApiKeyService secrets, LinkStore links) {
+  private void finishRestore(Configuration configuration, ApiKeyService secrets, LinkStore links) {
     if (!replicator().wasRestored()) {
       return;
     }
@@ -185,17 +201,20 @@ public final class ReplicaSetup implements AutoCloseable {
       message =
           "the replica "
               + name
-              + " is "
-              + behind(status)
+              + " needs attention"
+              + (status.lag().toSeconds() < 2 ? "" : " (" + behind(status) + ")")
               + ": "
               + String.join("; ", status.problems());
+    } else if (status.isUnfinished()) {
+      message = "the replica " + name + " cannot be restored until its first upload has finished";
     } else {
       verdict = status.lag().compareTo(MAX_LAG) > 0 ? Verdict.WARN : Verdict.PASS;
       message =
           "the replica "
               + name
               + " is "
-              + (status.lag().toSeconds() < 2 ? "up to date" : behind(status));
+              + (status.lag().toSeconds() < 2 ? "up to date" : behind(status))
+              + (sharesDevice ? ", but " + SAME_DEVICE : "");
     }
     return new Check(
         CHECK, verdict, message, new Observed(status.lag().toSeconds(), "seconds"), Instant.now());

@@ -42,6 +42,9 @@ public final class ServerAssembly implements AutoCloseable {
    */
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(8);
 
+  /** A takeover from a busy server takes two starts, or three if a response is lost. */
+  private static final int MAX_STARTS = 3;
+
   private final StorageEngine engine;
   private final ApiKeyService secrets;
   private final Shortener shortener;
@@ -107,6 +110,22 @@ public final class ServerAssembly implements AutoCloseable {
   public static ServerAssembly start(Configuration configuration, Terminal terminal)
       throws CommandException {
     Thread.ofPlatform().daemon().name("goto-prepare").start(HttpServer::prepare);
+    for (int attempt = 0; attempt < MAX_STARTS; attempt++) {
+      try {
+        return assemble(configuration, terminal);
+      } catch (OutdatedException e) {
+        System.getLogger("gotourl.cli")
+            .log(System.Logger.Level.INFO, "the replica has changed during the start");
+      }
+    }
+    throw new CommandException("another server keeps writing to the replica; stop it first");
+  }
+
+  /** Unwinds a start for which {@link StorageEngine#tryBeginServing} has returned false. */
+  private static final class OutdatedException extends Exception {}
+
+  private static ServerAssembly assemble(Configuration configuration, Terminal terminal)
+      throws CommandException, OutdatedException {
     StorageEngine engine = StorageEngine.openForServer(configuration);
     Webhooks webhooks = WebhookSetup.of(configuration, engine.links(), engine::webhookStore);
     OutboundSetup outbound = null;
@@ -152,7 +171,7 @@ public final class ServerAssembly implements AutoCloseable {
         Certificates certificates = engine.certificates(configuration);
         ServerReporter reporter = new ServerReporter(configuration, engine, clicks, webhooks);
         HttpServer http =
-            HttpSetup.start(
+            HttpSetup.bind(
                 configuration,
                 new HttpSetup.Links(
                     engine, clicks, shortener, policy, redirectServices, outbound, webhooks),
@@ -187,6 +206,10 @@ public final class ServerAssembly implements AutoCloseable {
                   webhooks,
                   reporter.health(),
                   accessLog);
+          if (!engine.tryBeginServing(configuration, services.keys())) {
+            throw new OutdatedException();
+          }
+          http.accept();
           Monitoring.start(accessLog);
           settingsAudit.compareSettings(configuration.audit().values());
           CleanupScheduler cleanupScheduler =

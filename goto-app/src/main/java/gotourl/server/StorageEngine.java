@@ -61,6 +61,16 @@ public interface StorageEngine extends AutoCloseable {
   void start(Configuration configuration, ApiKeyService secrets, Terminal terminal)
       throws CommandException;
 
+  /**
+   * Takes the steps of a start that cannot be undone. Call it after all steps that can fail.
+   *
+   * @return false if the data has changed elsewhere, so that the engine must be opened again
+   */
+  default boolean tryBeginServing(Configuration configuration, ApiKeyService secrets)
+      throws CommandException {
+    return true;
+  }
+
   /** Loads the stored certificates without ordering new ones. */
   Certificates certificates(Configuration configuration) throws CommandException;
 

@@ -9,15 +9,19 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.support.Eventually;
 import gotourl.support.JsonTree;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a server with a directory as its replica, and the commands that take a replica. */
 class ReplicaCommandsTest {
@@ -75,6 +79,51 @@ class ReplicaCommandsTest {
     }
     try (CliTestServer old = start("old")) {
       assertThat(old.run("add", SITE).code()).isNotZero();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BLOCKLIST", "ADMIN"})
+  void aStartThatFailsDoesNotTakeOver(Setting broken) throws Exception {
+    try (CliTestServer old = start("old")) {
+      String value = broken == Setting.ADMIN ? old.url().substring("http://".length()) : "missing";
+      Map<Setting, String> settings =
+          Map.of(Setting.HTTP, "127.0.0.1:0", Setting.REPLICA, replica, broken, value);
+      assertThatThrownBy(() -> new CliTestServer(directory.resolve("next"), settings))
+          .hasMessageContaining(value);
+      succeed(old.run("add", SITE, "-code", "later"));
+    }
+
+    try (CliTestServer next = start("next")) {
+      assertThat(next.visitStatus("later")).isEqualTo(302);
+    }
+  }
+
+  @Test
+  void aDamagedReplicaIsRescuedButDoesNotReplaceAGoodBackup() throws Exception {
+    for (String code : List.of("lost", "kept")) {
+      try (CliTestServer server = start("first")) {
+        succeed(server.run("add", SITE + code, "-code", code));
+      }
+    }
+    String good = directory.resolve("good").toString();
+    succeed(run("backup", good, "-file", replica));
+    try (Stream<Path> objects = Files.list(Path.of(replica, "data"))) {
+      for (Path object : objects.toList()) {
+        if (!Files.readString(object, StandardCharsets.ISO_8859_1).contains(SITE + "kept")) {
+          Files.delete(object);
+        }
+      }
+    }
+
+    assertThatThrownBy(() -> start("second")).hasMessageContaining("goto backup DIR -file");
+    assertThat(run("backup", good, "-file", replica).code()).isOne();
+    succeed(run("verify", good));
+    Output rescue = run("backup", directory.resolve("rescued/data").toString(), "-file", replica);
+    assertThat(rescue.code()).isOne();
+    assertThat(rescue.err()).anyMatch(line -> line.contains("a part of 0000000000000001.seg"));
+    try (CliTestServer rescued = new CliTestServer(directory.resolve("rescued"))) {
+      assertThat(rescued.visitStatus("kept")).isEqualTo(302);
     }
   }
 

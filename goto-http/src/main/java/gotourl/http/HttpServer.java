@@ -230,6 +230,10 @@ public final class HttpServer implements AutoCloseable {
       bindForChallenges(acme.listener(), pipelines);
     }
     this.renewal = certificates == null ? null : Renewal.of(certificates);
+  }
+
+  /** Starts accepting connections. */
+  public void accept() {
     limiter.open(bound.stream().map(ListenerBinder.Bound::channel).toList());
   }
 
@@ -274,7 +278,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Binds all listeners, then starts accepting connections.
+   * Binds all listeners. Connections wait until {@link #accept} is called.
    *
    * @param api serves {@code /-/api}, or {@code null} if the API is turned off
    * @param loops the number of event loops
@@ -285,7 +289,7 @@ public final class HttpServer implements AutoCloseable {
    *     listeners are then closed, and the cause has a message for the operator.
    * @throws IllegalArgumentException if there is a TLS listener but no certificate
    */
-  public static HttpServer start(
+  public static HttpServer bind(
       Options options,
       LinkStore store,
       Shortener shortener,
@@ -295,7 +299,7 @@ public final class HttpServer implements AutoCloseable {
       @Nullable AccessLog log,
       @Nullable ClickRings clicks,
       Acme acme) {
-    return start(
+    return bind(
         options,
         store,
         shortener,
@@ -309,7 +313,7 @@ public final class HttpServer implements AutoCloseable {
         acme);
   }
 
-  static HttpServer start(
+  static HttpServer bind(
       Options options,
       LinkStore store,
       Shortener shortener,
@@ -351,7 +355,7 @@ public final class HttpServer implements AutoCloseable {
 
   /**
    * Preloads Netty's native library. Calling this on another thread speeds up startup; otherwise
-   * {@link #start} loads the library.
+   * {@link #bind} loads the library.
    */
   public static void prepare() {
     var _ = Transport.best().ioHandlers();

@@ -87,8 +87,11 @@ public enum TestTransport {
       @Nullable ClickRings clicks,
       HttpServer.Acme acme) {
     Platform platform = new Platform(transport, tls == null ? Tls.JDK : tls);
-    return HttpServer.start(
-        options, store, shortener, services, api, limits, 2, platform, log, clicks, acme);
+    HttpServer bound =
+        HttpServer.bind(
+            options, store, shortener, services, api, limits, 2, platform, log, clicks, acme);
+    bound.accept();
+    return bound;
   }
 
   public @Nullable CertificateFiles certificate() {

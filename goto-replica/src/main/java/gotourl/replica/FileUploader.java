@@ -135,7 +135,7 @@ final class FileUploader {
       BooleanSupplier isCancelled,
       Consumer<ReplicaFile> progress)
       throws IOException {
-    if (isComplete(start, source)) {
+    if (isComplete(start, source) && !start.lacksStart()) {
       return start;
     }
     bytes.addAndGet(source.size() - start.size());
@@ -157,6 +157,13 @@ final class FileUploader {
           beforeWriting.accept(object);
           file = file.with(replica.write(object, chunk.array()));
         }
+        progress.accept(file);
+      }
+      if (file.lacksStart()) {
+        ByteBuffer first =
+            ByteBuffer.allocate((int) Math.min(ReplicaFile.START_BYTES, file.size()));
+        reader.read(first, 0);
+        file = file.withStart(first.array());
         progress.accept(file);
       }
     }

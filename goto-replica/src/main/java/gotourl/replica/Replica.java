@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the objects of a replica, encrypted if there is a key. Thread-safe. */
@@ -147,7 +146,7 @@ public final class Replica implements AutoCloseable {
 
   Extent write(String object, byte[] bytes) throws IOException {
     storage.put(DATA + object, encrypted(bytes));
-    return new Extent(object, bytes.length, checksum(bytes));
+    return Extent.of(object, bytes);
   }
 
   /** Reads a part of a file, and checks it. */
@@ -160,9 +159,20 @@ public final class Replica implements AutoCloseable {
                 new DamagedObjectException(name, "is missing; it holds a part of " + path, null))
             .content();
     return decrypted(stored)
-        .filter(bytes -> bytes.length == extent.size() && checksum(bytes) == extent.checksum())
+        .filter(extent::matches)
         .orElseThrow(
             () -> new DamagedObjectException(name, "is damaged; it holds a part of " + path, null));
+  }
+
+  /** Returns what is left of a damaged extent, filled up with zeros. */
+  byte[] remains(Extent extent) throws IOException {
+    try {
+      Optional<byte[]> left =
+          storage.get(DATA + extent.object()).flatMap(stored -> decrypted(stored.content()));
+      return Arrays.copyOf(left.orElse(new byte[0]), extent.size());
+    } catch (DamagedObjectException archived) {
+      return new byte[extent.size()];
+    }
   }
 
   /** Returns the sizes of all objects with file data, by name. */
@@ -209,12 +219,6 @@ public final class Replica implements AutoCloseable {
 
   private Optional<byte[]> decrypted(byte[] stored) {
     return key == null ? Optional.of(stored) : key.decrypt(stored);
-  }
-
-  private static long checksum(byte[] bytes) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(bytes);
-    return checksum.getValue();
   }
 
   @Override

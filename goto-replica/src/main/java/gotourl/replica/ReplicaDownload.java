@@ -1,5 +1,6 @@
 package gotourl.replica;
 
+import gotourl.journal.DamagedCopy;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
@@ -12,15 +13,19 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Turns a state of a replica into an ordinary backup directory. */
@@ -32,26 +37,57 @@ public final class ReplicaDownload {
   private static final List<String> SUBDIRECTORIES =
       List.of("", "audit", "clicks", "clicks/orphans", "clicks/new", "clicks/journal");
 
+  /** Provides the bytes of an extent that starts at this offset of a file. Thread-safe. */
+  interface Source {
+    byte[] read(ReplicaFile file, Extent extent, long offset) throws IOException;
+  }
+
   private ReplicaDownload() {}
 
   /**
-   * Downloads a replica into a new or empty directory, without changing the replica.
+   * Downloads all that is readable into a new or empty directory, without changing the replica.
    *
    * @param day selects the state at the start of this day in UTC, instead of the current one
+   * @param onlyJournal whether to leave out the clicks and the audit log
+   * @return a message for each gap, which the backup has as a damaged range
    */
-  public static void to(Path directory, Replica replica, Optional<LocalDate> day)
+  public static List<String> to(
+      Path directory, Replica replica, Optional<LocalDate> day, boolean onlyJournal)
       throws IOException {
     ReplicaState state = day.isPresent() ? at(replica, day.get()) : current(replica);
-    FileDisk.open(directory).close();
-    try (DirectoryLock _ = DirectoryLock.acquire(directory)) {
+    Set<String> gaps = new ConcurrentSkipListSet<>();
+    try (FileDisk top = FileDisk.open(directory);
+        DirectoryLock _ = DirectoryLock.acquire(directory)) {
+      IncompleteMarker.begin(top);
       try {
-        write(state, replica, directory);
+        write(state.files(onlyJournal), rescuing(replica, gaps), directory);
       } catch (IOException e) {
-        deleteFiles(directory);
-        IncompleteMarker.end(FileDisk.openExisting(directory));
+        deleteFiles(directory, _ -> true);
+        IncompleteMarker.end(top);
         throw e;
       }
+      if (gaps.isEmpty()) {
+        JournalFiles.markAsBackup(top, state.time());
+      } else {
+        DamagedCopy.finish(top);
+      }
+      IncompleteMarker.end(top);
     }
+    return List.copyOf(gaps);
+  }
+
+  private static Source rescuing(Replica replica, Set<String> gaps) {
+    return (file, extent, offset) -> {
+      try {
+        return replica.read(extent, file.path());
+      } catch (DamagedObjectException e) {
+        gaps.add("%s (%d bytes from offset %d)".formatted(e.getMessage(), extent.size(), offset));
+        byte[] bytes = replica.remains(extent);
+        byte[] start = Base64.getDecoder().decode(offset == 0 ? file.start() : "");
+        System.arraycopy(start, 0, bytes, 0, Math.min(start.length, bytes.length));
+        return bytes;
+      }
+    };
   }
 
   private static ReplicaState current(Replica replica) throws IOException {
@@ -86,22 +122,18 @@ public final class ReplicaDownload {
     return state;
   }
 
-  /** Writes all files. Until it returns, the directory is marked as unfinished. */
-  static void write(ReplicaState state, Replica replica, Path directory) throws IOException {
-    Disk top = FileDisk.openExisting(directory);
-    IncompleteMarker.begin(top);
-    deleteFiles(directory);
+  /** Writes the files durably. */
+  static void write(List<ReplicaFile> files, Source source, Path directory) throws IOException {
     Deque<Callable<byte[]>> remaining = new ArrayDeque<>();
-    for (ReplicaFile file : state.files()) {
-      for (Extent extent : file.extents()) {
-        remaining.add(() -> replica.read(extent, file.path()));
-      }
+    for (ReplicaFile file : files) {
+      file.extentsByOffset()
+          .forEach((at, extent) -> remaining.add(() -> source.read(file, extent, at)));
     }
     Deque<Future<byte[]>> pending = new ArrayDeque<>();
     try (ExecutorService readers =
         Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("goto-replica-download").factory())) {
-      for (ReplicaFile file : state.files()) {
+      for (ReplicaFile file : files) {
         Path path = directory.resolve(file.path());
         try (Disk.Appender out =
             new ClickDisk(directory, path.resolveSibling(""), false)
@@ -117,11 +149,13 @@ public final class ReplicaDownload {
         }
       }
     }
+    sync(directory);
+  }
+
+  static void sync(Path directory) throws IOException {
     for (String name : SUBDIRECTORIES) {
       new ClickDisk(directory, directory.resolve(name), false).sync();
     }
-    JournalFiles.markAsBackup(top, state.time());
-    IncompleteMarker.end(top);
   }
 
   private static byte[] await(Future<byte[]> download) throws IOException {
@@ -135,12 +169,13 @@ public final class ReplicaDownload {
     }
   }
 
-  /** Deletes what an unfinished download has written. */
-  private static void deleteFiles(Path directory) throws IOException {
+  /** Deletes the matching files among those that a replica could have. */
+  static void deleteFiles(Path directory, Predicate<String> matches) throws IOException {
     for (String subdirectory : SUBDIRECTORIES) {
       Disk disk = new ClickDisk(directory, directory.resolve(subdirectory), false);
       for (String name : disk.list()) {
-        if (ReplicaFile.isPath(subdirectory.isEmpty() ? name : subdirectory + "/" + name)) {
+        String path = subdirectory.isEmpty() ? name : subdirectory + "/" + name;
+        if (ReplicaFile.isPath(path) && matches.test(path)) {
           disk.delete(name);
         }
       }

@@ -1,11 +1,15 @@
 package gotourl.replica;
 
 import gotourl.journal.BackupFile;
+import gotourl.journal.Journal;
 import gotourl.journal.JournalFiles;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * A file in a replica. It consists of its extents, followed by its tail.
@@ -13,8 +17,13 @@ import java.util.stream.Stream;
  * @param identity see {@link BackupFile}
  * @param tail the last bytes in base64. They are stored in the state, so that a small change takes
  *     one request.
+ * @param start a second copy of a segment's first bytes in base64, or an empty string. Without
+ *     them, the loss of the first extent would make all others unreadable.
  */
-record ReplicaFile(String path, String identity, List<Extent> extents, String tail) {
+record ReplicaFile(String path, String identity, List<Extent> extents, String tail, String start) {
+
+  /** Covers a segment's header, and in the first segment the identity of the store. */
+  static final int START_BYTES = 300;
 
   /** The files of the data directory's subdirectories that a replica may have. */
   private static final Pattern OTHER =
@@ -36,6 +45,16 @@ record ReplicaFile(String path, String identity, List<Extent> extents, String ta
       }
     }
 
+    static Extent of(String object, byte[] bytes) {
+      CRC32C checksum = new CRC32C();
+      checksum.update(bytes);
+      return new Extent(object, bytes.length, checksum.getValue());
+    }
+
+    boolean matches(byte[] bytes) {
+      return equals(of(object, bytes));
+    }
+
     static boolean isName(String text) {
       return NAME.matcher(text).matches();
     }
@@ -46,7 +65,7 @@ record ReplicaFile(String path, String identity, List<Extent> extents, String ta
   }
 
   static ReplicaFile empty(BackupFile source) {
-    return new ReplicaFile(source.path(), source.identity(), List.of(), "");
+    return new ReplicaFile(source.path(), source.identity(), List.of(), "", "");
   }
 
   /** Returns whether a path may be restored. Any other could lead out of the data directory. */
@@ -63,6 +82,16 @@ record ReplicaFile(String path, String identity, List<Extent> extents, String ta
     return extents.stream().mapToLong(Extent::size).sum();
   }
 
+  Map<Long, Extent> extentsByOffset() {
+    Map<Long, Extent> byOffset = new LinkedHashMap<>();
+    long offset = 0;
+    for (Extent extent : extents) {
+      byOffset.put(offset, extent);
+      offset += extent.size();
+    }
+    return byOffset;
+  }
+
   long size() {
     return storedBytes() + tail.length() * 3L / 4;
   }
@@ -74,12 +103,21 @@ record ReplicaFile(String path, String identity, List<Extent> extents, String ta
   /** Returns a copy with another extent in place of the tail. */
   ReplicaFile with(Extent next) {
     return new ReplicaFile(
-        path, identity, Stream.concat(extents.stream(), Stream.of(next)).toList(), "");
+        path, identity, Stream.concat(extents.stream(), Stream.of(next)).toList(), "", start);
   }
 
   ReplicaFile withTail(byte[] bytes) {
     return new ReplicaFile(
-        path, identity, extents, Base64.getEncoder().withoutPadding().encodeToString(bytes));
+        path, identity, extents, Base64.getEncoder().withoutPadding().encodeToString(bytes), start);
+  }
+
+  boolean lacksStart() {
+    return start.isEmpty() && !extents.isEmpty() && Journal.isSegment(path);
+  }
+
+  ReplicaFile withStart(byte[] bytes) {
+    return new ReplicaFile(
+        path, identity, extents, tail, Base64.getEncoder().encodeToString(bytes));
   }
 
   Stream<String> objects() {

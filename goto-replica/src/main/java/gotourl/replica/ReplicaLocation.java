@@ -1,5 +1,6 @@
 package gotourl.replica;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,6 +29,15 @@ public sealed interface ReplicaLocation {
     @Override
     public String toString() {
       return path.toString();
+    }
+  }
+
+  default boolean sharesDeviceWith(Path data) {
+    try {
+      return this instanceof Directory(Path path)
+          && Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(data, "unix:dev"));
+    } catch (IOException | UnsupportedOperationException unknown) {
+      return false; // The uploads report a directory that is missing.
     }
   }
 

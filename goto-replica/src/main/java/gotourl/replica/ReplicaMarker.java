@@ -13,10 +13,14 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +49,13 @@ public final class ReplicaMarker implements Closeable {
     SUPERSEDED
   }
 
+  /** Starts the line for {@link #copied}, which version 0.5.0 takes for the ID of a state. */
+  private static final String COPIED = "copied ";
+
+  /** The position in the journal before which the replica is known to have had every frame. */
+  private record Copied(String origin, long position, Instant time) {}
+
+  private final Path data;
   private final Disk disk;
   private final DirectoryLock lock;
   private Phase phase = Phase.NEW;
@@ -53,7 +64,10 @@ public final class ReplicaMarker implements Closeable {
   /** The name and identity of the last segment with frames that was sent, or an empty string. */
   private String segment = "";
 
-  private ReplicaMarker(Disk disk, DirectoryLock lock) {
+  private @Nullable Copied copied;
+
+  private ReplicaMarker(Path data, Disk disk, DirectoryLock lock) {
+    this.data = data;
     this.disk = disk;
     this.lock = lock;
   }
@@ -70,7 +84,7 @@ public final class ReplicaMarker implements Closeable {
     Disk disk = FileDisk.openExisting(directory);
     ReplicaMarker marker;
     try {
-      marker = new ReplicaMarker(disk, DirectoryLock.acquire(directory));
+      marker = new ReplicaMarker(data, disk, DirectoryLock.acquire(directory));
     } catch (DirectoryLock.HeldException e) {
       throw new IOException(
           "process " + e.pid() + " is already copying this data directory to it", e);
@@ -81,11 +95,16 @@ public final class ReplicaMarker implements Closeable {
         List<String> lines = text.lines().toList();
         marker.phase = Phase.valueOf(lines.getFirst());
         marker.segment = lines.get(1);
-        marker.ids = lines.subList(2, lines.size());
+        marker.ids = lines.stream().skip(2).filter(line -> !line.startsWith(COPIED)).toList();
+        if (lines.getLast().startsWith(COPIED)) {
+          String[] words = lines.getLast().split(" ", -1);
+          marker.copied = new Copied(words[1], Long.parseLong(words[2]), Instant.parse(words[3]));
+        }
       }
       return marker;
     } catch (IOException
         | IllegalArgumentException
+        | DateTimeException
         | NoSuchElementException
         | IndexOutOfBoundsException e) {
       marker.close();
@@ -126,34 +145,79 @@ public final class ReplicaMarker implements Closeable {
       kept.remove(1);
     }
     kept.add(next.id());
-    write(
-        phase,
-        next.files().stream()
-            .filter(file -> Journal.isSegment(file.path()) && JournalFiles.hasFrames(file.size()))
-            .reduce((_, later) -> later)
-            .map(file -> file.path() + " " + file.identity())
-            .orElse(""),
-        kept);
+    write(phase, lastSegment(next), kept);
+  }
+
+  /** Lets this directory continue a state that another has written. */
+  synchronized void adopt(ReplicaState state) throws IOException {
+    write(phase, lastSegment(state), Stream.concat(Stream.of(state.id()), ids.stream()).toList());
+  }
+
+  private static String lastSegment(ReplicaState state) {
+    return state
+        .lastSegmentWithFrames()
+        .map(file -> file.path() + " " + file.identity())
+        .orElse("");
+  }
+
+  /**
+   * Durably records that both the directory and the replica have this state.
+   *
+   * @param isSealed whether the directory's copy of the last segment will never grow
+   */
+  synchronized void confirm(ReplicaState state, boolean isSealed) throws IOException {
+    long position = 0;
+    for (ReplicaFile file : state.files()) {
+      if (Journal.isSegment(file.path())) {
+        boolean isWhole = isSealed && JournalFiles.hasFrames(file.size());
+        position = position(file.path(), isWhole ? 1L << Integer.SIZE : file.size());
+      }
+    }
+    copied = new Copied(state.origin(), position, state.time());
+    write(phase, lastSegment(state), ids);
+  }
+
+  /** Every frame of a compacted segment counts as being at the end of the run that it replaces. */
+  private static long position(String segment, long offset) {
+    String[] parts = segment.split("\\.", -1);
+    return (Long.parseLong(parts[0], 16) << Integer.SIZE)
+        + (parts.length > 2 ? Integer.MAX_VALUE : offset);
+  }
+
+  /** Returns whether this state continues one that had this byte of a segment. */
+  synchronized boolean hasCopied(String name, long offset, ReplicaState state) throws IOException {
+    return copied != null
+        && copied.origin.equals(state.origin())
+        && position(name, offset) < copied.position
+        && hasLastSegment();
+  }
+
+  /** Returns whether the replica is known to have no files yet. */
+  synchronized boolean isUnfinished() {
+    return copied != null && copied.position == 0;
+  }
+
+  /** Returns the time of the last state that was uploaded or downloaded. */
+  synchronized Optional<Instant> copyTime() {
+    return Optional.ofNullable(copied).map(Copied::time);
   }
 
   /**
    * Checks that the directory has not lost its last segments, which a store cannot notice. Call it
    * before the store is opened, since that replaces a segment that a power failure has emptied.
    */
-  synchronized void requireLastSegment(Path data) throws IOException {
-    if (segment.isEmpty()) {
-      return;
-    }
-    String name = segment.substring(0, segment.indexOf(' '));
-    if (!JournalFiles.hasSegment(
-        FileDisk.openExisting(data), name, segment.substring(name.length() + 1))) {
+  synchronized void requireLastSegment() throws IOException {
+    if (!hasLastSegment()) {
       throw ReplicaException.refused(
-          "it has the segment "
-              + name
-              + ", which "
-              + data
-              + " has lost; move that directory aside to restore the replica, or use a new URL to give up the lost data");
+          "it has the segment %s, which this data directory has lost; %s"
+              .formatted(segment.split(" ", -1)[0], ReplicaStart.Contents.DIVERGED.advice(data)));
     }
+  }
+
+  private boolean hasLastSegment() throws IOException {
+    String[] parts = segment.split(" ", -1);
+    return parts.length < 2
+        || JournalFiles.hasSegment(FileDisk.openExisting(data), parts[0], parts[1]);
   }
 
   synchronized void enter(Phase next) throws IOException {
@@ -163,8 +227,12 @@ public final class ReplicaMarker implements Closeable {
   }
 
   private void write(Phase nextPhase, String nextSegment, List<String> nextIds) throws IOException {
-    DiskFiles.write(
-        disk, FILE, nextPhase + "\n" + nextSegment + "\n" + String.join("\n", nextIds) + "\n");
+    List<String> lines = new ArrayList<>(List.of(nextPhase.name(), nextSegment));
+    lines.addAll(nextIds);
+    if (copied != null) {
+      lines.add(COPIED + copied.origin + " " + copied.position + " " + copied.time);
+    }
+    DiskFiles.write(disk, FILE, String.join("\n", lines) + "\n");
     phase = nextPhase;
     segment = nextSegment;
     ids = nextIds;

@@ -2,6 +2,9 @@ package gotourl.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.crypto.Sha256;
+import gotourl.journal.Journal;
+import gotourl.journal.JournalFiles;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.replica.ReplicaFile.Extent;
@@ -10,11 +13,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -28,8 +37,14 @@ import org.jspecify.annotations.Nullable;
  *     own
  * @param time the state has every change to links that was acknowledged before this time
  * @param files the files, or none until the first upload is complete
+ * @param writer see {@link #writerOf}. It is {@link #STOPPED} in a server's last state, and empty
+ *     in the states of version 0.5.0.
  */
-record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> files) {
+record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> files, String writer) {
+
+  static final String STOPPED = "stopped";
+
+  private static final int ORIGIN_DIGITS = 8;
 
   static final int FORMAT = 1;
 
@@ -38,6 +53,42 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
 
   ReplicaState {
     files = List.copyOf(files);
+  }
+
+  /** Returns the start of the ID, which each state inherits. A recreated replica has another. */
+  String origin() {
+    return id.substring(0, Math.min(ORIGIN_DIGITS, id.length()));
+  }
+
+  /** Identifies a directory on this machine. A cloned machine has another hardware address. */
+  static String writerOf(Path data) throws IOException {
+    Path host = Path.of("/proc/sys/kernel/hostname"); // The JDK could block on a DNS lookup.
+    String writer = (Files.isReadable(host) ? Files.readString(host) : "") + data.toRealPath();
+    for (NetworkInterface each :
+        NetworkInterface.networkInterfaces()
+            .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+            .toList()) {
+      if (each.getHardwareAddress() instanceof byte[] address) {
+        writer += HexFormat.of().formatHex(address);
+        break;
+      }
+    }
+    return HexFormat.of().toHexDigits(Sha256.prefixOf(writer));
+  }
+
+  /** Returns whether the writer may be running, given that the caller has locked this directory. */
+  boolean mayHaveOtherWriter(Path data) throws IOException {
+    return !writer.equals(STOPPED) && !writer.equals(writerOf(data));
+  }
+
+  List<ReplicaFile> files(boolean onlyJournal) {
+    return files.stream().filter(file -> !onlyJournal || file.isOfJournal()).toList();
+  }
+
+  Optional<ReplicaFile> lastSegmentWithFrames() {
+    return files.reversed().stream()
+        .filter(file -> Journal.isSegment(file.path()) && JournalFiles.hasFrames(file.size()))
+        .findFirst();
   }
 
   Stream<String> objects() {
@@ -58,6 +109,7 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
     state.put("id", id);
     state.put("journal", journal.toString());
     state.put("time", time);
+    state.put("writer", writer);
     state.put("files", files.stream().map(ReplicaState::json).toList());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
@@ -73,7 +125,16 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
                 Map.of("object", each.object(), "size", each.size(), "crc32c", each.checksum()))
             .toList();
     return Map.of(
-        "path", file.path(), "identity", file.identity(), "extents", extents, "tail", file.tail());
+        "path",
+        file.path(),
+        "identity",
+        file.identity(),
+        "extents",
+        extents,
+        "tail",
+        file.tail(),
+        "start",
+        file.start());
   }
 
   /** Decodes the object with this key. */
@@ -95,7 +156,8 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
           JsonTree.text(state, "id"),
           UUID.fromString(JsonTree.text(state, "journal")),
           Instant.parse(JsonTree.text(state, "time")),
-          JsonTree.objects(state.get("files")).stream().map(ReplicaState::file).toList());
+          JsonTree.objects(state.get("files")).stream().map(ReplicaState::file).toList(),
+          JsonTree.text(state, "writer"));
     } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
       throw new DamagedObjectException(key, "is not a valid state", e);
     }
@@ -115,6 +177,10 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
                     JsonTree.count(each, "crc32c")))
             .toList();
     return new ReplicaFile(
-        path, JsonTree.text(file, "identity"), extents, JsonTree.text(file, "tail"));
+        path,
+        JsonTree.text(file, "identity"),
+        extents,
+        JsonTree.text(file, "tail"),
+        JsonTree.text(file, "start"));
   }
 }

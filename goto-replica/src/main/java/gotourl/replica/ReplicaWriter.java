@@ -5,6 +5,7 @@ import gotourl.journal.FileDisk;
 import gotourl.journal.JournalFiles;
 import gotourl.store.audit.AuditCopy;
 import gotourl.store.clicks.ClickCopy;
+import gotourl.store.embedded.LastChange;
 import gotourl.store.embedded.StoreBackup;
 import java.io.Closeable;
 import java.io.IOException;
@@ -64,9 +65,9 @@ final class ReplicaWriter implements Closeable {
     this.journal = new JournalFiles(FileDisk.openExisting(data));
     this.cleanup = new ReplicaCleanup(replica, keptDays);
     this.uploader = new FileUploader(replica, cleanup::protect);
-    linksTime = clock.instant();
+    linksTime = head.copyTime().orElse(clock.instant());
     othersTime = linksTime;
-    others = new Others(List.of(), linksTime);
+    others = new Others(List.of(), clock.instant());
   }
 
   /** Returns whether {@link #connect} has succeeded. */
@@ -97,7 +98,7 @@ final class ReplicaWriter implements Closeable {
   /** Checks that this directory may write to the replica, and claims a new one. */
   void connect() throws IOException {
     JournalFiles.Snapshot now = repeated(journal::snapshot);
-    Optional<ReplicaState> state = head.current(now.journal());
+    Optional<ReplicaState> state = head.current();
     if (state.isPresent() && last == null) {
       List<ReplicaFile> files = state.get().files();
       uploader.continueFrom(files);
@@ -110,8 +111,15 @@ final class ReplicaWriter implements Closeable {
       boolean isTiny =
           now.all().size() == 1 && now.all().getFirst().size() <= FileUploader.MAX_TAIL_BYTES;
       head.commit(now.journal(), now(), isTiny ? uploader.upload(now.all()) : List.of());
+      boolean isBlank = LastChange.in(FileDisk.openExisting(data)).isEmpty();
       System.getLogger(Replicator.class.getName())
-          .log(Level.INFO, "created a new replica at " + replica.location());
+          .log(
+              isBlank ? Level.WARNING : Level.INFO,
+              "created a new replica at "
+                  + replica.location()
+                  + (isBlank
+                      ? " for an empty data directory; if you meant to restore one, correct -replica before anyone creates a link"
+                      : ""));
     }
     last = now;
     isConnected = true;
@@ -121,11 +129,7 @@ final class ReplicaWriter implements Closeable {
    * Checks with one request that the replica is reachable, and that no other server has taken it.
    */
   void confirm() throws IOException {
-    var _ = latest();
-  }
-
-  private Optional<ReplicaState> latest() throws IOException {
-    return head.latest(snapshot().journal());
+    var _ = head.latest();
   }
 
   /**
@@ -144,8 +148,7 @@ final class ReplicaWriter implements Closeable {
     Others rest = others;
     Instant time = now();
     JournalFiles.Snapshot now = journal.snapshot();
-    List<ReplicaFile> copied =
-        head.current(now.journal()).map(ReplicaState::files).orElse(List.of());
+    List<ReplicaFile> copied = head.current().map(ReplicaState::files).orElse(List.of());
     Optional<String> lastCopied =
         JournalFiles.lastSegment(copied.stream().map(ReplicaFile::path).toList());
 
@@ -166,7 +169,7 @@ final class ReplicaWriter implements Closeable {
       files.addAll(uploader.upload(continuing));
     }
     files.sort(Comparator.comparing(ReplicaFile::path));
-    boolean isChanged = !files.equals(copied);
+    boolean isChanged = !files.equals(copied) || head.hasOtherWriter();
     if (isChanged) {
       Stream.concat(copied.stream(), files.stream())
           .flatMap(ReplicaFile::objects)
@@ -212,7 +215,7 @@ final class ReplicaWriter implements Closeable {
 
   /** See {@link ReplicaCleanup#scan}. */
   List<String> scan() throws IOException {
-    return cleanup.scan(this::latest, uploader, ReplicaHead.day(clock.instant()));
+    return cleanup.scan(head::latest, uploader, ReplicaHead.day(clock.instant()));
   }
 
   /** Deletes up to this many of the objects that {@link #scan} has found to be unused. */

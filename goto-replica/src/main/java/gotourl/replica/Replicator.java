@@ -45,8 +45,8 @@ public final class Replicator implements AutoCloseable {
   private static final Duration SCAN_INTERVAL = Duration.ofHours(1);
   private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(8);
 
-  /** How long a start waits for a replica that it has written before. */
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+  /** How long a start waits for its first upload, so that the status does not begin with a lag. */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
   private static final int MAX_FINAL_ATTEMPTS = 3;
@@ -61,8 +61,10 @@ public final class Replicator implements AutoCloseable {
    *     overdue.
    * @param problems why uploads are failing, and what is damaged
    * @param isSuperseded whether another server has taken over, which ends the replication
+   * @param isUnfinished whether the first upload is still running
    */
-  public record Status(Duration lag, List<String> problems, boolean isSuperseded) {}
+  public record Status(
+      Duration lag, List<String> problems, boolean isSuperseded, boolean isUnfinished) {}
 
   private interface Step {
     /** Does some work, and returns the time from its start to the next call. */
@@ -119,7 +121,7 @@ public final class Replicator implements AutoCloseable {
     }
   }
 
-  private final Path data;
+  private final ReplicaHead head;
   private final Replica replica;
   private final ReplicaMarker marker;
   private final ReplicaWriter writer;
@@ -142,17 +144,12 @@ public final class Replicator implements AutoCloseable {
   private volatile boolean isFinished;
   private Runnable onSuperseded = () -> {};
 
-  private Replicator(Path data, Replica replica, ReplicaMarker marker, int keptDays) {
-    this.data = data;
+  private Replicator(Path data, Replica replica, ReplicaMarker marker, int keptDays)
+      throws IOException {
+    this.head = new ReplicaHead(data, replica, marker, keptDays > 0);
     this.replica = replica;
     this.marker = marker;
-    this.writer =
-        new ReplicaWriter(
-            data,
-            replica,
-            new ReplicaHead(replica, marker, keptDays > 0),
-            keptDays,
-            InstantSource.system());
+    this.writer = new ReplicaWriter(data, replica, head, keptDays, InstantSource.system());
   }
 
   /**
@@ -179,7 +176,7 @@ public final class Replicator implements AutoCloseable {
 
   /** Brings the replica up to date on the calling thread. */
   public StoreBackup copyOnce() throws IOException {
-    marker.requireLastSegment(data);
+    marker.requireLastSegment();
     writer.connect();
     noteDamage(writer.scan());
     writer.uploadOthers();
@@ -189,16 +186,21 @@ public final class Replicator implements AutoCloseable {
   }
 
   /**
-   * Starts the threads. A replica that this directory has written before may be unreachable.
+   * Finishes the start, and starts the threads. A replica that this directory has written before
+   * may be unreachable.
    *
    * @param superseded called once, on any thread, if another server has taken over the replica
+   * @return false if the start must be repeated, see {@link ReplicaStart#finish}
    * @throws IOException if a replica that is new to this directory cannot be used
    */
-  public void start(Runnable superseded) throws IOException {
+  public boolean tryStart(ReplicaStart start, Runnable superseded) throws IOException {
     onSuperseded = superseded;
-    if (marker.phase() == Phase.SUPERSEDED) {
+    if (start.isReadOnly()) {
       supersede();
-      return;
+      return true;
+    }
+    if (!start.finish(head)) {
+      return false;
     }
     if (marker.phase() == Phase.NEW) {
       writer.connect();
@@ -206,6 +208,7 @@ public final class Replicator implements AutoCloseable {
     linksThread.start();
     othersThread.start();
     await(contacted, START_TIMEOUT);
+    return true;
   }
 
   public Status status() {
@@ -216,7 +219,8 @@ public final class Replicator implements AutoCloseable {
     return new Status(
         lag.isNegative() ? Duration.ZERO : lag,
         Stream.concat(failures(), damage.stream()).toList(),
-        isSuperseded);
+        isSuperseded,
+        marker.isUnfinished());
   }
 
   private Stream<String> failures() {
@@ -266,7 +270,6 @@ public final class Replicator implements AutoCloseable {
 
   private Duration uploadLinks() throws IOException {
     connect();
-    contacted.countDown();
     if (writer.uploadLinks(false)) {
       confirmedNanos = System.nanoTime();
       return WRITE_INTERVAL;
@@ -311,6 +314,7 @@ public final class Replicator implements AutoCloseable {
     BackgroundLoop.join(othersThread);
     writer.uploadOthers();
     var _ = writer.uploadLinks(false);
+    head.release();
     var _ = writer.uploadLinks(true);
     isFinished = true;
     return Duration.ZERO;

@@ -8,8 +8,8 @@
  * verifying and restoring need no code of their own.
  *
  * <p>{@code ReplicaWriter} has the steps of an upload, and {@code Replicator} runs them in two
- * threads. {@code ReplicaHead} and {@code ReplicaMarker} decide who may write. {@code
- * ReplicaRestore} fills an empty data directory.
+ * threads. {@code ReplicaHead} and {@code ReplicaMarker} decide who may write. {@code ReplicaStart}
+ * decides what a starting server does, and {@code LocalFiles} updates its directory.
  */
 @NullMarked
 package gotourl.replica;

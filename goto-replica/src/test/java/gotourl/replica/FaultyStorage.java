@@ -26,6 +26,7 @@ final class FaultyStorage implements ObjectStorage {
   Runnable beforeListing = () -> {};
 
   boolean ignoresConditions;
+  boolean isFull;
 
   private void mayFail() throws IOException {
     if (fails.getAsBoolean()) {
@@ -53,6 +54,9 @@ final class FaultyStorage implements ObjectStorage {
   @Override
   public synchronized void put(String key, byte[] content) throws IOException {
     mayFail();
+    if (isFull) {
+      throw new IOException("the bucket is full");
+    }
     objects.put(key, content);
     writes.add("PUT " + key.replaceFirst("/.*", ""));
     mayFail();

@@ -12,6 +12,7 @@ import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreOpener;
 import gotourl.store.embedded.Verification;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A data directory with a store and a replica writer, whose steps the test runs itself. */
 final class Machine implements AutoCloseable {
@@ -32,14 +34,82 @@ final class Machine implements AutoCloseable {
   final EmbeddedStore store;
   final ReplicaWriter writer;
   private final ReplicaMarker marker;
+  private final ReplicaHead head;
+  private final ReplicaStart start;
 
   /** Opens the directory as a server does, except that it does not connect yet. */
   Machine(Path data, Replica replica, InstantSource clock) throws Exception {
     this.data = data;
-    ReplicaRestore.ifEmpty(data, replica, () -> {});
+    start = ReplicaStart.prepare(data, replica);
     store = open(data);
     marker = ReplicaMarker.open(data, replica.location());
-    writer = new ReplicaWriter(data, replica, new ReplicaHead(replica, marker, true), 3, clock);
+    head = new ReplicaHead(data, replica, marker, true);
+    writer = new ReplicaWriter(data, replica, head, 3, clock);
+    assertThat(start.isReadOnly() || start.finish(head)).isTrue();
+  }
+
+  /** Runs a start that fails just before it would serve, and returns whether it got that far. */
+  static boolean failToStart(Path data, Replica replica) throws Exception {
+    try {
+      var _ = ReplicaStart.prepare(data, replica);
+    } catch (ReplicaException | DamagedObjectException refused) {
+      return false;
+    }
+    open(data).close();
+    return true;
+  }
+
+  /** Returns the advice of a server that only redirects, or an empty string. */
+  String refusal() {
+    return start.isReadOnly() ? start.advice() : "";
+  }
+
+  static String advice(IOException e, Replica replica) {
+    return e instanceof DamagedObjectException damage
+        ? damage.advice(replica.location())
+        : e.toString();
+  }
+
+  static void addOffline(Path data, int from, int to) throws Exception {
+    try (EmbeddedStore opened = open(data)) {
+      add(opened, from, to);
+    }
+  }
+
+  /** Replaces a directory with a copy of another. */
+  static void copy(Path from, Path to) throws IOException {
+    delete(to);
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  static void delete(Path directory) throws IOException {
+    try (Stream<Path> files = Files.exists(directory) ? Files.walk(directory) : Stream.of()) {
+      for (Path file : files.toList().reversed()) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  /** Stops cleanly, with a last upload. */
+  void stop() throws IOException {
+    store.close();
+    head.release();
+    upload();
+    writer.close();
+    marker.close();
+  }
+
+  /** Leaves the files as they are at this moment. */
+  void kill() throws IOException {
+    Path killed = data.resolveSibling("killed");
+    copy(data, killed);
+    close();
+    delete(data);
+    Files.move(killed, data);
   }
 
   /** Opens a store with small segments and without threads. */
@@ -56,9 +126,17 @@ final class Machine implements AutoCloseable {
 
   /** Adds the links with these numbers as their codes. */
   void add(int from, int to) {
+    add(store, from, to);
+  }
+
+  private static void add(EmbeddedStore store, int from, int to) {
     for (int i = from; i < to; i++) {
-      assertThat(save(store.add(key(i), "https://example.org" + PADDING)))
-          .isInstanceOf(LinkStore.Saved.class);
+      var saving =
+          store.add(
+              LinkKey.ofStored(store.domain(), Integer.toString(i)),
+              "https://example.org/" + i + PADDING);
+      store.saveOnce();
+      assertThat(saving.toCompletableFuture().join()).isInstanceOf(LinkStore.Saved.class);
     }
   }
 
@@ -86,12 +164,20 @@ final class Machine implements AutoCloseable {
   static List<Integer> linksIn(Path backup) throws Exception {
     assertThat(Verification.verify(backup, _ -> {}, _ -> {}).damages()).isZero();
     try (EmbeddedStore opened = open(backup)) {
-      return LongStream.range(0, opened.nextNumber())
-          .mapToObj(number -> opened.find(number).toCompletableFuture().join())
-          .flatMap(Optional::stream)
-          .map(link -> Integer.valueOf(link.key().code()))
-          .toList();
+      return links(opened);
     }
+  }
+
+  List<Integer> links() {
+    return links(store);
+  }
+
+  private static List<Integer> links(EmbeddedStore store) {
+    return LongStream.range(0, store.nextNumber())
+        .mapToObj(number -> store.find(number).toCompletableFuture().join())
+        .flatMap(Optional::stream)
+        .map(link -> Integer.valueOf(link.key().code()))
+        .toList();
   }
 
   /** Uploads everything. */

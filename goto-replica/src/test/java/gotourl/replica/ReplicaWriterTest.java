@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +72,7 @@ class ReplicaWriterTest {
   @Test
   void aRestoredDirectoryIsANewTimelineAndIsNotUploadedAgain() throws Exception {
     stop(started("a", 400));
-    ReplicaRestore.ifEmpty(directory.resolve("b"), replica, () -> {});
+    ReplicaStart.prepare(directory.resolve("b"), replica);
     assertThat(CopyDetector.isNew(FileDisk.openExisting(directory.resolve("b")))).isTrue();
     storage.writes.clear();
 
@@ -122,14 +121,17 @@ class ReplicaWriterTest {
   }
 
   @Test
-  void aDirectoryThatHasLostItsLastSegmentsDoesNotStart() throws Exception {
+  void aDirectoryThatHasLostItsLastSegmentsStartsOnlyWithTheReplica() throws Exception {
     stop(started("a", 400));
     for (String name : List.of("0000000000000003.seg", "0000000000000004.seg")) {
       Files.delete(directory.resolve("a").resolve(name));
     }
 
+    storage.fails = () -> true;
     assertThatThrownBy(() -> start("a"))
         .hasMessageContaining("it has the segment 0000000000000003.seg");
+    storage.fails = () -> false;
+    assertThat(start("a").store.size()).isEqualTo(400);
   }
 
   @Test
@@ -203,7 +205,7 @@ class ReplicaWriterTest {
   @Test
   void anOlderSnapshotOfTheDiskCannotOverwriteTheReplica() throws Exception {
     stop(started("a", 1));
-    copy(directory.resolve("a"), directory.resolve("snapshot"));
+    Machine.copy(directory.resolve("a"), directory.resolve("snapshot"));
     Machine server = start("a");
     server.add(1, 2);
     server.upload();
@@ -212,24 +214,13 @@ class ReplicaWriterTest {
   }
 
   @Test
-  void anotherInstallationAndABackupAreRefused() throws Exception {
-    Machine.open(directory.resolve("other")).close();
-    started("a", 1);
-    ReplicaDownload.to(directory.resolve("backup"), replica, Optional.empty());
-    storage.writes.clear();
-
-    assertThatThrownBy(start("other")::upload).hasMessageContaining("another installation");
-    assertThatThrownBy(start("backup")::upload)
-        .hasMessageContaining("another copy of this data directory");
-    assertThat(storage.writes).isEmpty();
-  }
-
-  @Test
   void aDirectoryThatHasAcceptedALossCannotOverwriteTheReplica() throws Exception {
-    stop(started("a", 1));
+    stop(started("a", 400));
+    Machine.addOffline(directory.resolve("a"), 400, 401);
+    Files.delete(directory.resolve("a/0000000000000002.seg"));
     ReplicaMarker.forgetAll(directory.resolve("a"));
 
-    assertThatThrownBy(start("a")::upload).hasMessageContaining("use a new URL");
+    assertThatThrownBy(() -> start("a")).hasMessageContaining("to keep the links of both");
   }
 
   @Test
@@ -382,7 +373,11 @@ class ReplicaWriterTest {
   void aStateCannotNameOtherFiles(String path) throws IOException {
     byte[] state =
         new ReplicaState(
-                "id", UUID.randomUUID(), now, List.of(new ReplicaFile(path, "", List.of(), "")))
+                "id",
+                UUID.randomUUID(),
+                now,
+                List.of(new ReplicaFile(path, "", List.of(), "", "")),
+                "")
             .encode();
 
     assertThatThrownBy(() -> ReplicaState.decode("head", state))
@@ -491,19 +486,11 @@ class ReplicaWriterTest {
 
   private List<Integer> download(@Nullable LocalDate day) throws Exception {
     Path backup = Files.createTempDirectory(directory, "backup");
-    ReplicaDownload.to(backup, replica, Optional.ofNullable(day));
+    assertThat(ReplicaDownload.to(backup, replica, Optional.ofNullable(day), false)).isEmpty();
     return Machine.linksIn(backup);
   }
 
   private static List<Integer> range(int from, int to) {
     return IntStream.range(from, to).boxed().toList();
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)));
-      }
-    }
   }
 }

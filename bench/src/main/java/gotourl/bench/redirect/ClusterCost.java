@@ -187,7 +187,7 @@ public final class ClusterCost {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     Set<Long> before = threads();
     HttpServer server =
-        HttpServer.start(
+        HttpServer.bind(
             new HttpServer.Options(
                 List.of(
                     new Listener(
@@ -219,6 +219,7 @@ public final class ClusterCost {
             null,
             null,
             HttpServer.Acme.NONE);
+    server.accept();
     long loop =
         threads().stream()
             .filter(id -> !before.contains(id))

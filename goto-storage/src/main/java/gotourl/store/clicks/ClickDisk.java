@@ -46,7 +46,7 @@ public final class ClickDisk implements Disk {
     return existing();
   }
 
-  private static void createDirectories(Path directory) throws IOException {
+  public static void createDirectories(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Path parent = directory.getParent();
       if (parent != null) {

@@ -170,7 +170,7 @@ public final class StoreOpener {
               recordWriter::forget);
       JournalRecord.StoreIdentity identity = tables.identityIfAny();
       if (identity == null) {
-        if (recovery.damages() > 0) {
+        if (recovery.damages() > 0 && journal.losses().isEmpty()) { // No loss has been accepted.
           throw new OpenException(
               "the store's identity records are damaged or missing; restore the first "
                   + "segment from a backup");

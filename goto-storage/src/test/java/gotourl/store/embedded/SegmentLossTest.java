@@ -124,14 +124,12 @@ class SegmentLossTest {
   }
 
   @Test
-  void theStoreCannotOpenWithoutItsFirstSegment() throws Exception {
+  void aStoreThatGivesUpItsFirstSegmentGetsANewIdentity() throws Exception {
     SimDisk disk = disk();
     disk.remove(files.getFirst());
-    assertThatThrownBy(() -> SimStore.openAccepting(disk))
-        .isInstanceOf(OpenException.class)
-        .hasMessageContaining("restore the first segment");
-    disk.plant(files.getFirst(), bytes(files.getFirst()));
-    assertThat(SimStore.open(disk).size()).isEqualTo(LINKS);
+    assertThatThrownBy(() -> SimStore.open(disk)).hasMessageContaining("-accept-loss");
+    SimStore.openAccepting(disk).close();
+    assertThat(SimStore.open(disk).size()).isEqualTo(LINKS - linksOf(files.getFirst()).size());
   }
 
   /** Injects a crash at every operation of a startup with -accept-loss. */
