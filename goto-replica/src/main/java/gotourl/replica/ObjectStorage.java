@@ -34,6 +34,7 @@ interface ObjectStorage extends AutoCloseable {
 
   /**
    * Returns the sizes of the objects below a key that ends with a slash, by the rest of their keys.
+   * An archived object has the size 0, because none of it can be read.
    */
   Map<String, Long> list(String directory) throws IOException;
 

@@ -72,7 +72,7 @@ final class ReplicaCleanup {
     if (!lost.isEmpty()) {
       damage.add(
           Plural.of(lost.size(), "object was", "objects were")
-              + " missing or truncated, so the affected files are uploaded again");
+              + " missing, truncated or archived, so the affected files are uploaded again");
     }
 
     for (LocalDate day : days) {

@@ -38,7 +38,7 @@ public record ReplicaInspection(List<String> days, List<String> damage) {
       throws DamagedObjectException {
     Optional<String> lost = state.lostObjects(sizes).findFirst();
     if (lost.isPresent()) {
-      throw new DamagedObjectException(Replica.DATA + lost.get(), "is missing or truncated", null);
+      throw new DamagedObjectException(Replica.DATA + lost.get(), "is missing, truncated or archived", null);
     }
   }
 

@@ -5,6 +5,8 @@ import gotourl.outbound.OutboundException;
 import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -16,6 +18,16 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * IDs, so that a lasting failure always has the same message.
  */
 record S3Failures(String bucket, String endpoint) {
+
+  /**
+   * Finds the failure of a role or profile that is configured. The SDK reports it only as text, in
+   * a list with the sources of credentials that are not.
+   */
+  private static final Pattern ROLE_FAILURE =
+      Pattern.compile(
+          "(?s)(?>, (?:WebIdentityTokenFile|Profile|Container)CredentialsProvider\\(.*?\\): )"
+              + "(?!Either the environment|Profile file contained no|Cannot fetch credentials)"
+              + "(.*?), \\w+CredentialsProvider\\(");
 
   IOException of(SdkException e) {
     return new IOException(e instanceof S3Exception refusal ? reason(refusal) : unreachable(e), e);
@@ -29,7 +41,7 @@ record S3Failures(String bucket, String endpoint) {
     return endpoint
         + " does not answer like an S3 service ("
         + symptom
-        + "); check -replica-endpoint";
+        + "); check -replica-endpoint, which must not include the bucket's name";
   }
 
   private String reason(S3Exception e) {
@@ -41,6 +53,7 @@ record S3Failures(String bucket, String endpoint) {
     return switch (code) {
       case "NoSuchBucket" ->
           "the bucket \"" + bucket + "\" does not exist at " + endpoint + "; create it first";
+      case "NoSuchKey" -> notS3Message("status " + answer); // It took the bucket for an object.
       case "InvalidBucketName" -> "\"" + bucket + "\" is not a valid bucket name";
       case "InvalidAccessKeyId" ->
           endpoint + " does not know the access key; check AWS_ACCESS_KEY_ID and -replica-endpoint";
@@ -66,9 +79,12 @@ record S3Failures(String bucket, String endpoint) {
   }
 
   private String unreachable(SdkException e) {
-    String message = String.valueOf(e.getMessage());
+    String message = String.valueOf(e.getMessage()).replaceAll(", Request ID: [^)]*", "");
     if (message.startsWith("Unable to load credentials")) {
-      return "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use a profile or a role";
+      Matcher role = ROLE_FAILURE.matcher(message.substring(message.indexOf(": [") + 1));
+      return role.find()
+          ? "cannot get the credentials of the role or profile: " + role.group(1)
+          : "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use a profile or a role";
     }
     OutboundException failure = Causes.find(e, OutboundException.class).orElse(null);
     if (failure != null && failure.kind() == Kind.DNS) {

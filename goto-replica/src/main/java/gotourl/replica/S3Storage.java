@@ -24,9 +24,11 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /** Stores objects in a bucket of Amazon S3 or a compatible service. */
@@ -36,6 +38,9 @@ final class S3Storage implements ObjectStorage {
   private final S3Transport transport;
   private final ReplicaLocation.Bucket bucket;
   private final S3Failures failures;
+
+  /** Whether If-Match must omit the ETag's quotes, as on Ceph. Null until a form has succeeded. */
+  private volatile @Nullable Boolean omitsQuotes;
 
   private S3Storage(
       S3Client client, S3Transport transport, ReplicaLocation.Bucket bucket, S3Failures failures) {
@@ -111,6 +116,9 @@ final class S3Storage implements ObjectStorage {
           new Stored(object.asByteArrayUnsafe(), versionOf(object.response().eTag())));
     } catch (NoSuchKeyException absent) {
       return Optional.empty();
+    } catch (InvalidObjectStateException e) {
+      throw new DamagedObjectException(
+          key, "is archived; move it back to the standard storage class to read it", e);
     } catch (SdkException e) {
       throw failures.of(e);
     }
@@ -150,11 +158,26 @@ final class S3Storage implements ObjectStorage {
 
   @Override
   public Optional<String> putIf(String key, byte[] content, String version) throws IOException {
+    return putIf(key, content, version, Boolean.TRUE.equals(omitsQuotes));
+  }
+
+  private Optional<String> putIf(String key, byte[] content, String version, boolean unquoted)
+      throws IOException {
+    boolean mayOmitQuotes = !Boolean.FALSE.equals(omitsQuotes) && !version.equals(ABSENT);
+    String tag = unquoted ? version.replace("\"", "") : version;
     PutObjectRequest.Builder request = request(key, content);
-    request = version.equals(ABSENT) ? request.ifNoneMatch("*") : request.ifMatch(version);
+    request = version.equals(ABSENT) ? request.ifNoneMatch("*") : request.ifMatch(tag);
     try {
-      return Optional.of(versionOf(client.putObject(request.build(), body(content)).eTag()));
+      String written = versionOf(client.putObject(request.build(), body(content)).eTag());
+      if (mayOmitQuotes) {
+        omitsQuotes = unquoted;
+      }
+      return Optional.of(written);
     } catch (S3Exception e) {
+      // Other services may ignore an unquoted ETag, so only a wrong rejection is repeated.
+      if (mayOmitQuotes && !unquoted && e.statusCode() == 412 && version(key).equals(version)) {
+        return putIf(key, content, version, true);
+      }
       // Amazon S3 answers 409 if another write is in progress, and 404 if the object is gone.
       if (e.statusCode() == 412 || e.statusCode() == 409 || e instanceof NoSuchKeyException) {
         return Optional.empty();
@@ -186,12 +209,20 @@ final class S3Storage implements ObjectStorage {
       client
           .listObjectsV2Paginator(request -> request.bucket(bucket.name()).prefix(prefix))
           .contents()
-          .forEach(object -> sizes.put(object.key().substring(prefix.length()), object.size()));
+          .forEach(object ->
+              sizes.put(object.key().substring(prefix.length()), readableBytes(object)));
     } catch (SdkException e) {
       throw failures.of(e);
     }
     sizes.remove(""); // Some services and consoles create an object for each folder.
     return sizes;
+  }
+
+  private static long readableBytes(S3Object object) {
+    return switch (object.storageClass()) {
+      case GLACIER, DEEP_ARCHIVE -> 0;
+      case null, default -> object.size();
+    };
   }
 
   @Override

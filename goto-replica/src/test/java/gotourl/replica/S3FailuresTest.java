@@ -1,6 +1,7 @@
 package gotourl.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,8 +9,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +62,38 @@ class S3FailuresTest {
 
     assertThatThrownBy(() -> storage.get("head"))
         .hasMessageContaining("does not answer like an S3 service");
+  }
+
+  @Test
+  void anEndpointThatIncludesTheBucketIsNamed() {
+    answer(404, "<Error><Code>NoSuchKey</Code></Error>");
+
+    assertThatThrownBy(() -> storage.list("data/"))
+        .hasMessageContaining("-replica-endpoint, which must not include the bucket's name");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GLACIER, 0", "DEEP_ARCHIVE, 0", "GLACIER_IR, 7", "STANDARD, 7", "UNUSUAL, 7"})
+  void anArchivedObjectIsListedWithoutBytes(String storageClass, long size) throws IOException {
+    answer(
+        200,
+        """
+        <ListBucketResult><Contents>
+          <Key>data/a</Key><Size>7</Size><StorageClass>%s</StorageClass>
+        </Contents></ListBucketResult>
+        """
+            .formatted(storageClass));
+
+    assertThat(storage.list("data/")).isEqualTo(Map.of("a", size));
+  }
+
+  @Test
+  void readingAnArchivedObjectReportsDamage() {
+    answer(403, "<Error><Code>InvalidObjectState</Code></Error>");
+
+    assertThatThrownBy(() -> storage.get("data/a"))
+        .isInstanceOf(DamagedObjectException.class)
+        .hasMessageStartingWith("the object data/a is archived");
   }
 
   private void answer(int status, String body) {
