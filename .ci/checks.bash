@@ -93,6 +93,10 @@ replica_restores() {
   tagged_tests replica 's3 & long' -Dtests.options=-Dgotourl.rounds=100
 }
 
+minio_tests() {
+  GOTO_TEST_S3=minio tagged_tests minio s3
+}
+
 # Repeats the quick tests of the HTTP server, with Netty tracking every buffer.
 find_leaks() {
   java_tests leaks -Dtests.leaks=paranoid '-Dtests.included=!process' '-Dtests.classes=gotourl/http/**/*Test.java'

@@ -22,10 +22,11 @@ tools=(
   'image   buildah                             buildah'    # builds the container image
 )
 
-# The tests with the tag s3 run against SeaweedFS, which is installed from conda-forge.
+# The tests with the tag s3 run against SeaweedFS and MinIO, which are installed from conda-forge.
 seaweedfs_version=4.18
-seaweedfs=${XDG_CACHE_HOME:-$HOME/.cache}/goto-ci/seaweedfs-$seaweedfs_version
-export PATH=$PATH:$seaweedfs/bin
+minio_version=2025.01.20.14.49.07
+tool_cache=${XDG_CACHE_HOME:-$HOME/.cache}/goto-ci
+export PATH=$PATH:$tool_cache/seaweedfs-$seaweedfs_version/bin:$tool_cache/minio-server-$minio_version/bin
 
 has_all() {
   local command
@@ -36,16 +37,17 @@ has_all() {
 
 install_tools() {
   install_debian_packages
-  install_seaweedfs
+  install_conda_package seaweedfs "$seaweedfs_version" weed
+  install_conda_package minio-server "$minio_version" minio
 }
 
-install_seaweedfs() {
-  ! has_all weed || return 0
+# Usage: install_conda_package PACKAGE VERSION COMMAND
+install_conda_package() {
+  ! has_all "$3" || return 0
   if has_all micromamba; then
-    micromamba create -y -q -p "$seaweedfs" --override-channels -c conda-forge "seaweedfs=$seaweedfs_version" ||
-      say "could not install: seaweedfs"
+    micromamba create -y -q -p "$tool_cache/$1-$2" --override-channels -c conda-forge "$1=$2" || say "could not install: $1"
   else
-    say "skipping SeaweedFS: it is installed with micromamba, which is missing"
+    say "skipping $1: it is installed with micromamba, which is missing"
   fi
 }
 
@@ -74,7 +76,7 @@ can_mount() {
 find_excluded_tags() {
   local row tag commands
   excluded=none
-  for row in "${tools[@]}" 'node - node,npm' 's3 - weed'; do
+  for row in "${tools[@]}" 'node - node,npm' 's3 - weed' 'minio - minio'; do
     read -r tag _ commands <<<"$row"
     if ! has_all "$commands"; then
       say "skipping the $tag checks, which need $commands"
