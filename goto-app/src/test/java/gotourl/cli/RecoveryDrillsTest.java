@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the steps of docs/run/backup.md and recovery.md in a root shell. The shell has its own
+ * Runs the steps for backups and recovery in docs/run in a root shell. The shell has its own
  * namespaces: {@code /etc} is a copy, {@code /var/lib} is empty, and all its processes end with it.
  * The scripts in the resource directory {@code drills} replace {@code systemctl}, {@code ssh} and
  * {@code rsync}. They start real servers and copy real files.
@@ -143,6 +143,7 @@ class RecoveryDrillsTest {
   private static String steps(String heading) throws IOException {
     String page =
         Files.readString(PAGES.resolve("backup.md"))
+            + Files.readString(PAGES.resolve("standby.md"))
             + Files.readString(PAGES.resolve("recovery.md"));
     int begin = page.indexOf("# " + heading + "\n");
     assertThat(begin).as(heading).isPositive();
