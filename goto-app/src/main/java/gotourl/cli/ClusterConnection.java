@@ -25,7 +25,8 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
       Configuration configuration, ClusterSettings cluster, Path temporary)
       throws CommandException {
     CassandraStore store = store(configuration, cluster);
-    CassandraClicks shared = store.clicks(configuration.clicks().fullDays());
+    CassandraClicks shared =
+        store.clicks(configuration.clicks().fullDays(), InstantSource.system());
     ClusterClicks clicks =
         ClusterClicks.open(
             temporary,

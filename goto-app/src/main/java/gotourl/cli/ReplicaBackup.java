@@ -2,6 +2,7 @@ package gotourl.cli;
 
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
+import gotourl.journal.TrustedClock;
 import gotourl.replica.Replica;
 import gotourl.replica.ReplicaLocation;
 import gotourl.replica.Replicator;
@@ -55,8 +56,9 @@ final class ReplicaBackup {
     try (Replica replica = ReplicaSetup.open(configuration, target)) {
       StoreBackup.requireLinks(source);
       AuditSetup.recordBackup(source, target.toString());
+      TrustedClock trusted = TrustedClock.forScheduledCommand(source);
       try (Replicator replicator =
-          Replicator.open(source, replica, configuration.replica().days())) {
+          Replicator.open(source, replica, configuration.replica().days(), trusted)) {
         return replicator.copyOnce();
       }
     } catch (IOException e) {

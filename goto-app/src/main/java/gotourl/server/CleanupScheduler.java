@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.StopSignal;
+import gotourl.journal.TrustedClock;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
@@ -10,16 +11,15 @@ import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the store cleanup once an hour on a background thread. The cleanup is skipped while {@link
- * ClockMonitor} does not trust the system clock, because permanently deleted links cannot be
- * restored.
+ * Runs the store cleanup once an hour on a background thread. Its clock must be a {@link
+ * TrustedClock}, because permanently deleted links cannot be restored.
  */
 final class CleanupScheduler implements AutoCloseable {
 
@@ -34,7 +34,7 @@ final class CleanupScheduler implements AutoCloseable {
   private final TrashCleanup cleanUp;
   private final boolean cleansTrash;
   private final @Nullable AuditLog audit;
-  private final ClockMonitor monitor;
+  private final InstantSource clock;
   private final BooleanSupplier tryAcquireTurn;
   private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
@@ -49,12 +49,11 @@ final class CleanupScheduler implements AutoCloseable {
       TrashCleanup.Options options,
       @Nullable AuditLog audit,
       InstantSource clock,
-      ClockMonitor monitor,
       BooleanSupplier tryAcquireTurn) {
     this.cleanUp = new TrashCleanup(store, writes, options, clock, closing::sleep);
     this.cleansTrash = options.isOn();
     this.audit = audit;
-    this.monitor = monitor;
+    this.clock = clock;
     this.tryAcquireTurn = tryAcquireTurn;
   }
 
@@ -64,18 +63,10 @@ final class CleanupScheduler implements AutoCloseable {
       LinkWrites writes,
       TrashCleanup.Options options,
       @Nullable AuditLog audit,
-      Path directory,
+      InstantSource clock,
       BooleanSupplier tryAcquireTurn) {
-    InstantSource clock = InstantSource.system();
     CleanupScheduler scheduler =
-        new CleanupScheduler(
-            store,
-            writes,
-            options,
-            audit,
-            clock,
-            new ClockMonitor(directory, clock, System::nanoTime),
-            tryAcquireTurn);
+        new CleanupScheduler(store, writes, options, audit, clock, tryAcquireTurn);
     if (options.isOn() || audit != null) {
       scheduler.loop.start(
           Thread.ofPlatform().daemon().name("goto-clean-up").unstarted(scheduler::run));
@@ -87,7 +78,7 @@ final class CleanupScheduler implements AutoCloseable {
     try {
       Duration wait = INITIAL_DELAY;
       while (closing.sleep(wait)) {
-        runIfClockTrusted();
+        clean();
         wait = INTERVAL;
       }
     } catch (InterruptedException e) {
@@ -95,15 +86,10 @@ final class CleanupScheduler implements AutoCloseable {
     }
   }
 
-  void runIfClockTrusted() throws InterruptedException {
-    if (monitor.checkClock()) {
-      clean();
-    }
-  }
-
-  private void clean() throws InterruptedException {
+  void clean() throws InterruptedException {
     try {
-      if (!tryAcquireTurn.getAsBoolean()) {
+      // A new server can delete nothing yet, so it leaves the turn to the others.
+      if (clock.instant().equals(Instant.EPOCH) || !tryAcquireTurn.getAsBoolean()) {
         return;
       }
       cleanAuditLog();
@@ -129,7 +115,7 @@ final class CleanupScheduler implements AutoCloseable {
   private void cleanAuditLog() {
     try {
       if (audit != null) {
-        audit.cleanUp();
+        audit.cleanUp(clock.instant());
       }
     } catch (IOException e) {
       LOG.log(Level.WARNING, "cannot delete expired events from the audit log: " + e);

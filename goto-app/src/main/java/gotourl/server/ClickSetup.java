@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.io.FileOwner;
+import gotourl.journal.TrustedClock;
 import gotourl.link.code.SipHash;
 import gotourl.store.clicks.ClickDisks;
 import gotourl.store.clicks.EmbeddedClicks;
@@ -18,7 +19,8 @@ final class ClickSetup {
 
   private ClickSetup() {}
 
-  static EmbeddedClicks start(Configuration configuration, VisitorFactory visitors)
+  static EmbeddedClicks start(
+      Configuration configuration, VisitorFactory visitors, TrustedClock trusted)
       throws CommandException {
     Path directory = configuration.store().directory();
     InstantSource clock = InstantSource.system();
@@ -38,7 +40,11 @@ final class ClickSetup {
       }
       EmbeddedClicks store =
           EmbeddedClicks.open(
-              ClickDisks.in(directory), configuration.clicks().fullDays(), details::of, clock);
+              ClickDisks.in(directory),
+              configuration.clicks().fullDays(),
+              details::of,
+              clock,
+              trusted::instantOr);
       store.start(daily::endDay);
       return store;
     } catch (IOException e) {

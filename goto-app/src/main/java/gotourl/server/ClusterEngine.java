@@ -10,6 +10,7 @@ import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.http.handler.Health.Check;
+import gotourl.journal.TrustedClock;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
@@ -67,6 +68,7 @@ final class ClusterEngine implements StorageEngine {
   private final RestoreGuard guard;
   private final CassandraClicks clicks;
   private final AuditLog audit;
+  private final TrustedClock trustedClock;
   private final AggregateCleanup aggregateCleanup = new AggregateCleanup(this::cleanUpAggregates);
 
   /** The membership of a server that has been started. A command has none. */
@@ -83,7 +85,8 @@ final class ClusterEngine implements StorageEngine {
     this.directory = directory;
     this.store = store;
     this.guard = new RestoreGuard(directory, address.keyspace(), store);
-    this.clicks = store.clicks(configuration.clicks().fullDays());
+    this.trustedClock = TrustedClock.of(configuration.store().directory());
+    this.clicks = store.clicks(configuration.clicks().fullDays(), trustedClock::estimate);
     this.audit =
         AuditSetup.log(
             configuration, store.access().auditEvents(configuration.audit().retention()));
@@ -248,6 +251,11 @@ final class ClusterEngine implements StorageEngine {
   @Override
   public Jobs jobs(Path files) {
     return ClusterJobs.start(files, new CassandraJobs(store.session()), InstantSource.system());
+  }
+
+  @Override
+  public TrustedClock trustedClock() {
+    return trustedClock;
   }
 
   @Override

@@ -5,10 +5,12 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.io.EmptyDirectory;
 import gotourl.journal.DirectoryLock;
+import gotourl.journal.TrustedClock;
 import gotourl.replica.ReplicaLocation;
 import gotourl.replica.ReplicaMarker;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.OpenException;
+import gotourl.store.embedded.StoreOpener;
 import gotourl.transfer.Transfer;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -29,6 +31,11 @@ public final class DataDirectory {
 
   /** Opens the links in the data directory for exclusive use, creating the directory if needed. */
   public static EmbeddedStore open(Configuration configuration) throws CommandException {
+    return open(configuration, TrustedClock.of(configuration.store().directory()));
+  }
+
+  static EmbeddedStore open(Configuration configuration, TrustedClock trusted)
+      throws CommandException {
     if (configuration.cluster().isPresent()) {
       throw new CommandException(
           "the links are stored in "
@@ -40,7 +47,7 @@ public final class DataDirectory {
     requireNotFile(directory);
     boolean isNew = Files.notExists(directory);
     try {
-      EmbeddedStore store = EmbeddedStore.open(configuration.store());
+      EmbeddedStore store = StoreOpener.open(configuration.store(), trusted);
       if (store.hasAcceptedLoss()) {
         forgetReplicas(store, directory);
       }

@@ -12,6 +12,7 @@ import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.journal.SaveLoop;
+import gotourl.journal.TrustedClock;
 import gotourl.json.Timestamp;
 import gotourl.link.LinkCheckStore;
 import gotourl.metrics.Metrics;
@@ -46,6 +47,7 @@ record EmbeddedEngine(
     Path directory,
     AuditFiles auditFiles,
     AuditLog audit,
+    TrustedClock trustedClock,
     Optional<ReplicaSetup> replica)
     implements StorageEngine {
 
@@ -56,11 +58,13 @@ record EmbeddedEngine(
   static EmbeddedEngine open(Configuration configuration) throws CommandException {
     Path directory = configuration.store().directory();
     AuditFiles files = AuditFiles.in(directory);
+    TrustedClock trusted = TrustedClock.of(directory);
     return new EmbeddedEngine(
-        DataDirectory.open(configuration),
+        DataDirectory.open(configuration, trusted),
         directory,
         files,
         AuditSetup.log(configuration, files),
+        trusted,
         Optional.empty());
   }
 
@@ -74,9 +78,14 @@ record EmbeddedEngine(
     EmbeddedEngine plain = null;
     try {
       plain = open(configuration);
-      replica.attach();
+      replica.attach(plain.trustedClock);
       return new EmbeddedEngine(
-          plain.links, plain.directory, plain.auditFiles, plain.audit, Optional.of(replica));
+          plain.links,
+          plain.directory,
+          plain.auditFiles,
+          plain.audit,
+          plain.trustedClock,
+          Optional.of(replica));
     } catch (CommandException | RuntimeException e) {
       try (replica;
           EmbeddedEngine _ = plain) {
@@ -120,7 +129,7 @@ record EmbeddedEngine(
   @Override
   public ServerClicks clicks(Configuration configuration, VisitorFactory visitors)
       throws CommandException {
-    EmbeddedClicks clicks = ClickSetup.start(configuration, visitors);
+    EmbeddedClicks clicks = ClickSetup.start(configuration, visitors, trustedClock);
     links.skipNumbersBefore(clicks.linksEnd());
     links.maintenance().purgeClicksIn(clicks);
     return clicks;

@@ -28,6 +28,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -111,9 +112,9 @@ public final class ReplicaSetup implements AutoCloseable {
   }
 
   /** Prepares the monitoring. Call it once the data directory is open. */
-  void attach() throws CommandException {
+  void attach(InstantSource trusted) throws CommandException {
     try {
-      replicator = Replicator.open(data, replica, days);
+      replicator = Replicator.open(data, replica, days, trusted);
     } catch (IOException e) {
       throw failure(replica.location(), e);
     }

@@ -127,7 +127,8 @@ public final class ServerAssembly implements AutoCloseable {
   private static ServerAssembly assemble(Configuration configuration, Terminal terminal)
       throws CommandException, OutdatedException {
     StorageEngine engine = StorageEngine.openForServer(configuration);
-    Webhooks webhooks = WebhookSetup.of(configuration, engine.links(), engine::webhookStore);
+    Webhooks webhooks =
+        WebhookSetup.of(configuration, engine.links(), engine::webhookStore, engine.trustedClock());
     OutboundSetup outbound = null;
     try {
       AccessServices services = engine.accessServices();
@@ -220,7 +221,7 @@ public final class ServerAssembly implements AutoCloseable {
                   configuration.audit().retention().isZero() && configuration.cluster().isEmpty()
                       ? null
                       : engine.audit(),
-                  configuration.store().directory(),
+                  engine.trustedClock(),
                   engine::tryAcquireCleanup);
           certificates.start();
           outbound.start();

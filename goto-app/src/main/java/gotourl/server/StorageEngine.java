@@ -9,6 +9,7 @@ import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.http.handler.Health.Check;
+import gotourl.journal.TrustedClock;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkStore;
 import gotourl.link.ranking.LinkClicks;
@@ -50,6 +51,9 @@ public interface StorageEngine extends AutoCloseable {
   CredentialStore credentials();
 
   AuditLog audit();
+
+  /** Returns the time that every deletion of old data must use. */
+  TrustedClock trustedClock();
 
   /** Creates the services for API keys, users and browser sessions. Call it only once. */
   AccessServices accessServices();

@@ -4,6 +4,7 @@ import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
+import gotourl.journal.TrustedClock;
 import gotourl.link.LinkStore;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
@@ -28,20 +29,29 @@ public final class WebhookSetup {
   private WebhookSetup() {}
 
   /**
-   * Creates the webhooks of a server or command. The store is opened only if there is a webhook.
+   * Creates the webhooks of a command. The store is opened only if there is a webhook.
    */
   public static Webhooks of(
       Configuration configuration, LinkStore links, Supplier<WebhookStore> store) {
+    return of(configuration, links, store, TrustedClock.of(configuration.store().directory()));
+  }
+
+  static Webhooks of(
+      Configuration configuration,
+      LinkStore links,
+      Supplier<WebhookStore> store,
+      TrustedClock trusted) {
     return new Webhooks(
         links,
         configuration.base(),
-        () -> Sending.resources(configuration, store.get()),
+        () -> Sending.resources(configuration, store.get(), trusted),
         InstantSource.system());
   }
 
   /** A class of its own, so that a server without webhooks loads none of these types. */
   private static final class Sending {
-    static Webhooks.Resources resources(Configuration configuration, WebhookStore store) {
+    static Webhooks.Resources resources(
+        Configuration configuration, WebhookStore store, TrustedClock trusted) {
       return new Webhooks.Resources(
           store,
           new OutboundWebhookSender(() -> {
@@ -50,7 +60,8 @@ public final class WebhookSetup {
             } catch (CommandException e) {
               throw new IOException(e.getMessage(), e);
             }
-          }));
+          }),
+          trusted);
     }
   }
 

@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.TrashCleanup;
 import gotourl.support.MemoryStore;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class CleanupSchedulerTest {
 
   private final MemoryStore store = new MemoryStore();
 
   private static final String THREAD = "goto-clean-up";
-
-  @TempDir Path dir;
 
   @Test
   void closingStopsItsThread() {
@@ -25,7 +22,7 @@ class CleanupSchedulerTest {
             store,
             new TrashCleanup.Options(Duration.ofDays(30), Duration.ZERO),
             null,
-            dir,
+            InstantSource.system(),
             () -> true)) {
       assertThat(cleanupScheduler).isNotNull();
       assertThat(threads()).contains(THREAD);
@@ -41,7 +38,7 @@ class CleanupSchedulerTest {
             store,
             new TrashCleanup.Options(Duration.ZERO, Duration.ZERO),
             null,
-            dir,
+            InstantSource.system(),
             () -> true)) {
       assertThat(cleanupScheduler).isNotNull();
       assertThat(threads()).doesNotContain(THREAD);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,13 +179,17 @@ public final class AuditLog implements AutoCloseable {
   }
 
   private String firstRetained() {
-    return retention.isZero() ? AuditIds.MIN : AuditIds.at(clock.instant().minus(retention));
+    return firstRetained(clock.instant());
   }
 
-  /** Deletes expired events. Call it regularly, but only while the clock can be trusted. */
-  public void cleanUp() throws IOException {
+  private String firstRetained(Instant now) {
+    return retention.isZero() ? AuditIds.MIN : AuditIds.at(now.minus(retention));
+  }
+
+  /** Deletes the events that have expired by a trusted time. Call it regularly. */
+  public void cleanUp(Instant trusted) throws IOException {
     summarizeIfDue();
-    store.trim(firstRetained());
+    store.trim(firstRetained(trusted));
   }
 
   /** Records the failed sign-ins that have only been counted so far. */

@@ -52,6 +52,7 @@ final class Dispatcher {
   private final EventRetention retention;
   private final Environment environment;
   private final InstantSource clock;
+  private final InstantSource trusted;
   private final Map<String, DeliveryQueue> queues = new HashMap<>();
 
   /** The webhooks as of the last step, to notice changes. */
@@ -79,7 +80,8 @@ final class Dispatcher {
       IntentRecovery recovery,
       EventRetention retention,
       Environment environment,
-      InstantSource clock) {
+      InstantSource clock,
+      InstantSource trusted) {
     this.store = store;
     this.subscriptions = subscriptions;
     this.states = states;
@@ -88,6 +90,7 @@ final class Dispatcher {
     this.retention = retention;
     this.environment = environment;
     this.clock = clock;
+    this.trusted = trusted;
   }
 
   /** Returns the last known status of a webhook. Thread-safe, and never blocks. */
@@ -132,7 +135,8 @@ final class Dispatcher {
     // The cleanup comes first, because it makes room on a full disk.
     if (Intervals.hasPassed(CLEANUP_INTERVAL, cleaned, now)) {
       cleaned = now;
-      complete = retention.apply(store, queues, complete, now, since);
+      Duration leading = Duration.between(since, now);
+      complete = retention.apply(store, queues, complete, trusted.instant(), leading);
       states.deleteIf(id -> subscriptions.find(id).isEmpty());
     }
     if (Intervals.hasPassed(SAVE_INTERVAL, saved, now)) {

@@ -42,7 +42,8 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
    *
    * @param candidates the result of the previous call. A segment that was completed since may have
    *     events for a webhook that this server has not heard of yet.
-   * @param leadingSince when this server began to deliver events
+   * @param now the trusted time
+   * @param leading how long this server has been delivering events
    * @return the segments that are complete
    */
   Set<String> apply(
@@ -50,7 +51,7 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
       Map<String, DeliveryQueue> queues,
       Set<String> candidates,
       Instant now,
-      Instant leadingSince)
+      Duration leading)
       throws IOException {
     List<WebhookStore.Segment> segments = store.segments();
     Set<String> ids = segments.stream().map(WebhookStore.Segment::id).collect(Collectors.toSet());
@@ -65,7 +66,7 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
       boolean isOverLimit = bytes > maxBytes || count > maxSegments;
       boolean isUnwanted = isOld || queues.isEmpty() || bytes > maxDeliveredBytes;
       if (isOverLimit
-          || (isOld && now.isAfter(leadingSince.plus(GRACE)))
+          || (isOld && leading.compareTo(GRACE) > 0)
           || (isUnwanted && queues.values().stream().noneMatch(queue -> queue.needs(segment)))) {
         delete(store, queues, segment);
         bytes -= segment.end();

@@ -85,7 +85,8 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
             recovery,
             EventRetention.STANDARD,
             this,
-            clock);
+            clock,
+            resources.trusted());
     clicks = new ClickBatcher(links, urls, subscriptions, log, clock);
   }
 

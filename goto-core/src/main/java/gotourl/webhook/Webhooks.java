@@ -27,8 +27,12 @@ import org.jspecify.annotations.Nullable;
  * changes links without a server.
  */
 public final class Webhooks implements AutoCloseable {
-  /** The store and the sender, which are closed with this object. Creating them must not block. */
-  public record Resources(WebhookStore store, WebhookSender sender) {}
+  /**
+   * The store and the sender, which are closed with this object. Creating them must not block.
+   *
+   * @param trusted the time by which stored events expire
+   */
+  public record Resources(WebhookStore store, WebhookSender sender, InstantSource trusted) {}
 
   /** An import whose event is still to be sent. */
   public interface RunningImport {

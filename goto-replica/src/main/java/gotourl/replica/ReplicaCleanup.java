@@ -32,7 +32,7 @@ final class ReplicaCleanup {
   }
 
   private final Replica replica;
-  private final int keptDays;
+  private final StateRetention retention;
 
   /**
    * The objects that were written or in use since the last scan, and in the interval before it. An
@@ -43,9 +43,9 @@ final class ReplicaCleanup {
   private Set<String> earlier = Set.of();
   private final Deque<String> garbage = new ArrayDeque<>();
 
-  ReplicaCleanup(Replica replica, int keptDays) {
+  ReplicaCleanup(Replica replica, StateRetention retention) {
     this.replica = replica;
-    this.keptDays = keptDays;
+    this.retention = retention;
   }
 
   void protect(String object) {
@@ -75,11 +75,12 @@ final class ReplicaCleanup {
               + " missing, truncated or archived, so the affected files are uploaded again");
     }
 
+    Set<LocalDate> expired = retention.expired(replica.location(), days, today);
     for (LocalDate day : days) {
-      if (day.isAfter(today.minusDays(keptDays))) {
-        keep(day, sizes, needed, damage);
-      } else {
+      if (expired.contains(day)) {
         replica.deleteState(day);
+      } else {
+        keep(day, sizes, needed, damage);
       }
     }
 

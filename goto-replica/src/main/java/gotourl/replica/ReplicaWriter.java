@@ -57,13 +57,14 @@ final class ReplicaWriter implements Closeable {
   private volatile Instant linksTime;
   private volatile Instant othersTime;
 
-  ReplicaWriter(Path data, Replica replica, ReplicaHead head, int keptDays, InstantSource clock) {
+  ReplicaWriter(
+      Path data, Replica replica, ReplicaHead head, StateRetention retention, InstantSource clock) {
     this.data = data;
     this.replica = replica;
     this.head = head;
     this.clock = clock;
     this.journal = new JournalFiles(FileDisk.openExisting(data));
-    this.cleanup = new ReplicaCleanup(replica, keptDays);
+    this.cleanup = new ReplicaCleanup(replica, retention);
     this.uploader = new FileUploader(replica, cleanup::protect);
     linksTime = head.copyTime().orElse(clock.instant());
     othersTime = linksTime;

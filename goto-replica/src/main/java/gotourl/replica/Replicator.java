@@ -144,21 +144,24 @@ public final class Replicator implements AutoCloseable {
   private volatile boolean isFinished;
   private Runnable onSuperseded = () -> {};
 
-  private Replicator(Path data, Replica replica, ReplicaMarker marker, int keptDays)
+  private Replicator(Path data, Replica replica, ReplicaMarker marker, int keptDays, InstantSource trusted)
       throws IOException {
     this.head = new ReplicaHead(data, replica, marker, keptDays > 0);
     this.replica = replica;
     this.marker = marker;
-    this.writer = new ReplicaWriter(data, replica, head, keptDays, InstantSource.system());
+    this.writer = new ReplicaWriter(data, replica, head, new StateRetention(data, keptDays, trusted), InstantSource.system());
   }
 
   /**
    * Prepares the replication of a directory that has a journal. The caller closes the replica.
    *
    * @param keptDays the number of days for which the state at their start is kept
+   * @param trusted the time by which those states expire
    */
-  public static Replicator open(Path data, Replica replica, int keptDays) throws IOException {
-    return new Replicator(data, replica, ReplicaMarker.open(data, replica.location()), keptDays);
+  public static Replicator open(Path data, Replica replica, int keptDays, InstantSource trusted)
+      throws IOException {
+    return new Replicator(
+        data, replica, ReplicaMarker.open(data, replica.location()), keptDays, trusted);
   }
 
   /**

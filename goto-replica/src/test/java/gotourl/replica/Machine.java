@@ -44,7 +44,7 @@ final class Machine implements AutoCloseable {
     store = open(data);
     marker = ReplicaMarker.open(data, replica.location());
     head = new ReplicaHead(data, replica, marker, true);
-    writer = new ReplicaWriter(data, replica, head, 3, clock);
+    writer = new ReplicaWriter(data, replica, head, new StateRetention(data, 3, clock), clock);
     assertThat(start.isReadOnly() || start.finish(head)).isTrue();
   }
 

@@ -133,7 +133,7 @@ public abstract class AuditStoreContract {
     assertThat(indexes(log.list(all).events())).containsExactly(0, 1);
     assertThat(events(store)).hasSize(4);
 
-    log.cleanUp();
+    log.cleanUp(now);
     assertThat(indexes(events(open()))).containsExactly(0, 1);
   }
 

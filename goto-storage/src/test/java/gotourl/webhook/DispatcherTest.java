@@ -202,6 +202,23 @@ class DispatcherTest {
   }
 
   @Test
+  void eventsExpireOnlyByTheTrustedTime() throws IOException {
+    Webhook webhook = bench.subscribe(settings("/"));
+    bench.receiver.respondWith(_ -> FakeReceiver.status(500));
+    bench.add("before");
+    bench.deliver();
+    bench.untrusted = Duration.ofDays(400);
+    bench.advance(bench.untrusted);
+    bench.add("after");
+    bench.deliverFor(Duration.ofHours(3), Duration.ofHours(1));
+    assertThat(bench.status(webhook).dropped()).isZero();
+
+    bench.untrusted = Duration.ZERO;
+    bench.deliverFor(Duration.ofHours(2), Duration.ofHours(1));
+    assertThat(bench.status(webhook).dropped()).isOne();
+  }
+
+  @Test
   void eventsStillExpireAfterTheClockIsSetBack() throws IOException {
     Webhook webhook = bench.subscribe(settings("/"));
     bench.receiver.respondWith(_ -> FakeReceiver.status(500));

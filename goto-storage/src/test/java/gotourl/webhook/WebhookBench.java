@@ -43,6 +43,10 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
   private EventRetention retention = EventRetention.STANDARD;
   private UnaryOperator<LinkStore> around = same -> same;
   private Parts parts;
+
+  /** How far the clock is ahead of the trusted time. */
+  Duration untrusted = Duration.ZERO;
+
   private int count;
 
   /** The components that a restart replaces. */
@@ -83,7 +87,8 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
             recovery,
             retention,
             this,
-            clock);
+            clock,
+            () -> clock.instant().minus(untrusted));
     return new Parts(
         files,
         log,

@@ -283,8 +283,9 @@ public final class CassandraStore implements LinkStore {
   }
 
   /** Returns the shared click tables, which retain detailed clicks for {@code fullDays} days. */
-  public CassandraClicks clicks(int fullDays) {
-    return CassandraClicks.of(session, fullDays, InstantSource.system(), sequences::isUpgraded);
+  public CassandraClicks clicks(int fullDays, InstantSource trusted) {
+    return CassandraClicks.of(
+        session, fullDays, InstantSource.system(), trusted, sequences::isUpgraded);
   }
 
   /** Returns the name of a tag number, or empty if the tag was deleted. This method may block. */
@@ -335,7 +336,8 @@ public final class CassandraStore implements LinkStore {
           if (domains.current().all().stream().anyMatch(each -> ignoresSeparators(each.number()))) {
             spellings.indexSpellings(this::ignoresSeparators);
           }
-          clicks(1).upgrade(); // The rows keep their own TTLs, so the retention does not matter.
+          // The rows keep their own TTLs, so the retention does not matter.
+          clicks(1, InstantSource.system()).upgrade();
         });
   }
 

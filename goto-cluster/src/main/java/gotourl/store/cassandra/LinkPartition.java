@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BatchStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
@@ -19,8 +20,10 @@ import gotourl.store.cassandra.session.UnconfirmedWriteException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -55,6 +58,7 @@ final class LinkPartition {
   private final int historyVersions;
   private final PreparedQuery read;
   private final PreparedQuery readVersions;
+  private final PreparedQuery readTtls;
   private final PreparedQuery readClaims;
   private final PreparedQuery readClaimsOf;
   private final PreparedQuery readClaimsFrom;
@@ -78,6 +82,7 @@ final class LinkPartition {
     read = session.prepare(select + key + " LIMIT 1");
     String ofNumber = key + " AND number = :number";
     readVersions = session.prepare(select + ofNumber);
+    readTtls = session.prepare("SELECT version, TTL(target) FROM links" + ofNumber);
     readClaims = session.prepare("SELECT claim, claims FROM links" + key);
     readClaimsOf = session.prepare("SELECT claim, claims FROM links" + ofNumber);
     String fromNumber = key + " AND number >= :number";
@@ -166,14 +171,15 @@ final class LinkPartition {
 
   /** Copies a record's earlier versions to an unused partition. They expire at the same times. */
   void copyHistory(Link record, LinkKey to) {
-    Instant now = Instant.now();
-    Instant superseded = record.changed();
+    Map<Integer, Integer> ttls = new HashMap<>();
+    session
+        .readPages(bind(readTtls, record.key()).setLong("number", record.number()), ResultSet::all)
+        .forEach(row -> ttls.put(row.getInt(0), row.getInt(1)));
     for (Link version : versions(record.key(), record.number())) {
-      Duration left = history.minus(Duration.between(superseded, now));
-      if (version.isCurrentCode() && left.toSeconds() > 0) {
-        session.run(rows.insert(version.withKey(to), null, TimeToLive.seconds(left, now)));
+      Integer ttl = ttls.get(version.version());
+      if (version.isCurrentCode() && ttl != null) {
+        session.run(rows.insert(version.withKey(to), null, ttl));
       }
-      superseded = version.changed();
     }
   }
 

@@ -54,14 +54,12 @@ final class ClickFileMaintainer {
   private final ClickJournal journal;
   private final int fullDays;
   private final InstantSource clock;
-  private final ClockCheck clockCheck;
+  private final InstantSource trusted;
 
   /** Removes a damaged file from service. */
   private final Consumer<DamagedClicksException> damaged;
 
   private Instant merged;
-  private boolean isClockTrusted;
-
   private @Nullable LocalDate aged;
   private @Nullable Instant failed;
   private boolean isFailing;
@@ -72,6 +70,7 @@ final class ClickFileMaintainer {
       ClickJournal journal,
       int fullDays,
       InstantSource clock,
+      InstantSource trusted,
       Consumer<DamagedClicksException> damaged) {
     this.intake = intake;
     this.files = files;
@@ -80,8 +79,7 @@ final class ClickFileMaintainer {
     this.journal = journal;
     this.fullDays = fullDays;
     this.clock = clock;
-    this.clockCheck =
-        new ClockCheck(files.directories().months(), files.latest(), clock, System::nanoTime);
+    this.trusted = trusted;
     this.damaged = damaged;
     this.merged = clock.instant();
   }
@@ -90,7 +88,6 @@ final class ClickFileMaintainer {
   synchronized boolean workOnce() {
     try {
       var _ = flusher.flush();
-      isClockTrusted = clockCheck.checkClock();
       if (!isBackingOff()) {
         mergeAndReduce();
       }
@@ -141,10 +138,10 @@ final class ClickFileMaintainer {
     if (isMergeDue()) {
       mergeAll();
     }
-    LocalDate today = today();
-    if (!isClockTrusted || !today.equals(aged)) {
+    LocalDate today = trustedDay();
+    if (!today.equals(aged)) {
       merger.age(this::isReduced);
-      aged = isClockTrusted ? today : null;
+      aged = today;
     }
     var _ = summarize(ClickFileMaintainer::summaryBudget);
     failed = null;
@@ -183,7 +180,11 @@ final class ClickFileMaintainer {
   }
 
   private boolean isReduced(MonthFileId fileId) {
-    return isAged(fileId) && clockCheck.confirmDayIsOver(fileId.lastDay().plusDays(fullDays));
+    return fileId.lastDay().plusDays(fullDays).isBefore(trustedDay());
+  }
+
+  private LocalDate trustedDay() {
+    return LocalDate.ofInstant(trusted.instant(), ZoneOffset.UTC);
   }
 
   /** Aborts the writes and merges running on other threads, and rejects later ones. */

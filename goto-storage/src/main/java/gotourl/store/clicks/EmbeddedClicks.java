@@ -38,6 +38,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The click store of a data directory. A click is first held in memory and in the click journal,
@@ -83,20 +84,33 @@ public final class EmbeddedClicks implements ServerClicks {
     this.recording = new ClickRecording(intake, journal);
   }
 
+  /** Opens a store that trusts its clock, for callers that control the time or keep everything. */
+  public static EmbeddedClicks open(
+      ClickDisks disks, int fullDays, Function<RecordedClick, Click> details, InstantSource clock)
+      throws IOException {
+    return open(disks, fullDays, details, clock, _ -> clock.instant());
+  }
+
   /**
    * Opens the click store. Call {@link #start} to start its threads. This works on an unwritable
    * disk, because the journal is only created with the first click.
    *
    * @param fullDays the number of days for which click details are kept
    * @param details converts a recorded click to the stored form; called from one thread
+   * @param trusted returns the time by which details expire, given the time of the latest click
+   *     that was stored before this call
    */
   public static EmbeddedClicks open(
-      ClickDisks disks, int fullDays, Function<RecordedClick, Click> details, InstantSource clock)
+      ClickDisks disks,
+      int fullDays,
+      Function<RecordedClick, Click> details,
+      InstantSource clock,
+      UnaryOperator<Instant> trusted)
       throws IOException {
     try (JournalContent content = JournalContent.open(disks.journal())) {
+      Consumer<String> problems = line -> LOG.log(Level.ERROR, line);
       EmbeddedClicks clicks =
-          recover(
-              disks, content, fullDays, details, clock, line -> LOG.log(Level.ERROR, line), false);
+          recover(disks, content, fullDays, details, clock, trusted, problems, false);
       content.setDamagedAside();
       return clicks;
     }
@@ -119,6 +133,7 @@ public final class EmbeddedClicks implements ServerClicks {
           Integer.MAX_VALUE,
           entry -> Click.withoutDetails(entry.link(), Instant.ofEpochMilli(entry.millis())),
           InstantSource.system(),
+          _ -> Instant.EPOCH,
           problems,
           true);
     }
@@ -130,6 +145,7 @@ public final class EmbeddedClicks implements ServerClicks {
       int fullDays,
       Function<RecordedClick, Click> details,
       InstantSource clock,
+      UnaryOperator<Instant> trusted,
       Consumer<String> problems,
       boolean isReadOnly)
       throws IOException {
@@ -148,9 +164,11 @@ public final class EmbeddedClicks implements ServerClicks {
             journal,
             System::nanoTime);
     intake.recover(content, files.end(), problems);
+    Instant latest = files.latest();
+    InstantSource expiry = () -> trusted.apply(latest);
     ClickFileMaintainer maintainer =
         new ClickFileMaintainer(
-            intake, files, journal, fullDays, clock, damage -> drop(damage, files, totals));
+            intake, files, journal, fullDays, clock, expiry, damage -> drop(damage, files, totals));
     return new EmbeddedClicks(
         rings, totals, files, journal, intake, maintainer, flushing, isReadOnly);
   }

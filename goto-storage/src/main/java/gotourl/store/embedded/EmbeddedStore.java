@@ -6,6 +6,7 @@ import gotourl.journal.Journal;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.Segments;
 import gotourl.journal.SyncPolicy;
+import gotourl.journal.TrustedClock;
 import gotourl.link.AddOptions;
 import gotourl.link.DocumentStore;
 import gotourl.link.DomainRules;
@@ -140,7 +141,7 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   public static EmbeddedStore open(Options options) throws OpenException {
-    return StoreOpener.open(options);
+    return StoreOpener.open(options, TrustedClock.of(options.directory()));
   }
 
   /** Returns the credential store, which shares this store's journal and lifetime. */

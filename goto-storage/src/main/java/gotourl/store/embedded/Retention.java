@@ -24,6 +24,7 @@ public record Retention(Duration age, int versions) {
   }
 
   private boolean isRecent(long changedMillis, long nowMillis) {
-    return nowMillis - changedMillis < age.toMillis();
+    // The trusted time can be before the change, and an age of zero must still keep nothing.
+    return Math.max(0, nowMillis - changedMillis) < age.toMillis();
   }
 }

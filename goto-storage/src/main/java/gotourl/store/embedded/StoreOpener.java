@@ -40,7 +40,9 @@ public final class StoreOpener {
 
   private StoreOpener() {}
 
-  static EmbeddedStore open(EmbeddedStore.Options options) throws OpenException {
+  /** Opens and starts a store whose history expires by the {@code trusted} time. */
+  public static EmbeddedStore open(EmbeddedStore.Options options, InstantSource trusted)
+      throws OpenException {
     Path directory = options.directory();
     try {
       FileDisk disk = FileDisk.open(directory);
@@ -48,15 +50,17 @@ public final class StoreOpener {
       DirectoryLock lock = DirectoryLock.acquire(directory);
       disk.setLock(lock);
       try {
-        EmbeddedStore store =
-            open(
+        Parts parts =
+            new Parts(
                 disk,
                 Journal.Options.of(RecordCodec.CONTENT, options.sync()),
                 options,
                 Checkpointing.MIN_BYTES,
                 InstantSource.system(),
+                trusted,
                 new SecureRandom(),
                 List.of(disk, lock));
+        EmbeddedStore store = open(parts);
         if (Files.isDirectory(directory.resolve(CLICKS))) {
           store.maintenance().expectClicks();
         }
@@ -98,9 +102,13 @@ public final class StoreOpener {
       RandomGenerator random,
       List<Closeable> owned)
       throws IOException, OpenException {
+    return open(
+        new Parts(disk, journalOptions, options, minCheckpointBytes, clock, clock, random, owned));
+  }
+
+  private static EmbeddedStore open(Parts parts) throws IOException, OpenException {
+    Disk disk = parts.disk;
     IncompleteMarker.requireAbsent(disk);
-    Parts parts =
-        new Parts(disk, journalOptions, options, minCheckpointBytes, clock, random, owned);
     if (disk.list().contains(CheckpointFile.NAME)) {
       try (CheckpointFile checkpoint = checkpoint(disk)) {
         return open(parts, checkpoint);
@@ -131,6 +139,7 @@ public final class StoreOpener {
       EmbeddedStore.Options options,
       long minCheckpointBytes,
       InstantSource clock,
+      InstantSource trusted,
       RandomGenerator random,
       List<Closeable> owned) {}
 
@@ -201,7 +210,7 @@ public final class StoreOpener {
             "continuing without the lost segments; -accept-loss is no longer needed");
       }
       Compactor compactor =
-          new Compactor(tables, segments, journal, saveLoop, options.retention(), parts.clock);
+          new Compactor(tables, segments, journal, saveLoop, options.retention(), parts.trusted);
       Checkpointing checkpointing =
           new Checkpointing(
               parts.disk,

@@ -51,7 +51,7 @@ class AuditFilesTest extends AuditStoreContract {
 
   @Test
   void readingAndCleaningUpAnEmptyLogCreateNothing() throws IOException {
-    log(open()).cleanUp();
+    log(open()).cleanUp(now);
     assertThat(events(open())).isEmpty();
     assertThat(dir).isEmptyDirectory();
   }
@@ -171,7 +171,9 @@ class AuditFilesTest extends AuditStoreContract {
 
     record(log, 2);
     now = today.plus(Duration.ofDays(370));
-    log.cleanUp();
+    log.cleanUp(today);
+    assertThat(indexes(events(AuditFiles.in(source)))).containsExactly(2, 1, 0);
+    log.cleanUp(now);
     assertThat(AuditCopy.update(source, target)).isPositive();
     assertThat(indexes(events(AuditFiles.in(target)))).containsExactly(2, 1);
   }

@@ -21,7 +21,7 @@ public final class CassandraClicks {
     this.blocks = new CassandraBlocks(session, retention, log, isUpgraded);
     this.sums = new CassandraSums(rows, directory, log);
     this.salts = new CassandraSalts(session, retention.clock(), isUpgraded);
-    this.cleanup = new SumCleanup(rows, directory, log, retention.clock());
+    this.cleanup = new SumCleanup(rows, directory, log, retention.trusted());
     this.isUpgraded = isUpgraded;
   }
 
@@ -29,12 +29,17 @@ public final class CassandraClicks {
    * Creates the stores without querying the cluster.
    *
    * @param fullDays how many days detailed clicks are retained
+   * @param trusted the time by which data expires
    * @param isUpgraded whether the schema upgrade is complete. Until then, only rows that servers of
    *     earlier versions understand are written to their tables
    */
   public static CassandraClicks of(
-      CassandraSession session, int fullDays, InstantSource clock, BooleanSupplier isUpgraded) {
-    return new CassandraClicks(session, new ClickRetention(fullDays, clock), isUpgraded);
+      CassandraSession session,
+      int fullDays,
+      InstantSource clock,
+      InstantSource trusted,
+      BooleanSupplier isUpgraded) {
+    return new CassandraClicks(session, new ClickRetention(fullDays, clock, trusted), isUpgraded);
   }
 
   public BlockStore blocks() {

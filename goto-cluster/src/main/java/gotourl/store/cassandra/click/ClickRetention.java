@@ -7,13 +7,16 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Computes the TTLs of click data.
  *
  * @param fullDays how many days detailed clicks are retained
+ * @param trusted the time by which data expires
  */
-record ClickRetention(int fullDays, InstantSource clock) {
+record ClickRetention(int fullDays, InstantSource clock, InstantSource trusted) {
 
   /** The TTL of clicks that have already expired. */
   static final int EXPIRED = -1;
@@ -30,7 +33,9 @@ record ClickRetention(int fullDays, InstantSource clock) {
             .plusDays(fullDays)
             .atStartOfDay(ZoneOffset.UTC)
             .toInstant();
-    Instant now = clock.instant();
+    // While the trusted time lags behind, a new click still gets no more than its retention.
+    Instant recorded = Collections.min(List.of(time, clock.instant()));
+    Instant now = Collections.max(List.of(trusted.instant(), recorded));
     return end.isAfter(now) ? TimeToLive.seconds(Duration.between(now, end), now) : EXPIRED;
   }
 

@@ -65,14 +65,14 @@ class CassandraAuditEventsTest extends AuditStoreContract {
       record(log, age);
     }
     log.signInFailed(null, SignInMethod.KEY, "");
-    log.cleanUp();
+    log.cleanUp(now);
     assertThat(one("SELECT events FROM audit_days WHERE scope = 0 LIMIT 1").getInt(0)).isOne();
 
     int yesterday = AuditIds.day(AuditIds.at(today)) - 1;
     keyspace.session.run(
         SimpleStatement.newInstance(
             "UPDATE audit_days SET events = 1999999 WHERE scope = 0 AND day = " + yesterday));
-    log.cleanUp();
+    log.cleanUp(now);
     assertThat(indexes(events(open()))).containsExactly(0, 1);
   }
 }

@@ -78,7 +78,7 @@ class ClickTablesTest {
   }
 
   private CassandraClicks server() {
-    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> isUpgraded);
+    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now, () -> isUpgraded);
   }
 
   private static List<Row> run(String statement, Object... values) {

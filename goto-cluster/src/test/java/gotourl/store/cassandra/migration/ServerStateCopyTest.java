@@ -46,7 +46,7 @@ class ServerStateCopyTest {
     return new Webhooks(
         links,
         BaseUrl.parse("https://go.example"),
-        () -> new Webhooks.Resources(store, unused),
+        () -> new Webhooks.Resources(store, unused, InstantSource.system()),
         InstantSource.system());
   }
 

@@ -6,29 +6,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
-import gotourl.journal.DiskFiles;
+import gotourl.journal.Journal;
+import gotourl.journal.TrustedClock;
 import gotourl.support.LogLines;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-class ClockCheckTest {
+class TrustedClockTest {
 
   private static final Instant START = Instant.parse("2026-12-20T00:00:00Z");
   private static final Duration TEN_YEARS = ofDays(3_650);
 
   private final SimClickDisks disks = new SimClickDisks(1);
-  private final LogLines log = LogLines.of(ClockCheck.class);
+  private final LogLines log = LogLines.of(TrustedClock.class);
   private Instant now = START;
-  private Instant latestClick = START;
   private long nanos;
-  private ClockCheck check = newCheck();
+  private final Path data;
+  private TrustedClock check;
+
+  TrustedClockTest(@TempDir Path data) throws IOException {
+    this.data = data;
+    Files.writeString(data.resolve(TrustedClock.FILE), START + "\n" + START + "\n0\n");
+    check = newCheck();
+  }
 
   @AfterEach
   void closeLog() {
@@ -47,15 +55,12 @@ class ClockCheckTest {
   }
 
   @Test
-  void aStoreKeepsDetailsAfterAJumpAndLogsItOnlyIfSomeAreDue() throws IOException {
+  void aRestoredStoreKeepsDetailsEvenAfterClicksWithAWrongClock() throws IOException {
     storeOneClick();
-    now = START.plus(ofDays(5));
-    assertThat(hasDetailsAfterRestart()).isTrue();
-    assertThat(log.lines()).isEmpty();
-
+    Files.delete(data.resolve(TrustedClock.FILE));
     now = START.plus(TEN_YEARS);
     assertThat(hasDetailsAfterRestart()).isTrue();
-    assertThat(log.lines()).singleElement().asString().contains("is postponed");
+    assertThat(newCheck().instantOr(now)).isEqualTo(Instant.EPOCH);
   }
 
   @Test
@@ -63,16 +68,9 @@ class ClockCheckTest {
     assertThat(isTrustedAfter(1)).isTrue();
     now = now.plus(TEN_YEARS);
     assertThat(isTrustedAfter(23)).isFalse();
-    assertThat(check.confirmDayIsOver(daysAgo(1))).isFalse();
-    assertThat(check.confirmDayIsOver(daysAgo(2))).isFalse();
-    assertThat(log.lines())
-        .singleElement()
-        .asString()
-        .contains("another 1 h", "2036-12-18T00:00:00Z", "trusted time is 2026-12-21T00:00:00Z");
-
+    assertThat(check.instant()).isEqualTo(START.plus(ofDays(1)));
     assertThat(isTrustedAfter(1)).isTrue();
-    assertThat(check.confirmDayIsOver(daysAgo(1))).isTrue();
-    assertThat(log.lines()).hasSize(2).last().asString().endsWith("has resumed");
+    assertThat(log.lines()).singleElement().asString().contains("2036-12-17T01:00:00Z");
   }
 
   @Test
@@ -90,7 +88,7 @@ class ClockCheckTest {
     for (int week = 0; week < 20; week++) {
       restartAfter(ofDays(7));
       assertThat(isTrustedAfter(8)).isFalse();
-      assertThat(check.confirmDayIsOver(daysAgo(6 * 7))).isTrue();
+      assertThat(check.instant()).isAfter(now.minus(ofDays(6 * 7)));
     }
   }
 
@@ -98,21 +96,10 @@ class ClockCheckTest {
   void aSecondJumpNeedsItsOwnWait() {
     restartAfter(ofDays(30));
     assertThat(isTrustedAfter(23)).isFalse();
-    LocalDate beforeSecondJump = daysAgo(1);
     now = now.plus(TEN_YEARS);
     assertThat(isTrustedAfter(1)).isFalse();
-    assertThat(check.confirmDayIsOver(beforeSecondJump)).isTrue();
-    assertThat(check.confirmDayIsOver(daysAgo(1))).isFalse();
+    assertThat(check.instant()).isEqualTo(now.minus(TEN_YEARS));
     assertThat(isTrustedAfter(24)).isTrue();
-  }
-
-  @Test
-  void clicksRecordedWithAWrongClockDoNotConfirmIt() {
-    now = now.plus(TEN_YEARS);
-    assertThat(isTrustedAfter(1)).isFalse();
-    latestClick = now;
-    restartAfter(Duration.ZERO);
-    assertThat(isTrustedAfter(1)).isFalse();
   }
 
   @Test
@@ -124,38 +111,47 @@ class ClockCheckTest {
   }
 
   @Test
-  void aNewDirectoryWaitsForADay() {
-    latestClick = Instant.EPOCH;
-    restartAfter(Duration.ZERO);
-    assertThat(isTrustedAfter(23)).isFalse();
-    assertThat(check.confirmDayIsOver(daysAgo(500))).isFalse();
-    assertThat(log.lines()).singleElement().asString().endsWith("in a new data directory");
-    assertThat(isTrustedAfter(1)).isTrue();
-    restartAfter(ofHours(1));
-    assertThat(isTrustedAfter(0)).isTrue();
-  }
-
-  @Test
-  void anInvalidFileIsReportedAndTheLatestClickIsUsed() throws IOException {
-    DiskFiles.write(disks.months(), ClockCheck.FILE, START.plus(TEN_YEARS) + "\nnonsense\n0\n");
+  void aNewDirectoryWaitsForADayAndEstimatesFromItsFirstTime() throws IOException {
+    Files.delete(data.resolve(TrustedClock.FILE));
+    assertThat(check.instantOr(START)).isEqualTo(START);
     restartAfter(TEN_YEARS);
-    assertThat(isTrustedAfter(0)).isFalse();
-    assertThat(log.lines()).singleElement().asString().startsWith("ignoring clicks/clock: ");
+    assertThat(check.instant()).isEqualTo(Instant.EPOCH);
+    assertThat(check.estimate()).isEqualTo(START);
+    assertThat(log.lines()).hasSize(1);
+    restartAfter(ofHours(22).minus(TEN_YEARS));
+    assertThat(isTrustedAfter(1)).isFalse();
+    assertThat(isTrustedAfter(1)).isTrue();
   }
 
   @Test
-  void worksOnADiskThatFails() {
-    disks.fail();
+  void theFilesOfEarlierReleasesAreUsed() throws IOException {
+    now = START.plus(TEN_YEARS);
+    assertThat(timeWith("clock", START + "\n0\n")).isEqualTo(START);
+    assertThat(timeWith("clock", now + "\n60\n")).isEqualTo(Instant.EPOCH);
+    Files.createDirectory(data.resolve("clicks"));
+    assertThat(timeWith("clicks/clock", START + "\n" + now + "\n60\n")).isEqualTo(START);
+    assertThat(isTrustedAfter(1)).isTrue();
+  }
+
+  @Test
+  void anInvalidFileIsReportedAndNotTrusted() throws IOException {
+    assertThat(timeWith(TrustedClock.FILE, now + "\nnonsense\n0\n")).isEqualTo(Instant.EPOCH);
+    assertThat(log.lines()).singleElement().asString().startsWith("ignoring the file ");
+  }
+
+  @Test
+  void worksIfTheStateCannotBeSaved() throws IOException {
+    Files.createDirectories(data.resolve(TrustedClock.FILE + Journal.TEMPORARY_SUFFIX + "/x"));
     assertThat(isTrustedAfter(2)).isTrue();
   }
 
   /** Lets the server run for a number of hours, and returns whether it then trusts the clock. */
   private boolean isTrustedAfter(int hours) {
-    boolean isTrusted = check.checkClock();
+    boolean isTrusted = check.instant().equals(now);
     for (int hour = 0; hour < hours; hour++) {
       now = now.plus(ofHours(1));
       nanos += ofHours(1).toNanos();
-      isTrusted = check.checkClock();
+      isTrusted = check.instant().equals(now);
     }
     return isTrusted;
   }
@@ -165,12 +161,14 @@ class ClockCheckTest {
     check = newCheck();
   }
 
-  private ClockCheck newCheck() {
-    return new ClockCheck(disks.months(), latestClick, () -> now, () -> nanos);
+  private TrustedClock newCheck() {
+    return new TrustedClock(data, () -> now, () -> nanos, false);
   }
 
-  private LocalDate daysAgo(int days) {
-    return LocalDate.ofInstant(now, ZoneOffset.UTC).minusDays(days);
+  private Instant timeWith(String file, String text) throws IOException {
+    Files.delete(data.resolve(TrustedClock.FILE));
+    Files.writeString(data.resolve(file), text);
+    return newCheck().instant();
   }
 
   private void storeOneClick() throws IOException {
@@ -197,6 +195,7 @@ class ClockCheckTest {
         _ -> {
           throw new AssertionError("no clicks are recorded here");
         },
-        () -> now);
+        () -> now,
+        newCheck()::instantOr);
   }
 }

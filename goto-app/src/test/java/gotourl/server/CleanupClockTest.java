@@ -2,6 +2,7 @@ package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.journal.TrustedClock;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a jump of the clock does not empty the trash. */
 @Tag("slow")
-class ClockMonitorTest {
+class CleanupClockTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration DAY = Duration.ofDays(1);
@@ -29,7 +30,7 @@ class ClockMonitorTest {
 
   @TempDir Path dir;
 
-  private final LogLines log = LogLines.named("gotourl.cli");
+  private final LogLines log = LogLines.of(TrustedClock.class);
   private Instant now = Instant.parse("2026-11-26T08:00:00Z");
   private long nanos = 5;
   private final MemoryStore store = new MemoryStore(false, () -> now);
@@ -48,7 +49,7 @@ class ClockMonitorTest {
         .toCompletableFuture()
         .join();
     cleanupScheduler = start();
-    run(DAY);
+    run(DAY.plus(HOUR));
     assertThat(log.lines()).isEmpty();
   }
 
@@ -58,14 +59,12 @@ class ClockMonitorTest {
   }
 
   private CleanupScheduler start() {
-    ClockMonitor monitor = new ClockMonitor(dir, () -> now, () -> nanos);
     return new CleanupScheduler(
         store,
         store,
         new TrashCleanup.Options(MONTH, Duration.ZERO),
         null,
-        () -> now,
-        monitor,
+        new TrustedClock(dir, () -> now, () -> nanos, false),
         () -> true);
   }
 
@@ -76,13 +75,13 @@ class ClockMonitorTest {
     for (Duration run = Duration.ZERO; run.compareTo(time) < 0; run = run.plus(HOUR)) {
       now = now.plus(HOUR);
       nanos += HOUR.toNanos();
-      cleanupScheduler.runIfClockTrusted();
+      cleanupScheduler.clean();
     }
   }
 
   @Test
   void aLinkIsDeletedWhenItBecomesDue() throws Exception {
-    run(MONTH.minus(DAY));
+    run(MONTH.minus(DAY).minus(HOUR));
     assertThat(store.size()).isEqualTo(1);
     run(HOUR);
     assertThat(store.size()).isZero();
@@ -128,9 +127,9 @@ class ClockMonitorTest {
   void cleanupWaitsADayIfTheClockFileIsInvalid() throws Exception {
     now = now.plus(MONTH);
     for (String text : new String[] {"", "2026\n1\n", "x"}) {
-      Files.writeString(dir.resolve(ClockMonitor.FILE), text);
+      Files.writeString(dir.resolve(TrustedClock.FILE), text);
       cleanupScheduler = start();
-      run(DAY.minus(HOUR));
+      run(DAY);
       assertThat(store.size()).as(text).isEqualTo(1);
     }
     run(HOUR);
