@@ -1,5 +1,6 @@
 package gotourl.replica;
 
+import java.util.Collections;
 import gotourl.journal.Journal;
 import gotourl.replica.ReplicaFile.Extent;
 import gotourl.text.Plural;
@@ -30,6 +31,11 @@ final class ReplicaCleanup {
   interface Confirmation {
     Optional<ReplicaState> latest() throws IOException;
   }
+
+  /** A scan reads objects until it reaches one of these limits, because downloads cost money. */
+  private static final int MAX_SAMPLES = 16;
+
+  private static final int SAMPLE_BYTES = 1 << 20;
 
   private final Replica replica;
   private final StateRetention retention;
@@ -66,21 +72,21 @@ final class ReplicaCleanup {
     uploader.objects().forEach(needed::add);
 
     List<String> damage = new ArrayList<>();
-    Set<String> lost =
-        before.stream().flatMap(state -> state.lostObjects(sizes)).collect(Collectors.toSet());
+    Set<String> lost = before.isEmpty() ? Set.of() : lost(before.get(), sizes);
     uploader.setLost(lost);
     if (!lost.isEmpty()) {
       damage.add(
           Plural.of(lost.size(), "object was", "objects were")
-              + " missing, truncated or archived, so the affected files are uploaded again");
+              + " missing, damaged or archived, so the affected files are uploaded again");
     }
 
     Set<LocalDate> expired = retention.expired(replica.location(), days, today);
+    boolean knowsAllNeeds = true;
     for (LocalDate day : days) {
       if (expired.contains(day)) {
         replica.deleteState(day);
       } else {
-        keep(day, sizes, needed, damage);
+        knowsAllNeeds &= tryKeep(day, sizes, needed, damage);
       }
     }
 
@@ -91,22 +97,42 @@ final class ReplicaCleanup {
     for (String name : sizes.keySet()) {
       // A directory can also have the temporary files of interrupted writes.
       String object = name.replace(Journal.TEMPORARY_SUFFIX, "");
-      if (Extent.isName(object) && !needed.contains(object)) {
+      if (knowsAllNeeds && Extent.isName(object) && !needed.contains(object)) {
         garbage.add(name);
       }
     }
+    var _ = replica.head(); // Its version alone does not show that it is readable.
     return damage;
   }
 
-  private void keep(LocalDate day, Map<String, Long> sizes, Set<String> needed, List<String> damage)
+  /** Returns the objects that the listing lacks, and the damaged ones in a random sample. */
+  private Set<String> lost(ReplicaState state, Map<String, Long> sizes) throws IOException {
+    Set<String> lost = new HashSet<>(state.lostObjects(sizes).toList());
+    List<Extent> extents = new ArrayList<>();
+    state.files().forEach(file -> extents.addAll(file.extents()));
+    Collections.shuffle(extents);
+    for (int i = 0, bytes = 0; i < Math.min(extents.size(), MAX_SAMPLES) && bytes < SAMPLE_BYTES; i++) {
+      Extent extent = extents.get(i);
+      bytes += extent.size();
+      if (!extent.matches(replica.remains(extent))) {
+        lost.add(extent.object());
+      }
+    }
+    return lost;
+  }
+
+  /** Returns false if the state is unreadable. An archived one can become readable again. */
+  private boolean tryKeep(LocalDate day, Map<String, Long> sizes, Set<String> needed, List<String> damage)
       throws IOException {
+    ReplicaState state = null;
     try {
-      ReplicaState state = replica.state(day);
+      state = replica.state(day);
       state.objects().forEach(needed::add);
       ReplicaInspection.requireObjects(state, sizes);
     } catch (DamagedObjectException e) {
       damage.add(ReplicaInspection.message(day, e));
     }
+    return state != null;
   }
 
   /** Deletes up to this many of the queued objects. */

@@ -2,6 +2,7 @@ package gotourl.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import gotourl.journal.FileDisk;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 final class Machine implements AutoCloseable {
 
   private static final int SEGMENT_BYTES = 64 << 10;
+  private static final int MAX_LINKS = 6_000;
 
   /** Makes 100 links exceed the bytes that stay in the state. */
   private static final String PADDING = "/" + "x".repeat(400);
@@ -133,7 +135,7 @@ final class Machine implements AutoCloseable {
     for (int i = from; i < to; i++) {
       var saving =
           store.add(
-              LinkKey.ofStored(store.domain(), Integer.toString(i)),
+              key(store, i),
               "https://example.org/" + i + PADDING);
       store.saveOnce();
       assertThat(saving.toCompletableFuture().join()).isInstanceOf(LinkStore.Saved.class);
@@ -142,7 +144,7 @@ final class Machine implements AutoCloseable {
 
   /** Erases a link, which compacts its segment. */
   void purge(int number) {
-    assertThat(save(store.purge(key(number), LinkWrites.ANY_VERSION)))
+    assertThat(save(store.purge(key(store, number), LinkWrites.ANY_VERSION)))
         .isInstanceOf(LinkStore.Deleted.class);
     for (int i = 0; i < 1_000 && store.maintenance().isPurging(); i++) {
       store.maintenance().maintainOnce();
@@ -156,7 +158,7 @@ final class Machine implements AutoCloseable {
     return saving.toCompletableFuture().join();
   }
 
-  private LinkKey key(int number) {
+  private static LinkKey key(EmbeddedStore store, int number) {
     return LinkKey.ofStored(store.domain(), Integer.toString(number));
   }
 
@@ -173,10 +175,9 @@ final class Machine implements AutoCloseable {
   }
 
   private static List<Integer> links(EmbeddedStore store) {
-    return LongStream.range(0, store.nextNumber())
-        .mapToObj(number -> store.find(number).toCompletableFuture().join())
-        .flatMap(Optional::stream)
-        .map(link -> Integer.valueOf(link.key().code()))
+    return IntStream.range(0, MAX_LINKS)
+        .filter(i -> store.find(key(store, i)).toCompletableFuture().join().isPresent())
+        .boxed()
         .toList();
   }
 

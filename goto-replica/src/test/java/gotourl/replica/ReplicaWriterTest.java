@@ -275,11 +275,12 @@ class ReplicaWriterTest {
   }
 
   @Test
-  void aServerReportsAndReplacesMissingObjects() throws Exception {
+  void aServerReportsAndReplacesMissingAndDamagedObjects() throws Exception {
     Machine server = started("a", 400);
     storage.objects.remove(storage.objects.firstKey());
+    storage.objects.firstEntry().getValue()[500] ^= 1;
 
-    assertThat(server.writer.scan()).singleElement().asString().startsWith("1 object was missing");
+    assertThat(server.writer.scan()).singleElement().asString().startsWith("2 objects were missing");
     server.upload();
 
     assertThat(server.writer.scan()).isEmpty();
