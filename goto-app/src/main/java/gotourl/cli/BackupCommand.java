@@ -14,11 +14,8 @@ import gotourl.replica.ReplicaLocation;
 import gotourl.server.AuditSetup;
 import gotourl.server.CopyStatus;
 import gotourl.server.CopyStatusFiles;
-import gotourl.server.DataCopy;
 import gotourl.server.DataDirectory;
 import gotourl.server.ShutdownHook;
-import gotourl.store.audit.AuditCopy;
-import gotourl.store.clicks.ClickCopy;
 import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.StoreBackup;
 import gotourl.store.embedded.StoreStandby;
@@ -124,7 +121,7 @@ final class BackupCommand implements Command {
 
   private static StoreBackup once(Path source, Path target) throws OpenException {
     AuditSetup.recordBackup(source, target);
-    return DataCopy.create(source, target, bytes -> true);
+    return StoreBackup.create(source, target, bytes -> true);
   }
 
   private static int print(Path from, Path to, StoreBackup made, ResultPrinter results) {
@@ -151,10 +148,7 @@ final class BackupCommand implements Command {
   private static int follow(Path source, Path target) throws OpenException, CommandException {
     StandbyFollower follower = new StandbyFollower(source, target);
     AuditSetup.recordBackup(source, target);
-    ClickCopy clicks = new ClickCopy(source, target); // Left open until the process exits.
-    StoreStandby standby =
-        StoreStandby.open(
-            source, target, () -> clicks.update() + AuditCopy.update(source, target), follower);
+    StoreStandby standby = StoreStandby.open(source, target, follower);
     ShutdownHook stop =
         ShutdownHook.onSignal(() -> {
           standby.close();

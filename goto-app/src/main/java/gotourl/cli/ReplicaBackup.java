@@ -7,7 +7,6 @@ import gotourl.replica.Replica;
 import gotourl.replica.ReplicaLocation;
 import gotourl.replica.Replicator;
 import gotourl.server.AuditSetup;
-import gotourl.server.DataCopy;
 import gotourl.server.DataDirectory;
 import gotourl.server.ReplicaSetup;
 import gotourl.store.embedded.OpenException;
@@ -46,7 +45,7 @@ final class ReplicaBackup {
                 + " was not changed; use a new directory to rescue all that is readable",
             backup.gaps());
       }
-      return DataCopy.create(backup.path(), target, _ -> true);
+      return StoreBackup.create(backup.path(), target, _ -> true);
     }
   }
 

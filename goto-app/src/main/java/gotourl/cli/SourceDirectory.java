@@ -2,7 +2,6 @@ package gotourl.cli;
 
 import gotourl.console.CommandException;
 import gotourl.journal.DirectoryLock;
-import gotourl.server.DataCopy;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.BackupReader;
 import gotourl.store.embedded.EmbeddedStore;
@@ -67,7 +66,7 @@ final class SourceDirectory implements AutoCloseable {
       return true;
     }
     try {
-      StoreBackup more = DataCopy.create(directory, copy, _ -> true);
+      StoreBackup more = StoreBackup.create(directory, copy, _ -> true);
       return more.bytes() > 0 || more.segments() > 0;
     } catch (OpenException e) {
       throw unreadable(e);

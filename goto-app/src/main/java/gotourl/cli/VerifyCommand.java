@@ -10,13 +10,15 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.io.FileOwner;
+import gotourl.journal.FileMirror;
 import gotourl.json.Timestamp;
 import gotourl.replica.Replica;
 import gotourl.replica.ReplicaInspection;
 import gotourl.replica.ReplicaLocation;
 import gotourl.server.DataDirectory;
 import gotourl.server.ReplicaSetup;
-import gotourl.store.audit.AuditCopy;
+import gotourl.store.audit.AuditBackupFiles;
+import gotourl.store.clicks.ClickDisk;
 import gotourl.store.clicks.ClickVerification;
 import gotourl.store.embedded.BackupComparison;
 import gotourl.store.embedded.OpenException;
@@ -179,8 +181,8 @@ final class VerifyCommand implements Command {
   }
 
   private static void copyAuditLog(Path directory, Path clean) throws CommandException {
-    try {
-      var _ = AuditCopy.update(directory, clean);
+    try (FileMirror mirror = ClickDisk.mirrorInto(clean)) {
+      var _ = mirror.update(new AuditBackupFiles(directory));
     } catch (IOException e) {
       throw new CommandException(
           clean

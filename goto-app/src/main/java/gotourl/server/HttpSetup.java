@@ -20,6 +20,7 @@ import gotourl.link.redirect.Explainer;
 import gotourl.link.url.UrlPolicy;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.embedded.OpenException;
+import gotourl.store.embedded.StoreBackup;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import gotourl.webhook.Webhooks;
@@ -130,7 +131,7 @@ final class HttpSetup {
                 target,
                 watch -> {
                   try {
-                    var made = DataCopy.create(source, target, watch);
+                    var made = StoreBackup.create(source, target, watch);
                     Path copy = target.toAbsolutePath().normalize();
                     notes.write(CopyStatus.ofBackup(copy, made.time(), null));
                     return made.bytes();

@@ -17,7 +17,6 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
-import gotourl.journal.JournalCopy.Companion;
 import gotourl.link.UnreachableException;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreBackup;
@@ -350,7 +349,7 @@ class AdminApiKeyTest {
   void aBackupHasTheCredentialAndNotTheFile() throws Exception {
     start(Map.of());
     Path copy = dir.resolve("copy");
-    StoreBackup.create(dir.resolve("data"), copy, Companion.NONE, _ -> true);
+    StoreBackup.create(dir.resolve("data"), copy, _ -> true);
     assertThat(copy.resolve("admin-secret")).doesNotExist();
     ApiKey secret = inFile();
     Configuration configuration = configuration(Map.of("GOTO_FILE", copy.toString()));

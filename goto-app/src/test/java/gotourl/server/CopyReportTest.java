@@ -6,7 +6,6 @@ import gotourl.api.server.ServerReport.Backup;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.journal.FileDisk;
-import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.server.CopyStatus.Kind;
 import gotourl.store.embedded.EmbeddedStore;
@@ -81,7 +80,7 @@ class CopyReportTest {
     Path original = data.resolve("original");
     Path standby = data.resolve("standby");
     serve(original);
-    StoreBackup.create(original, standby, Companion.NONE, _ -> true);
+    StoreBackup.create(original, standby, _ -> true);
     leave(standby.toString(), Kind.STANDBY, NOW, null);
     assertThat(onlyCheck().verdict()).isEqualTo(Verdict.PASS);
     serve(standby);

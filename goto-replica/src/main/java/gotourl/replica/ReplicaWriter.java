@@ -3,8 +3,7 @@ package gotourl.replica;
 import gotourl.journal.BackupFile;
 import gotourl.journal.FileDisk;
 import gotourl.journal.JournalFiles;
-import gotourl.store.audit.AuditCopy;
-import gotourl.store.clicks.ClickCopy;
+import gotourl.store.embedded.DataFiles;
 import gotourl.store.embedded.LastChange;
 import gotourl.store.embedded.StoreBackup;
 import java.io.Closeable;
@@ -188,8 +187,7 @@ final class ReplicaWriter implements Closeable {
     others =
         repeated(() -> {
           Instant time = now();
-          List<BackupFile> sources = new ArrayList<>(AuditCopy.files(data));
-          sources.addAll(ClickCopy.files(data));
+          List<BackupFile> sources = DataFiles.list(data);
           uploader.forget(file -> !file.isOfJournal(), sources);
           return new Others(uploader.upload(sources), time);
         });

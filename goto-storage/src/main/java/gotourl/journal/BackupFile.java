@@ -1,5 +1,6 @@
 package gotourl.journal;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -18,6 +19,14 @@ public record BackupFile(
   /** How many trailing bytes {@link #checksumOfEnd} covers. */
   private static final int END_BYTES = 4 << 10;
 
+  /** This is ample, because a server replaces files rarely, and takes just seconds to do so. */
+  private static final int MAX_ATTEMPTS = 100;
+
+  /** Work that lists files and may then open them. */
+  public interface Step<T> {
+    T run() throws IOException;
+  }
+
   /** Computes the identity of an open file. */
   public interface Identifier {
     String identify(Disk.Reader file) throws IOException;
@@ -26,6 +35,24 @@ public record BackupFile(
   /** Opens a file, and throws {@link NoSuchFileException} if it has been deleted or replaced. */
   public interface Opener {
     Disk.Reader open() throws IOException;
+
+    /** Creates a hard link to the file. Returns false if it must be copied instead. */
+    default boolean tryLink(Disk target, String link) throws IOException {
+      return false;
+    }
+  }
+
+  /** Runs a step, and starts it over whenever the server has replaced one of its files. */
+  public static <T> T retrying(Step<T> step) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return step.run();
+      } catch (NoSuchFileException | FileNotFoundException replaced) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw replaced;
+        }
+      }
+    }
   }
 
   /**
@@ -45,6 +72,29 @@ public record BackupFile(
     }
   }
 
+  /** Describes a file that may be hard-linked. Its identity must depend only on its content. */
+  public static BackupFile immutable(
+      Disk disk, String directory, String name, Identifier identifier) throws IOException {
+    BackupFile file = of(disk, directory, name, identifier, false);
+    Opener linking =
+        new Opener() {
+          @Override
+          public Disk.Reader open() throws IOException {
+            return file.opener.open();
+          }
+
+          @Override
+          public boolean tryLink(Disk target, String link) throws IOException {
+            boolean isLinked = target.link(disk, name, link);
+            if (isLinked) {
+              BackupFile.open(target, link, identifier, file.identity).close(); // Checks it.
+            }
+            return isLinked;
+          }
+        };
+    return new BackupFile(file.path, file.identity, file.size, false, linking);
+  }
+
   /** Identifies an immutable file that ends with a checksum. A copy has the same identity. */
   public static String checksumOfEnd(Disk.Reader file) throws IOException {
     long size = file.size();
@@ -53,6 +103,10 @@ public record BackupFile(
     CRC32C checksum = new CRC32C();
     checksum.update(end.flip());
     return Long.toHexString(size) + "-" + Long.toHexString(checksum.getValue());
+  }
+
+  String name() {
+    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   BackupFile upTo(long end) {

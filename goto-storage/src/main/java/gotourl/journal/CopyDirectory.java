@@ -4,7 +4,6 @@ import gotourl.io.EmptyDirectory;
 import gotourl.journal.SegmentScan.TornTail;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -15,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The target directory of a {@link JournalCopy}. It adds segments durably, one at a time, and
  * refuses to modify a directory that contains anything other than a copy of this journal.
- *
- * <p>Only the last file grows in place. Every other file gets its final name only after it is
- * complete and synced.
  */
 final class CopyDirectory implements Closeable {
 
@@ -30,12 +26,10 @@ final class CopyDirectory implements Closeable {
           "([0-9a-f]{16}(\\.[0-9a-f]{8})?\\.seg|backup|backup-time|manifest|unfinished)\\.tmp");
 
   private final Disk disk;
+  private final FileMirror mirror;
 
   /** The segments in the copy. No other process is allowed to add segments to the directory. */
   private final NavigableSet<SegmentName> segments;
-
-  /** The segments that are known to be fully copied from the source journal. */
-  private final Set<SegmentName> complete = new HashSet<>();
 
   /**
    * The segment that was last when the copy was opened. This segment may be incomplete if the
@@ -44,9 +38,7 @@ final class CopyDirectory implements Closeable {
   private final @Nullable SegmentName lastAtOpen;
 
   private @Nullable CopyRecord record;
-  private @Nullable GrowingCopy growing;
   private boolean isIncomplete;
-  private long bytesCopied;
   private int segmentsAdded;
 
   /**
@@ -56,6 +48,7 @@ final class CopyDirectory implements Closeable {
    */
   CopyDirectory(Disk disk) throws IOException {
     this.disk = disk;
+    this.mirror = new FileMirror(_ -> disk);
     this.record = CopyRecord.read(disk);
     List<String> files = disk.list();
     if (record == null) {
@@ -120,12 +113,8 @@ final class CopyDirectory implements Closeable {
     return segments;
   }
 
-  boolean isComplete(SegmentName name) {
-    return complete.contains(name);
-  }
-
   long bytesCopied() {
-    return bytesCopied;
+    return mirror.bytesCopied();
   }
 
   int segmentsAdded() {
@@ -169,75 +158,26 @@ final class CopyDirectory implements Closeable {
       IncompleteMarker.begin(disk);
     }
     if (known == null || !known.covers(last.number(), header)) {
-      removeReplaced(last, header);
+      removeReplaced(last, JournalFiles.identity(header));
       record = CopyRecord.of(header);
       record.write(disk);
     }
   }
 
-  /**
-   * Copies a segment, or the bytes appended to it since the last pass.
-   *
-   * @param isActive whether the journal may still append to it
-   */
-  void add(Disk source, SegmentName name, boolean isActive) throws IOException {
-    try (Disk.Reader segment = source.open(name.file())) {
-      SegmentHeader header = header(segment);
-      GrowingCopy copy = growing;
-      if (copy != null && copy.name().equals(name) && header != null && copy.isOf(header)) {
-        grow(copy, segment, isActive);
-        return;
-      }
-      if (header != null) {
-        removeReplaced(name, header);
-      }
-      if (segments.contains(name) && !name.equals(lastAtOpen)) {
-        complete.add(name); // The copy is intact even if the source header is now damaged.
-        return;
-      }
-      if (isActive) {
-        begin(name, segment, header);
-      } else {
-        addComplete(source, name, segment);
-      }
+  /** Copies a segment, or the bytes appended to it since the last pass. */
+  void add(SegmentName name, BackupFile file) throws IOException {
+    if (mirror.hasStarted(file)) {
+      mirror.copy(file);
+      return;
+    }
+    removeReplaced(name, file.identity());
+    if (segments.contains(name) && !name.equals(lastAtOpen)) {
+      mirror.adopt(file); // The copy is intact even if the source header is now damaged.
+    } else {
+      mirror.copy(file);
       segments.add(name);
       segmentsAdded++;
     }
-  }
-
-  private void begin(SegmentName name, Disk.Reader segment, @Nullable SegmentHeader header)
-      throws IOException {
-    if (header == null) {
-      throw new BrokenJournalException(name.file() + ": both copies of the header are damaged");
-    }
-    close();
-    growing = GrowingCopy.begin(name, header, segment, disk);
-    bytesCopied += growing.end();
-  }
-
-  private void grow(GrowingCopy copy, Disk.Reader segment, boolean isActive) throws IOException {
-    if (isActive) {
-      bytesCopied += copy.growByWholeFrames(segment);
-    } else {
-      bytesCopied += copy.complete(segment);
-      close();
-      complete.add(copy.name());
-    }
-  }
-
-  private void addComplete(Disk source, SegmentName name, Disk.Reader segment) throws IOException {
-    String temporary = name.file() + Journal.TEMPORARY_SUFFIX;
-    if (!disk.link(source, name.file(), temporary)) {
-      long size = segment.size();
-      try (Disk.Appender file = disk.create(temporary)) {
-        DiskFiles.append(segment, "a file", 0, size, file);
-        file.sync();
-      }
-      bytesCopied += size;
-    }
-    disk.rename(temporary, name.file());
-    disk.sync();
-    complete.add(name);
   }
 
   /**
@@ -245,13 +185,13 @@ final class CopyDirectory implements Closeable {
    * replaces its last segment, and only if that segment was never synced. Any other difference
    * means that the source journal has lost data, so the copied segment is kept.
    */
-  private void removeReplaced(SegmentName name, SegmentHeader header) throws IOException {
-    if (!segments.contains(name)) {
+  private void removeReplaced(SegmentName name, String identity) throws IOException {
+    if (!segments.contains(name) || identity.equals(JournalFiles.DAMAGED)) {
       return;
     }
     try (Disk.Reader copied = disk.open(name.file())) {
       SegmentHeader old = header(copied);
-      if (old == null || old.salt() == header.salt()) {
+      if (old == null || JournalFiles.identity(old).equals(identity)) {
         return;
       }
       TornTail torn = new TornTail();
@@ -270,16 +210,15 @@ final class CopyDirectory implements Closeable {
    * Ends a copy pass by deleting the segments that the source journal no longer has. Deleting them
    * is safe only after the pass has copied everything else.
    */
-  void end(Set<SegmentName> names, @Nullable String manifest) throws IOException {
-    String copied = DiskFiles.read(disk, Manifest.NAME);
-    if (manifest == null && copied != null) {
-      disk.delete(Manifest.NAME);
+  void end(JournalFiles.Listing source) throws IOException {
+    if (source.manifest().isPresent()) {
+      mirror.copy(source.manifest().get());
+    } else if (DiskFiles.read(disk, Manifest.NAME) != null) {
+      mirror.delete(Manifest.NAME);
       disk.sync();
-    } else if (manifest != null && !manifest.equals(copied)) {
-      DiskFiles.write(disk, Manifest.NAME, manifest);
     }
     for (SegmentName name : List.copyOf(segments)) {
-      if (!names.contains(name)) {
+      if (!source.segments().containsKey(name)) {
         remove(name);
       }
     }
@@ -290,13 +229,9 @@ final class CopyDirectory implements Closeable {
   }
 
   private void remove(SegmentName name) throws IOException {
-    if (growing != null && growing.name().equals(name)) {
-      close();
-    }
-    disk.delete(name.file());
+    mirror.delete(name.file());
     disk.sync();
     segments.remove(name);
-    complete.remove(name);
   }
 
   /** Reads a segment's header, or returns null if both copies of the header are damaged. */
@@ -313,10 +248,6 @@ final class CopyDirectory implements Closeable {
 
   @Override
   public void close() throws IOException {
-    GrowingCopy copy = growing;
-    growing = null;
-    if (copy != null) {
-      copy.close();
-    }
+    mirror.close();
   }
 }

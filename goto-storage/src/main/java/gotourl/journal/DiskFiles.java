@@ -74,11 +74,27 @@ public final class DiskFiles {
     ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, end - start));
     for (long at = start; at < end; at += chunk.limit()) {
       chunk.clear().limit((int) Math.min(chunk.capacity(), end - at));
-      from.read(chunk, at);
-      if (chunk.hasRemaining()) {
-        throw new IOException(name + " was truncated while it was being copied");
-      }
+      fill(from, name, chunk, at);
       to.append(chunk.flip());
+    }
+  }
+
+  /** Distinguishes a failure to read the source of a copy from a failure to write its target. */
+  static final class UnreadableException extends IOException {
+    UnreadableException(String message, @Nullable IOException cause) {
+      super(message, cause);
+    }
+  }
+
+  static void fill(Disk.Reader from, String name, ByteBuffer into, long offset)
+      throws UnreadableException {
+    try {
+      from.read(into, offset);
+    } catch (IOException e) {
+      throw new UnreadableException(name + ": " + e.getMessage(), e);
+    }
+    if (into.hasRemaining()) {
+      throw new UnreadableException(name + " was truncated while it was being copied", null);
     }
   }
 

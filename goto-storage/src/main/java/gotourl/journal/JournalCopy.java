@@ -1,11 +1,12 @@
 package gotourl.journal;
 
 import java.io.Closeable;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.time.Instant;
-import java.util.NavigableSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.LongPredicate;
 
@@ -13,15 +14,13 @@ import java.util.function.LongPredicate;
  * Copies a journal to a second directory and keeps the copy up to date, without locking the source
  * or contacting the process that writes it. Not thread-safe.
  *
- * <p>Each pass reads the manifest, lists the segments, copies the missing ones in numerical order
- * (original segments before compacted ones), and lists them again. Sealed segments never change, so
- * they are hard-linked where possible. The last segment is copied up to its last whole frame. Each
- * file is durable before the next one is started, so the copy is always a prefix of the journal.
+ * <p>Each pass copies what {@link JournalFiles} lists, in numerical order (original segments before
+ * compacted ones). Each file is durable before the next one is started, so the copy is always a
+ * prefix of the journal.
  *
  * <ul>
  *   <li>As in the journal itself, a compacted segment is added first, then the manifest is written,
- *       and then the replaced segments are deleted. The manifest is read before the listing, so
- *       every segment that it names has existed.
+ *       and then the replaced segments are deleted.
  *   <li>The directory has an {@link IncompleteMarker} until the first pass is complete, and again
  *       while it catches up with segments that were compacted before they could be copied.
  * </ul>
@@ -53,15 +52,16 @@ public final class JournalCopy implements Closeable {
   }
 
   private final Disk source;
+  private final JournalFiles files;
   private final int content;
   private final Disk target;
   private final CopyDirectory copy;
   private LongPredicate mayContinue = bytes -> true;
   private Companion companion = Companion.NONE;
-  private long companionBytes;
 
   private JournalCopy(Disk source, int content, Disk target) throws IOException {
     this.source = source;
+    this.files = new JournalFiles(source);
     this.content = content;
     this.target = target;
     this.copy = new CopyDirectory(target);
@@ -131,72 +131,44 @@ public final class JournalCopy implements Closeable {
    * @throws CopyRefusedException if retrying would not help
    */
   public Pass pass() throws IOException {
-    long bytesBefore = copy.bytesCopied() + companionBytes;
+    long bytesBefore = copy.bytesCopied();
     int segmentsBefore = copy.segmentsAdded();
     copy.checkUnchanged();
-    boolean done = false;
-    for (int i = 1; !done; i++) {
-      String manifest = DiskFiles.read(source, Manifest.NAME);
-      NavigableSet<SegmentName> names = list(source);
-      try {
-        add(names);
-      } catch (NoSuchFileException | FileNotFoundException e) {
-        if (i >= MAX_PASSES || SegmentName.in(source).equals(names)) {
-          throw e;
-        }
-        continue; // A compaction or a restart replaced a segment during the copy.
-      }
-      copy.end(names, manifest);
-      done = true;
-    }
+    var _ = BackupFile.retrying(this::begin); // A refusal must come before the companion's writes.
+    long companionBytes = companion.update();
+    boolean settled = BackupFile.retrying(this::copySegments);
     return new Pass(
         copy.bytesCopied() + companionBytes - bytesBefore,
         copy.segmentsAdded() - segmentsBefore,
-        SegmentName.in(source).equals(copy.segments()));
+        settled);
   }
 
-  private void add(SortedSet<SegmentName> names) throws IOException {
-    if (names.isEmpty()) {
-      throw new IOException("there are no segments to copy");
+  /** Lists the journal, and checks that it continues the copy. */
+  private JournalFiles.Listing begin() throws IOException {
+    JournalFiles.Listing now = files.list();
+    SegmentName last = now.segments().lastKey();
+    if (now.last().content() != content) {
+      throw new CopyRefusedException(
+          "%s has content type %d instead of %d"
+              .formatted(last.file(), now.last().content(), content));
     }
-    SegmentName last = names.last();
-    copy.begin(last, header(last), isContinuedByOriginals(names));
-    companionBytes += companion.update();
-    for (SegmentName name : names) {
-      if (name.generation() == 0) {
-        add(name, name.equals(last));
-      }
-    }
-    for (SegmentName name : names) {
-      if (name.generation() != 0) {
-        add(name, false);
-      }
-    }
+    copy.begin(last, now.last(), isContinuedByOriginals(now.segments().navigableKeySet()));
+    return now;
   }
 
-  private void add(SegmentName name, boolean isActive) throws IOException {
-    if (!copy.isComplete(name)) {
+  /** Returns whether the journal still has the same segments afterwards. */
+  private boolean copySegments() throws IOException {
+    JournalFiles.Listing now = begin();
+    List<Map.Entry<SegmentName, BackupFile>> segments = new ArrayList<>(now.segments().entrySet());
+    segments.sort(Comparator.comparing(segment -> segment.getKey().generation() != 0));
+    for (Map.Entry<SegmentName, BackupFile> segment : segments) {
       if (!mayContinue.test(copy.bytesCopied())) {
         throw new IOException("the backup was cancelled; the next backup will resume it");
       }
-      copy.add(source, name, isActive);
+      copy.add(segment.getKey(), segment.getValue());
     }
-  }
-
-  /** Reads the header of the last segment and checks its content type. */
-  private SegmentHeader header(SegmentName last) throws IOException {
-    SegmentHeader header;
-    try (Disk.Reader segment = source.open(last.file())) {
-      header = CopyDirectory.header(segment);
-    }
-    if (header == null) {
-      throw new BrokenJournalException(last.file() + ": both copies of the header are damaged");
-    }
-    if (header.content() != content) {
-      throw new CopyRefusedException(
-          "%s has content type %d instead of %d".formatted(last.file(), header.content(), content));
-    }
-    return header;
+    copy.end(now);
+    return SegmentName.in(source).equals(copy.segments());
   }
 
   /**
@@ -214,23 +186,6 @@ public final class JournalCopy implements Closeable {
       number++;
     }
     return number > names.last().number();
-  }
-
-  /**
-   * Lists the segments repeatedly until two consecutive listings match. A directory listing is not
-   * atomic, so a single listing may miss both a replaced segment and its replacement.
-   */
-  static NavigableSet<SegmentName> list(Disk source) throws IOException {
-    NavigableSet<SegmentName> names = SegmentName.in(source);
-    for (int i = 1; i < MAX_PASSES; i++) {
-      NavigableSet<SegmentName> again = SegmentName.in(source);
-      if (again.equals(names)) {
-        return names;
-      }
-      names = again;
-    }
-    throw new IOException(
-        "the segments are changing faster than they can be listed; try again later");
   }
 
   @Override

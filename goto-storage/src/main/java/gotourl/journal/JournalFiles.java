@@ -1,6 +1,8 @@
 package gotourl.journal;
 
+import gotourl.journal.SegmentScan.TornTail;
 import java.io.Closeable;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -23,13 +25,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the files of a journal by the rules of {@link JournalCopy}, for a copy that is not a
- * directory. It takes no lock, and works while another thread or process writes. Not thread-safe.
+ * Lists the files of a journal that belong in a backup, a standby or a replica. It takes no lock,
+ * and works while another thread or process writes. Not thread-safe.
  */
 public final class JournalFiles implements Closeable {
 
   /** Limits the disk space of deleted segments while a copy does not advance. */
   private static final int MAX_HELD = 4;
+
+  /** The identity of a segment whose salt is lost. */
+  static final String DAMAGED = "damaged";
 
   /**
    * The files of a journal at one moment. The last segment ends with a whole frame.
@@ -69,6 +74,12 @@ public final class JournalFiles implements Closeable {
     }
   }
 
+  /** The files as they are, even with damaged or missing segments, and the last one's header. */
+  record Listing(
+      SegmentHeader last,
+      NavigableMap<SegmentName, BackupFile> segments,
+      Optional<BackupFile> manifest) {}
+
   /** A sealed segment, and the number of the first segment that it stands for. */
   private record Sealed(BackupFile file, long first) {}
 
@@ -101,10 +112,10 @@ public final class JournalFiles implements Closeable {
    */
   private final NavigableMap<SegmentName, Held> held = new TreeMap<>();
 
-  /** The sealed segments of the last snapshot, which never change. */
+  /** The sealed segments of the last listing that have a valid header. They never change. */
   private final Map<SegmentName, Sealed> sealed = new HashMap<>();
 
-  /** The last segment of the last snapshot, whose frames need no second scan. */
+  /** The last segment of the last listing, whose frames need no second scan. */
   private @Nullable BackupFile active;
 
   public JournalFiles(Disk disk) {
@@ -133,7 +144,7 @@ public final class JournalFiles implements Closeable {
   /** Returns whether a journal still has the segment that a copy has, or has compacted it. */
   public static boolean hasSegment(Disk disk, String name, String identity) throws IOException {
     try (Disk.Reader segment = disk.open(name)) {
-      return salt(segment).equals(identity);
+      return identity(header(name, segment)).equals(identity);
     } catch (NoSuchFileException compactedOrLost) {
       return SegmentName.in(disk).higher(Objects.requireNonNull(SegmentName.parse(name), name))
           != null;
@@ -142,8 +153,9 @@ public final class JournalFiles implements Closeable {
 
   /** Makes a directory with all files of a snapshot count as a backup of this time. */
   public static void markAsBackup(Disk copy, Instant time) throws IOException {
-    try (Disk.Reader last = copy.open(SegmentName.in(copy).last().file())) {
-      CopyRecord.of(header(last)).write(copy);
+    String name = SegmentName.in(copy).last().file();
+    try (Disk.Reader last = copy.open(name)) {
+      CopyRecord.of(header(name, last)).write(copy);
     }
     CopyTime.write(copy, time);
   }
@@ -153,18 +165,47 @@ public final class JournalFiles implements Closeable {
    *
    * @throws NoSuchFileException if a file was replaced meanwhile, so that the call must be repeated
    */
-  public Snapshot snapshot() throws IOException {
+  Listing list() throws IOException {
+    // The manifest comes first, so that every segment that it names has existed.
     Optional<BackupFile> manifest = manifest();
-    NavigableSet<SegmentName> names = JournalCopy.list(disk);
+    NavigableSet<SegmentName> names = names();
     if (names.isEmpty()) {
-      throw new IOException("the data directory has no segments");
+      throw new IOException("there are no segments to copy");
     }
     sealed.keySet().retainAll(names);
+    NavigableMap<SegmentName, BackupFile> segments = new TreeMap<>();
+    for (SegmentName name : names.headSet(names.last())) {
+      segments.put(name, sealed(name));
+    }
+    BackupFile last = BackupFile.of(disk, "", names.last().file(), JournalFiles::salt, true);
+    try (Disk.Reader segment = last.opener().open()) {
+      SegmentHeader header = header(last.path(), segment);
+      segments.put(names.last(), wholeFrames(last, segment, header));
+      return new Listing(header, segments, manifest);
+    }
+  }
+
+  /** Lists twice, because one listing may miss both a replaced segment and its replacement. */
+  private NavigableSet<SegmentName> names() throws IOException {
+    NavigableSet<SegmentName> names = SegmentName.in(disk);
+    if (!SegmentName.in(disk).equals(names)) {
+      throw new NoSuchFileException("segments", null, "the files keep changing; try again later");
+    }
+    return names;
+  }
+
+  /** Like {@link #list}, but requires all segments, and keeps the last one readable. */
+  public Snapshot snapshot() throws IOException {
+    Listing now = list();
+    NavigableSet<SegmentName> names = now.segments.navigableKeySet();
     List<BackupFile> originals = new ArrayList<>();
     List<BackupFile> compacted = new ArrayList<>();
     long next = names.last().number();
     for (SegmentName name : names.headSet(names.last(), false).reversed()) {
-      Sealed segment = sealed(name);
+      Sealed segment = sealed.get(name);
+      if (segment == null) {
+        throw damaged(name.file());
+      }
       next = name.number() >= next - 1 ? Math.min(next, segment.first) : next;
       (name.generation() == 0 ? originals : compacted).addFirst(segment.file);
     }
@@ -172,10 +213,8 @@ public final class JournalFiles implements Closeable {
       throw new BrokenJournalException(
           SegmentHeader.fileName(next - 1) + " is missing from the data directory");
     }
-    BackupFile last = BackupFile.of(disk, "", names.last().file(), JournalFiles::salt, true);
-    Disk.Reader segment = hold(names.last(), last);
-    SegmentHeader header = header(segment);
-    originals.add(wholeFrames(last, segment, header));
+    originals.add(now.segments.lastEntry().getValue());
+    hold(names.last(), originals.getLast());
     List<BackupFile> deleted = new ArrayList<>();
     for (Map.Entry<SegmentName, Held> each : held.headMap(names.last()).entrySet()) {
       Held file = each.getValue();
@@ -184,20 +223,18 @@ public final class JournalFiles implements Closeable {
             new BackupFile(each.getKey().file(), salt(file), file.size(), false, () -> file));
       }
     }
-    return new Snapshot(header.journal(), originals, compacted, manifest, deleted);
+    return new Snapshot(now.last.journal(), originals, compacted, now.manifest, deleted);
   }
 
   /** Opens the last segment again each time, because a restart replaces its file. */
-  private Held hold(SegmentName name, BackupFile last) throws IOException {
-    Held segment = new Held(last.opener().open());
-    Held before = held.put(name, segment);
+  private void hold(SegmentName name, BackupFile last) throws IOException {
+    Held before = held.put(name, new Held(last.opener().open()));
     if (before != null) {
       before.segment.close();
     }
     if (held.size() > MAX_HELD) {
       held.pollFirstEntry().getValue().segment.close();
     }
-    return segment;
   }
 
   /** Lets go of the segments before this one, which a copy no longer needs. */
@@ -214,46 +251,66 @@ public final class JournalFiles implements Closeable {
     }
   }
 
-  private Sealed sealed(SegmentName name) throws IOException {
-    Sealed segment = sealed.get(name);
-    if (segment == null) {
-      BackupFile file = BackupFile.of(disk, "", name.file(), JournalFiles::salt, false);
-      try (Disk.Reader reader = file.opener().open()) {
-        segment = new Sealed(file, header(reader).first());
-      }
-      sealed.put(name, segment);
+  private BackupFile sealed(SegmentName name) throws IOException {
+    Sealed known = sealed.get(name);
+    if (known != null) {
+      return known.file;
     }
-    return segment;
+    BackupFile file = BackupFile.immutable(disk, "", name.file(), JournalFiles::salt);
+    if (!file.identity().equals(DAMAGED)) {
+      try (Disk.Reader reader = file.opener().open()) {
+        sealed.put(name, new Sealed(file, header(name.file(), reader).first()));
+      }
+    }
+    return file;
   }
 
   private Optional<BackupFile> manifest() throws IOException {
     try {
       return Optional.of(BackupFile.of(disk, "", Manifest.NAME, BackupFile::checksumOfEnd, true));
-    } catch (NoSuchFileException neverCompacted) {
+    } catch (NoSuchFileException | FileNotFoundException neverCompacted) {
       return Optional.empty();
     }
   }
 
+  /**
+   * Includes the frames that are not synced yet. If the disk later rejects or loses them, the next
+   * segment's header marks them as discarded, both in a copy and in the original.
+   */
   private BackupFile wholeFrames(BackupFile file, Disk.Reader segment, SegmentHeader header)
       throws IOException {
     BackupFile known = active;
     boolean isKnown =
         known != null && known.identity().equals(file.identity()) && known.size() <= file.size();
     long from = known != null && isKnown ? known.size() : SegmentHeader.BYTES;
-    BackupFile whole = file.upTo(GrowingCopy.endOfFrames(segment, header, from, file.size()));
+    long size = segment.size();
+    TornTail torn = new TornTail();
+    if (size > from) {
+      new SegmentScan(segment, header.salt(), size).run(from, torn);
+    }
+    BackupFile whole = file.upTo(size > from ? torn.end(size) : from);
     active = whole;
     return whole;
   }
 
   private static String salt(Disk.Reader segment) throws IOException {
-    return Long.toHexString(header(segment).salt());
+    return identity(CopyDirectory.header(segment));
   }
 
-  private static SegmentHeader header(Disk.Reader segment) throws IOException {
+  static String identity(@Nullable SegmentHeader header) {
+    return header == null ? DAMAGED : Long.toHexString(header.salt());
+  }
+
+  private static SegmentHeader header(String name, Disk.Reader segment) throws IOException {
     SegmentHeader header = CopyDirectory.header(segment);
     if (header == null) {
-      throw new BrokenJournalException("a segment's header is damaged; run \"goto verify\"");
+      throw damaged(name);
     }
     return header;
+  }
+
+  private static BrokenJournalException damaged(String name) {
+    return new BrokenJournalException(
+        name + ": both copies of the header are damaged; run \"goto verify\"");
   }
 }

@@ -86,7 +86,7 @@ public final class AuditFiles implements AuditStore, AutoCloseable {
     }
   }
 
-  private static boolean hasEvents(String name) {
+  static boolean hasEvents(String name) {
     return (name.endsWith(EVENTS) || name.endsWith(FAILURES))
         && AuditIds.isValid(name.substring(0, name.lastIndexOf('.')));
   }

@@ -4,6 +4,7 @@ import gotourl.io.FileOwner;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
+import gotourl.journal.FileMirror;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,11 @@ public final class ClickDisk implements Disk {
     this.data = data;
     this.directory = directory;
     this.isReadOnly = isReadOnly;
+  }
+
+  /** Returns a mirror that writes to the subdirectories of a data directory. */
+  public static FileMirror mirrorInto(Path data) {
+    return new FileMirror(directory -> new ClickDisk(data, data.resolve(directory), false));
   }
 
   private synchronized FileDisk existing() {

@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import gotourl.journal.FileMirror;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,8 +46,8 @@ public record ClickVerification(long clicks, int damagedFiles) {
    * @return the number of skipped files
    */
   public static int repair(Path damaged, Path clean, Consumer<String> findings) throws IOException {
-    try (ClickCopy copy = new ClickCopy(damaged, clean)) {
-      var _ = copy.update();
+    try (FileMirror mirror = ClickDisk.mirrorInto(clean)) {
+      var _ = mirror.update(new ClickBackupFiles(ClickDisks.forReading(damaged)));
     }
     return ClickDisks.in(clean).files().deleteDamaged(findings);
   }

@@ -7,9 +7,11 @@ import gotourl.journal.CopyTime;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
+import gotourl.journal.FileMirror;
 import gotourl.journal.Journal;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.JournalCopy.Companion;
+import gotourl.store.clicks.ClickDisk;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -40,16 +42,16 @@ public record StoreBackup(long bytes, int segments, Instant time) {
    * @param shouldContinue receives the bytes copied so far, and returns whether to continue
    * @throws OpenException with a one-line message if the backup fails
    */
-  public static StoreBackup create(
-      Path source, Path target, Companion companion, LongPredicate shouldContinue)
+  public static StoreBackup create(Path source, Path target, LongPredicate shouldContinue)
       throws OpenException {
     try (FileDisk from = source(source)) {
       requireLinks(source);
       requireDistinct(source, target);
       try (FileDisk to = FileDisk.open(target);
-          DirectoryLock lock = DirectoryLock.acquire(target)) {
+          DirectoryLock lock = DirectoryLock.acquire(target);
+          FileMirror mirror = ClickDisk.mirrorInto(target)) {
         assert lock != null;
-        return create(from, to, companion, shouldContinue);
+        return create(from, to, DataFiles.companion(source, mirror), shouldContinue);
       }
     } catch (IOException e) {
       throw failed(source, target, e);

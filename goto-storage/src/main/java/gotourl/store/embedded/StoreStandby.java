@@ -4,14 +4,15 @@ import gotourl.journal.CopyRefusedException;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
+import gotourl.journal.FileMirror;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.JournalCopy.Companion;
+import gotourl.store.clicks.ClickDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -100,19 +101,15 @@ public final class StoreStandby implements Closeable {
     this.watcher = watcher;
   }
 
-  /**
-   * Locks the target, creating it if necessary. Nothing is copied yet.
-   *
-   * @param companion copies data outside the journal
-   */
-  public static StoreStandby open(Path source, Path target, Companion companion, Watcher watcher)
-      throws OpenException {
-    List<Closeable> owned = new ArrayList<>();
+  /** Locks the target, creating it if necessary. Nothing is copied yet. */
+  public static StoreStandby open(Path source, Path target, Watcher watcher) throws OpenException {
     try {
       FileDisk from = StoreBackup.source(source);
       StoreBackup.requireDistinct(source, target);
       FileDisk to = FileDisk.open(target);
-      owned.add(DirectoryLock.acquire(target));
+      FileMirror mirror = ClickDisk.mirrorInto(target);
+      Companion companion = DataFiles.companion(source, mirror);
+      List<Closeable> owned = List.of(mirror, DirectoryLock.acquire(target));
       return new StoreStandby(from, to, companion, owned, System::nanoTime, watcher);
     } catch (IOException e) {
       throw StoreBackup.failed(source, target, e);

@@ -8,6 +8,8 @@ import gotourl.audit.AuditEvent;
 import gotourl.audit.AuditIds;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditStore;
+import gotourl.journal.FileMirror;
+import gotourl.store.clicks.ClickDisk;
 import gotourl.support.AuditStoreContract;
 import gotourl.support.LogLines;
 import gotourl.support.SimDisk;
@@ -165,8 +167,9 @@ class AuditFilesTest extends AuditStoreContract {
     record(log, 0);
     now = today.plus(Duration.ofDays(9));
     record(log, 1);
-    assertThat(AuditCopy.update(source, target)).isPositive();
-    assertThat(AuditCopy.update(source, target)).isZero();
+    FileMirror mirror = ClickDisk.mirrorInto(target);
+    assertThat(mirror.update(new AuditBackupFiles(source))).isPositive();
+    assertThat(mirror.update(new AuditBackupFiles(source))).isZero();
     assertThat(indexes(events(AuditFiles.in(target)))).containsExactly(1, 0);
 
     record(log, 2);
@@ -174,7 +177,8 @@ class AuditFilesTest extends AuditStoreContract {
     log.cleanUp(today);
     assertThat(indexes(events(AuditFiles.in(source)))).containsExactly(2, 1, 0);
     log.cleanUp(now);
-    assertThat(AuditCopy.update(source, target)).isPositive();
+    assertThat(mirror.update(new AuditBackupFiles(source))).isPositive();
     assertThat(indexes(events(AuditFiles.in(target)))).containsExactly(2, 1);
+    mirror.close();
   }
 }

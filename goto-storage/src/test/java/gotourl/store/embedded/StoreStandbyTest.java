@@ -239,7 +239,7 @@ class StoreStandbyTest {
     for (String name : source.list()) {
       Files.write(data.resolve(name), source.bytes(name));
     }
-    StoreBackup.create(data, directory.resolve("backup"), Companion.NONE, _ -> true);
+    StoreBackup.create(data, directory.resolve("backup"), _ -> true);
     Repair.repair(data, directory.resolve("repaired"), line -> {});
     try (Stream<Path> files = Files.walk(directory)) {
       assertThat(files.filter(file -> file.endsWith(DailyVisitors.FILE)))

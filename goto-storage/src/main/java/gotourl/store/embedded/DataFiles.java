@@ -1,0 +1,47 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.BackupFile;
+import gotourl.journal.FileMirror;
+import gotourl.journal.JournalCopy.Companion;
+import gotourl.journal.StoreFiles;
+import gotourl.store.audit.AuditBackupFiles;
+import gotourl.store.clicks.ClickBackupFiles;
+import gotourl.store.clicks.ClickDisks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Names the stores that a backup, a standby and a replica contain in addition to the journal.
+ * Nothing else is copied, in particular not the visitor salt.
+ */
+public final class DataFiles {
+
+  private DataFiles() {}
+
+  private static List<StoreFiles> stores(Path data) {
+    return List.of(new AuditBackupFiles(data), new ClickBackupFiles(ClickDisks.forReading(data)));
+  }
+
+  /** Returns the {@linkplain StoreFiles#list files} of all stores. */
+  public static List<BackupFile> list(Path data) throws IOException {
+    List<BackupFile> files = new ArrayList<>();
+    for (StoreFiles store : stores(data)) {
+      files.addAll(store.list());
+    }
+    return files;
+  }
+
+  /** Returns a companion that updates all stores in a mirror. */
+  static Companion companion(Path data, FileMirror mirror) {
+    List<StoreFiles> stores = stores(data);
+    return () -> {
+      long bytes = 0;
+      for (StoreFiles store : stores) {
+        bytes += mirror.update(store);
+      }
+      return bytes;
+    };
+  }
+}
