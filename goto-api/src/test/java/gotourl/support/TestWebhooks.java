@@ -42,7 +42,10 @@ public final class TestWebhooks implements WebhookSender {
    */
   public Webhooks of(LinkStore links, BaseUrl base) {
     return new Webhooks(
-        links, base, () -> new Webhooks.Resources(store(), this, InstantSource.system()), InstantSource.system());
+        links,
+        base,
+        () -> new Webhooks.Resources(store(), this, InstantSource.system()),
+        InstantSource.system());
   }
 
   private WebhookStore store() {

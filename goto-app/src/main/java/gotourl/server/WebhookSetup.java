@@ -28,9 +28,7 @@ public final class WebhookSetup {
 
   private WebhookSetup() {}
 
-  /**
-   * Creates the webhooks of a command. The store is opened only if there is a webhook.
-   */
+  /** Creates the webhooks of a command. The store is opened only if there is a webhook. */
   public static Webhooks of(
       Configuration configuration, LinkStore links, Supplier<WebhookStore> store) {
     return of(configuration, links, store, TrustedClock.of(configuration.store().directory()));

@@ -1,6 +1,5 @@
 package gotourl.replica;
 
-import java.util.Collections;
 import gotourl.journal.Journal;
 import gotourl.replica.ReplicaFile.Extent;
 import gotourl.text.Plural;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +16,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /**
  * Deletes expired states and the objects that no state needs, and finds objects that are missing.
@@ -111,7 +110,9 @@ final class ReplicaCleanup {
     List<Extent> extents = new ArrayList<>();
     state.files().forEach(file -> extents.addAll(file.extents()));
     Collections.shuffle(extents);
-    for (int i = 0, bytes = 0; i < Math.min(extents.size(), MAX_SAMPLES) && bytes < SAMPLE_BYTES; i++) {
+    for (int i = 0, bytes = 0;
+        i < Math.min(extents.size(), MAX_SAMPLES) && bytes < SAMPLE_BYTES;
+        i++) {
       Extent extent = extents.get(i);
       bytes += extent.size();
       if (!extent.matches(replica.remains(extent))) {
@@ -122,7 +123,8 @@ final class ReplicaCleanup {
   }
 
   /** Returns false if the state is unreadable. An archived one can become readable again. */
-  private boolean tryKeep(LocalDate day, Map<String, Long> sizes, Set<String> needed, List<String> damage)
+  private boolean tryKeep(
+      LocalDate day, Map<String, Long> sizes, Set<String> needed, List<String> damage)
       throws IOException {
     ReplicaState state = null;
     try {

@@ -38,7 +38,8 @@ public record ReplicaInspection(List<String> days, List<String> damage) {
       throws DamagedObjectException {
     Optional<String> lost = state.lostObjects(sizes).findFirst();
     if (lost.isPresent()) {
-      throw new DamagedObjectException(Replica.DATA + lost.get(), "is missing, truncated or archived", null);
+      throw new DamagedObjectException(
+          Replica.DATA + lost.get(), "is missing, truncated or archived", null);
     }
   }
 

@@ -144,12 +144,19 @@ public final class Replicator implements AutoCloseable {
   private volatile boolean isFinished;
   private Runnable onSuperseded = () -> {};
 
-  private Replicator(Path data, Replica replica, ReplicaMarker marker, int keptDays, InstantSource trusted)
+  private Replicator(
+      Path data, Replica replica, ReplicaMarker marker, int keptDays, InstantSource trusted)
       throws IOException {
     this.head = new ReplicaHead(data, replica, marker, keptDays > 0);
     this.replica = replica;
     this.marker = marker;
-    this.writer = new ReplicaWriter(data, replica, head, new StateRetention(data, keptDays, trusted), InstantSource.system());
+    this.writer =
+        new ReplicaWriter(
+            data,
+            replica,
+            head,
+            new StateRetention(data, keptDays, trusted),
+            InstantSource.system());
   }
 
   /**

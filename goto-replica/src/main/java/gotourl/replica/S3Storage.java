@@ -209,8 +209,8 @@ final class S3Storage implements ObjectStorage {
       client
           .listObjectsV2Paginator(request -> request.bucket(bucket.name()).prefix(prefix))
           .contents()
-          .forEach(object ->
-              sizes.put(object.key().substring(prefix.length()), readableBytes(object)));
+          .forEach(
+              object -> sizes.put(object.key().substring(prefix.length()), readableBytes(object)));
     } catch (SdkException e) {
       throw failures.of(e);
     }

@@ -2,7 +2,6 @@ package gotourl.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import gotourl.journal.FileDisk;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
@@ -17,10 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A data directory with a store and a replica writer, whose steps the test runs itself. */
@@ -133,10 +131,7 @@ final class Machine implements AutoCloseable {
 
   private static void add(EmbeddedStore store, int from, int to) {
     for (int i = from; i < to; i++) {
-      var saving =
-          store.add(
-              key(store, i),
-              "https://example.org/" + i + PADDING);
+      var saving = store.add(key(store, i), "https://example.org/" + i + PADDING);
       store.saveOnce();
       assertThat(saving.toCompletableFuture().join()).isInstanceOf(LinkStore.Saved.class);
     }

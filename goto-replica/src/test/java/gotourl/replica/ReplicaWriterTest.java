@@ -280,7 +280,10 @@ class ReplicaWriterTest {
     storage.objects.remove(storage.objects.firstKey());
     storage.objects.firstEntry().getValue()[500] ^= 1;
 
-    assertThat(server.writer.scan()).singleElement().asString().startsWith("2 objects were missing");
+    assertThat(server.writer.scan())
+        .singleElement()
+        .asString()
+        .startsWith("2 objects were missing");
     server.upload();
 
     assertThat(server.writer.scan()).isEmpty();

@@ -198,7 +198,9 @@ class SchemaUpgradeTest {
   private void rewriteAggregates() throws Exception {
     try (CassandraSession session = CassandraSession.open(address)) {
       SumStore sums =
-          CassandraClicks.of(session, CLICK_DAYS, InstantSource.system(), InstantSource.system(), () -> true).sums();
+          CassandraClicks.of(
+                  session, CLICK_DAYS, InstantSource.system(), InstantSource.system(), () -> true)
+              .sums();
       sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }
   }

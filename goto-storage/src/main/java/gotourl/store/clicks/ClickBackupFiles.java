@@ -32,7 +32,9 @@ public final class ClickBackupFiles implements StoreFiles {
   private final ClickDisks disks;
   private final Set<String> skipped = new HashSet<>();
 
-  /** The last list's files by path and {@link Disk#identity}, so that an idle standby reads none. */
+  /**
+   * The last list's files by path and {@link Disk#identity}, so that an idle standby reads none.
+   */
   private final Map<String, BackupFile> known = new HashMap<>();
 
   public ClickBackupFiles(ClickDisks disks) {

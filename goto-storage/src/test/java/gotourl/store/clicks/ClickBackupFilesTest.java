@@ -79,17 +79,21 @@ class ClickBackupFilesTest {
     source.plant(OLDER, new byte[9]);
     source.plant(MONTH, new byte[9]);
     Disk.Reader broken =
-        proxy(Disk.Reader.class, (_, method, _) ->
-            switch (method.getName()) {
-              case "size" -> 9L;
-              case "close" -> null;
-              default -> throw new IOException("Input/output error");
-            });
+        proxy(
+            Disk.Reader.class,
+            (_, method, _) ->
+                switch (method.getName()) {
+                  case "size" -> 9L;
+                  case "close" -> null;
+                  default -> throw new IOException("Input/output error");
+                });
     Disk damaged =
-        proxy(Disk.class, (_, method, arguments) ->
-            method.getName().equals("open") && arguments[0].equals(MONTH)
-                ? broken
-                : method.invoke(source, arguments));
+        proxy(
+            Disk.class,
+            (_, method, arguments) ->
+                method.getName().equals("open") && arguments[0].equals(MONTH)
+                    ? broken
+                    : method.invoke(source, arguments));
     assertThat(copyOnce(damaged, target)).isEqualTo(9);
     assertThat(target.list()).containsExactly(OLDER);
     target.plant(MONTH, new byte[3]);

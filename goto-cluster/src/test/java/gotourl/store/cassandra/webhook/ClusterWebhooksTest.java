@@ -97,7 +97,9 @@ class ClusterWebhooksTest {
         new Webhooks(
             new DyingStore(store),
             BaseUrl.parse("https://go.example"),
-            () -> new Webhooks.Resources(new CassandraWebhooks(store.session()), receiver, InstantSource.system()),
+            () ->
+                new Webhooks.Resources(
+                    new CassandraWebhooks(store.session()), receiver, InstantSource.system()),
             InstantSource.system());
     store.watchDocuments(webhooks::refresh);
     webhooks.start(_ -> {});
