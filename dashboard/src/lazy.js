@@ -2,13 +2,14 @@
 
 import { loadViewTexts, t } from './texts.js';
 
+/** The server finds these files by their relative paths, as it finds imports. */
 const STYLES = [
-  'create-dialog/style.css',
-  'link-page/style.css',
-  'owners/style.css',
-  'statistics/style.css',
-  'transfer/style.css',
-  'settings/style.css',
+  './create-dialog/style.css',
+  './link-page/style.css',
+  './owners/style.css',
+  './statistics/style.css',
+  './transfer/style.css',
+  './settings/style.css',
 ];
 
 /** @type {Promise<unknown> | undefined} */

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The scripts and style sheets of the dashboard. Scripts are discovered by following imports from
- * {@code main.js}, so no list has to be maintained.
+ * The scripts and style sheets of the dashboard. They are discovered by following relative paths
+ * from {@code main.js}, so no list has to be maintained.
  *
  * @param byPath all files, by their path below {@code web/}
  * @param preloaded the statically imported scripts, in discovery order
@@ -35,23 +35,16 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
   private static final String LIT = WEBJARS + "lit-html/3.3.1/";
   private static final String UPLOT = WEBJARS + "uplot/1.6.30/dist/";
 
-  private static final List<String> STYLES =
-      List.of(
-          "style.css",
-          "link-list/style.css",
-          "create-dialog/style.css",
-          "link-page/style.css",
-          "owners/style.css",
-          "statistics/style.css",
-          "transfer/style.css",
-          "settings/style.css",
-          "lib/uplot.css");
+  /** The style sheets that index.html loads. */
+  private static final List<String> FIRST_STYLES = List.of("style.css", "link-list/style.css");
 
   private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/", Pattern.DOTALL);
 
   /** Matches a relative import. Group 1 is present for a dynamic import. */
   private static final Pattern IMPORT =
       Pattern.compile("\\b(?:from|import)\\s*(\\()?\\s*[\"'](\\.{1,2}/[^\"']+)[\"']");
+
+  private static final Pattern STYLE = Pattern.compile("[\"'](\\.{1,2}/[^\"']+\\.css)[\"']");
 
   WebFiles {
     byPath = Map.copyOf(byPath);
@@ -60,17 +53,16 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
 
   static WebFiles load() {
     Map<String, byte[]> byPath = new LinkedHashMap<>();
-    Deque<String> later = new ArrayDeque<>();
+    Deque<String> later = new ArrayDeque<>(FIRST_STYLES);
     addWithImports(FIRST, byPath, later);
     List<String> preloaded = new ArrayList<>(byPath.keySet());
     while (!later.isEmpty()) {
       addWithImports(later.removeFirst(), byPath, later);
     }
-    STYLES.forEach(style -> byPath.put(style, read(style)));
     return new WebFiles(byPath, preloaded);
   }
 
-  /** Adds a script and its static imports, and appends its dynamic imports to {@code later}. */
+  /** Adds a file and its static imports. Dynamic imports and style sheets go to {@code later}. */
   private static void addWithImports(String first, Map<String, byte[]> into, Deque<String> later) {
     Deque<String> open = new ArrayDeque<>(List.of(first));
     while (!open.isEmpty()) {
@@ -80,9 +72,12 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
       }
       byte[] script = read(path);
       into.put(path, script);
-      Matcher imports = IMPORT.matcher(COMMENT.matcher(new String(script, UTF_8)).replaceAll(" "));
+      String code = COMMENT.matcher(new String(script, UTF_8)).replaceAll(" ");
+      URI base = URI.create(path);
+      STYLE.matcher(code).results().forEach(url -> later.add(base.resolve(url.group(1)).getPath()));
+      Matcher imports = IMPORT.matcher(code);
       while (imports.find()) {
-        String imported = URI.create(path).resolve(imports.group(2)).getPath();
+        String imported = base.resolve(imports.group(2)).getPath();
         (imports.group(1) == null ? open : later).addLast(imported);
       }
     }

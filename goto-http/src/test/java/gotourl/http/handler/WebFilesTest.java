@@ -24,16 +24,16 @@ class WebFilesTest {
   private final WebFiles files = WebFiles.load();
 
   @Test
-  void everySourceScriptIsReachableThroughImports() throws IOException {
+  void everyScriptAndStyleSheetIsDiscovered() throws IOException {
     try (Stream<Path> source = Files.walk(SOURCE)) {
-      Set<String> scripts =
+      Set<String> paths =
           source
               .map(file -> SOURCE.relativize(file).toString().replace('\\', '/'))
-              .filter(path -> path.endsWith(".js") && !path.equals(TYPES))
+              .filter(path -> path.matches(".*\\.(js|css)") && !path.equals(TYPES))
               .collect(Collectors.toSet());
       assertThat(files.byPath().keySet())
-          .filteredOn(path -> path.endsWith(".js") && !path.startsWith("lib/"))
-          .containsExactlyInAnyOrderElementsOf(scripts);
+          .filteredOn(path -> !path.startsWith("lib/"))
+          .containsExactlyInAnyOrderElementsOf(paths);
     }
   }
 
