@@ -23,11 +23,12 @@ browserTest('archived links leave the default list, and a search finds them', as
   await rows.nth(1).waitFor();
 
   await page.goto('/-/#/links?search=spring');
-  await rows.filter({ hasText: 'spring' }).getByText('Archived').first().waitFor();
+  await rows.nth(1).waitFor({ state: 'detached' });
+  await rows.filter({ hasText: 'spring' }).getByText('Archived', { exact: true }).waitFor();
 
   await page.getByRole('button', { name: /^Actions for .*spring$/ }).click();
   await page.getByRole('menuitem', { name: 'Unarchive' }).click();
-  await rows.getByText('Archived').first().waitFor({ state: 'detached' });
+  await rows.getByText('Archived', { exact: true }).waitFor({ state: 'detached' });
   await page.reload();
   await page.getByRole('button', { name: /^Actions for .*spring$/ }).click();
   await page.getByRole('menuitem', { name: 'Archive', exact: true }).click();
