@@ -153,7 +153,9 @@ browserTest('the availability of a code is shown while it is typed', async ({ pa
   await code.fill('theirs');
   await page.getByText('This short code is already in use').waitFor();
   await code.fill('what?');
-  await page.getByText('A short code cannot contain spaces').waitFor();
+  await page.getByText('A short code cannot contain “?”').waitFor();
+  await code.fill('rest');
+  await page.getByText('“rest” is reserved for the server').waitFor();
   await code.fill('theirs-too');
   await page.getByText('This short code is available').waitFor();
 });

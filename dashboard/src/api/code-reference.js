@@ -1,7 +1,6 @@
 // The references between a link and its previous codes. The API writes a code in another domain as DOMAIN:CODE.
 
-import { DEFAULT_DOMAIN, defaultHost } from './domains.js';
-import { readableHost } from '../urls/international.js';
+import { DEFAULT_DOMAIN, hostName } from './domains.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -21,7 +20,7 @@ export function routeOfCode(/** @type {Link} */ link, /** @type {string} */ refe
 /** Formats a reference. A code in another domain is shown with its host, and any other code with the prefix. */
 export function codeLabel(/** @type {Link} */ link, /** @type {string} */ reference, prefix = '') {
   const { shortCode, domain } = resolveCode(link, reference);
-  return domain === link.domain ? prefix + shortCode : `${readableHost(domain ?? defaultHost())}/${shortCode}`;
+  return domain === link.domain ? prefix + shortCode : `${hostName(domain)}/${shortCode}`;
 }
 
 /** Returns the code and domain that a link has now, or had in this version. */

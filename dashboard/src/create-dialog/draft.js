@@ -77,8 +77,7 @@ export class Draft {
 
   /** The path forwarding that new links in the chosen domain get by default. */
   get defaultExtraPath() {
-    const domain = findDomain(this.domain);
-    return domain?.defaultExtraPath ?? 'none';
+    return findDomain(this.domain)?.defaultExtraPath ?? 'none';
   }
 
   get extraPath() {

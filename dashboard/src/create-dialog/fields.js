@@ -1,7 +1,7 @@
 // The controls of the create dialog, and the fields that it always shows. sections.js has the others.
 
 import { BASE_PATH } from '../base-path.js';
-import { defaultHost } from '../api/domains.js';
+import { defaultHost, hostName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
@@ -13,7 +13,6 @@ import { t } from '../texts.js';
 import { linesOf } from '../urls/parse.js';
 import { domainSelect, hasDomainChoice, rememberDomain } from '../fields/choices.js';
 import { failureList } from './creation.js';
-import { readableHost } from '../urls/international.js';
 
 /** @typedef {import('./dialog.js').CreateForm} Form */
 
@@ -87,7 +86,7 @@ export function forwardingOf(/** @type {Form} */ form) {
   const { domain, code, destinations, extraPath, template } = form.draft;
   return {
     id: 'new',
-    shortLink: `${readableHost(domain || defaultHost())}/${code || '…'}`,
+    shortLink: `${hostName(domain)}/${code || '…'}`,
     values: { longUrl: destinations.urls[0] ?? '', extraPath, template },
     errors: form.errors,
     set: (name, value) => form.set(name, value),

@@ -2,7 +2,7 @@
 // or an error is always shown, so the dialog never submits anything that the user cannot see.
 
 import { BASE_PATH } from '../base-path.js';
-import { defaultHost } from '../api/domains.js';
+import { defaultHost, hostName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
@@ -20,7 +20,6 @@ import { t, withMarkup } from '../texts.js';
 import { utmBuilder } from '../fields/utm-builder.js';
 import { checkbox, field, forwardingOf, hint, input, typeInto } from './fields.js';
 import { qrPreviewUrl } from '../qr/open.js';
-import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {import('./dialog.js').CreateForm} Form
@@ -202,7 +201,7 @@ function preview(/** @type {Form} */ form) {
   const { code, domain, isBatch, hasRandomCode } = form.draft;
   const { verdict } = form.codeCheck;
   if ((verdict ? !verdict.error : hasRandomCode) && !form.errors['shortCode']) {
-    const shortUrl = `${readableHost(domain || defaultHost())}${BASE_PATH}/${code}`;
+    const shortUrl = `${hostName(domain)}${BASE_PATH}/${code}`;
     const source = qrPreviewUrl(code, domain);
     return html`${keyed(source, html`<img src=${source} alt=${texts.qrOf(shortUrl)} width="144" height="144">`)}<p>${shortUrl}</p>`;
   }

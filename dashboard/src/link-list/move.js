@@ -1,6 +1,6 @@
 // The dialog that moves the selected links to another domain.
 
-import { DEFAULT_DOMAIN, findDomain } from '../api/domains.js';
+import { DEFAULT_DOMAIN, isPrivateDomain, isPrivateLink } from '../api/domains.js';
 import { html } from '../lib/lit-html.js';
 import { checkbox, Form } from '../settings/form.js';
 import { t } from '../texts.js';
@@ -33,11 +33,10 @@ async function takeoversOfAll(/** @type {Link[]} */ links, /** @type {object} */
 
 /** A move never makes a link public, because the server marks a link as private when it leaves a private domain. */
 function actionLabel(/** @type {Link[]} */ links, /** @type {string} */ domain) {
-  const isPrivate = (/** @type {Link} */ link) => link.private || findDomain(link.domain)?.private;
-  if (findDomain(domain)?.private) {
-    return links.every(isPrivate) ? t.links.move : t.links.moveMakesPrivate;
+  if (isPrivateDomain(domain)) {
+    return links.every(isPrivateLink) ? t.links.move : t.links.moveMakesPrivate;
   }
-  return links.some((link) => findDomain(link.domain)?.private) ? t.links.moveKeepsPrivate : t.links.move;
+  return links.some((link) => isPrivateDomain(link.domain)) ? t.links.moveKeepsPrivate : t.links.move;
 }
 
 export async function showMove(/** @type {Link[]} */ links) {

@@ -2,14 +2,13 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { currentKey } from '../api/code-reference.js';
-import { defaultHost } from '../api/domains.js';
+import { hostName } from '../api/domains.js';
 import { listOf, moment } from '../ui/format.js';
 import { fieldTexts, LINK_FIELDS, readableNames } from '../fields/link-fields.js';
 import { ownerLabel } from '../api/ownership.js';
 import { forwardingText } from '../fields/path-forwarding.js';
 import { t } from '../texts.js';
 import { ruleText } from '../fields/conditions.js';
-import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -56,7 +55,7 @@ export function changesOf(/** @type {Link} */ now, /** @type {Link} */ before) {
   const [key, oldKey] = [currentKey(now), currentKey(before)];
   const isTrashed = now.state === 'binned';
   const all = [
-    key.domain === oldKey.domain ? [] : t.history.domain(readableHost(key.domain ?? defaultHost())),
+    key.domain === oldKey.domain ? [] : t.history.domain(hostName(key.domain)),
     key.shortCode === oldKey.shortCode ? [] : t.history.code(key.shortCode),
     isTrashed === (before.state === 'binned') ? [] : isTrashed ? t.history.trashed : t.history.untrashed,
     ...readableNames.map((name) => changeOf(name, now, before)),

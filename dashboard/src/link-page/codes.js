@@ -3,11 +3,10 @@
 import { BASE_PATH } from '../base-path.js';
 import { callJson, get, path, Problem } from '../api/client.js';
 import { currentKey, otherCodes, resolveCode } from '../api/code-reference.js';
-import { DEFAULT_DOMAIN, defaultHost } from '../api/domains.js';
+import { DEFAULT_DOMAIN, hostName } from '../api/domains.js';
 import { confirm } from '../ui/dialogs.js';
 import { listOf } from '../ui/format.js';
 import { t } from '../texts.js';
-import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -22,7 +21,7 @@ export const otherKeys = (/** @type {Link} */ link) => otherCodes(link).map((eac
 
 export function labelOf(/** @type {string} */ key) {
   const { shortCode, domain } = resolveCode({ domain: null }, key);
-  return `${domain ? readableHost(domain) : defaultHost()}${BASE_PATH}/${shortCode}`;
+  return `${hostName(domain)}${BASE_PATH}/${shortCode}`;
 }
 
 /** Returns the link or code with this key, or null if there is none. */

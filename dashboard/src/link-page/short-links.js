@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
-import { DEFAULT_DOMAIN } from '../api/domains.js';
+import { DEFAULT_DOMAIN, isPrivateDomain, isPrivateLink } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { describeTakeover } from '../api/takeovers.js';
 import { domainSelect, ownDomains } from '../fields/choices.js';
-import { isPrivateDomain } from '../statistics/limits.js';
+import { syntaxError } from '../create-dialog/new-code.js';
 import { copyShortUrl } from '../ui/copy.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
@@ -26,9 +26,6 @@ import { idOf, textOf } from './field.js';
 
 const PAUSE_MILLIS = 150;
 
-/** Matches codes that the server always rejects: forbidden characters, empty or dot segments, and a trailing plus. */
-const INVALID = /[\s"#%:<>?@[\\\]^`{|}]|(^|\/)\.{0,2}(\/|$)|\+$/;
-
 /** @type {{link: Link, codes: Remote<Link[]>, answers: Map<string, Answer>} | null} */
 let shown = null;
 let timer = 0;
@@ -38,9 +35,7 @@ let order = [];
 
 /** Returns whether visitors must sign in after saving. A link that leaves a private domain becomes private by default. */
 const willBePrivate = (/** @type {Draft} */ draft) =>
-  isPrivateDomain(draft.value('newDomain')) || (draft.changes.private ?? wasPrivate(draft.link));
-
-const wasPrivate = (/** @type {Link} */ link) => link.private || isPrivateDomain(link.domain);
+  isPrivateDomain(draft.value('newDomain')) || (draft.changes.private ?? isPrivateLink(draft.link));
 
 /** Returns the state of a link's codes, which is reset whenever the link is reloaded. */
 function dataOf(/** @type {Link} */ link) {
@@ -58,8 +53,9 @@ function dataOf(/** @type {Link} */ link) {
 /** @returns {Promise<Answer>} */
 async function answerFor(/** @type {Draft} */ draft, /** @type {string} */ shortCode) {
   const texts = t.link.code;
-  if (INVALID.test(shortCode)) {
-    return { text: texts.invalid, style: 'error' };
+  const error = syntaxError(shortCode)?.error;
+  if (error) {
+    return { text: error, style: 'error' };
   }
   const other = await findCode(draft.keyOf(shortCode));
   if (other) {

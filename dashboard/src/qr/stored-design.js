@@ -5,7 +5,7 @@ export const STORAGE_KEY = 'goto-qr-design';
 export const SIZES = ['512', '1024', '2048', '4096'];
 export const MARGINS = /** @type {const} */ (['0', '2', '4', '8']);
 export const LEVELS = /** @type {const} */ (['L', 'M', 'Q', 'H']);
-export const LOGOS = /** @type {const} */ (['none', 'operator', 'custom']);
+const LOGOS = /** @type {const} */ (['none', 'operator', 'custom']);
 
 export const DEFAULTS = {
   size: '1024',

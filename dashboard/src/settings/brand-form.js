@@ -1,12 +1,12 @@
 // The form for a domain's brand.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { hostName } from '../api/domains.js';
 import { toSmallPng } from '../qr/logo.js';
 import { t } from '../texts.js';
 import { BrandPreview } from './brand-preview.js';
 import { changeDomain, textsOf } from './domain-form.js';
 import { checkbox, InvalidField } from './form.js';
-import { displayName } from './domain-setup.js';
 
 /** The server's limit for a logo. */
 const MAX_LOGO_BYTES = 32 * 1024;
@@ -31,7 +31,7 @@ export function editBrand(/** @type {Api.Domain} */ domain) {
   const texts = t.settings.domainForm;
   const preview = new BrandPreview(domain);
   return changeDomain(domain, {
-    title: t.common.labelled(texts.branding, displayName(domain)),
+    title: t.common.labelled(texts.branding, hostName(domain.name)),
     fields: (form) => html`<div class="settings-form" @input=${(/** @type {Event} */ event) => preview.update(event)}>
       ${form.input('brandName', texts.brandName, { value: domain.brandName })}
       <div class="field">

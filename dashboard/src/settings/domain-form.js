@@ -2,12 +2,12 @@
 
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
-import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { allDomains, DEFAULT_DOMAIN, hostName } from '../api/domains.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { checkbox, Form, textOf } from './form.js';
 import { changedFields, inverseOf } from '../api/changes.js';
-import { displayName, hostIn } from './domain-setup.js';
+import { hostIn } from './domain-setup.js';
 import { confirmAdding, confirmChanging } from './domain-warnings.js';
 import { refreshBrand } from './refresh-brand.js';
 
@@ -74,14 +74,14 @@ export async function changeDomain(domain, { title, fields, read }) {
   }
   const saved = await Form.open({ title, action: t.common.save, fields, send });
   if (saved) {
-    toast(t.settings.domains.saved(displayName(domain)), { undo: () => update(inverseOf(domain, saved)) });
+    toast(t.settings.domains.saved(hostName(domain.name)), { undo: () => update(inverseOf(domain, saved)) });
   }
 }
 
 export function editDomain(/** @type {Domain} */ domain) {
   const switches = SWITCHES.filter((field) => field !== 'useDefaultLinks' || domain.name !== DEFAULT_DOMAIN);
   return changeDomain(domain, {
-    title: t.settings.domains.editOne(displayName(domain)),
+    title: t.settings.domains.editOne(hostName(domain.name)),
     fields: (form) => html`
       ${FALLBACKS.map((field) => form.input(field, texts[field], { placeholder: EXAMPLES[field], value: domain[field], keyboard: 'url' }))}
       ${checkbox('expiredStatus', texts.expiredStatus, { isChecked: domain.expiredStatus === 410 })}

@@ -10,7 +10,6 @@ import { t } from '../texts.js';
 import { readableHost } from '../urls/international.js';
 import { isLoopback } from '../urls/parse.js';
 import { serverInfo } from './server-info.js';
-import { DEFAULT_DOMAIN, defaultHost } from '../api/domains.js';
 
 const IPV4 = /^[\d.]+$/;
 const EXAMPLE = 'go.example.com';
@@ -18,9 +17,6 @@ const EXAMPLE = 'go.example.com';
 const texts = t.settings.dns;
 
 export const baseUrl = () => new URL(serverInfo.value?.baseUrl ?? currentUser()?.baseUrl ?? location.origin);
-
-export const displayName = (/** @type {Api.Domain} */ { name }) =>
-  name === DEFAULT_DOMAIN ? defaultHost() : readableHost(name);
 
 /** Returns the host of a typed name or a pasted URL in ASCII. An invalid one is left for the server to reject. */
 export function hostIn(/** @type {string} */ text) {

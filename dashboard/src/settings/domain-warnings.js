@@ -2,12 +2,12 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { get } from '../api/client.js';
-import { DEFAULT_DOMAIN, domainName } from '../api/domains.js';
+import { DEFAULT_DOMAIN, domainName, hostName } from '../api/domains.js';
 import { t } from '../texts.js';
 import { openDialog } from '../ui/dialogs.js';
 import { listOf } from '../ui/format.js';
 import { isLoopback } from '../urls/parse.js';
-import { baseUrl, displayName } from './domain-setup.js';
+import { baseUrl } from './domain-setup.js';
 import { Declined } from './form.js';
 
 /** Returns true if in doubt. An inactive link counts, because it can still have a destination. */
@@ -31,7 +31,7 @@ async function ask(source, hosts, { canKeep = false } = {}) {
   const names = listOf(hosts.map(domainName));
   const keeps = await openDialog(
     texts.title(names),
-    (/** @type {(keeps: boolean | null) => void} */ close) => html`<p>${texts.text(displayName(source), names)}</p>
+    (/** @type {(keeps: boolean | null) => void} */ close) => html`<p>${texts.text(hostName(source.name), names)}</p>
       <div class="actions">
         <button type="button" class="quiet" autofocus @click=${() => close(null)}>${t.common.cancel}</button>
         ${canKeep ? html`<button type="button" class="quiet" @click=${() => close(true)}>${texts.keep}</button>` : nothing}

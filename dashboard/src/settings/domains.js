@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { iconTile } from '../ui/labels.js';
 import { change, link } from '../route.js';
 import { callJson, path, Problem } from '../api/client.js';
-import { allDomains, domainName, DEFAULT_DOMAIN } from '../api/domains.js';
+import { allDomains, domainName, DEFAULT_DOMAIN, hostName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { day, readable } from '../ui/format.js';
 import { SEPARATOR } from '../ui/menu.js';
@@ -13,7 +13,7 @@ import { toastError, toast } from '../ui/toasts.js';
 import { addButton, facts, item, listCard, rowMenu } from './cards.js';
 import { editBrand } from './brand-form.js';
 import { addDomain, editDomain } from './domain-form.js';
-import { baseUrl, displayName, showSetup } from './domain-setup.js';
+import { baseUrl, showSetup } from './domain-setup.js';
 import { serverInfo } from './server-info.js';
 import { refreshBrand } from './refresh-brand.js';
 import { readableUrl } from '../urls/international.js';
@@ -64,7 +64,7 @@ function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
     expiredRedirect && texts.expiredRedirect(readable(expiredRedirect)),
   ];
   const { branding } = t.settings.domainForm;
-  const brandButton = html`<button type="button" class="quiet" aria-label=${t.common.labelled(branding, displayName(domain))}
+  const brandButton = html`<button type="button" class="quiet" aria-label=${t.common.labelled(branding, hostName(domain.name))}
     @click=${() => editBrand(domain)}>${branding}</button>`;
   return item({
     picture: iconTile('globe'),

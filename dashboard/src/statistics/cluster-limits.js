@@ -2,7 +2,7 @@
 // and lead to a selection that it can filter.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { allDomains } from '../api/domains.js';
+import { allDomains, hostName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { link } from '../route.js';
 import { empty } from '../ui/states.js';
@@ -11,7 +11,6 @@ import { clearFiltersButton } from './filters.js';
 import { keepFilters } from './following.js';
 import { clickLimit } from './limits.js';
 import { campaignOf, filtersOf } from './query.js';
-import { hostName } from './subject.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 

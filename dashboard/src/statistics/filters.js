@@ -1,13 +1,13 @@
 // The active filters, as chips that remove them.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { hostName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
 import { namesOf, textKey } from './names.js';
 import { filtersOf } from './query.js';
-import { hostName } from './subject.js';
 import { keepFocus } from './toolbar.js';
 
 /** @returns {Record<string, null>} the URL changes that remove all filters */

@@ -2,7 +2,7 @@
 // string if there is no limit. ui/limits.js shows the reason.
 
 import { nothing } from '../lib/lit-html.js';
-import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { isPrivateDomain, isPrivateLink } from '../api/domains.js';
 import { mayChange, mayChangeAll } from '../api/ownership.js';
 import { currentUser, isInCluster, isLimitedToDomains, may } from '../api/session.js';
 import { t } from '../texts.js';
@@ -16,9 +16,6 @@ const words = t.statistics.limits;
 export const titleOf = (/** @type {string} */ limit) => limit || nothing;
 
 const isLimitedToTags = () => !!currentUser()?.tags.length;
-
-export const isPrivateDomain = (/** @type {string | null | undefined} */ domain) =>
-  !!allDomains.value?.find(({ name }) => name === (domain ?? DEFAULT_DOMAIN))?.private;
 
 export const writeLimit = () => (may('write') ? '' : words.readOnly);
 
@@ -43,7 +40,7 @@ export function visitorDeletionLimit() {
 }
 
 export function linkSharingLimit(/** @type {Api.Link} */ link) {
-  if (link.private || isPrivateDomain(link.domain)) {
+  if (isPrivateLink(link)) {
     return words.private;
   }
   return writeLimit() || (mayChange(link) ? '' : words.notOwner);

@@ -5,7 +5,7 @@ import { live } from '../lib/directives/live.js';
 import { callJson, get, path } from '../api/client.js';
 import { copy } from '../ui/copy.js';
 import { confirm, openDialog } from '../ui/dialogs.js';
-import { allDomains } from '../api/domains.js';
+import { allDomains, hostName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { day } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
@@ -20,7 +20,7 @@ import { groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limi
 import { ALL_TIME, fixedPeriod, isCalendarPeriod, relativePeriod, sharedPeriodName } from './period.js';
 import { createPicker } from './picker.js';
 import { campaignOf, filtersOf } from './query.js';
-import { hostName, referenceOf, subjectText } from './subject.js';
+import { referenceOf, subjectText } from './subject.js';
 
 /**
  * @typedef {import('./query.js').Choice} Choice

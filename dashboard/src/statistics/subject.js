@@ -1,7 +1,7 @@
 // The subject of a report: a link, a tag, a campaign, a domain, the unmatched visits or all links.
 
 import { html } from '../lib/lit-html.js';
-import { DEFAULT_DOMAIN, defaultHost, domainName } from '../api/domains.js';
+import { hostName } from '../api/domains.js';
 import { tagLabel } from '../ui/labels.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
@@ -31,8 +31,6 @@ export function referenceOf(/** @type {import('./query.js').Choice} */ choice, /
   const subject = { ...subjectOf({ ...rest, orphans: false }, query), domain };
   return Object.values(subject).some(Boolean) ? subject : null;
 }
-
-export const hostName = (/** @type {string} */ name) => (name === DEFAULT_DOMAIN ? defaultHost() : domainName(name));
 
 export function subjectName(/** @type {Subject} */ { code, domain, tag, utmCampaign, orphans }) {
   const all = orphans ? t.statistics.orphansTitle : t.statistics.everything;

@@ -137,8 +137,6 @@ export const link = {
       taken: 'Dieser Kurzcode ist bereits vergeben. Wählen Sie einen anderen.',
       inTrash: 'Dieser Kurzcode gehört zu einem Link im Papierkorb.',
       available: 'Dieser Kurzcode ist verfügbar.',
-      invalid:
-        'Ein Kurzcode darf weder Leerzeichen noch " # % : < > ? @ [ \\ ] ^ ` { | } enthalten und nicht auf + enden.',
     },
     codes: {
       title: 'Kurzlinks',

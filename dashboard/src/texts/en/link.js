@@ -131,7 +131,6 @@ export const link = {
       taken: 'This short code is already in use. Choose another one.',
       inTrash: 'This short code belongs to a link in the trash.',
       available: 'This short code is available.',
-      invalid: 'A short code cannot contain spaces or any of " # % : < > ? @ [ \\ ] ^ ` { | }, and cannot end with +.',
     },
     codes: {
       title: 'Short links',

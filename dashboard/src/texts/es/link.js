@@ -129,8 +129,6 @@ export const link = {
       taken: 'Este código corto ya está en uso. Elige otro.',
       inTrash: 'Este código corto pertenece a un enlace de la papelera.',
       available: 'Este código corto está disponible.',
-      invalid:
-        'Un código corto no puede contener espacios ni los caracteres " # % : < > ? @ [ \\ ] ^ ` { | }, ni terminar en +.',
     },
     codes: {
       title: 'Enlaces cortos',

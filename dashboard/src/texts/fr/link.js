@@ -135,8 +135,6 @@ export const link = {
       taken: 'Ce code court est déjà utilisé. Choisissez-en un autre.',
       inTrash: 'Ce code court appartient à un lien de la corbeille.',
       available: 'Ce code court est disponible.',
-      invalid:
-        'Un code court ne peut contenir ni espace ni aucun des caractères " # % : < > ? @ [ \\ ] ^ ` { | }, et ne peut pas se terminer par +.',
     },
     codes: {
       title: 'Liens courts',
