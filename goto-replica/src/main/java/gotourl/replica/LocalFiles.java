@@ -6,6 +6,7 @@ import gotourl.journal.FileDisk;
 import gotourl.journal.IncompleteMarker;
 import gotourl.journal.Journal;
 import gotourl.journal.JournalFiles;
+import gotourl.journal.TrustedClock;
 import gotourl.replica.ReplicaFile.Extent;
 import gotourl.store.clicks.ClickDisk;
 import java.io.IOException;
@@ -63,6 +64,7 @@ record LocalFiles(Path data, Replica replica) {
     ReplicaDownload.sync(data);
     JournalFiles.markAsBackup(top, state.time());
     CopyDetector.forget(top);
+    TrustedClock.resumeFrom(top, state.time());
     marker.confirm(state, true);
     IncompleteMarker.end(top);
   }

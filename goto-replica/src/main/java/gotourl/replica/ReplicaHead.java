@@ -48,10 +48,13 @@ final class ReplicaHead {
    * full bucket, the server can still serve, and its first commit is the takeover.
    */
   synchronized boolean tryTakeOver(ReplicaState expected, Phase next) throws IOException {
+    Replica.Versioned found = replica.head().orElseThrow(ReplicaHead::missing);
+    if (!found.state().equals(expected)) {
+      return false;
+    }
     try {
       replica.checkWritable();
-      Replica.Versioned found = replica.head().orElseThrow(ReplicaHead::missing);
-      if (!found.state().equals(expected) || !tryRewrite(found)) {
+      if (!tryRewrite(found)) {
         return false;
       }
     } catch (ReplicaException e) {

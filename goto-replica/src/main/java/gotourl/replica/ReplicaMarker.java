@@ -166,6 +166,11 @@ public final class ReplicaMarker implements Closeable {
    * @param isSealed whether the directory's copy of the last segment will never grow
    */
   synchronized void confirm(ReplicaState state, boolean isSealed) throws IOException {
+    copied = new Copied(state.origin(), end(state, isSealed), state.time());
+    write(phase, lastSegment(state), ids);
+  }
+
+  private static long end(ReplicaState state, boolean isSealed) {
     long position = 0;
     for (ReplicaFile file : state.files()) {
       if (Journal.isSegment(file.path())) {
@@ -173,8 +178,7 @@ public final class ReplicaMarker implements Closeable {
         position = position(file.path(), isWhole ? 1L << Integer.SIZE : file.size());
       }
     }
-    copied = new Copied(state.origin(), position, state.time());
-    write(phase, lastSegment(state), ids);
+    return position;
   }
 
   /** Every frame of a compacted segment counts as being at the end of the run that it replaces. */
@@ -188,7 +192,7 @@ public final class ReplicaMarker implements Closeable {
   synchronized boolean hasCopied(String name, long offset, ReplicaState state) throws IOException {
     return copied != null
         && copied.origin.equals(state.origin())
-        && position(name, offset) < copied.position
+        && position(name, offset) < Math.min(copied.position, end(state, true))
         && hasLastSegment();
   }
 
@@ -209,15 +213,20 @@ public final class ReplicaMarker implements Closeable {
   synchronized void requireLastSegment() throws IOException {
     if (!hasLastSegment()) {
       throw ReplicaException.refused(
-          "it has the segment %s, which this data directory has lost; %s"
-              .formatted(segment.split(" ", -1)[0], ReplicaStart.Contents.DIVERGED.advice(data)));
+          "it has the segment %s, which this data directory has lost in whole or part; start the server once the replica is reachable, which restores it"
+              .formatted(segment.split(" ", -1)[0]));
     }
   }
 
   private boolean hasLastSegment() throws IOException {
     String[] parts = segment.split(" ", -1);
-    return parts.length < 2
-        || JournalFiles.hasSegment(FileDisk.openExisting(data), parts[0], parts[1]);
+    if (parts.length < 2) {
+      return true;
+    }
+    Path file = data.resolve(parts[0]);
+    long size = copied == null ? 0 : copied.position - position(parts[0], 0);
+    return JournalFiles.hasSegment(FileDisk.openExisting(data), parts[0], parts[1])
+        && (size > Integer.MAX_VALUE || Files.notExists(file) || Files.size(file) >= size);
   }
 
   synchronized void enter(Phase next) throws IOException {

@@ -133,7 +133,7 @@ public final class ReplicaStart {
   }
 
   private void decide(ReplicaMarker marker) throws IOException {
-    boolean isNew = marker.phase() == Phase.NEW || isInterrupted(data);
+    boolean isNew = marker.phase() == Phase.NEW || !hasJournal();
     ReplicaState found =
         (isNew ? replica.head() : headIfReachable()).map(Replica.Versioned::state).orElse(null);
     state = found;
@@ -164,8 +164,8 @@ public final class ReplicaStart {
 
   private Contents compare(ReplicaState found, ReplicaMarker marker) throws IOException {
     boolean isNew = marker.phase() == Phase.NEW;
-    if (!JournalCopy.hasSegments(disk) || isInterrupted(data)) {
-      return Contents.EMPTY_DIRECTORY;
+    if (!hasJournal()) {
+      return isNew || marker.hasWritten(found) ? Contents.EMPTY_DIRECTORY : Contents.REPLICA_AHEAD;
     }
     boolean isWriter = marker.hasWritten(found) && hasLastFrame(found);
     if (isWriter && (!isNew || found.files().isEmpty())) {
@@ -188,6 +188,10 @@ public final class ReplicaStart {
         : Contents.REPLICA_AHEAD;
   }
 
+  private boolean hasJournal() throws IOException {
+    return JournalCopy.hasSegments(disk) && !isInterrupted(data);
+  }
+
   private boolean hasLastFrame(ReplicaState own) throws IOException {
     ReplicaFile last = own.lastSegmentWithFrames().orElse(null);
     if (last == null) {
@@ -207,7 +211,7 @@ public final class ReplicaStart {
             found.files().stream().filter(file -> file.path().equals(name)).findAny().orElse(null);
         // If either side has compacted the segment, only the marker knows.
         boolean isCopied =
-            copy != null && JournalFiles.hasSegment(disk, name, copy.identity())
+            copy != null
                 ? files.isStartOf(copy)
                 : marker.hasCopied(
                     name,
@@ -272,7 +276,10 @@ public final class ReplicaStart {
     if (state == null || action == Action.WRITE) {
       return true;
     }
-    Phase next = action == Action.RESTORE ? Phase.RESTORED : Phase.WRITING;
+    Phase next =
+        action == Action.RESTORE || StoreBackup.timeOf(data).isPresent()
+            ? Phase.RESTORED
+            : Phase.WRITING;
     if (head.tryTakeOver(state, next)) {
       return true;
     }

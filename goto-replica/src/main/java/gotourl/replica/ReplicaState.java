@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -64,16 +65,23 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
   static String writerOf(Path data) throws IOException {
     Path host = Path.of("/proc/sys/kernel/hostname"); // The JDK could block on a DNS lookup.
     String writer = (Files.isReadable(host) ? Files.readString(host) : "") + data.toRealPath();
-    for (NetworkInterface each :
-        NetworkInterface.networkInterfaces()
-            .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-            .toList()) {
-      if (each.getHardwareAddress() instanceof byte[] address) {
-        writer += HexFormat.of().formatHex(address);
-        break;
+    return HexFormat.of().toHexDigits(Sha256.prefixOf(writer + hardwareAddress()));
+  }
+
+  private static String hardwareAddress() {
+    try {
+      for (NetworkInterface each :
+          NetworkInterface.networkInterfaces()
+              .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+              .toList()) {
+        if (each.getHardwareAddress() instanceof byte[] address) {
+          return HexFormat.of().formatHex(address);
+        }
       }
+      return "";
+    } catch (SocketException unknown) {
+      return UUID.randomUUID().toString(); // It matches no other writer.
     }
-    return HexFormat.of().toHexDigits(Sha256.prefixOf(writer));
   }
 
   /** Returns whether the writer may be running, given that the caller has locked this directory. */

@@ -30,15 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaWriter implements Closeable {
 
-  /** How often a step starts over because the server has replaced a file meanwhile. */
-  private static final int MAX_ATTEMPTS = 20;
-
   /** The uploaded files of the clicks and the audit log, which have everything before this time. */
   private record Others(List<ReplicaFile> files, Instant time) {}
-
-  private interface Step<T> {
-    T run() throws IOException;
-  }
 
   private final Path data;
   private final Replica replica;
@@ -97,7 +90,7 @@ final class ReplicaWriter implements Closeable {
 
   /** Checks that this directory may write to the replica, and claims a new one. */
   void connect() throws IOException {
-    JournalFiles.Snapshot now = repeated(journal::snapshot);
+    JournalFiles.Snapshot now = BackupFile.retrying(journal::snapshot);
     Optional<ReplicaState> state = head.current();
     if (state.isPresent() && last == null) {
       List<ReplicaFile> files = state.get().files();
@@ -140,7 +133,7 @@ final class ReplicaWriter implements Closeable {
    * @return whether it has written a state
    */
   boolean uploadLinks(boolean withCompacted) throws IOException {
-    return repeated(() -> tryUploadLinks(withCompacted));
+    return BackupFile.retrying(() -> tryUploadLinks(withCompacted));
   }
 
   private boolean tryUploadLinks(boolean withCompacted) throws IOException {
@@ -185,7 +178,7 @@ final class ReplicaWriter implements Closeable {
   /** Uploads the new clicks and audit events. */
   void uploadOthers() throws IOException {
     others =
-        repeated(() -> {
+        BackupFile.retrying(() -> {
           Instant time = now();
           List<BackupFile> sources = DataFiles.list(data);
           uploader.forget(file -> !file.isOfJournal(), sources);
@@ -234,17 +227,5 @@ final class ReplicaWriter implements Closeable {
 
   private Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
-  }
-
-  private static <T> T repeated(Step<T> step) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return step.run();
-      } catch (NoSuchFileException replaced) {
-        if (attempt == MAX_ATTEMPTS) {
-          throw replaced;
-        }
-      }
-    }
   }
 }

@@ -39,12 +39,16 @@ final class Machine implements AutoCloseable {
 
   /** Opens the directory as a server does, except that it does not connect yet. */
   Machine(Path data, Replica replica, InstantSource clock) throws Exception {
+    this(data, replica, clock, clock);
+  }
+
+  Machine(Path data, Replica replica, InstantSource clock, InstantSource trusted) throws Exception {
     this.data = data;
     start = ReplicaStart.prepare(data, replica);
     store = open(data);
     marker = ReplicaMarker.open(data, replica.location());
     head = new ReplicaHead(data, replica, marker, true);
-    writer = new ReplicaWriter(data, replica, head, new StateRetention(data, 3, clock), clock);
+    writer = new ReplicaWriter(data, replica, head, new StateRetention(data, 3, trusted), clock);
     assertThat(start.isReadOnly() || start.finish(head)).isTrue();
   }
 

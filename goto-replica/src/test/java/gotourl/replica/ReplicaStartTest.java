@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.journal.FileDisk;
+import gotourl.journal.IncompleteMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -146,6 +149,40 @@ class ReplicaStartTest {
     started(b, 0).stop();
 
     assertThat(outcome(a)).contains("to keep the links of both");
+  }
+
+  @Test
+  void aReplicaThatWasRolledBackDoesNotReplaceNewerLinks() throws Exception {
+    started(a, 2).stop();
+    Map<String, byte[]> earlier = Map.copyOf(storage.objects);
+    Machine server = start(a);
+    server.add(2, 3);
+    server.upload();
+    server.purge(0);
+    server.purge(2);
+    server.stop();
+    storage.objects.putAll(earlier);
+
+    assertThat(outcome(a)).contains("to keep the links of both");
+  }
+
+  @Test
+  void aDirectoryThatHasLostUploadedFramesWaitsForTheReplica() throws Exception {
+    started(a, 2).kill();
+    Path segment = a.resolve(FIRST_SEGMENT);
+    Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 500));
+    storage.fails = () -> true;
+
+    assertThat(outcome(a)).contains("has lost");
+  }
+
+  @Test
+  void anInterruptedUpdateDoesNotTakeOverFromARunningServer() throws Exception {
+    started(a, 1).stop();
+    IncompleteMarker.begin(FileDisk.openExisting(a));
+    try (Machine _ = started(b, 0)) {
+      assertThat(outcome(a)).contains("running, move");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package gotourl.replica;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.journal.TrustedClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +33,13 @@ class TwoMachinesTest {
 
   private static final Pattern TARGET = Pattern.compile("example\\.org/(\\d+)/x{400}");
   private static final int FIRST_TO_PURGE = 1_000_000;
+  private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
 
   private final Path directory;
   private final List<Host> hosts;
   private final List<String> steps = new ArrayList<>();
   private FaultyStorage storage = new FaultyStorage();
   private Replica replica = new Replica(new ReplicaLocation.Bucket("links", ""), storage, null);
-  private Instant now = Instant.parse("2026-12-01T12:00:00Z");
   private int next;
 
   TwoMachinesTest(@TempDir Path directory) {
@@ -65,6 +66,7 @@ class TwoMachinesTest {
           act(host, random);
           before.removeAll(existing());
           assertThat(before).as("lost links").isEmpty();
+          assertThat(storage.writes).doesNotContain("DELETE states");
         }
       }
     } catch (AssertionError | Exception e) {
@@ -111,7 +113,7 @@ class TwoMachinesTest {
     steps.add(host + ": " + step);
     List<String> objects = replica.head().stream().flatMap(head -> head.state().objects()).toList();
     if (step.equals("clock")) {
-      now = now.plus(Duration.ofDays(pick(random, 1, 400, -400)));
+      host.clockError = Duration.ofDays(pick(random, 400, -400));
     } else if (step.equals("lose the disk")) {
       host.kill();
       Machine.delete(host.data);
@@ -127,6 +129,7 @@ class TwoMachinesTest {
     final Path data;
     final Path snapshot;
     @Nullable Machine server;
+    Duration clockError = Duration.ZERO;
 
     /** The links of the directories that the operator has moved aside and not yet deleted. */
     final Set<Integer> aside = new TreeSet<>();
@@ -145,6 +148,7 @@ class TwoMachinesTest {
     }
 
     void startAndFollowAdvice() throws Exception {
+      clockError = Duration.ZERO;
       Set<Integer> missing = linksIn(data);
       missing.addAll(linksInReplica());
       start(3);
@@ -157,7 +161,12 @@ class TwoMachinesTest {
       assertThat(attempts).as("attempts left").isPositive();
       String advice;
       try {
-        server = new Machine(data, replica, () -> now);
+        server =
+            new Machine(
+                data,
+                replica,
+                () -> NOW.plus(clockError),
+                new TrustedClock(data, () -> NOW.plus(clockError), () -> 0, false));
         advice = running().refusal();
       } catch (IOException e) {
         advice = Machine.advice(e, replica);

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 /**
  * The time by which a data directory deletes old data. It is never later than the system time. A
  * dead clock battery can set that years ahead, so a jump is accepted only after the server has run
- * for a day in total. A long downtime looks like such a jump. A new or restored directory has no
- * time to compare with, so its trusted time is the epoch during its first day.
+ * for a day in total. A long downtime looks like such a jump. A new directory has no time to
+ * compare with, so its trusted time is the epoch during its first day.
  *
  * <p>Read the time regularly, because that also saves the state. Thread-safe, and may block.
  */
@@ -78,6 +78,11 @@ public final class TrustedClock implements InstantSource {
   /** Returns the clock for a scheduled command, whose runs would never add up to a day. */
   public static TrustedClock forScheduledCommand(Path data) {
     return new TrustedClock(data, InstantSource.system(), System::nanoTime, true);
+  }
+
+  /** Trusts the time of restored data, for hosts that lose their disk more often than daily. */
+  public static void resumeFrom(Disk data, Instant time) throws IOException {
+    DiskFiles.write(data, FILE, time + "\n0\n");
   }
 
   @Override

@@ -25,16 +25,23 @@ public record LastChange(String segment, long offset) {
         new SegmentInspector(disk, search).inspectFile(name);
       }
     }
-    return Optional.ofNullable(search.found);
+    // A compaction may have erased a later change, such as a purge.
+    return Optional.ofNullable(search.found)
+        .map(found -> search.compacted == null ? found : search.compacted);
   }
 
   private static final class Search implements SegmentInspector.Visitor {
     private @Nullable LastChange found;
+    private @Nullable LastChange compacted;
     private @Nullable JournalRecord previous;
     private @Nullable LastChange beforePrevious;
 
     @Override
-    public void segment(String file, SegmentHeader header) {}
+    public void segment(String file, SegmentHeader header) {
+      if (compacted == null && header.generation() > 0) {
+        compacted = new LastChange(file, 0);
+      }
+    }
 
     @Override
     public void frame(
