@@ -42,7 +42,7 @@ public record ReplicaSettings(
     } else if (location.isPresent() && values.read(Setting.ACCEPT_LOSS, SettingParsers::onOrOff)) {
       values.addError(
           Setting.REPLICA,
-          "cannot be combined with -accept-loss; the replica may have the lost data, so restore it into an empty data directory instead");
+          "cannot be combined with -accept-loss; the replica may have the lost data, so restore it into an empty data directory instead; if it lacks that data too, start once without -replica, and then with a new URL");
     }
     Map<String, String> variables = new HashMap<>();
     for (Map.Entry<String, String> variable : environment.entrySet()) {

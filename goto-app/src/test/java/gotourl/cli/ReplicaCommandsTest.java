@@ -181,6 +181,7 @@ class ReplicaCommandsTest {
           """
           -replica s3://links -store cassandra://127.0.0.1/goto | snapshots
           -replica s3://links -accept-loss                      | restore it
+          -replica s3://links -accept-loss                      | once without -replica
           -replica https://s3.example/links                     | -replica-endpoint
           -replica s3://key:secret@links                        | s3://bucket/prefix
           -replica-endpoint s3.example                          | https://s3.example.com
