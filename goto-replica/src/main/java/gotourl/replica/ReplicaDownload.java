@@ -85,6 +85,9 @@ public final class ReplicaDownload {
         byte[] bytes = replica.remains(extent);
         byte[] start = Base64.getDecoder().decode(offset == 0 ? file.start() : "");
         System.arraycopy(start, 0, bytes, 0, Math.min(start.length, bytes.length));
+        if (file.path().startsWith("audit/") && bytes[bytes.length - 1] == 0) {
+          bytes[bytes.length - 1] = '\n'; // Keeps the next event on a line of its own.
+        }
         return bytes;
       }
     };

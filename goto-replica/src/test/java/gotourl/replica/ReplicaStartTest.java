@@ -269,6 +269,19 @@ class ReplicaStartTest {
     }
   }
 
+  @Test
+  void aGapInTheAuditLogDoesNotRunIntoTheNextEvent() throws Exception {
+    String events = "audit/01a2cd011ba27699707e4dac.events";
+    Machine server = started(a, 1);
+    Files.createDirectories(a.resolve("audit"));
+    Files.writeString(a.resolve(events), "event\n".repeat(6_000));
+    server.stop();
+    replica.delete(objects().getLast());
+
+    assertThat(ReplicaDownload.to(b, replica, Optional.empty(), false)).hasSize(1);
+    assertThat(Files.readAllBytes(b.resolve(events))).endsWith(0, '\n');
+  }
+
   private boolean finish(ReplicaStart start) throws IOException {
     try (ReplicaMarker marker = ReplicaMarker.open(b, replica.location())) {
       return start.finish(new ReplicaHead(b, replica, marker, true));
