@@ -234,6 +234,11 @@ public final class ReplicaStart {
     try {
       return request.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException unreachable) {
+      LOG.log(
+          Level.INFO,
+          "starting without comparing the data with "
+              + replica.location()
+              + ", which cannot be read yet");
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -255,6 +260,10 @@ public final class ReplicaStart {
           "%s has no links, but contains other files, such as \"%s\"; move them aside, or restore into a new directory"
               .formatted(data, other.get()));
     }
+  }
+
+  boolean hasCompared() {
+    return state != null;
   }
 
   boolean isReadOnly() {

@@ -142,6 +142,7 @@ public final class Replicator implements AutoCloseable {
   private volatile List<String> damage = List.of();
   private volatile boolean isSuperseded;
   private volatile boolean isFinished;
+  private boolean hasCompared;
   private Runnable onSuperseded = () -> {};
 
   private Replicator(
@@ -205,6 +206,7 @@ public final class Replicator implements AutoCloseable {
    */
   public boolean tryStart(ReplicaStart start, Runnable superseded) throws IOException {
     onSuperseded = superseded;
+    hasCompared = start.hasCompared();
     if (start.isReadOnly()) {
       supersede();
       return true;
@@ -335,7 +337,9 @@ public final class Replicator implements AutoCloseable {
       isSuperseded = true;
       onSuperseded.run();
       try {
-        marker.enter(Phase.SUPERSEDED);
+        if (hasCompared || writer.ownsReplica()) { // Otherwise the next start decides.
+          marker.enter(Phase.SUPERSEDED);
+        }
       } catch (IOException e) {
         LOG.log(
             Level.WARNING,

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,24 @@ class ReplicaStartTest {
     try (Machine _ = started(b, 0)) {
       assertThat(outcome(a)).contains("running, move");
     }
+  }
+
+  @Test
+  void aSnapshotThatStartsDuringAnOutageIsBroughtUpToDateAtItsNextStart() throws Exception {
+    Machine server = started(a, 1);
+    Machine.copy(a, b);
+    server.add(1, 2);
+    server.stop();
+    storage.fails = () -> true;
+    ReplicaStart start = ReplicaStart.prepare(b, replica);
+    storage.fails = () -> false;
+    CountDownLatch superseded = new CountDownLatch(1);
+    try (Replicator replicator = Replicator.open(b, replica, 3, () -> now)) {
+      assertThat(replicator.tryStart(start, superseded::countDown)).isTrue();
+      superseded.await();
+    }
+
+    assertThat(outcome(b)).isEqualTo("[0, 1]");
   }
 
   @Test
