@@ -74,7 +74,8 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
           NetworkInterface.networkInterfaces()
               .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
               .toList()) {
-        if (each.getHardwareAddress() instanceof byte[] address) {
+        byte[] address = each.getHardwareAddress();
+        if (address != null) {
           return HexFormat.of().formatHex(address);
         }
       }
