@@ -112,6 +112,7 @@ const recognised = () => ['', t.transfer.automatic];
 /** The option that solves a problem, by the problem's code in the job or its report. */
 const REMEDIES = {
   'unknown-columns': 'columns',
+  'target-column': 'columns',
   'doubtful-column': 'columns',
   'unknown-charset': 'charset',
   'ambiguous-date': 'dates',

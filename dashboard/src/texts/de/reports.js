@@ -136,6 +136,7 @@ export const CODES = {
   'ignored-sheets': (name) => `Nur das Tabellenblatt ${quoted(name)} wird gelesen.`,
   'text-truncated': ([limit]) => `Titel oder Notiz wird auf ${limit} Zeichen gekürzt.`,
   'file-truncated': () => 'Die Datei endet zu früh. Möglicherweise fehlen Links.',
+  'target-column': (name) => `Die Ziel-URLs werden aus der Spalte ${quoted(name)} gelesen.`,
   'generated-codes': () => 'Die Datei hat keine Spalte mit Kurzcodes. Jeder Link erhält einen neuen Kurzcode.',
   'unknown-charset': () =>
     'Die Datei ist nicht in UTF-8 kodiert. Wählen Sie die Zeichenkodierung aus, falls Umlaute oder andere Zeichen falsch aussehen.',

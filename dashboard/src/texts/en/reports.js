@@ -126,6 +126,7 @@ const CODES = {
   'ignored-sheets': (name) => `Only the sheet ${quoted(name)} is read.`,
   'text-truncated': ([limit]) => `The title or note is shortened to ${limit} characters.`,
   'file-truncated': () => 'The file ends too early. Some links may be missing.',
+  'target-column': (name) => `Destination URLs are read from the column ${quoted(name)}.`,
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
   'unknown-charset': () =>
     'The file is not encoded in UTF-8. Select its character encoding if some characters look wrong.',

@@ -133,6 +133,7 @@ export const CODES = {
   'ignored-sheets': (name) => `Solo se lee la hoja ${quoted(name)}.`,
   'text-truncated': ([limit]) => `El título o la nota se recorta a ${limit} caracteres.`,
   'file-truncated': () => 'El archivo está incompleto. Puede que falten enlaces.',
+  'target-column': (name) => `Las URL de destino se leen de la columna ${quoted(name)}.`,
   'generated-codes': () => 'El archivo no tiene una columna de códigos cortos. Cada enlace recibe uno nuevo.',
   'unknown-charset': () =>
     'El archivo no está codificado en UTF-8. Selecciona su codificación si las tildes u otros caracteres se ven mal.',

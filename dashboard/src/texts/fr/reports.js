@@ -135,6 +135,7 @@ export const CODES = {
   'ignored-sheets': (name) => `Seule la feuille ${quoted(name)} est lue.`,
   'text-truncated': ([limit]) => `Le titre ou la note est tronqué à ${limit} caractères.`,
   'file-truncated': () => 'Le fichier se termine prématurément. Il peut manquer des liens.',
+  'target-column': (name) => `Les URL de destination sont lues dans la colonne ${quoted(name)}.`,
   'generated-codes': () => 'Le fichier n’a pas de colonne de codes courts. Chaque lien reçoit un nouveau code court.',
   'unknown-charset': () =>
     'Le fichier n’est pas encodé en UTF-8. Sélectionnez son encodage si certains caractères s’affichent mal.',

@@ -130,6 +130,7 @@ export const CODES = {
   'ignored-sheets': (name) => `シート${quoted(name)}だけが読み込まれます。`,
   'text-truncated': ([limit]) => `タイトルまたはメモは${limit}文字に切り詰められます。`,
   'file-truncated': () => 'ファイルが途中で終わっています。一部のリンクが欠けている可能性があります。',
+  'target-column': (name) => `リンク先URLは列${quoted(name)}から読み込まれます。`,
   'generated-codes': () => '短縮コードの列がないため、リンクごとにコードが自動生成されます。',
   'unknown-charset': () =>
     'ファイルの文字コードがUTF-8ではありません。文字化けしている場合は、文字コードを選択してください。',

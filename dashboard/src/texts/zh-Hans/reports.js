@@ -107,6 +107,7 @@ export const CODES = {
   'ignored-sheets': (name) => `只读取工作表${quoted(name)}。`,
   'text-truncated': ([limit]) => `标题或备注会截短为 ${limit} 个字符。`,
   'file-truncated': () => '文件不完整，可能缺少部分链接。',
+  'target-column': (name) => `目标网址从${quoted(name)}列读取。`,
   'generated-codes': () => '文件中没有短码列。每个链接都会获得新短码。',
   'unknown-charset': () => '文件不是 UTF-8 编码。如果出现乱码，请选择其字符编码。',
 

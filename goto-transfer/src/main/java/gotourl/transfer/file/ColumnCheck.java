@@ -74,6 +74,18 @@ final class ColumnCheck {
     return new TableHeader(indexes, header.names(), header.rows(), false);
   }
 
+  /** Returns the header without short URLs, such as a "Tracking link", that are tagged targets. */
+  TableHeader withoutTaggedTargets() {
+    Map<TableColumn, Integer> indexes = new TreeMap<>(header.indexes());
+    for (TableColumn column : TableColumn.SHORT_URLS) {
+      if (index(column) >= 0 && new UrlColumns(rows).tags(index(column), index(TableColumn.TARGET))) {
+        indexes.remove(column);
+      }
+    }
+    TableHeader rest = new TableHeader(indexes, header.names(), header.rows(), header.isOurs());
+    return rest.hasCodes() ? rest : header;
+  }
+
   private Row dropped(RowPosition place, int column, String expected, String field) {
     String name = header.name(column);
     return new Row.Warning(

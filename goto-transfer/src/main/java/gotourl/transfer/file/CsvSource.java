@@ -51,6 +51,8 @@ final class CsvSource implements Source {
     return HeaderlessTable.arePlainPairs(first(head, options, '\t'))
         || headerAt(window, options)
             .filter(header -> header.hasCodes() && !header.isRedirectList() && !header.isComment())
+            .filter(header ->
+                header.hasHeader() || header.indexes().getOrDefault(TableColumn.SHORT_URL, -1) != 0)
             .isPresent();
   }
 

@@ -1,5 +1,7 @@
 package gotourl.transfer.file;
 
+import static java.util.function.Predicate.not;
+
 import gotourl.text.Whitespace;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.redirects.Redirect;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Known table layouts without a header, recognized by the contents of their cells.
@@ -90,6 +93,17 @@ enum HeaderlessTable {
       2,
       List.of(Cell.KEY, Cell.URL, Cell.ANY),
       Map.of(TableColumn.CODE, 0, TableColumn.TARGET, 1, TableColumn.TITLE, 2)),
+  /** A target, its short URL and an optional title. */
+  TARGETS_FIRST(
+      1,
+      List.of(Cell.URL, Cell.ANY, Cell.TITLE),
+      Map.of(TableColumn.TARGET, 0, TableColumn.SHORT_URL, 1, TableColumn.TITLE, 2)),
+  SHORT_URLS_FIRST(
+      2,
+      List.of(Cell.ANY, Cell.URL, Cell.TITLE),
+      Map.of(TableColumn.SHORT_URL, 0, TableColumn.TARGET, 1, TableColumn.TITLE, 2)),
+  TITLES_LAST(1, List.of(Cell.URL, Cell.ANY), Map.of(TableColumn.TARGET, 0, TableColumn.TITLE, 1)),
+  TITLES_FIRST(2, List.of(Cell.ANY, Cell.URL), Map.of(TableColumn.TITLE, 0, TableColumn.TARGET, 1)),
   LIST(1, List.of(Cell.URL), Map.of(TableColumn.TARGET, 0));
 
   /** Patterns for the contents of a cell. */
@@ -108,6 +122,18 @@ enum HeaderlessTable {
     static final Pattern TARGET = Pattern.compile("(?i)(?:https?://\\S|/).*", Pattern.DOTALL);
     static final Pattern HTTP_STATUS = Pattern.compile("(?:[2-5]\\d\\d(?:!|[.,]0+)?)?");
     static final Pattern FLAG = Pattern.compile("(?i)(?:true|false|wahr|falsch|vrai|faux)?");
+
+    static final Pattern WORDS = Pattern.compile("\\p{L}[^/=]* [^/=]+");
+
+    /** Matches what follows a comma inside a URL, as in coordinates or {@code Paris,_Texas}. */
+    static final Pattern URL_REST = Pattern.compile("(?:-?\\d+\\.\\d|\\+|_\\p{Lu}|%20)\\S*");
+
+    static final Pattern TITLE = Pattern.compile("(?s)(?!https?://|" + URL_REST + "$).*");
+    static final Pattern URL_IN_QUERY = Pattern.compile(".*=https?://[^&]*");
+
+    /** Matches a line in which a separator is followed by a second URL or by words. */
+    static final Pattern COLUMNS =
+        Pattern.compile("(?!.*=https?://)[^ ,;|\\t]*+(?! ).*(?:[,;|\\t]\"?https?://| ).*");
 
     /** Finds a status, condition or comment after the target of a {@code _redirects} rule. */
     static final Pattern RULE_OPTION = Pattern.compile("\\h(?:[1-5]\\d\\d!?(?:\\h|$)|\\w+=|#)");
@@ -153,7 +179,39 @@ enum HeaderlessTable {
   }
 
   Optional<TableHeader> match(List<TableRow> rows) {
-    return fitsAll(rows) ? Optional.of(header(rows.getFirst().cells().size())) : Optional.empty();
+    return fitsAll(rows) && isLikely(rows)
+        ? Optional.of(header(minCells == 1 ? cells.size() : rows.getFirst().cells().size()))
+        : Optional.empty();
+  }
+
+  /** Decides between the layouts that the same lines fit, with this or another separator. */
+  private boolean isLikely(List<TableRow> rows) {
+    return switch (this) {
+      case BLINK -> !most(rows, 1, Cell.URL_REST);
+      case TARGETS_FIRST -> areUrlPairs(rows) && new UrlColumns(rows).hasTargetsFirst();
+      case SHORT_URLS_FIRST -> areUrlPairs(rows);
+      case TITLES_LAST ->
+          most(rows, 0, Cell.SOURCE)
+              && most(rows, 1, Cell.TITLE)
+              && rows.stream().anyMatch(row -> row.url(1).contains(" "));
+      case TITLES_FIRST -> most(rows, 0, Cell.WORDS);
+      case LIST -> !most(rows, 0, Cell.COLUMNS);
+      default -> true;
+    };
+  }
+
+  private static boolean areUrlPairs(List<TableRow> rows) {
+    return IntStream.of(0, 1)
+            .allMatch(i -> most(rows, i, Cell.ANY) && new UrlColumns(rows).hasShortUrls(i))
+        && most(rows, 0, Cell.SOURCE)
+        && rows.stream().anyMatch(row -> Cell.URL.matcher(row.url(0)).matches())
+        && rows.stream().anyMatch(row -> Cell.URL.matcher(row.url(1)).matches())
+        && !most(rows, 0, Cell.URL_IN_QUERY);
+  }
+
+  private static boolean most(List<TableRow> rows, int column, Pattern pattern) {
+    Stream<String> filled = rows.stream().map(row -> row.url(column)).filter(not(String::isEmpty));
+    return 2 * filled.filter(pattern.asMatchPredicate()).count() > rows.size();
   }
 
   /** Returns the layout of the columns among the first {@code width} cells. */

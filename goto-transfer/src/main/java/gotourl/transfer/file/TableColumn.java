@@ -377,6 +377,8 @@ final class TableColumn implements Comparable<TableColumn> {
     }
   }
 
+  static final Set<TableColumn> SHORT_URLS = Set.of(SHORT_URL, CUSTOM_URL);
+
   /** The columns in which placeholders such as {@code NULL} or {@code -} are taken literally. */
   static final Set<TableColumn> VERBATIM = Set.of(CODE, SHORT_URL, TARGET);
 

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,14 @@ final class TableSource implements Source {
   /** Creates the error for a table without links, or is {@code null} if there is no error. */
   private @Nullable Supplier<Row> fault;
 
+  /** The otherwise ignored columns that may hold a row's target with more query parameters. */
+  private final List<Integer> tagged = new ArrayList<>();
+
+  /** The columns of short URLs in which any other text, such as "TBD", means that there is none. */
+  private final Set<TableColumn> onlyUrls = new HashSet<>();
+
+  private final Set<Integer> reportedTargets = new HashSet<>();
+
   private boolean hasBegun;
   private boolean hasSettled;
   private boolean isKutt;
@@ -144,6 +153,7 @@ final class TableSource implements Source {
       finder.skipped(header).forEach(pending::add);
       if (!options.table().mapsCodes()) {
         header = new ColumnCheck(header, body).resolveLink(placeOf(header, first), pending::add);
+        header = new ColumnCheck(header, body).withoutTaggedTargets();
       }
       applyHeader(header, first);
     } else if (numbered.isPresent() && !first.isEmpty()) {
@@ -210,7 +220,10 @@ final class TableSource implements Source {
     }
     RowPosition place = placeOf(found, first);
     headerPlace = place;
-    List<String> unread = found.ignoredColumns();
+    List<String> unread = new ArrayList<>(found.ignoredColumns());
+    if (!found.isOurs()) {
+      unread.removeAll(inspectUrls(found));
+    }
     if (!unread.isEmpty()) {
       pending.add(
           new Row.Warning(
@@ -225,6 +238,47 @@ final class TableSource implements Source {
               place,
               "there is no code column, so each link gets a new code derived from its target",
               Code.GENERATED_CODES.of()));
+    }
+  }
+
+  /** Notes what the sample shows about the URLs, and returns the names of tagged columns. */
+  private List<String> inspectUrls(TableHeader head) {
+    UrlColumns urls = new UrlColumns(sample);
+    head.indexes().forEach((column, index) -> {
+      if (TableColumn.SHORT_URLS.contains(column) && urls.hasShortUrls(index)) {
+        onlyUrls.add(column);
+      }
+    });
+    Integer target = head.indexes().get(TableColumn.TARGET);
+    if (target == null || options.table().columns().containsKey(TableColumn.TARGET.label())) {
+      return List.of();
+    }
+    if (!head.hasHeader() && head.indexes().containsKey(TableColumn.SHORT_URL)) {
+      reportTarget(head, target, "the other URLs look more like short URLs");
+    }
+    head.ignoredColumns().stream()
+        .map(head.names()::indexOf)
+        .filter(index -> urls.mayTag(index, target))
+        .forEach(tagged::add);
+    return tagged.stream().filter(index -> urls.tags(index, target)).limit(1).map(head::name).toList();
+  }
+
+  private int targetIndex(TableRow row, TableHeader head, int plain) {
+    for (int index : tagged) {
+      if (UrlColumns.tags(row, index, plain)) {
+        reportTarget(head, index, "it adds a query to " + QuotedText.of(head.name(plain)));
+        return index;
+      }
+    }
+    return plain;
+  }
+
+  private void reportTarget(TableHeader head, int index, String reason) {
+    if (reportedTargets.add(index)) {
+      String message =
+          "targets are read from the column %s, because %s; to choose another, pass -columns"
+              .formatted(QuotedText.of(head.name(index)), reason);
+      pending.add(new Row.Warning(headerPlace, message, Code.TARGET_COLUMN.of(head.name(index))));
     }
   }
 
@@ -408,7 +462,7 @@ final class TableSource implements Source {
           link.shortUrl.isEmpty() && link.customUrl.isEmpty() && link.secretKey.isEmpty()
               ? link.code
               : "";
-      if (link.code.isEmpty() && !(hasCodes && head.hasHeader())) {
+      if (link.code.isEmpty() && link.shortUrl.isEmpty() && !(hasCodes && head.hasHeader())) {
         link.code = TargetCode.of(link.target);
       }
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
@@ -520,14 +574,20 @@ final class TableSource implements Source {
   }
 
   /** Reads a column's cell into the link, and returns its text, which is empty in a short row. */
-  private static String readCell(
+  private String readCell(
       TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
       throws InvalidRowException {
     if (column.getValue() >= row.cells().size()) {
       return "";
     }
-    link.cellIndex = column.getValue();
-    String cell = cell(row, column.getKey(), column.getValue(), head, link);
+    int index = column.getValue();
+    String url = onlyUrls.contains(column.getKey()) ? row.url(index) : "";
+    if (!url.isEmpty() && !UrlColumns.SHORT_URL.matcher(url).matches()) {
+      link.warn("ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
+      return "";
+    }
+    link.cellIndex = column.getKey() == TableColumn.TARGET ? targetIndex(row, head, index) : index;
+    String cell = cell(row, column.getKey(), link.cellIndex, head, link);
     read(column.getKey(), cell, link);
     return cell;
   }

@@ -94,6 +94,8 @@ public record Diagnostic(Code code, List<String> values) {
     TEXT_TRUNCATED,
     FILE_TRUNCATED,
     GENERATED_CODES,
+    /** The value is the name of a column that was chosen as the target because of its values. */
+    TARGET_COLUMN,
     UNKNOWN_CHARSET,
     /** The value is the short code of a link that may have been saved. */
     OUTCOME_UNKNOWN,

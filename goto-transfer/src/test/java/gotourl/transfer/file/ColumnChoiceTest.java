@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which columns are read if their names could mean several things. */
 class ColumnChoiceTest {
 
-  private static List<String> rows(String file, String columns) throws IOException {
+  static List<String> rows(String file, String columns) throws IOException {
     ImportOptionsParser parser = new ImportOptionsParser();
     parser.set(ImportOption.COLUMNS, columns);
     TextOptions options = ((Valid) parser.parse(false)).options().textOptions();
