@@ -93,6 +93,8 @@ public record Diagnostic(Code code, List<String> values) {
     /** The value is the length to which the title or note was truncated. */
     TEXT_TRUNCATED,
     FILE_TRUNCATED,
+    /** The file is one page of a longer list. The value is the field that shows this. */
+    PARTIAL_LIST,
     GENERATED_CODES,
     /** The value is the name of a column that was chosen as the target because of its values. */
     TARGET_COLUMN,
