@@ -135,6 +135,10 @@ export const CODES = {
   'ignored-row': (cell) => `Die Zeile ${quoted(cell)} wird als Überschrift übersprungen.`,
   'ignored-sheets': (name) => `Nur das Tabellenblatt ${quoted(name)} wird gelesen.`,
   'text-truncated': ([limit]) => `Titel oder Notiz wird auf ${limit} Zeichen gekürzt.`,
+  'ignored-setting': ([field, links]) =>
+    `Das Feld ${quoted([field ?? ''])} wird nicht importiert. Einige Links leiten möglicherweise anders weiter. Betroffene Links: ${links}.`,
+  'partial-list': () =>
+    'Die Datei enthält nur einen Teil einer längeren Liste. Alle Seiten müssen in einer Datei stehen.',
   'file-truncated': () => 'Die Datei endet zu früh. Möglicherweise fehlen Links.',
   'target-column': (name) => `Die Ziel-URLs werden aus der Spalte ${quoted(name)} gelesen.`,
   'generated-codes': () => 'Die Datei hat keine Spalte mit Kurzcodes. Jeder Link erhält einen neuen Kurzcode.',

@@ -132,6 +132,10 @@ export const CODES = {
   'ignored-row': (cell) => `La fila ${quoted(cell)} se omite por ser un encabezado.`,
   'ignored-sheets': (name) => `Solo se lee la hoja ${quoted(name)}.`,
   'text-truncated': ([limit]) => `El título o la nota se recorta a ${limit} caracteres.`,
+  'ignored-setting': ([field, links]) =>
+    `El campo ${quoted([field ?? ''])} no se importa, por lo que algunos enlaces pueden redirigir de otra forma. Enlaces afectados: ${links}.`,
+  'partial-list': () =>
+    'El archivo solo contiene parte de una lista más larga. Todas las páginas deben estar en un archivo.',
   'file-truncated': () => 'El archivo está incompleto. Puede que falten enlaces.',
   'target-column': (name) => `Las URL de destino se leen de la columna ${quoted(name)}.`,
   'generated-codes': () => 'El archivo no tiene una columna de códigos cortos. Cada enlace recibe uno nuevo.',

@@ -134,6 +134,10 @@ export const CODES = {
   'ignored-row': (cell) => `La ligne ${quoted(cell)} est considérée comme un titre et ignorée.`,
   'ignored-sheets': (name) => `Seule la feuille ${quoted(name)} est lue.`,
   'text-truncated': ([limit]) => `Le titre ou la note est tronqué à ${limit} caractères.`,
+  'ignored-setting': ([field, links]) =>
+    `Le champ ${quoted([field ?? ''])} n’est pas importé. Certains liens peuvent rediriger différemment. Liens concernés : ${links}.`,
+  'partial-list': () =>
+    'Le fichier ne contient qu’une partie de la liste. Regroupez toutes les pages dans un seul fichier.',
   'file-truncated': () => 'Le fichier se termine prématurément. Il peut manquer des liens.',
   'target-column': (name) => `Les URL de destination sont lues dans la colonne ${quoted(name)}.`,
   'generated-codes': () => 'Le fichier n’a pas de colonne de codes courts. Chaque lien reçoit un nouveau code court.',

@@ -129,6 +129,10 @@ export const CODES = {
   'ignored-row': (cell) => `行${quoted(cell)}は見出しとしてスキップされます。`,
   'ignored-sheets': (name) => `シート${quoted(name)}だけが読み込まれます。`,
   'text-truncated': ([limit]) => `タイトルまたはメモは${limit}文字に切り詰められます。`,
+  'ignored-setting': ([field, links]) =>
+    `フィールド${quoted([field ?? ''])}はインポートされないため、${links} 件のリンクでリダイレクトが変わる可能性があります。`,
+  'partial-list': () =>
+    'このファイルはリストの一部のみです。すべてのページを 1 つのファイルにまとめてください。',
   'file-truncated': () => 'ファイルが途中で終わっています。一部のリンクが欠けている可能性があります。',
   'target-column': (name) => `リンク先URLは列${quoted(name)}から読み込まれます。`,
   'generated-codes': () => '短縮コードの列がないため、リンクごとにコードが自動生成されます。',

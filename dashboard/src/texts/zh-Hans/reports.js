@@ -106,6 +106,10 @@ export const CODES = {
   'ignored-row': (cell) => `${quoted(cell)}所在的行被视为标题而跳过。`,
   'ignored-sheets': (name) => `只读取工作表${quoted(name)}。`,
   'text-truncated': ([limit]) => `标题或备注会截短为 ${limit} 个字符。`,
+  'ignored-setting': ([field, links]) =>
+    `字段${quoted([field ?? ''])}不会导入，因此 ${links} 个链接的跳转可能有所不同。`,
+  'partial-list': () =>
+    '此文件只是列表的一部分。请将所有分页合并到一个文件中。',
   'file-truncated': () => '文件不完整，可能缺少部分链接。',
   'target-column': (name) => `目标网址从${quoted(name)}列读取。`,
   'generated-codes': () => '文件中没有短码列。每个链接都会获得新短码。',

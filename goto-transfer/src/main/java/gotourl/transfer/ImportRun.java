@@ -169,6 +169,7 @@ final class ImportRun implements CodeImport.Saver {
       }
       case Row.Warning(RowPosition place, String message, Diagnostic diagnostic) ->
           pipeline.warn(place, message, diagnostic);
+      case Row.Changed _ -> {}
       case Row.Read read -> {
         if (!domains.trySkipAlias(read.position(), read.link())) {
           validate(read, isChanged);

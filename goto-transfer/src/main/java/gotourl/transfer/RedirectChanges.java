@@ -15,7 +15,6 @@ final class RedirectChanges {
           Code.NARROWED_RULE,
           Code.HIDDEN_RULE,
           Code.OVERRIDDEN_RULE,
-          Code.DROPPED_RULE,
           Code.COMBINED_SETTINGS,
           Code.LITERAL_PATTERN,
           Code.PATH_BEFORE_QUERY,
@@ -38,7 +37,7 @@ final class RedirectChanges {
       return false;
     }
     boolean wasWarned = isNextChanged;
-    isNextChanged = false;
+    isNextChanged = row instanceof Row.Changed;
     return row instanceof Row.Read read && (checkStatus(read) || wasWarned);
   }
 

@@ -63,6 +63,7 @@ public final class RemoteToExport {
           case Row.Warning(RowPosition place, String words, Diagnostic _) ->
               left.accept(new RowReport(place, "", Outcome.WARNING, () -> words));
           case Row.OfStore _,
+              Row.Changed _,
               Row.OfGenerator _,
               Row.OfCredential _,
               Row.OfUser _,

@@ -91,6 +91,7 @@ final class UnderstoodRows implements Source {
         }
       }
       case Row.Warning warning -> hasUnderstood = warning.diagnostic().code() == Code.NO_LINKS;
+      case Row.Changed _ -> {}
       default -> hasUnderstood = true;
     }
     return row;

@@ -26,6 +26,7 @@ final class ExportDocument implements Source {
 
   private final JsonShape.Walk walk;
   private final Queue<Row> warnings = new ArrayDeque<>();
+  private final PageSigns pages = new PageSigns();
   private boolean hasEnded;
 
   ExportDocument(LookaheadBuffer window) throws IOException {
@@ -65,9 +66,14 @@ final class ExportDocument implements Source {
       while (!hasEnded) {
         JsonToken token = walk.next();
         if (token == JsonToken.START_OBJECT && walk.at().isLink()) {
+          pages.countLink();
           return link();
         }
-        hasEnded = token == null;
+        if (token == null) {
+          hasEnded = true;
+          return pages.warning().orElse(null);
+        }
+        pages.take(token, walk);
       }
       return null;
     } catch (JacksonIOException e) {

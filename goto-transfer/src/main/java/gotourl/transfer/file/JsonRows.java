@@ -43,6 +43,7 @@ final class JsonRows {
 
   private final JsonShape shape;
   private final List<String> columns;
+  private final List<Integer> ignored;
   private final int keyColumn;
   private final int codeColumn;
   private final int targetColumn;
@@ -62,6 +63,7 @@ final class JsonRows {
     this.keyColumn = columns.indexOf(JsonMaps.KEY);
     Optional<TableHeader> header = JsonShape.header(columns, options);
     Map<TableColumn, Integer> indexes = header.map(TableHeader::indexes).orElse(Map.of());
+    this.ignored = header.map(found -> found.layout().ignored()).orElse(List.of());
     this.sourceColumn = header.map(TableHeader::codeBesideLink).orElse(JsonShape.NO_COLUMN);
     this.codeColumn =
         indexes.getOrDefault(
@@ -179,11 +181,25 @@ final class JsonRows {
         isOwnField = in.depth() == depth;
         if (at.isItem()) {
           addItem(at.column(), value);
+        } else if (at.column() < 0 && IgnoredColumns.isUrlOrTrue(value) && isUnread(in)) {
+          // Different values become a flag, so that a repeat of the target hides no other URL.
+          String held = get(in.listColumn());
+          cells[in.listColumn()] = held.isEmpty() || held.equals(value) ? value : "true";
         } else {
           put(at.column(), value);
         }
       }
-      lists.forEach((column, items) -> cells[column] = items.toString());
+      lists.forEach((column, items) -> {
+        if (!IgnoredColumns.isUrlOrTrue(cells[column])) {
+          cells[column] = items.toString();
+        }
+      });
+    }
+
+    /** Returns whether the open list is never imported, so that its cell only serves the report. */
+    private boolean isUnread(JsonShape.Walk in) {
+      int list = in.listColumn();
+      return ignored.contains(list) && !TableColumn.isKnown(columns.get(list));
     }
 
     private boolean isCellOf(Node field, String value) {
@@ -236,7 +252,7 @@ final class JsonRows {
   }
 
   /** Converts a token to cell text. Returns an empty string for null and structural tokens. */
-  private static String value(@Nullable JsonToken token, Node at, JsonParser in) {
+  static String value(@Nullable JsonToken token, Node at, JsonParser in) {
     return switch (token) {
       case VALUE_STRING -> JsonReader.string(in, CellSplitter.MAX_ROW_CHARS);
       case VALUE_NUMBER_INT -> in.getString();

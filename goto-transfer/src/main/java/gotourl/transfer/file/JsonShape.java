@@ -88,7 +88,9 @@ final class JsonShape {
     private boolean isMap;
     private boolean isEntry;
     private boolean isItem;
+    private boolean holdsLinks;
     private int column = NO_COLUMN;
+    private int listColumn = NO_COLUMN;
 
     private Node member(String name) {
       return Objects.requireNonNull(members.get(name));
@@ -214,6 +216,7 @@ final class JsonShape {
       findInCollections(node, !isListed, options);
       findInItems(node, options);
     }
+    node.holdsLinks = links > before;
     if (generation != NO_LINK && links == before) {
       links++;
       node.isLink = true;
@@ -275,8 +278,15 @@ final class JsonShape {
   }
 
   private static int generation(List<String> names, TableOptions options) {
+    // A mapped field that only describes a link can be a list, a number or nested.
+    List<String> all = new ArrayList<>(names);
+    options.columns().forEach((field, name) -> {
+      if (TableColumn.named(field, false).filter(TableColumn.VERBATIM::contains).isEmpty()) {
+        all.add(name);
+      }
+    });
     return names.size() > 1
-        ? header(names, options).map(TableHeader::generation).orElse(NO_LINK)
+        ? header(all, options).map(TableHeader::generation).orElse(NO_LINK)
         : NO_LINK;
   }
 
@@ -301,7 +311,8 @@ final class JsonShape {
       }
       addColumns(member, prefix + name + ".");
       if (member.items != null && (member.items.hasValue || !member.items.names.isEmpty())) {
-        addItems(member.items, column(prefix + name));
+        member.listColumn = column(prefix + name);
+        addItems(member.items, member.listColumn);
       }
     }
   }
@@ -398,6 +409,16 @@ final class JsonShape {
         var _ = in.nextToken();
       }
       at = open.pop();
+    }
+
+    /** Returns the innermost open value that has links in it. */
+    Node page() {
+      return open.stream().filter(node -> node.holdsLinks).findFirst().orElse(root);
+    }
+
+    /** Returns the column of the link's list that is open, or {@link #NO_COLUMN}. */
+    int listColumn() {
+      return open.stream().mapToInt(node -> node.listColumn).max().orElse(NO_COLUMN);
     }
 
     Node at() {

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -30,6 +31,7 @@ final class JsonTable implements Table {
   private final TemporaryCopy.@Nullable Copier converter;
 
   private final JsonShape shape = new JsonShape();
+  private final PageSigns pages = new PageSigns();
   private @Nullable InputStream in;
   private @Nullable JsonDocuments texts;
   private JsonShape.@Nullable Walk walk;
@@ -177,8 +179,10 @@ final class JsonTable implements Table {
       }
       if (in.at().isEntry() || (token == JsonToken.START_OBJECT && in.at().isLink())) {
         hasRow = true;
+        pages.countLink();
         return Objects.requireNonNull(rows).read(from.line(), token, in);
       }
+      pages.take(token, in);
       return null;
     } catch (JacksonIOException e) {
       throw new IOException(e.getMessage(), e);
@@ -191,10 +195,17 @@ final class JsonTable implements Table {
   }
 
   @Override
+  public boolean hasObjects() {
+    return true;
+  }
+
+  @Override
   public List<Row> takeWarnings() {
     JsonRows read = rows;
     rows = null;
-    return read == null ? List.of() : read.warnings();
+    return read == null
+        ? List.of()
+        : Stream.concat(pages.warning().stream(), read.warnings().stream()).toList();
   }
 
   @Override

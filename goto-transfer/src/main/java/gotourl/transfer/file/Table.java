@@ -23,6 +23,11 @@ interface Table extends Closeable {
     return false;
   }
 
+  /** Returns whether the rows are objects, each of which has its own field names. */
+  default boolean hasObjects() {
+    return false;
+  }
+
   /** Returns and forgets the warnings about the whole table, once its last row has been read. */
   default List<Row> takeWarnings() {
     return List.of();

@@ -163,7 +163,8 @@ final class TableColumn implements Comparable<TableColumn> {
       add(
           LinkField.FORWARD_QUERY,
           Necessity.OPTIONAL,
-          "forwardParameters paramForwarding preserveQueryString preserveQueryParams");
+          "forwardParameters paramForwarding preserveQueryString preserveQueryParams "
+              + "redirectWithQuery");
   static final TableColumn REDIRECT_STATUS =
       add(
           FileKind.ANY,
@@ -229,13 +230,9 @@ final class TableColumn implements Comparable<TableColumn> {
           (cell, link) -> link.secretKey = Whitespace.trim(cell),
           "secretKey");
 
-  /** The other targets and ways to redirect of Dub and Short.io, which are not imported. */
+  /** A field that {@code -columns} accepts, but that is reported like any ignored column. */
   static final TableColumn TARGETING =
-      add(
-          FileKind.ANY,
-          Necessity.OPTIONAL,
-          TableColumn::warnOfTargeting,
-          "targeting geo ios iosUrl iphoneUrl android androidUrl splitUrl testVariants cloaking");
+      add(FileKind.ANY, Necessity.OPTIONAL, (_, _) -> {}, "targeting");
 
   static final TableColumn MATCH_TYPE =
       add(
@@ -326,7 +323,8 @@ final class TableColumn implements Comparable<TableColumn> {
           Necessity.OPTIONAL,
           (cell, link) -> link.archived(cell),
           "archived isArchived archivedAt");
-  static final TableColumn BANNED = addInactive("banned", "isBanned bannedAt blocked isBlocked");
+  static final TableColumn BANNED =
+      addInactive("banned", "isBanned bannedAt blocked isBlocked unsafe");
   static final TableColumn EXPIRED = addInactive("expired", "isExpired");
   static final TableColumn VISITS_COUNTED =
       add(
@@ -387,7 +385,7 @@ final class TableColumn implements Comparable<TableColumn> {
 
   /** The columns that a table may have several of. Each is read, so that none is overlooked. */
   static final Set<TableColumn> REPEATABLE =
-      Set.of(ENABLED, HAS_PASSWORD, PASSWORD, RESTRICTION, TARGETING, DELETED, DISABLED, BANNED);
+      Set.of(ENABLED, HAS_PASSWORD, PASSWORD, RESTRICTION, DELETED, DISABLED, BANNED);
 
   /** The files in which a column is recognized. */
   private enum FileKind {
@@ -472,18 +470,8 @@ final class TableColumn implements Comparable<TableColumn> {
    */
   private static void rejectPassword(String cell, TableLink link) throws InvalidRowException {
     throw new InvalidRowException(
-        "is set, but password-protected links cannot be imported from a CSV file",
+        "is set, but password-protected links cannot be imported from this file",
         Code.PASSWORD_MISSING.of());
-  }
-
-  private static void warnOfTargeting(String cell, TableLink link) {
-    if (!SourceValue.isFalse(cell)) {
-      link.warn(
-          "ignored the targeting "
-              + QuotedText.of(cell.strip())
-              + ", so all visitors get the link's own target",
-          Code.DROPPED_RULE.of(cell.strip()));
-    }
   }
 
   /** Parses a word such as "active", or an HTTP status. */

@@ -4,11 +4,14 @@ import gotourl.text.Whitespace;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.model.DateOrder;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +183,12 @@ record TableHeader(
     return hasCodes(indexes);
   }
 
+  /** Returns whether both headers take the code, short URL and target from the same cells. */
+  boolean hasLinkColumnsOf(TableHeader other) {
+    return TableColumn.VERBATIM.stream()
+        .allMatch(column -> Objects.equals(indexes.get(column), other.indexes.get(column)));
+  }
+
   boolean hasTargets() {
     return indexes.containsKey(TableColumn.TARGET);
   }
@@ -274,29 +283,55 @@ record TableHeader(
   }
 
   /**
-   * Returns the cells to read by their index, including every occurrence of a repeatable column.
+   * Returns the header for one object, whose own names replace those that it has no value for.
+   *
+   * @param filled the indexes of the object's values
+   * @param mapped the labels of the columns that the user has chosen, which are never replaced
    */
-  List<Map.Entry<TableColumn, Integer>> cells() {
-    List<Map.Entry<TableColumn, Integer>> cells = new ArrayList<>(indexes.entrySet());
-    for (int i = 0; i < names.size(); i++) {
-      // Dub has a target for each country, in fields such as geo.DE.
-      Optional<TableColumn> column =
-          TableColumn.named(names.get(i).replaceFirst("^geo\\..*", "geo"), isOurs);
-      if (!indexes.containsValue(i)
-          && column.filter(TableColumn.REPEATABLE::contains).isPresent()) {
-        cells.add(Map.entry(column.get(), i));
-      }
+  TableHeader forObject(BitSet filled, Set<String> mapped) {
+    Map<TableColumn, Integer> chosen = new TreeMap<>(indexes);
+    chosen.keySet().removeIf(column -> !mapped.contains(column.label()));
+    List<String> present =
+        IntStream.range(0, names.size())
+            .mapToObj(i -> filled.get(i) && !chosen.containsValue(i) ? names.get(i) : "")
+            .toList();
+    Map<TableColumn, Integer> own = of(present, rows, chosen.keySet()).indexes;
+    own.keySet().removeIf(column -> hasCodes(chosen) && CODES.contains(column));
+    own.putAll(chosen);
+    Map<TableColumn, Integer> kept = new TreeMap<>(indexes);
+    kept.values().removeIf(index -> !filled.get(index));
+    if (!isComplete(kept, Set.of()) && isComplete(own, Set.of())) {
+      kept.values().removeIf(own::containsValue);
+    } else {
+      own.keySet().retainAll(indexes.keySet());
+      own.values().removeIf(kept::containsValue);
     }
-    return cells;
+    own.forEach(kept::putIfAbsent);
+    indexes.forEach((column, i) -> kept.computeIfAbsent(column, _ -> filled.get(i) ? null : i));
+    return new TableHeader(kept, names, rows, isOurs);
   }
 
-  List<String> ignoredColumns() {
-    List<Integer> read = cells().stream().map(Map.Entry::getValue).toList();
-    return names.stream()
-        .filter(name -> !name.isEmpty() && !read.contains(names.indexOf(name)))
-        .filter(name -> !(isOurs && name.equals(CsvLinkWriter.CLICKS)))
-        .distinct()
-        .toList();
+  /** The cells to read, with every occurrence of a repeatable column, and the other named ones. */
+  record Layout(
+      TableHeader header, List<Map.Entry<TableColumn, Integer>> cells, List<Integer> ignored) {}
+
+  Layout layout() {
+    List<Map.Entry<TableColumn, Integer>> cells = new ArrayList<>(indexes.entrySet());
+    List<Integer> ignored = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get(i);
+      if (name.isEmpty()
+          || (indexes.containsValue(i) && indexes.getOrDefault(TableColumn.TARGETING, -1) != i)) {
+        continue;
+      }
+      Optional<TableColumn> column = TableColumn.named(name, isOurs);
+      if (column.filter(TableColumn.REPEATABLE::contains).isPresent()) {
+        cells.add(Map.entry(column.get(), i));
+      } else if (!(isOurs && name.equals(CsvLinkWriter.CLICKS))) {
+        ignored.add(i);
+      }
+    }
+    return new Layout(this, cells, ignored);
   }
 
   /** Returns the order of day and month if the exporting product is known to use a fixed one. */

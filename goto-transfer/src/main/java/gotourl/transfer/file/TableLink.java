@@ -310,6 +310,13 @@ final class TableLink {
     return shown.isEmpty() ? "" : "code " + QuotedText.of(shown) + ": ";
   }
 
+  /** Returns whether a URL only repeats the target or the short URL of the built link. */
+  boolean hasUrl(String url) {
+    return url.equals(target)
+        || ShortUrlText.of(url).equals(ShortUrlText.of(shortUrl))
+        || ShortUrlText.of(url).equals(new ShortUrlText(domain, code));
+  }
+
   List<Warning> warnings() {
     return warnings;
   }

@@ -1,12 +1,13 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.model.Diagnostic;
 import gotourl.link.LinkSettings;
 import gotourl.text.Utf16;
 import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.TableHeader.Layout;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.DateOrder;
-import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.InvalidRowException;
@@ -24,7 +25,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,8 @@ final class TableSource implements Source {
   /** How many characters to search for the header. Each can take up to 25 bytes of heap. */
   private static final int MAX_FIRST_CHARS = 1 << 16;
 
+  private static final int MAX_LAYOUTS = 256;
+
   /** The reasons for refusing a row that still describes a link with a short URL. */
   private static final Set<Code> HAVE_LINKS =
       Set.of(Code.PASSWORD_MISSING, Code.RULES_MISSING, Code.INACTIVE, Code.INVALID_VALUE);
@@ -68,6 +72,10 @@ final class TableSource implements Source {
   private final Table table;
   private final TextOptions options;
   private final AssumedZone assumedZone = new AssumedZone();
+  private final IgnoredColumns ignored = new IgnoredColumns();
+
+  /** The layouts by the cells that an object fills. Other tables have only one. */
+  private final Map<BitSet, Layout> layouts = new HashMap<>();
 
   private final Optional<NumberedColumns> numbered;
 
@@ -89,7 +97,6 @@ final class TableSource implements Source {
   private RowPosition headerPlace = new RowPosition(RowPosition.Unit.LINE, 1);
   private int cells;
   private @Nullable TableHeader header;
-  private List<Map.Entry<TableColumn, Integer>> columns = List.of();
 
   /** The error that ended reading. It is thrown after the rows that were held back. */
   private @Nullable IOException failure;
@@ -97,16 +104,14 @@ final class TableSource implements Source {
   /** Creates the error for a table without links, or is {@code null} if there is no error. */
   private @Nullable Supplier<Row> fault;
 
-  /** The otherwise ignored columns that may hold a row's target with more query parameters. */
-  private final List<Integer> tagged = new ArrayList<>();
+  private final TargetChoice targets = new TargetChoice(this::warnAtHeader);
 
   /** The columns of short URLs in which any other text, such as "TBD", means that there is none. */
   private final Set<TableColumn> onlyUrls = new HashSet<>();
 
-  private final Set<Integer> reportedTargets = new HashSet<>();
-
   private boolean hasBegun;
   private boolean hasSettled;
+  private boolean hasEnded;
   private boolean isKutt;
   private boolean hasCodes;
   private boolean hasRows;
@@ -200,8 +205,8 @@ final class TableSource implements Source {
   }
 
   /** Returns whether a cell has invalid bytes, other than a descriptive or ignored one. */
-  private boolean hasInvalidBytes(TableRow row) {
-    return columns.stream()
+  private static boolean hasInvalidBytes(TableRow row, Layout layout) {
+    return layout.cells().stream()
         .filter(column ->
             !(column.getKey().isOptional() && TableColumn.FREE_TEXT.contains(column.getKey())))
         .anyMatch(column -> !Utf16.isWellFormed(row.url(column.getValue())));
@@ -220,17 +225,11 @@ final class TableSource implements Source {
     }
     RowPosition place = placeOf(found, first);
     headerPlace = place;
-    List<String> unread = new ArrayList<>(found.ignoredColumns());
     if (!found.isOurs()) {
-      unread.removeAll(inspectUrls(found));
-    }
-    if (!unread.isEmpty()) {
-      pending.add(
-          new Row.Warning(
-              place,
-              "ignored columns: "
-                  + unread.stream().map(QuotedText::of).collect(Collectors.joining(", ")),
-              new Diagnostic(Code.IGNORED_COLUMNS, unread)));
+ inspectUrls(found);
+}
+    if (!table.hasObjects()) {
+      ignored.reportNames(found, place, pending::add);
     }
     if (!found.hasCodes()) {
       pending.add(
@@ -241,45 +240,21 @@ final class TableSource implements Source {
     }
   }
 
-  /** Notes what the sample shows about the URLs, and returns the names of tagged columns. */
-  private List<String> inspectUrls(TableHeader head) {
+  /** Notes what the sample shows about the URLs. */
+  private void inspectUrls(TableHeader head) {
     UrlColumns urls = new UrlColumns(sample);
     head.indexes().forEach((column, index) -> {
       if (TableColumn.SHORT_URLS.contains(column) && urls.hasShortUrls(index)) {
         onlyUrls.add(column);
       }
     });
-    Integer target = head.indexes().get(TableColumn.TARGET);
-    if (target == null || options.table().columns().containsKey(TableColumn.TARGET.label())) {
-      return List.of();
+    if (head.hasTargets() && !options.table().columns().containsKey(TableColumn.TARGET.label())) {
+      targets.inspect(head, urls, ignored);
     }
-    if (!head.hasHeader() && head.indexes().containsKey(TableColumn.SHORT_URL)) {
-      reportTarget(head, target, "the other URLs look more like short URLs");
-    }
-    head.ignoredColumns().stream()
-        .map(head.names()::indexOf)
-        .filter(index -> urls.mayTag(index, target))
-        .forEach(tagged::add);
-    return tagged.stream().filter(index -> urls.tags(index, target)).limit(1).map(head::name).toList();
   }
 
-  private int targetIndex(TableRow row, TableHeader head, int plain) {
-    for (int index : tagged) {
-      if (UrlColumns.tags(row, index, plain)) {
-        reportTarget(head, index, "it adds a query to " + QuotedText.of(head.name(plain)));
-        return index;
-      }
-    }
-    return plain;
-  }
-
-  private void reportTarget(TableHeader head, int index, String reason) {
-    if (reportedTargets.add(index)) {
-      String message =
-          "targets are read from the column %s, because %s; to choose another, pass -columns"
-              .formatted(QuotedText.of(head.name(index)), reason);
-      pending.add(new Row.Warning(headerPlace, message, Code.TARGET_COLUMN.of(head.name(index))));
-    }
+  private void warnAtHeader(String message, Diagnostic diagnostic) {
+    pending.add(new Row.Warning(headerPlace, message, diagnostic));
   }
 
   @Override
@@ -294,7 +269,6 @@ final class TableSource implements Source {
     }
     if (!hasSettled && head.isPresent()) {
       hasSettled = true;
-      columns = head.get().cells();
       isKutt = head.get().isKutt();
       hasCodes = head.get().hasCodes();
       checkColumns(head.get());
@@ -304,7 +278,7 @@ final class TableSource implements Source {
     }
     Row ready = pending.poll();
     try {
-      return ready != null || head.isEmpty() || failure != null
+      return ready != null || head.isEmpty() || hasEnded || failure != null
           ? orFailure(ready)
           : readNext(head.get());
     } catch (IOException e) {
@@ -316,7 +290,9 @@ final class TableSource implements Source {
 
   /** Reports columns whose values do not fit. If the user must choose, skips the whole table. */
   private void checkColumns(TableHeader head) throws IOException {
-    ColumnCheck check = new ColumnCheck(head, sample);
+    List<TableRow> alike =
+        sample.stream().filter(row -> head.hasLinkColumnsOf(layout(row, head).header())).toList();
+    ColumnCheck check = new ColumnCheck(head, alike);
     sample = List.of();
     if (!head.hasHeader() || head.isOurs() || options.table().mapsCodes()) {
       return;
@@ -344,11 +320,15 @@ final class TableSource implements Source {
       if (row == null) {
         warnIfTruncated();
         if (hasRows && !hasLinks && head.hasHeader()) {
-          hasRows = false;
           pending.add(
               Row.Warning.noLinks(
                   headerPlace, "no row has both a readable code and a readable target"));
         }
+        hasEnded = true;
+        if (table.hasObjects()) {
+          ignored.reportNames(head, headerPlace, pending::add);
+        }
+        ignored.reportLinks(headerPlace, pending::add);
         table.takeWarnings().forEach(pending::add);
         pending.end();
         return pending.poll();
@@ -358,11 +338,24 @@ final class TableSource implements Source {
       detectDateOrder(row, head);
       if (!row.isBlank() && !(head.isRedirectList() && HeaderlessTable.isComment(row))) {
         hasRows = true;
-        read(row, head);
+        read(row, layout(row, head));
       }
       ready = pending.poll();
     }
     return ready;
+  }
+
+  private Layout layout(TableRow row, TableHeader head) {
+    BitSet filled = new BitSet(0);
+    for (int i = 0; table.hasObjects() && i < row.cells().size(); i++) {
+      filled.set(i, !row.cells().get(i).isBlank());
+    }
+    if (layouts.size() > MAX_LAYOUTS) {
+      layouts.clear();
+    }
+    Set<String> mapped = options.table().columns().keySet();
+    return layouts.computeIfAbsent(
+        filled, _ -> (filled.isEmpty() ? head : head.forObject(filled, mapped)).layout());
   }
 
   private @Nullable TableRow nextRow() throws IOException {
@@ -421,8 +414,9 @@ final class TableSource implements Source {
    */
   private String ambiguousDate(TableRow row, TableHeader head) {
     String found = "";
+    TableHeader own = layout(row, head).header();
     for (TableColumn column : DATES) {
-      Integer place = head.indexes().get(column);
+      Integer place = own.indexes().get(column);
       if (place != null && place < row.cells().size() && dates.isEmpty()) {
         String cell = row.cells().get(place);
         switch (DateOrder.evidence(cell)) {
@@ -436,8 +430,10 @@ final class TableSource implements Source {
     return found;
   }
 
-  private void read(TableRow row, TableHeader head) {
-    if (row.isDamaged() && (isMalformed(row) || hasInvalidBytes(row))) {
+  private void read(TableRow row, Layout layout) {
+    TableHeader head = layout.header();
+    layout.cells().forEach(cell -> ignored.use(cell.getValue()));
+    if (row.isDamaged() && (isMalformed(row) || hasInvalidBytes(row, layout))) {
       pending.add(new Row.Unreadable(row.place(), row.damage()));
       return;
     }
@@ -445,7 +441,7 @@ final class TableSource implements Source {
     try {
       rejectExtraCells(row, head);
       requireNumberedTarget(row);
-      for (Map.Entry<TableColumn, Integer> column : columns) {
+      for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
         String cell = readCell(row, column, head, link);
         if (DATES.contains(column.getKey())) {
           assumedZone.warning(row.place(), cell, options, dates).ifPresent(pending::add);
@@ -472,6 +468,9 @@ final class TableSource implements Source {
               ? Optional.empty()
               : link.redirect.toRule(source, built, head.isRedirectList(), link);
       addWarnings(row, link);
+      if (ignored.drop(row, layout, link)) {
+        pending.add(new Row.Changed(row.place()));
+      }
       if (rule.isPresent()) {
         pending.add(row.place(), rule.get(), built);
       } else if (hasCodes && !head.isOurs()) {
@@ -486,14 +485,15 @@ final class TableSource implements Source {
           new Row.Unreadable(
               row.place(), link.messagePrefix() + fault.reason(), fault.diagnostic());
       pending.add(
-          HAVE_LINKS.contains(fault.diagnostic().code()) ? withLink(refused, row, head) : refused);
+          HAVE_LINKS.contains(fault.diagnostic().code()) ? withLink(refused, row, layout) : refused);
     }
   }
 
   /** Adds the link to a refused row, by reading the row again and passing over its faults. */
-  private Row withLink(Row.Unreadable refused, TableRow row, TableHeader head) {
+  private Row withLink(Row.Unreadable refused, TableRow row, Layout layout) {
+    TableHeader head = layout.header();
     TableLink link = new TableLink(options.zone(), dates, head);
-    for (Map.Entry<TableColumn, Integer> column : columns) {
+    for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
       try {
         readCell(row, column, head, link);
       } catch (InvalidRowException _) {
@@ -586,7 +586,7 @@ final class TableSource implements Source {
       link.warn("ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
       return "";
     }
-    link.cellIndex = column.getKey() == TableColumn.TARGET ? targetIndex(row, head, index) : index;
+    link.cellIndex = column.getKey() == TableColumn.TARGET ? targets.choose(row, head, index) : index;
     String cell = cell(row, column.getKey(), link.cellIndex, head, link);
     read(column.getKey(), cell, link);
     return cell;

@@ -153,7 +153,9 @@ public record Diagnostic(Code code, List<String> values) {
     /** The value is a domain that serves the default domain's links only in the source. */
     LACKS_DEFAULT_LINKS,
 
-    /** The value is a target for some visitors, or an option, that the link does not get. */
+    /** The values are an ignored field that could change a redirect, and its number of links. */
+    IGNORED_SETTING,
+    /** The value is a target or an option that a link did not get. Only older reports have it. */
     DROPPED_RULE,
     /**
      * The values are the status in the source and the server's default, which links get instead.

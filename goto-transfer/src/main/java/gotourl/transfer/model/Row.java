@@ -40,10 +40,13 @@ public sealed interface Row {
           case Warning row -> Footprint.of(row.message) + row.diagnostic.footprint();
           case OfUser _ -> PackedUser.MAX_BYTES;
           // These rows were validated while parsing, so they are always small.
-          case OfStore _, OfEnd _, OfGenerator _, OfCredential _, OfAuthor _ -> 0;
+          case Changed _, OfStore _, OfEnd _, OfGenerator _, OfCredential _, OfAuthor _ -> 0;
         };
     return 4 * Footprint.OBJECT + content;
   }
+
+  /** Marks the next link as one that redirects differently. One warning covers all such links. */
+  record Changed(RowPosition position) implements Row {}
 
   /** A link that has not been validated yet. */
   record Read(RowPosition position, SourceLink link) implements Row {

@@ -23,6 +23,7 @@ class ColumnChoiceTest {
     return AnyFile.rows(file.replace('\'', '"').getBytes(UTF_8), options).stream()
         .map(row -> row.replaceFirst("^line \\d+ ", ""))
         .filter(row -> !row.startsWith("warning: ignored columns"))
+        .filter(row -> !row.contains("may redirect differently"))
         .toList();
   }
 

@@ -67,7 +67,7 @@ class CsvFilesTest {
                 + " created=2024-02-01T12:00:00Z]",
             "line 3 two -> https://example.com/two [domain=s.example, title=Tab\\u0009here,"
                 + " created=2024-02-01T12:00:00Z]",
-            "line 4 refused: code \"three\": password is set, but password-protected links cannot be imported from a CSV file",
+            "line 4 refused: code \"three\": password is set, but password-protected links cannot be imported from this file",
             "line 5 warning: code \"four\": redirectStatus \"200\" must be 301, 302, 303, 307 or 308; the value was ignored",
             "line 5 four -> https://example.com/four [domain=s.example]");
   }

@@ -247,7 +247,7 @@ class CsvSourceTest {
   void aLinkWithAPasswordIsRefusedAndThePasswordIsNotRepeated() throws IOException {
     assertThat(rows("code,url,password,has password\na,u,hunter2,\nb,u,,true\nc,u,,false\nd,u,,\n"))
         .containsExactly(
-            "line 2 refused: code \"a\": password is set, but password-protected links cannot be imported from a CSV file",
+            "line 2 refused: code \"a\": password is set, but password-protected links cannot be imported from this file",
             "line 3 refused: code \"b\": hasPassword is true, but the file does not contain the link's password",
             "line 4 c -> u",
             "line 5 d -> u");

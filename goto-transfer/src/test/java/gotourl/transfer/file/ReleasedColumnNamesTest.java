@@ -26,8 +26,8 @@ class ReleasedColumnNamesTest {
     Map<String, List<String>> released = new HashMap<>();
     for (String release : RELEASES) {
       for (String line : Files.readAllLines(LISTS.resolve("columns-" + release + ".txt"))) {
-        // The releases only warned that they ignored expiredUrl, so it displaces nothing.
-        List<String> names = List.of(line.replace(" expiredUrl ", " ").split(" "));
+        // The releases only warned that they ignored targeting, so its names displace nothing.
+        List<String> names = List.of(line.replaceFirst("^targeting .*", "targeting").split(" "));
         TableColumn ranked = TableColumn.named(names.getFirst(), false).orElseThrow();
         if (List.of(TableColumn.CODE, TableColumn.TARGET).contains(ranked)) {
           assertThat(ranked.names())

@@ -16,7 +16,10 @@ public final class RowText {
   private RowText() {}
 
   public static List<String> of(Source source) throws IOException {
-    return rows(source).stream().map(RowText::of).toList();
+    return rows(source).stream()
+        .filter(row -> !(row instanceof Row.Changed))
+        .map(RowText::of)
+        .toList();
   }
 
   public static List<Row> rows(Source source) throws IOException {

@@ -1,0 +1,80 @@
+package gotourl.transfer.file;
+
+import static java.util.stream.Collectors.joining;
+
+import gotourl.text.Plural;
+import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Reports the columns that are not imported, and counts the links that they could affect. */
+final class IgnoredColumns {
+
+  /** Matches the names of pictures, and of objects that describe a link's account. */
+  private static final Pattern DESCRIPTIVE =
+      Pattern.compile("(?i)(image|icon|qr.?code)(.?url)?$|^(references|user|creator|owner)\\.");
+
+  private final BitSet used = new BitSet();
+  private final BitSet dropped = new BitSet();
+  private final Map<String, Long> links = new LinkedHashMap<>();
+
+  static boolean isUrlOrTrue(String value) {
+    return value.contains("://") || value.equalsIgnoreCase("true");
+  }
+
+  /** Notes a cell that a row's link gets. */
+  void use(int index) {
+ used.set(index);
+}
+
+  /** Notes the other cells of a link, and returns whether they could change its redirect. */
+  boolean drop(TableRow row, TableHeader.Layout layout, TableLink link) {
+    Set<String> fields = new LinkedHashSet<>();
+    for (int index : layout.ignored()) {
+      String value = row.url(index);
+      String name = layout.header().name(index);
+      dropped.set(index, dropped.get(index) || !(value.isEmpty() || value.equals(link.target)));
+      if (isUrlOrTrue(value) && !link.hasUrl(value) && !DESCRIPTIVE.matcher(name).find()) {
+        fields.add(name.replaceFirst("\\b\\.\\b.*", "")); // geo.DE and geo.FR are one field.
+      }
+    }
+    fields.forEach(field -> links.merge(field, 1L, Long::sum));
+    return !fields.isEmpty();
+  }
+
+  void reportNames(TableHeader header, RowPosition place, Consumer<Row> warnings) {
+    List<String> names =
+        header.layout().ignored().stream()
+            .filter(index -> dropped.get(index) || !used.get(index))
+            .map(header::name)
+            .distinct()
+            .toList();
+    if (!names.isEmpty()) {
+      String quoted = names.stream().map(QuotedText::of).collect(joining(", "));
+      warnings.accept(
+          new Row.Warning(
+              place, "ignored columns: " + quoted, new Diagnostic(Code.IGNORED_COLUMNS, names)));
+    }
+  }
+
+  void reportLinks(RowPosition place, Consumer<Row> warnings) {
+    links.forEach((field, count) ->
+        warnings.accept(
+            new Row.Warning(
+                place,
+                "%s may redirect differently, because the field %s is not imported"
+                    .formatted(Plural.of(count, "link"), QuotedText.of(field)),
+                Code.IGNORED_SETTING.of(field, count.toString()))));
+  }
+}

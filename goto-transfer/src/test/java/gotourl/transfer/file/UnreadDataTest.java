@@ -1,0 +1,129 @@
+package gotourl.transfer.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.transfer.file.TableOptions.Inactive;
+import java.io.IOException;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Everything in a file is either imported or reported. */
+class UnreadDataTest {
+
+  private static final String LINKS = "'data':[{'slug':'a','url':'https://z.test/a'}]";
+  private static final String PARTIAL = "part of a longer list";
+
+  private static List<String> rows(String json) throws IOException {
+    return AnyFile.rows(json.replace('\'', '"'));
+  }
+
+  @Test
+  void eachObjectUsesItsOwnNames() throws IOException {
+    assertThat(
+            rows(
+                """
+                [{'slug':'a','url':'https://z.test/a','comment':'c','expiration':1896048000},
+                 {'code':'b','target':'https://z.test/b','description':'d','expiresAt':1893456000},
+                 {'key':'c','link':'https://z.test/c','description':null,'comment':'e'}]
+                """))
+        .containsExactly(
+            "line 1 a -> https://z.test/a [note=c, until=2030-01-31T00:00:00Z]",
+            "line 2 b -> https://z.test/b [note=d, until=2030-01-01T00:00:00Z]",
+            "line 3 c -> https://z.test/c [note=e]");
+  }
+
+  @Test
+  void reportsANameThatLosesWithinOneObject() throws IOException {
+    assertThat(
+            rows(
+                """
+                - {slug: a, url: 'https://z.test/a', comment: c}
+                - {slug: b, url: 'https://z.test/b', comment: c, description: d}
+                """))
+        .containsExactly(
+            "line 1 a -> https://z.test/a [note=c]",
+            "line 2 b -> https://z.test/b [note=d]",
+            "line 1 warning: ignored columns: \"comment\"");
+  }
+
+  @Test
+  void warnsOfFurtherPages() throws IOException {
+    for (String sign :
+        List.of(
+            "'list_complete':false",
+            "'cursor':'x'",
+            "'total':291",
+            "'has_more':true",
+            "'count':1,'nextPageToken':'x'",
+            "'pagination':{'pagesCount':2}",
+            "'pagination':{'search_after':'x'}",
+            "'paging':{'next':{'href':'/p/2'}}",
+            "'stats':{'total_links':'2'}")) {
+      for (String page : List.of(sign + "," + LINKS, LINKS + "," + sign)) {
+        assertThat(rows("{" + page + "}")).as(page).hasSize(2).last().asString().contains(PARTIAL);
+      }
+    }
+    assertThat(rows("{'links':[{'shortCode':'a','longUrl':'https://z.test'}],'next':'x'}"))
+        .anyMatch(row -> row.contains(PARTIAL));
+    assertThat(rows(("{" + LINKS + ",'cursor':'x'}\n").repeat(2)))
+        .anyMatch(row -> row.contains(PARTIAL));
+  }
+
+  @Test
+  void aCompleteListGetsNoWarning() throws IOException {
+    for (String file :
+        List.of(
+            "{@,'total':1,'next':null,'cursor':'','total_clicks':9,'visits':{'total':9}}",
+            "{@,'endCursor':'x','hasNextPage':false}",
+            "{@,'paging':{'cursor':'x'}}\n{@}\n",
+            "{\n@,'list_complete':false}{\n@,'list_complete':true}",
+            "[{'total':2,'pages':2,'next':'x',@},{'total':2,'pages':2,'next':'',@}]")) {
+      assertThat(rows(file.replace("@", LINKS))).as(file).allMatch(row -> row.contains(" -> "));
+    }
+  }
+
+  @Test
+  void warnsOnceOfEachIgnoredFieldThatCouldChangeARedirect() throws IOException {
+    assertThat(
+            rows(
+                """
+                [{'slug':'a','url':'https://z.test/a','apple':'itms://x','cloaking':false,
+                  'geo':{'DE':'https://z.test/de','FR':'https://z.test/fr'},
+                  'copy':'https://z.test/a','references':{'group':'https://api.test/g'},
+                  'shortURL':'http://s.test/a','secureShortURL':'https://s.test/a'},
+                 {'slug':'b','url':'https://z.test/b','apple':'https://apps.test/b','cloaking':true,
+                  'variants':[{'name':'x','to':{'url':'https://z.test/x'}}]}]
+                """))
+        .filteredOn(row -> row.contains("may redirect differently"))
+        .map(row -> row.replaceAll(".*warning: | may .* field|\"| is not.*", ""))
+        .containsExactly("2 links apple", "1 link geo", "1 link cloaking", "1 link variants");
+    assertThat(rows("code,url,Phone\na,https://z.test/a,https://z.test/m\n"))
+        .anyMatch(row -> row.contains("1 link may redirect differently"));
+  }
+
+  @Test
+  void readsTheSettingsOfSink() throws IOException {
+    assertThat(rows("[{'slug':'a','url':'https://z.test','unsafe':true,'redirectWithQuery':true}]"))
+        .singleElement()
+        .asString()
+        .contains("enabled=false", "=true");
+  }
+
+  @Test
+  void aListCanBeMapped() throws IOException {
+    TextOptions options =
+        new TextOptions(
+            Optional.empty(),
+            ZoneOffset.UTC,
+            new TableOptions(TableOptions.columns("aliases=also"), Optional.empty(), Inactive.AUTO),
+            TextOptions.DEFAULT.site(),
+            false);
+    String json = "[{\"slug\":\"a\",\"url\":\"https://z.test\",\"also\":[\"b\",\"c\"]}]";
+
+    assertThat(AnyFile.rows(json.getBytes(UTF_8), options))
+        .containsExactly("line 1 a -> https://z.test [also=/b, also=/c]");
+  }
+}
