@@ -66,6 +66,10 @@ export const CODES = {
     `${quoted(code)} bleibt privat, weil die Zeile nicht von der aktuellen Version stammt. Bearbeiten Sie den Link, um ihn zu veröffentlichen.`,
   'ends-earlier': ([code, ...limits]) =>
     `„${code}“ endet früher als in der Datei (${restrictions(limits)}). Bearbeiten Sie den Link, oder wählen Sie „Aktualisieren“.`,
+  'other-creation-time': ([code]) =>
+    `„${code}“ behält seine Werte, weil der Link mit einem anderen Erstellungsdatum importiert wurde.`,
+  'not-in-source': ([count, ...codes]) =>
+    `Importierte Links, die in dieser Quelle fehlen, bleiben erhalten (insgesamt ${count}): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `„${code}“ steht im Konflikt mit einer Änderung in Goto. Diese Felder behalten ihre Werte: ${fields.join(', ')}`,
   'domain-stays-public': (name) =>

@@ -58,6 +58,10 @@ const CODES = {
     `${quoted(code)} stays private because the row is not from its current version. Edit the link to make it public.`,
   'ends-earlier': ([code, ...limits]) =>
     `“${code}” ends earlier than in the file (${restrictions(limits)}). Edit the link, or select “Update”.`,
+  'other-creation-time': ([code]) =>
+    `“${code}” keeps its values because it was imported with a different creation time.`,
+  'not-in-source': ([count, ...codes]) =>
+    `Imported links that were not found in this source are kept (${count} in total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `“${code}” conflicts with a change made here. These fields keep their values: ${fields.join(', ')}`,
   'domain-stays-public': (name) =>

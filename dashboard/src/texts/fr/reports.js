@@ -63,6 +63,10 @@ export const CODES = {
     `${quoted(code)} reste privé, car la ligne ne provient pas de sa version actuelle. Modifiez le lien pour le rendre public.`,
   'ends-earlier': ([code, ...limits]) =>
     `« ${code} » prend fin plus tôt que dans le fichier (${restrictions(limits)}). Modifiez le lien ou sélectionnez « Mettre à jour ».`,
+  'other-creation-time': ([code]) =>
+    `« ${code} » conserve ses valeurs, car il a été importé avec une autre date de création.`,
+  'not-in-source': ([count, ...codes]) =>
+    `Les liens importés absents de cette source sont conservés (${count} au total) : ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `« ${code} » est en conflit avec une modification faite ici. Ces champs gardent leur valeur : ${fields.join(', ')}`,
   'domain-stays-public': (name) =>

@@ -60,6 +60,10 @@ export const CODES = {
     `この行は現在のバージョンのものではないため、${quoted(code)}は非公開のままです。公開するにはリンクを編集してください。`,
   'ends-earlier': ([code, ...limits]) =>
     `「${code}」はファイルの設定より早く終了します（${restrictions(limits)}）。リンクを編集するか、「更新」を選択してください。`,
+  'other-creation-time': ([code]) =>
+    `「${code}」は異なる作成日時でインポートされているため、値は変更されません。`,
+  'not-in-source': ([count, ...codes]) =>
+    `このインポート元にないインポート済みリンクは保持されます（合計 ${count} 件）：${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `「${code}」はこのサーバーでの変更と競合しています。次の項目は現在の値のままです：${fields.join('、')}`,
   'domain-stays-public': (name) =>

@@ -3,6 +3,7 @@ package gotourl.sequence;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -77,14 +78,17 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
   }
 
   /** Merges a row into a link. A link that does not come from the row keeps all its values. */
-  static Merge merge(ModelLink link, ModelLink row) {
+  static Merge merge(ModelLink link, ModelLink row, boolean isMatched) {
     Content merged = link.content();
-    if (!comesFrom(link, row)) {
+    if (!isMatched && !comesFrom(link, row)) {
       return new Merge(merged, link.baseline);
     }
     Content source = row.content().replacing(link.content());
     Map<Field, Object> base = link.baseline == null ? assumed(link, row) : link.baseline.values;
-    Baseline next = of(row);
+    Baseline next =
+        link.baseline == null
+            ? of(row)
+            : new Baseline(link.baseline.code, link.baseline.createdAt, valuesOf(row.content()));
     for (Field field : Field.values()) {
       Object old = base.get(field);
       Object ours = field.of(link.content());

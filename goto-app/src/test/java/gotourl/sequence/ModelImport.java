@@ -3,11 +3,14 @@ package gotourl.sequence;
 import gotourl.sequence.ModelLink.OtherCode;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +62,18 @@ final class ModelImport {
    */
   private final List<ModelLink> deferred = new ArrayList<>();
 
+  /** A row of an update, whose code {@code by} reaches the code {@code to} of an imported link. */
+  private record Match(ModelLink row, Url by, Url to) {}
+
+  /** The matches that apply only if their link has no other row. */
+  private final Map<ModelLink, List<Match>> waiting = new LinkedHashMap<>();
+
+  /** The rows that are known to be the source of their link. */
+  private final Set<ModelLink> matched = new HashSet<>();
+
+  /** The links whose code is the main code of a row. */
+  private final Set<ModelLink> named = new HashSet<>();
+
   private boolean hasStopped;
 
   private ModelImport(Model model, Source source, OnConflict onConflict) {
@@ -78,13 +93,78 @@ final class ModelImport {
     ModelJob.run(
         model,
         () -> {
-          rows.forEach(row -> run.add(row, true));
+          rows.forEach(run::match);
+          run.waiting.forEach(run::decide);
           run.deferred.forEach(row -> run.add(row, false));
         });
     if (run.hasStopped) {
       model.jobs.removeLast();
     }
     return !run.hasStopped;
+  }
+
+  /** Adds a row. All creation times in a test are close enough for an update to accept them. */
+  private void match(ModelLink row) {
+    boolean isExport = source == Source.GOTO || (source == Source.CSV && !row.otherCodes.isEmpty());
+    List<Url> codes = onConflict == OnConflict.UPDATE ? codesOf(row) : List.of();
+    for (Url code : codes) {
+      Url to = model.find(code).isPresent() ? code : Visit.similar(model, code).orElse(code);
+      ModelLink link = model.find(to).filter(it -> row.isTrashed() || !it.isUndone(to)).orElse(null);
+      if (link == null) {
+        continue;
+      }
+      Url imported = isExport ? null : importedCode(link).orElse(null);
+      if (imported != null
+          && (row.createdAt != null
+              || codes.stream().anyMatch(each -> model.areSimilar(each, imported)))) {
+        if (to.equals(row.url) && codes.contains(imported)) {
+          apply(link, new Match(row, code, to));
+        } else if (hasRow(link)) {
+          add(row, true);
+        } else {
+          waiting.computeIfAbsent(link, _ -> new ArrayList<>()).add(new Match(row, code, to));
+        }
+        return;
+      }
+      if (to.equals(row.url)) {
+        named.add(link);
+        break;
+      }
+    }
+    add(row, true);
+  }
+
+  private static List<Url> codesOf(ModelLink link) {
+    return Stream.concat(Stream.of(link.url), link.otherCodes.keySet().stream()).toList();
+  }
+
+  private static Optional<Url> importedCode(ModelLink link) {
+    return codesOf(link).stream()
+        .filter(url -> link.baseline != null && link.baseline.code().equals(url.code()))
+        .findFirst();
+  }
+
+  private boolean hasRow(ModelLink link) {
+    return named.contains(link) || written.contains(link);
+  }
+
+  private void decide(ModelLink link, List<Match> rivals) {
+    if (!hasRow(link) && rivals.stream().map(each -> each.row.url).distinct().count() == 1) {
+      rivals.forEach(each -> apply(link, each));
+    } else {
+      rivals.forEach(each -> add(each.row, true));
+    }
+  }
+
+  private void apply(ModelLink link, Match match) {
+    ModelLink row = new ModelLink(match.row.id, match.to, match.row.content());
+    row.otherCodes.putAll(match.row.otherCodes);
+    if (!match.by.equals(match.row.url)) {
+      row.saveCode(match.row.url, OtherCode.ALIAS);
+    }
+    named.add(link);
+    matched.add(row);
+    add(row, true);
   }
 
   private void add(ModelLink row, boolean mayDefer) {
@@ -116,7 +196,10 @@ final class ModelImport {
     return switch (onConflict) {
       case REPLACE -> true;
       case UPDATE ->
-          Baseline.comesFrom(link, row) || hasSameTarget(link, row) || written.contains(link);
+          matched.contains(row)
+              || Baseline.comesFrom(link, row)
+              || hasSameTarget(link, row)
+              || written.contains(link);
       case KEEP, RENAME, FAIL -> false;
     };
   }
@@ -167,7 +250,7 @@ final class ModelImport {
 
   /** Adds the row's new codes too, but never changes or removes one. */
   private void update(ModelLink link, ModelLink row) {
-    Baseline.Merge merge = Baseline.merge(link, row);
+    Baseline.Merge merge = Baseline.merge(link, row, matched.contains(row));
     boolean hasNewBaseline = link.baseline != null && !link.baseline.equals(merge.baseline());
     if (addCodes(link, row) || !merge.content().equals(link.content()) || hasNewBaseline) {
       link.addVersion(merge.content());
@@ -228,7 +311,12 @@ final class ModelImport {
       if (link != null && link.has(code)) {
         restoreIfUndone(link, code, row);
       } else if (source == Source.ROWS) {
-        add(new ModelLink(row.id, code, row.content()), true);
+        ModelLink copy = new ModelLink(row.id, code, row.content());
+        model
+            .find(code)
+            .filter(it -> it.url.equals(code) && importedCode(it).equals(Optional.of(code)))
+            .ifPresent(_ -> matched.add(copy));
+        add(copy, true);
       } else {
         hasStopped |= onConflict == OnConflict.FAIL;
       }

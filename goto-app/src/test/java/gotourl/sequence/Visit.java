@@ -61,7 +61,7 @@ record Visit(Optional<ModelLink> link, boolean needsSignIn) {
    * Finds a code that differs from the requested code at most in case or in ignored separators. The
    * result is empty if the best matches belong to different links.
    */
-  private static Optional<Url> similar(Model model, Url url) {
+  static Optional<Url> similar(Model model, Url url) {
     List<Url> spellings =
         model
             .urls()

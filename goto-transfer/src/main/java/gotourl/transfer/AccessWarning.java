@@ -59,6 +59,23 @@ record AccessWarning(String message, Diagnostic diagnostic) {
                     Stream.concat(Stream.of(code), names.stream()).toList())));
   }
 
+  static AccessWarning otherCreationTime(String code) {
+    return new AccessWarning(
+        QuotedText.code(code)
+            + " keeps its values, because it was imported with a different creation time; if it is"
+            + " the same link, use -on-conflict replace",
+        Code.OTHER_CREATION_TIME.of(code));
+  }
+
+  static AccessWarning notInSource(long count, List<String> names) {
+    return new AccessWarning(
+        "imported links that were not found in this source are kept (%s in total): %s"
+            .formatted(count, String.join(", ", names.stream().map(QuotedText::of).toList())),
+        new Diagnostic(
+            Code.NOT_IN_SOURCE,
+            Stream.concat(Stream.of(Long.toString(count)), names.stream()).toList()));
+  }
+
   static List<AccessWarning> concat(List<AccessWarning> first, List<AccessWarning> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }

@@ -110,7 +110,12 @@ final class AliasImport implements AutoCloseable {
       existing
           .filter(_ -> holder.isEmpty())
           .ifPresent(original -> warnIfMorePublic(row.place(), original, copy));
-      codes.save(new LinkRow(row.place(), code, copy.by(link.content().author())));
+      Valid separate =
+          holder
+              .filter(each -> RowIdentity.importedCode(copy, each).equals(Optional.of(copy.key())))
+              .map(each -> RowIdentity.adopt(copy, each))
+              .orElse(copy);
+      codes.save(new LinkRow(row.place(), code, separate.by(link.content().author())));
     }
   }
 

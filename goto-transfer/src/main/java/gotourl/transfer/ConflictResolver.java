@@ -216,7 +216,10 @@ final class ConflictResolver implements AutoCloseable {
   }
 
   private Write keepOrRename(LinkValidator.Valid link, CodeHolder first) {
-    List<AccessWarning> warnings = keepingWarnings(link, first);
+    List<AccessWarning> warnings = new ArrayList<>(keepingWarnings(link, first));
+    if (onConflict == OnConflict.UPDATE && RowIdentity.hasOtherTime(link, first.link())) {
+      warnings.add(AccessWarning.otherCreationTime(link.key().code()));
+    }
     Slot slot = findSlot(link, first).orElse(null);
     if (slot == null) {
       return new Nothing(notSaved(link, first).with(warnings));

@@ -9,6 +9,7 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest;
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.DomainName;
 import gotourl.link.domain.DomainOption;
@@ -117,6 +118,14 @@ final class ImportDomains {
         .orElseGet(() ->
             new NamedDomain(
                 new DomainKey(NOT_CREATED, store.domain().foldsCase()), wanted, Fallbacks.NONE));
+  }
+
+  /** Returns the key of a code in the source, if the code is valid and its domain exists. */
+  Optional<LinkKey> key(String own, String code) {
+    NamedDomain domain = existing(own);
+    return exists(domain) && LinkKey.parse(domain.domain(), code) instanceof LinkKey.Valid valid
+        ? Optional.of(valid.key())
+        : Optional.empty();
   }
 
   /**

@@ -11,8 +11,6 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
-import gotourl.link.code.LinkKey;
-import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic;
@@ -30,6 +28,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports one source, row by row. Runs on one thread; {@link #report} and {@link #cancel} are
@@ -49,6 +48,10 @@ final class ImportRun implements CodeImport.Saver {
   private final CodeImport codes;
   private final AliasImport aliases;
   private final ChainedLinks chains;
+  private final MissingLinks missing = new MissingLinks();
+
+  /** Null unless this is an update, so that other imports need no lookups. */
+  private final @Nullable RowMatcher matcher;
 
   /** Validates the links that {@link #chains} checks for loops. */
   private final LinkValidator chainValidator;
@@ -65,6 +68,7 @@ final class ImportRun implements CodeImport.Saver {
 
   private volatile boolean isCancelled;
   private boolean isTruncated;
+  private boolean isComplete = true;
 
   /**
    * The {@code author} is the credential that runs the import, or {@link LinkContent#NO_AUTHOR}.
@@ -101,6 +105,10 @@ final class ImportRun implements CodeImport.Saver {
     this.codes = new CodeImport(store, conflicts, pipeline, this);
     this.aliases = new AliasImport(chainValidator, codes, pipeline);
     this.chains = new ChainedLinks(store, policy, domains, pipeline);
+    this.matcher =
+        options.onConflict() == ImportOptions.OnConflict.UPDATE
+            ? new RowMatcher(store, domains, codes, aliases, pipeline, missing)
+            : null;
   }
 
   void cancel() {
@@ -130,25 +138,45 @@ final class ImportRun implements CodeImport.Saver {
   }
 
   private Report runAll(Source source) throws IOException {
+    RowPosition last = null;
     try {
       for (Row row = source.next(); row != null; row = source.next()) {
         if (isCancelled) {
           throw pipeline.stopped(row.position(), "the job was cancelled");
         }
         take(row);
+        last = row.position();
       }
     } catch (IOException e) {
-      chains.finish();
-      codes.finish(true);
+      isComplete = false;
+      saveWaiting(true);
       end();
       throw e;
     }
-    chains.finish();
-    codes.finish(isTruncated);
+    saveWaiting(isTruncated);
     aliases.addMissing();
     owners.warnOfUnknown(pipeline);
     end();
+    if (isComplete && last != null) {
+      RowPosition place = last;
+      missing.warning(store, this::requireNotCancelled).ifPresent(it -> pipeline.warn(place, it));
+      pipeline.settleAll();
+    }
     return pipeline.report();
+  }
+
+  private void requireNotCancelled() {
+    if (isCancelled) {
+      throw pipeline.stopped("the job was cancelled");
+    }
+  }
+
+  private void saveWaiting(boolean endedEarly) {
+    chains.finish();
+    if (matcher != null) {
+      matcher.finish(isComplete);
+    }
+    codes.finish(endedEarly);
   }
 
   /** Saves the rows and clicks read so far, even if reading the source failed. */
@@ -164,11 +192,16 @@ final class ImportRun implements CodeImport.Saver {
     switch (row) {
       case Row.Unreadable(RowPosition place, String reason, Diagnostic diagnostic, var link) -> {
         isTruncated |= diagnostic.equals(Diagnostic.Code.FILE_TRUNCATED.of());
+        isComplete &= !isTruncated;
         pipeline.refuse(place, reason, diagnostic);
-        link.ifPresent(known -> warnIfOpen(place, known));
+        link.ifPresent(known -> checkRefused(place, known));
       }
-      case Row.Warning(RowPosition place, String message, Diagnostic diagnostic) ->
-          pipeline.warn(place, message, diagnostic);
+      case Row.Warning(RowPosition place, String message, Diagnostic diagnostic) -> {
+        isComplete &=
+            diagnostic.code() != Diagnostic.Code.PARTIAL_LIST
+                && diagnostic.code() != Diagnostic.Code.FILE_TRUNCATED;
+        pipeline.warn(place, message, diagnostic);
+      }
       case Row.Changed _ -> {}
       case Row.Read read -> {
         if (!domains.trySkipAlias(read.position(), read.link())) {
@@ -211,18 +244,21 @@ final class ImportRun implements CodeImport.Saver {
                     place, QuotedText.code(row.link().code()) + ": " + message, diagnostic));
     SourceLink link = domains.begin(place, options.site().resolve(repaired));
     Consumer<LinkValidator.Valid> save =
-        valid ->
-            aliases.save(
-                place,
-                link,
-                (isChanged ? valid.asChanged() : valid).by(author(valid.content().author())));
+        valid -> {
+          var own = (isChanged ? valid.asChanged() : valid).by(author(valid.content().author()));
+          if (matcher == null) {
+            aliases.save(place, link, own);
+          } else {
+            matcher.save(place, link, own);
+          }
+        };
     switch (validator.validate(link)) {
       case LinkValidator.Valid valid -> save.accept(valid);
       case LinkValidator.Invalid(String reason, Diagnostic diagnostic, boolean mayBeChain) -> {
         Runnable refuse =
             () -> {
               pipeline.add(place, link.code(), new Done(Outcome.REFUSED, reason, diagnostic), null);
-              warnIfOpen(place, link);
+              checkRefused(place, link);
             };
         if (mayBeChain && chainValidator.validate(link) instanceof LinkValidator.Valid chained) {
           chains.add(chained, () -> save.accept(chained), refuse);
@@ -234,22 +270,22 @@ final class ImportRun implements CodeImport.Saver {
   }
 
   /** Warns if a refused row has restrictions that the active link under its code lacks. */
-  private void warnIfOpen(RowPosition place, SourceLink row) {
+  private void checkRefused(RowPosition place, SourceLink row) {
+    if (matcher != null) {
+      matcher.refuse(row);
+    }
     if (row.settings().equals(LinkSettings.NONE) || !row.settings().isCurrentCode()) {
       return;
     }
-    NamedDomain domain = domains.existing(row.domain());
-    if (domains.exists(domain)
-        && LinkKey.parse(domain.domain(), row.code()) instanceof LinkKey.Valid(LinkKey key)) {
-      codes
-          .find(key)
-          .filter(holder ->
-              LinkState.of(
-                      holder.visitedSettings(store.domains().current()), 0, Instant.now(), _ -> 0)
-                  == LinkState.ACTIVE)
-          .map(holder -> new AccessComparison(store).ofKeeping(holder.record(), row.settings()))
-          .ifPresent(warnings -> warnings.forEach(warning -> pipeline.warn(place, warning)));
-    }
+    domains
+        .key(row.domain(), row.code())
+        .flatMap(codes::find)
+        .filter(holder ->
+            LinkState.of(
+                    holder.visitedSettings(store.domains().current()), 0, Instant.now(), _ -> 0)
+                == LinkState.ACTIVE)
+        .map(holder -> new AccessComparison(store).ofKeeping(holder.record(), row.settings()))
+        .ifPresent(warnings -> warnings.forEach(warning -> pipeline.warn(place, warning)));
   }
 
   private SourceLink withLocalOwner(Row.Read row) {

@@ -73,7 +73,10 @@ final class ReplacementPlanner {
     String code = link.key().code();
     LinkMerge merge = LinkMerge.of(link, existing, source);
     List<AccessWarning> warnings =
-        new ArrayList<>(AccessWarning.notUpdated(code, source.target(), merge.conflicts()));
+        new ArrayList<>(
+            !merge.conflicts().isEmpty() && RowIdentity.hasOtherTime(link, existing)
+                ? List.of(AccessWarning.otherCreationTime(code))
+                : AccessWarning.notUpdated(code, source.target(), merge.conflicts()));
     warnings.addAll(privacyWarnings(link, source));
     // The visits that count against a limit are not part of a version, so no update can set them.
     if (link.origin().visits() > 0 && link.origin().visits() > store.visits(existing.number())) {

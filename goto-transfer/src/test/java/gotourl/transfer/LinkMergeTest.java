@@ -11,6 +11,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkWriter;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.DomainOptions;
 import gotourl.link.field.LinkField;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -18,10 +19,15 @@ import gotourl.support.JsonTree;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.DomainChoice;
+import gotourl.transfer.model.Row;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,7 +106,8 @@ class LinkMergeTest {
     }
 
     assertThat(load(UPDATE, "code,url,title,aliases\na,http://theirs/,,\nb,http://ours/,New,\n"))
-        .containsExactly("taken code-taken [http://ours/]", "same", "update-conflict [b, title]");
+        .containsExactly("taken code-taken [http://ours/]", "same", "update-conflict [b, title]",
+            "not-in-source [1, earlier]");
     assertThat(load(UPDATE, "{'shortCode':'a','longUrl':'http://theirs/','aliases':['x']}"))
         .first()
         .isEqualTo("taken code-taken [http://ours/]");
@@ -113,7 +120,9 @@ class LinkMergeTest {
   void aLinkWithAnotherCreationTimeIsNotOverwritten() throws Exception {
     load(KEEP, "code,url,created\na,http://t1/,2020-01-01T00:00:00Z\n");
     assertThat(load(UPDATE, "code,url,created\na,http://t2/,2021-01-01T00:00:00Z\n"))
-        .containsExactly("taken code-taken [http://t1/]");
+        .containsExactly("taken code-taken [http://t1/]", "other-creation-time [a]");
+    assertThat(load(UPDATE, "code,url,title,created\na,http://t1/,New,2021-01-01T00:00:00Z\n"))
+        .containsExactly("same", "other-creation-time [a]");
     assertThat(load(UPDATE, "code,url,created\na,http://t2/,2020-01-01T00:00:00Z\n"))
         .containsExactly("replaced");
   }
@@ -318,6 +327,88 @@ class LinkMergeTest {
 
     assertThat(link("a").metadata().baseline())
         .hasToString("64712af71beb03cfece83b0850ceffa71509087e7d");
+  }
+
+  @Test
+  void aCreationTimeMayLoseItsPrecisionOrItsColumn() throws Exception {
+    String header = "code,url,created,expires\n";
+    load(KEEP, header + "a,http://t1/,2020-01-01T10:11:12Z,\n");
+
+    assertThat(load(UPDATE, row("a", "http://t2/"))).containsExactly("replaced");
+    assertThat(load(UPDATE, header + "a,http://t3/,2020-01-01T10:11:00Z,\n"))
+        .containsExactly("replaced");
+    assertThat(load(UPDATE, header + "a,http://t3/,2020-01-01T10:11:00Z,2090-01-01T00:00:00Z\n"))
+        .containsExactly("replaced");
+  }
+
+  @Test
+  void aRowAppliesToTheLinkThatItsSpellingReaches() throws Exception {
+    DomainOptions lenient = DomainOptions.NONE.withIgnoresSeparators(true);
+    store
+        .domains()
+        .update(store.domain().number(), domain -> domain.withOptions(lenient))
+        .toCompletableFuture()
+        .join();
+    load(KEEP, "code,url\nOnCall,http://t1/\nteam-notes,http://t1/\n");
+    String file = "code,url\noncall,http://t2/\nteamnotes,http://t2/\n";
+
+    assertThat(load(UPDATE, file)).containsExactly("replaced", "replaced");
+    assertThat(load(UPDATE, file)).containsExactly("same", "same");
+    assertThat(link("OnCall").target()).isEqualTo("http://t2/");
+  }
+
+  @Test
+  void twoRowsNeverApplyToOneLink() throws Exception {
+    load(KEEP, "code,url\nabc,http://abc/\nxyz,http://xyz/\nold,http://old/\n");
+    List<String> codes = List.of("abc", "ABC", "XYZ", "xyz", "Old", "OLD", "both", "BOTH");
+    List<String> rows = codes.stream().map(code -> code + ",http://t/" + code).toList();
+
+    load(UPDATE, "code,url\n" + String.join("\n", rows) + "\n");
+
+    codes.forEach(code -> assertThat(link(code).target()).isEqualTo("http://t/" + code));
+  }
+
+  @Test
+  void aNewMainCodeBecomesAnAlias() throws Exception {
+    String header = "Bitlink,Custom Link,Long URL,Clicks\n";
+    load(KEEP, header + "bit.ly/3xYz,,http://t1/,100\n");
+
+    for (String target : List.of("http://t2/", "http://t3/")) {
+      assertThat(load(UPDATE, header + "bit.ly/3xYz,bit.ly/sale," + target + ",110\n"))
+          .noneMatch(line -> line.matches("(taken|separate|not-in).*"));
+      assertThat(link("sale")).isEqualTo(link("3xYz"));
+      assertThat(link("sale").target()).isEqualTo(target);
+      assertThat(link("sale").metadata().importedVisits()).isEqualTo(110);
+    }
+  }
+
+  @Test
+  void anUpdateNamesTheImportedLinksThatItsSourceLacks() throws Exception {
+    load(KEEP, "code,url\na,http://t/\ngone,http://t/\ntrashed,http://t/\nbad,http://t/\n");
+    edit("trashed", link -> link.withSettings(link.settings().withTrashed(true)));
+    store.add(key("ours"), LinkContent.to("http://t/"), AddOptions.DEFAULT);
+
+    assertThat(load(UPDATE, "code,url\na,http://t/\nb,http://t/\nbad,javascript:x\n"))
+        .endsWith("not-in-source [1, gone]");
+    assertThat(link("gone").version()).isOne();
+  }
+
+  @Test
+  void onePageOfAListSaysNothingAboutOtherLinks() throws Exception {
+    load(KEEP, row("abc", "http://t1/"));
+    var place = new Row.RowPosition(Row.RowPosition.Unit.LINE, 1);
+    var rows = new ArrayDeque<Row>();
+    rows.add(new Row.Read(place, "ABC", "http://t2/"));
+    rows.add(new Row.Warning(place, "one page", Code.PARTIAL_LIST.of("next")));
+    List<Code> codes = new ArrayList<>();
+
+    transfer
+        .importing(
+            "rows", ImportOptions.DEFAULT.onConflict(UPDATE), it -> codes.add(it.diagnostic().code()))
+        .run(rows::poll, new DomainChoice.Own());
+
+    assertThat(codes).doesNotContain(Code.NOT_IN_SOURCE);
+    assertThat(link("abc").target()).isEqualTo("http://t1/");
   }
 
   private static String row(String code, String target) {

@@ -171,6 +171,10 @@ public record Diagnostic(Code code, List<String> values) {
     OVERRIDDEN_RULE,
     /** The values are the short code and the fields that have changed in the source and here. */
     UPDATE_CONFLICT,
+    /** The value is the short code of a link that is not updated for this reason. */
+    OTHER_CREATION_TIME,
+    /** The values are the number of imported links that an update lacks, and the first few. */
+    NOT_IN_SOURCE,
 
     /** The values are the short code and the restrictions that end its link before the row's. */
     ENDS_EARLIER,

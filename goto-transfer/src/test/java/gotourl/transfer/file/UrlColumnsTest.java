@@ -58,6 +58,11 @@ class UrlColumnsTest {
   }
 
   @Test
+  void aTargetForSomeVisitorsIsNotTheTaggedUrl() throws IOException {
+    assertThat(read("code,url,ios\na,http://t/,http://t/?app=1\n")).doesNotContain("app=1").contains("may redirect differently");
+  }
+
+  @Test
   void aTaggedUrlCanComeLateOrBeAHyperlink() throws IOException {
     assertThat(read("code,url,x\n" + "a,http://t/,\n".repeat(30) + "b,http://t/,http://t/?u=1\n"))
         .contains("b -> http://t/?u=1");
