@@ -78,6 +78,7 @@ final class CompareCommand implements Command {
         "Checks that Goto redirects like the service that it replaces.",
         "Requests each short URL from the old service, and compares the status and target with"
             + " what Goto would answer on that host. FILE is anything that \"goto import\" reads."
+            + " Imported links that FILE lacks are compared too."
             + " Without FILE, Goto's own links are compared on the host in -old.",
         "The old service may count these requests as visits. Goto counts none, and links with a"
             + " visit limit are not requested. See docs/start/migrate.md.",
@@ -141,18 +142,21 @@ final class CompareCommand implements Command {
                   api,
                   input
                       .last(DOMAIN)
-                      .orElse(Simulation.of(api, List.of(old.orElseThrow())).getFirst().domain()))
+                      .orElse(Simulation.of(api, List.of(old.orElseThrow())).getFirst().domain()),
+                  "",
+                  _ -> true)
               : visitor -> read(configuration, input, terminal, reading, urls, visitor);
       boolean isRepeatable = !input.at(0).equals("-") && !ImportCommandOptions.isUrl(input);
-      if (input.has(SAMPLE) || input.has(TOP)) {
+      boolean isSelection = input.has(SAMPLE) || input.has(TOP);
+      if (isSelection) {
         rows =
             input.has(TOP)
                 ? rows.select(top, SourceLink::visits)
                 : rows.select(sample, _ -> ThreadLocalRandom.current().nextLong());
         isRepeatable = true;
       }
-      Comparison comparison =
-          new Comparison(api, new OldService(client, rate, input.isOn(FROM_GOTO)), urls);
+      OldService service = new OldService(client, rate, input.isOn(FROM_GOTO));
+      Comparison comparison = new Comparison(api, service, urls, !input.isEmpty() && !isSelection);
       long count = isRepeatable ? comparison.count(rows) : Progress.UNKNOWN;
       terminal.printError(
           "Comparing %s at up to %s requests per second. The old service may count them as visits."

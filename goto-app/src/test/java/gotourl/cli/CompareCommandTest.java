@@ -463,7 +463,7 @@ class CompareCommandTest {
     "404, disable",
     "410, skip",
     "302 /banned, disable",
-    "302 https://help.example/, skip"
+    "403, skip"
   })
   void aLinkThatIsInactiveInTheSourceMustBeInactiveInGoto(String reply, String inactive)
       throws IOException {
@@ -484,6 +484,54 @@ class CompareCommandTest {
     assertThat(server.run("import", fixes, "-on-conflict", "replace").code()).isZero();
     assertThat(link("on")).containsEntry("enabled", false).containsEntry("longUrl", SITE + "on");
     assertThat(compare(file, "-inactive", inactive).code()).isZero();
+  }
+
+  @Test
+  void anExpiredRowDoesNotOverruleARedirect() throws IOException {
+    serve("spring", "302 " + SITE + "spring?utm_source=poster");
+    String file = write("code,url,expires\nspring,%sspring,2001-01-01\n".formatted(SITE));
+    assertThat(server.run("import", file).code()).isZero();
+
+    assertThat(findings(compare(file))).containsExactly("missingHere spring");
+  }
+
+  @Test
+  void importedLinksThatTheSourceLacksAreComparedToo() throws IOException {
+    assertThat(server.run("import", file("docs", "deleted", "other")).code()).isZero();
+    assertThat(server.run("edit", "deleted", "-title", "Edited").code()).isZero();
+    assertThat(server.run("edit", "docs", "-code", "manual").code()).isZero();
+    add("ours");
+    Stream.of("docs", "other").forEach(code -> serve(code, "302 " + SITE + code));
+
+    Output output = compare(file("docs"));
+
+    assertThat(findings(output)).containsExactly("missingThere deleted");
+    assertThat(output.out().getLast()).contains("\"same\":2");
+    assertThat(compare(file("docs"), "-top", "1").code()).isZero();
+  }
+
+  @Test
+  void aCorrectMigrationFromGolinkPasses() throws IOException {
+    StringBuilder lines = new StringBuilder();
+    Map.of("cal", "cal?id=1", "doc", "doc#top", "wiki", "wiki")
+        .forEach((code, page) -> {
+          lines.append("{\"Short\":\"%s\",\"Long\":\"%s\"}\n".formatted(code, SITE + page));
+          Stream.of("", "/101", "/101/102")
+              .forEach(path -> serve(code + path, "302 " + SITE + page + path));
+        });
+    String file = write(lines.toString());
+    assertThat(server.run("import", file).err())
+        .filteredOn(line -> line.contains("before the target's query"))
+        .singleElement()
+        .asString()
+        .contains("2 links");
+
+    for (Output output : List.of(compare(file), compare(file, "-top", "3"))) {
+      assertThat(findings(output)).hasSize(4).allMatch(each -> each.startsWith("skipped"));
+      assertThat(output.code()).isZero();
+    }
+    serve("cal/101", "302 " + SITE + "other");
+    assertThat(findings(compare(file))).contains("otherTarget cal/101");
   }
 
   @Test

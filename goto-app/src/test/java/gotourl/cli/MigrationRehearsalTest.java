@@ -10,6 +10,7 @@ import gotourl.support.JsonTree;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -116,9 +117,30 @@ class MigrationRehearsalTest {
         .contains("\"new\":0,\"same\":5,\"replaced\":0");
 
     withPassword("edit", "later");
+    kutt.remove(withCode("new").findAny().orElseThrow());
+    assertThat(findings(compare())).contains("missingThere new");
+    assertThat(server.run("rm", "new").code()).isZero();
     Output last = compare();
     assertThat(findings(last)).containsExactly("skipped later", "skipped secret");
     assertThat(last.code()).isZero();
+  }
+
+  @Test
+  void theFirstPageOfAListNeverPasses() throws IOException {
+    kutt.add(FakeKutt.Link.of("docs", SITE + "docs"));
+    String page =
+        """
+        {"limit":1,"skip":0,"total":291,"data":[{"address":"docs","target":"%sdocs"}]}
+        """;
+    String file = Files.writeString(directory.resolve("1.json"), page.formatted(SITE)).toString();
+    assertThat(server.run("import", file, "-json").out().getLast()).contains("\"new\":1");
+    String old = "http://127.0.0.1:" + redirects.getAddress().getPort();
+    List<String> words = List.of("compare", file, "-old", old, "-rate", "9999");
+
+    for (Output output : List.of(server.run(concat(words)), server.run(concat(words, "-top", "1")))) {
+      assertThat(output.out().getLast()).contains("1 same", "1 could not tell");
+      assertThat(output.code()).isOne();
+    }
   }
 
   /** Answers like Kutt, which redirects unknown, banned and protected links to its own pages. */

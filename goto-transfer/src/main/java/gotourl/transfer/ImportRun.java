@@ -182,6 +182,7 @@ final class ImportRun implements CodeImport.Saver {
   /** Saves the rows and clicks read so far, even if reading the source failed. */
   private void end() {
     audit.finish();
+    changes.finish();
     domains.finishReport();
     pipeline.settleAll();
     clicks.finish(() -> isCancelled);
@@ -196,6 +197,7 @@ final class ImportRun implements CodeImport.Saver {
         pipeline.refuse(place, reason, diagnostic);
         link.ifPresent(known -> checkRefused(place, known));
       }
+      case Row.Warning warning when warning.changesPaths() -> changes.count(warning);
       case Row.Warning(RowPosition place, String message, Diagnostic diagnostic) -> {
         isComplete &=
             diagnostic.code() != Diagnostic.Code.PARTIAL_LIST

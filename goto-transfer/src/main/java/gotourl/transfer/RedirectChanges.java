@@ -1,9 +1,12 @@
 package gotourl.transfer;
 
 import gotourl.link.LinkSettings;
+import gotourl.text.Plural;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.SourceLink;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Set;
 
 /** Tells which links of a source redirect differently than they did there. */
@@ -22,6 +25,8 @@ final class RedirectChanges {
 
   private final int defaultStatus;
   private final ImportPipeline pipeline;
+  private final Map<Code, Row.Warning> firstWarnings = new EnumMap<>(Code.class);
+  private final Map<Code, Long> counts = new EnumMap<>(Code.class);
   private boolean isNextChanged;
   private boolean hasWarnedOfStatus;
 
@@ -39,6 +44,19 @@ final class RedirectChanges {
     boolean wasWarned = isNextChanged;
     isNextChanged = row instanceof Row.Changed;
     return row instanceof Row.Read read && (checkStatus(read) || wasWarned);
+  }
+
+  /** Holds back a warning, so that {@link #finish} reports each kind once. */
+  void count(Row.Warning warning) {
+    firstWarnings.putIfAbsent(warning.diagnostic().code(), warning);
+    counts.merge(warning.diagnostic().code(), 1L, Long::sum);
+  }
+
+  void finish() {
+    firstWarnings.forEach((code, first) -> {
+      String total = "; this applies to " + Plural.of(counts.getOrDefault(code, 0L), "link");
+      pipeline.warn(first.position(), first.message() + total, first.diagnostic());
+    });
   }
 
   /** Returns whether the link gets another status, and warns of the first one that does. */

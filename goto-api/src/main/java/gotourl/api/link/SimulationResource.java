@@ -28,7 +28,11 @@ record SimulationResource(ResultMapper mapper) {
   /** The limit keeps a response smaller than a page of links. */
   private static final int MAX_URLS = 200;
 
-  record Result(SimulatedVisit visit, @Nullable LinkView link) {}
+  record Result(SimulatedVisit visit, @Nullable LinkView link) {
+    boolean isImported() {
+      return link != null && !link.link().metadata().baseline().isNone();
+    }
+  }
 
   record Results(List<Result> results, @Nullable List<String> targetErrors) {}
 
@@ -88,6 +92,8 @@ record SimulationResource(ResultMapper mapper) {
             .doc("The path as a short code. Null if it is not a valid one.")
             .field("available", FLAG, each -> each.visit.isAvailable())
             .doc("Whether a new link can have this short code.")
+            .field("imported", FLAG, Result::isImported)
+            .doc("Whether the link came from an import.")
             .optional("link", LinkJson.LINK, Result::link);
 
     static final JsonObject<Results> RESULTS =

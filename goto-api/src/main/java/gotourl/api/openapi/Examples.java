@@ -88,7 +88,7 @@ final class Examples {
        "needsPassword": false, "obstacle": null, "decidedBy": null, "rules": []}},
      "SimulationRequest": {"value": {"urls": ["https://go.example/docs"]}},
      "SimulationResults": {"value": {"results": [{"status": 302, "location": "https://example.org/manual", "domain": "DEFAULT",
-       "shortCode": "docs", "available": false, "link": %1$s}]}},
+       "shortCode": "docs", "available": false, "imported": false, "link": %1$s}]}},
      "Lookup": {"value": {"matches": [{"url": "https://go.example/docs", "link": %1$s}], "suggestions": []}},
      "DisabledLinks": {"value": {"disabled": 12, "next": null}},
      "Statistics": {"value": {"from": "2026-01-31T00:00:00Z", "to": "2026-02-01T00:00:00Z", "zone": "UTC", "interval": "day",

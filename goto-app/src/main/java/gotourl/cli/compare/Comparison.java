@@ -1,26 +1,34 @@
 package gotourl.cli.compare;
 
+import static gotourl.cli.compare.Finding.Result.SAME;
 import static gotourl.cli.compare.Finding.Result.SKIPPED;
 import static gotourl.cli.compare.Finding.Result.UNKNOWN;
 
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.compare.PublishedUrls.Probe;
 import gotourl.console.CommandException;
+import gotourl.json.JsonTree;
 import gotourl.link.url.RequestUrl;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Row;
+import gotourl.transfer.model.SeenCodes;
 import gotourl.transfer.model.SourceLink;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Compares URLs in batches, and reports the findings in the order of the source. */
 public final class Comparison {
@@ -39,6 +47,18 @@ public final class Comparison {
   private final ExecutorService threads =
       Executors.newFixedThreadPool(CONCURRENT_REQUESTS, Thread.ofVirtual().factory());
   private final List<Probe> batch = new ArrayList<>();
+  private final boolean findsLeftovers;
+
+  /** Goto's response to an unknown code, by base URL. */
+  private final Map<String, Reply> unknownHere = new ConcurrentHashMap<>();
+
+  /** The domains that the source's URLs lead to, each with the host of its first row. */
+  private final Map<String, String> hosts = new LinkedHashMap<>();
+
+  /** The links that the source's URLs lead to. Those that do not fit are compared twice. */
+  private final SeenCodes reached = new SeenCodes();
+
+  private String intendedChange = "";
   private int batchChars;
   private int consecutiveFailures;
   private long failures;
@@ -46,13 +66,15 @@ public final class Comparison {
   private volatile boolean hasSeenRedirect;
   private volatile List<Future<Finding>> running = List.of();
 
-  public Comparison(ApiClient api, OldService old, PublishedUrls urls) {
+  /** With {@code findsLeftovers}, a run also compares the imported links that its rows lack. */
+  public Comparison(ApiClient api, OldService old, PublishedUrls urls, boolean findsLeftovers) {
+    this.findsLeftovers = findsLeftovers;
     this.api = api;
     this.old = old;
     this.urls = urls;
   }
 
-  /** Returns the number of findings that {@link #run} will report, without sending requests. */
+  /** Returns the number of findings for the rows, without sending requests. */
   public long count(LinkRows rows) throws CommandException {
     AtomicLong count = new AtomicLong();
     forEach(rows, _ -> count.incrementAndGet(), _ -> count.incrementAndGet());
@@ -60,21 +82,35 @@ public final class Comparison {
   }
 
   public void run(LinkRows rows, Consumer<Finding> findings) throws CommandException {
-    try {
-      forEach(
-          rows,
-          findings,
-          probe -> {
-            batch.add(probe);
-            batchChars += probe.url().text().length();
-            if (batch.size() == BATCH_URLS || batchChars > BATCH_CHARS) {
-              flush(findings);
-            }
-          });
-      flush(findings);
+    try (reached) {
+      compareAll(rows, findings);
+      if (findsLeftovers) {
+        urls.beginLeftovers();
+        for (var each : List.copyOf(hosts.entrySet())) {
+          compareAll(LinkRows.ofDomain(api, each.getKey(), each.getValue(), this::isLeft), findings);
+        }
+      }
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  private boolean isLeft(Map<String, ?> link) {
+    return link.get("movedTo") == null && !reached.contains(JsonTree.text(link, "shortUrl"));
+  }
+
+  private void compareAll(LinkRows rows, Consumer<Finding> findings) throws CommandException {
+    forEach(
+        rows,
+        findings,
+        probe -> {
+          batch.add(probe);
+          batchChars += probe.url().text().length();
+          if (batch.size() == BATCH_URLS || batchChars > BATCH_CHARS) {
+            flush(findings);
+          }
+        });
+    flush(findings);
   }
 
   /** Returns the number of URLs for which the old service was unreachable or busy. */
@@ -104,11 +140,20 @@ public final class Comparison {
       if (isCancelled) {
         throw new CommandException("interrupted");
       }
+      if (row instanceof Row.Warning warning) {
+        intendedChange = warning.changesPaths() ? warning.message() : intendedChange;
+        if (LinkRows.showsPartialList(row)) {
+          String remedy = "The source is incomplete: " + warning.message();
+          unusable.accept(Finding.of(UNKNOWN, row.position().toString(), remedy));
+        }
+        return;
+      }
       Row.Unreadable refused = row instanceof Row.Unreadable each ? each : null;
       Optional<SourceLink> link = LinkRows.linkOf(row);
       String refusal = refused == null ? "" : "The row cannot be imported: " + refused.reason();
       Optional<List<Probe>> probes =
-          link.isPresent() ? urls.of(link.get(), refusal) : Optional.empty();
+          link.isPresent() ? urls.of(link.get(), refusal, intendedChange) : Optional.empty();
+      intendedChange = "";
       if (probes.isEmpty() && refused != null) {
         unusable.accept(
             Finding.of(hasNoUrl(refused) ? SKIPPED : UNKNOWN, row.position().toString(), refusal));
@@ -135,8 +180,23 @@ public final class Comparison {
     batch.removeIf(urls::isSuperseded);
     List<Simulation> simulations = Simulation.of(api, batch.stream().map(Probe::url).toList());
     List<Future<Finding>> results = new ArrayList<>();
+    for (int i = batch.size() - 1; i >= 0 && urls.areLeftovers(); i--) {
+      if (!simulations.get(i).mayBeImported()) {
+        simulations.remove(i);
+        batch.remove(i);
+      }
+    }
     for (Probe probe : batch) {
       Simulation here = simulations.get(results.size());
+      hosts.putIfAbsent(here.domain(), probe.link().domain());
+      if (!here.link().isEmpty()) {
+        hosts.putIfAbsent(here.linkDomain(), probe.link().domain());
+        reached.add(here.text("shortUrl"));
+      }
+      if (!unknownHere.containsKey(probe.base())) {
+        List<RequestUrl> unknown = List.of(OldService.unknownUrl(probe.base()));
+        unknownHere.put(probe.base(), Simulation.of(api, unknown).getFirst().reply());
+      }
       results.add(threads.submit(() -> compare(probe, here)));
     }
     running = results;
@@ -206,17 +266,27 @@ public final class Comparison {
       Simulation other = Simulation.of(api, List.of(slashed.get())).getFirst();
       Finding finding =
           compare(
-              new Probe(probe.base(), slashed.get(), probe.link(), false, probe.refusal()), other);
+              new Probe(probe.base(), slashed.get(), probe.link(), false, probe.refusal(), ""),
+              other);
       if (finding.old() != null && finding.old().isRedirect() && !finding.old().redirectsTo(url)) {
         return finding;
       }
     }
-    boolean isFallback = old.isFallback(probe.base(), probe.url(), reply);
+    // The redirect for unknown codes may contain the code.
+    UnaryOperator<Reply> withCode =
+        unknown -> unknown.replacing(OldService.UNKNOWN_CODE, url.substring(probe.base().length()));
+    Reply oldUnknown = withCode.apply(old.unknown(probe.base()));
+    Reply hereUnknown = withCode.apply(Objects.requireNonNull(unknownHere.get(probe.base())));
+    Verdict verdict = new Verdict(probe.url(), reply, oldUnknown, here.reply(), hereUnknown);
+    boolean isFallback = verdict.oldKind() == Verdict.Kind.LIKE_UNKNOWN;
     if (reply.isRedirect()
         && !reply.redirectsToItself(probe.url())
         && (!isFallback || (here.isActive() && reply.matches(here.reply())))) {
       hasSeenRedirect = true;
     }
-    return new Diagnosis(probe, reply, here, isFallback, urls, api).finding();
+    Advice advice = new Advice(probe, verdict, here, urls, api);
+    return verdict.result() == SAME
+        ? advice.objection().orElse(new Finding(SAME, url, reply, here.reply(), "", ""))
+        : advice.difference();
   }
 }

@@ -31,7 +31,11 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
     Finding skipped =
         finding(SKIPPED, "The link has a visit limit, and a request could use up a visit.");
     if (source.areOwnLinks()) {
-      return skipped;
+      return source.areLeftovers() && here.isActive()
+          ? finding(
+              Result.UNKNOWN,
+              "The source lacks this imported link, and a request could use up its visit limit. Check whether it was deleted in the old service.")
+          : skipped;
     }
     if (!probe.isActive()) {
       return here.isActive() ? ofStoppedLink() : skipped;
@@ -149,6 +153,9 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
   }
 
   Finding finding(Result result, String remedy, String fix) {
+    if (result == Result.SAME) {
+      throw new IllegalArgumentException("only a verdict can be \"same\"");
+    }
     Reply reply = old == null || here.isReserved() ? null : here.reply();
     return new Finding(result, probe.url().text(), old, reply, remedy, fix);
   }

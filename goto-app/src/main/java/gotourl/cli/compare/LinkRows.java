@@ -6,15 +6,18 @@ import gotourl.json.JsonTree;
 import gotourl.link.LinkSettings;
 import gotourl.link.ListRequest;
 import gotourl.link.url.UrlTemplate;
+import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SourceLink;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The rows whose URLs are compared. */
@@ -38,8 +41,13 @@ public interface LinkRows {
     };
   }
 
-  /** Returns the links of one of Goto's domains, whose list includes aliases and previous codes. */
-  static LinkRows ofDomain(ApiClient api, String domain) {
+  static boolean showsPartialList(Row row) {
+    return row instanceof Row.Warning warning && warning.diagnostic().code() == Code.PARTIAL_LIST;
+  }
+
+  /** Returns links, aliases and previous codes of one of Goto's domains, as rows with this host. */
+  static LinkRows ofDomain(
+      ApiClient api, String domain, String host, Predicate<Map<String, ?>> isWanted) {
     Map<String, List<String>> filters =
         Map.of("domain", List.of(domain), "order", List.of("oldest"));
     return visitor -> {
@@ -53,10 +61,10 @@ public interface LinkRows {
               Integer.MAX_VALUE,
               page -> {
                 for (Map<String, ?> link : page.list("links")) {
-                  visitor.visit(
-                      new Row.Read(
-                          new RowPosition(RowPosition.Unit.LINK, count.incrementAndGet()),
-                          link(link)));
+                  if (isWanted.test(link)) {
+                    RowPosition at = new RowPosition(RowPosition.Unit.LINK, count.incrementAndGet());
+                    visitor.visit(new Row.Read(at, link(link).withDomain(host)));
+                  }
                 }
               });
     };
@@ -78,14 +86,22 @@ public interface LinkRows {
 
   /** Reads all rows once, and keeps the links with the highest scores, highest first. */
   default LinkRows select(int count, ToLongFunction<SourceLink> score) throws CommandException {
-    record Scored(long score, Row row) {}
+    record Scored(long score, Row row, List<Row> warnings) {}
     Comparator<Scored> order = Comparator.comparingLong(Scored::score);
     PriorityQueue<Scored> best = new PriorityQueue<>(order);
     AtomicLong bytes = new AtomicLong();
+    List<Row> selected = new ArrayList<>();
+    List<Row> warnings = new ArrayList<>();
     forEach(row -> {
+      if (showsPartialList(row) && selected.isEmpty()) {
+        selected.add(row);
+      } else if (row instanceof Row.Warning warning && warning.changesPaths()) {
+        warnings.add(row);
+      }
       Optional<SourceLink> link = linkOf(row);
       if (link.isPresent()) {
-        best.add(new Scored(score.applyAsLong(link.get()), row));
+        best.add(new Scored(score.applyAsLong(link.get()), row, List.copyOf(warnings)));
+        warnings.clear();
         bytes.addAndGet(
             row.footprint() - (best.size() > count ? best.remove().row.footprint() : 0));
       }
@@ -94,10 +110,13 @@ public interface LinkRows {
             "the selected links do not fit into memory; select fewer, or compare all");
       }
     });
-    List<Scored> selected = best.stream().sorted(order.reversed()).toList();
+    for (Scored each : best.stream().sorted(order.reversed()).toList()) {
+      selected.addAll(each.warnings);
+      selected.add(each.row);
+    }
     return visitor -> {
-      for (Scored each : selected) {
-        visitor.visit(each.row);
+      for (Row row : selected) {
+        visitor.visit(row);
       }
     };
   }

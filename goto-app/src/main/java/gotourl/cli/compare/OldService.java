@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * with {@code -connect-to}.
  */
 public final class OldService {
+  static final String UNKNOWN_CODE = "goto-compare-" + UUID.randomUUID().toString().substring(0, 8);
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(5);
   private static final int MAX_ATTEMPTS = 3;
@@ -39,7 +41,6 @@ public final class OldService {
   private final OutboundClient client;
   private final Pacer pacer;
   private final boolean mayBeGoto;
-  private final String unknownCode = "goto-compare-" + UUID.randomUUID().toString().substring(0, 8);
   private final Set<String> withoutHead = ConcurrentHashMap.newKeySet();
   private final Map<String, Site> sites = new ConcurrentHashMap<>();
 
@@ -93,14 +94,13 @@ public final class OldService {
     }
   }
 
-  /** Returns whether a redirect is the one that the site also sends for unknown codes. */
-  boolean isFallback(String base, RequestUrl url, Reply reply) {
-    Site site = sites.get(base);
-    String code = url.text().substring(base.length());
-    return site != null
-        && site.unknown != null
-        && site.unknown.isRedirect()
-        && reply.redirectsTo(site.unknown.location().replace(unknownCode, code));
+  /** Returns the response to {@link #unknownUrl} of a site that has been visited. */
+  Reply unknown(String base) throws InterruptedException, CommandException {
+    return Objects.requireNonNull(site(base).unknown);
+  }
+
+  static RequestUrl unknownUrl(String base) {
+    return RequestUrl.parse(base + UNKNOWN_CODE).orElseThrow();
   }
 
   /** Returns whether a site has never answered, although another one has. */
@@ -120,7 +120,7 @@ public final class OldService {
     if (sites.size() > Domains.MAX_DOMAINS) {
       throw new CommandException("the short URLs have more hosts than Goto can have domains");
     }
-    RequestUrl unknown = RequestUrl.parse(base + unknownCode).orElseThrow();
+    RequestUrl unknown = unknownUrl(base);
     try {
       if (!mayBeGoto && isGoto(unknown)) {
         throw new CommandException(

@@ -36,8 +36,15 @@ public final class PublishedUrls {
    * @param link the row, under the code of this URL
    * @param isSample whether the URL has a made-up path that stands for a wildcard
    * @param refusal why the row cannot be imported, or an empty string
+   * @param intendedChange how the import changes the made-up path on purpose, or an empty string
    */
-  record Probe(String base, RequestUrl url, SourceLink link, boolean isSample, String refusal) {
+  record Probe(
+      String base,
+      RequestUrl url,
+      SourceLink link,
+      boolean isSample,
+      String refusal,
+      String intendedChange) {
 
     LinkState state() {
       return LinkState.of(link.settings(), 0, Instant.now(), _ -> link.origin().visits());
@@ -72,6 +79,7 @@ public final class PublishedUrls {
   private final Map<UUID, Integer> raised = new HashMap<>();
 
   private long superseded;
+  private volatile boolean areLeftovers;
   private volatile boolean hasExpiryDates;
   private String firstHost = "";
   private volatile boolean hasSeveralHosts;
@@ -91,7 +99,16 @@ public final class PublishedUrls {
   }
 
   boolean areOwnLinks() {
-    return areOwnLinks;
+    return areOwnLinks || areLeftovers;
+  }
+
+  /** Notes that all further rows stand for links in Goto that the source lacks. */
+  void beginLeftovers() {
+    areLeftovers = true;
+  }
+
+  boolean areLeftovers() {
+    return areLeftovers;
   }
 
   boolean hasSeveralHosts() {
@@ -124,7 +141,7 @@ public final class PublishedUrls {
   }
 
   /** Returns the row's URLs without those seen before, or empty if it has no valid URL. */
-  Optional<List<Probe>> of(SourceLink row, String refusal) throws CommandException {
+  Optional<List<Probe>> of(SourceLink row, String refusal, String change) throws CommandException {
     List<Probe> probes = new ArrayList<>();
     for (SourceLink link :
         Stream.concat(Stream.of(row), row.otherNames().stream().map(row::copyAs)).toList()) {
@@ -139,10 +156,12 @@ public final class PublishedUrls {
             String url =
                 (("/" + path).startsWith(base.pathAndQuery()) ? base.root() : base).text() + path;
             for (String suffix : suffixes(link.settings())) {
+              boolean isSample = !suffix.isEmpty();
+              String intended = isSample ? change : "";
               RequestUrl.parse(url + suffix)
                   .filter(valid -> valid.text().startsWith(base.text()))
                   .ifPresent(valid ->
-                      probes.add(new Probe(base.text(), valid, link, !suffix.isEmpty(), refusal)));
+                      probes.add(new Probe(base.text(), valid, link, isSample, refusal, intended)));
             }
           });
     }

@@ -4,6 +4,7 @@ import gotourl.link.url.RequestUrl;
 import gotourl.link.url.WebUrl;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -48,6 +49,20 @@ record Reply(int status, String location) {
 
   boolean redirectsTo(String target) {
     return canonical(location).equals(canonical(WebUrl.normalize(target).orElse(target)));
+  }
+
+  /** Returns whether this is a redirect to another site than that of the URL. */
+  boolean leaves(RequestUrl url) {
+    return isRedirect()
+        && RequestUrl.parse(location)
+            .filter(to -> to.host().equals(url.host()))
+            .filter(to -> to.port() == url.port() || to.isSecure() != url.isSecure())
+            .isEmpty();
+  }
+
+  /** Returns this reply with each match of a regular expression in its target replaced. */
+  Reply replacing(String regex, String text) {
+    return new Reply(status, location.replaceAll(regex, Matcher.quoteReplacement(text)));
   }
 
   /** Returns whether the target differs at most in scheme, port, "www." and a trailing slash. */

@@ -40,6 +40,7 @@ public record Simulation(
     String domain,
     String code,
     boolean isAvailable,
+    boolean mayBeImported,
     Map<String, @Nullable Object> link) {
 
   public static List<Simulation> of(ApiClient api, List<RequestUrl> urls) throws CommandException {
@@ -55,6 +56,7 @@ public record Simulation(
               JsonTree.text(json, "domain"),
               JsonTree.text(json, "shortCode"),
               Boolean.TRUE.equals(json.get("available")),
+              !Boolean.FALSE.equals(json.get("imported")), // Version 0.5.0 does not tell.
               json.get("link") instanceof Map<?, ?> link ? JsonTree.members(link) : Map.of()));
     }
     return all;
@@ -114,8 +116,11 @@ public record Simulation(
 
   /** Returns whether the URL has the link's own code, and not an alias, prefix or variant of it. */
   boolean isExact() {
-    return code.equals(text("shortCode"))
-        && domain.equals(link.get("domain") == null ? DomainKey.DEFAULT_NAME : text("domain"));
+    return code.equals(text("shortCode")) && domain.equals(linkDomain());
+  }
+
+  String linkDomain() {
+    return link.get("domain") == null ? DomainKey.DEFAULT_NAME : text("domain");
   }
 
   /** Returns an import line for the existing link that redirects like this, if there can be one. */

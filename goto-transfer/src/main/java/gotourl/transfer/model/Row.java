@@ -144,6 +144,12 @@ public sealed interface Row {
       this(position, message, Diagnostic.NONE);
     }
 
+    /** Returns whether the next link forwards paths differently from the source, on purpose. */
+    public boolean changesPaths() {
+      return diagnostic.code() == Diagnostic.Code.PATH_BEFORE_QUERY
+          || diagnostic.code() == Diagnostic.Code.SLASHES_KEPT;
+    }
+
     /** Returns the warning for a file that was understood, but has nothing to import. */
     public static Warning noLinks(RowPosition position, String message) {
       return new Warning(position, message, Diagnostic.Code.NO_LINKS.of());

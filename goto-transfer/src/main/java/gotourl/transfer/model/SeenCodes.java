@@ -24,7 +24,14 @@ public final class SeenCodes implements AutoCloseable {
 
   /** Records a code and its target. For a duplicate code, returns the hash of its first target. */
   public OptionalLong add(LinkKey key, String target) {
-    long hash = hash(key);
+    return add(hash(key), target);
+  }
+
+  public void add(String shortUrl) {
+    var _ = add(hash(shortUrl), "");
+  }
+
+  private OptionalLong add(long hash, String target) {
     int at = find(hash);
     if (slots.get(at) == hash) {
       return OptionalLong.of(slots.get(at + 1));
@@ -45,6 +52,10 @@ public final class SeenCodes implements AutoCloseable {
   public boolean contains(LinkKey key) {
     long hash = hash(key);
     return slots.get(find(hash)) == hash;
+  }
+
+  public boolean contains(String shortUrl) {
+    return slots.get(find(hash(shortUrl))) != 0;
   }
 
   private void put(int at, long hash, long target) {
