@@ -459,12 +459,7 @@ class CompareCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "404, disable",
-    "410, skip",
-    "302 /banned, disable",
-    "403, skip"
-  })
+  @CsvSource({"404, disable", "410, skip", "302 /banned, disable", "403, skip"})
   void aLinkThatIsInactiveInTheSourceMustBeInactiveInGoto(String reply, String inactive)
       throws IOException {
     add("docs");

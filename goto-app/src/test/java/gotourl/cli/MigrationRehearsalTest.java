@@ -137,7 +137,8 @@ class MigrationRehearsalTest {
     String old = "http://127.0.0.1:" + redirects.getAddress().getPort();
     List<String> words = List.of("compare", file, "-old", old, "-rate", "9999");
 
-    for (Output output : List.of(server.run(concat(words)), server.run(concat(words, "-top", "1")))) {
+    for (Output output :
+        List.of(server.run(concat(words)), server.run(concat(words, "-top", "1")))) {
       assertThat(output.out().getLast()).contains("1 same", "1 could not tell");
       assertThat(output.code()).isOne();
     }

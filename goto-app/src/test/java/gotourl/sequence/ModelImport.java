@@ -109,7 +109,8 @@ final class ModelImport {
     List<Url> codes = onConflict == OnConflict.UPDATE ? codesOf(row) : List.of();
     for (Url code : codes) {
       Url to = model.find(code).isPresent() ? code : Visit.similar(model, code).orElse(code);
-      ModelLink link = model.find(to).filter(it -> row.isTrashed() || !it.isUndone(to)).orElse(null);
+      ModelLink link =
+          model.find(to).filter(it -> row.isTrashed() || !it.isUndone(to)).orElse(null);
       if (link == null) {
         continue;
       }

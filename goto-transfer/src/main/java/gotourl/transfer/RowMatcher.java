@@ -31,7 +31,8 @@ final class RowMatcher {
   private static final int MAX_WAITING_BYTES = 8 << 20;
 
   /** A row, and the link that its code {@code by} reaches. */
-  private record Match(RowPosition place, SourceLink source, Valid row, LinkKey by, CodeHolder to) {}
+  private record Match(
+      RowPosition place, SourceLink source, Valid row, LinkKey by, CodeHolder to) {}
 
   private final LinkStore store;
   private final ImportDomains domains;
@@ -116,14 +117,17 @@ final class RowMatcher {
         .filter(code ->
             RowIdentity.hasSimilarTime(row, link)
                 || keys.stream()
-                    .anyMatch(key -> SeparatorRules.areSimilar(store.domains().current(), key, code)))
+                    .anyMatch(
+                        key -> SeparatorRules.areSimilar(store.domains().current(), key, code)))
         .isPresent();
   }
 
   /** Returns the row's codes, its main one first. Those in other domains are separate links. */
   private List<LinkKey> keys(SourceLink source, Valid row) {
     List<LinkKey> keys = new ArrayList<>(List.of(row.key()));
-    source.otherNames().forEach(name -> domains.key(name.domain(), name.code()).ifPresent(keys::add));
+    source
+        .otherNames()
+        .forEach(name -> domains.key(name.domain(), name.code()).ifPresent(keys::add));
     row.content().metadata().aliases().forEach(code -> keys.add(row.key().withCode(code)));
     keys.removeIf(key -> key.domain() != row.key().domain());
     return keys;
@@ -171,7 +175,8 @@ final class RowMatcher {
     Valid row = RowIdentity.adopt(match.row, match.to.link());
     if (!match.by.equals(row.key())) {
       List<SourceName> names = new ArrayList<>(source.otherNames());
-      keys(source, row).forEach(key -> names.add(new SourceName(key.code(), match.source.domain())));
+      keys(source, row)
+          .forEach(key -> names.add(new SourceName(key.code(), match.source.domain())));
       source = source.withOtherNames(names);
     }
     aliases.save(match.place, source, row.at(match.to.record().key()));

@@ -106,7 +106,10 @@ class LinkMergeTest {
     }
 
     assertThat(load(UPDATE, "code,url,title,aliases\na,http://theirs/,,\nb,http://ours/,New,\n"))
-        .containsExactly("taken code-taken [http://ours/]", "same", "update-conflict [b, title]",
+        .containsExactly(
+            "taken code-taken [http://ours/]",
+            "same",
+            "update-conflict [b, title]",
             "not-in-source [1, earlier]");
     assertThat(load(UPDATE, "{'shortCode':'a','longUrl':'http://theirs/','aliases':['x']}"))
         .first()
@@ -404,7 +407,9 @@ class LinkMergeTest {
 
     transfer
         .importing(
-            "rows", ImportOptions.DEFAULT.onConflict(UPDATE), it -> codes.add(it.diagnostic().code()))
+            "rows",
+            ImportOptions.DEFAULT.onConflict(UPDATE),
+            it -> codes.add(it.diagnostic().code()))
         .run(rows::poll, new DomainChoice.Own());
 
     assertThat(codes).doesNotContain(Code.NOT_IN_SOURCE);

@@ -33,7 +33,9 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
 
   /** Returns what is wrong with a URL although both services answer alike. */
   Optional<Finding> objection() throws CommandException {
-    if (old().isRedirect() && old().matches(here.reply()) && (here.isActive() || !isLandingPage())) {
+    if (old().isRedirect()
+        && old().matches(here.reply())
+        && (here.isActive() || !isLandingPage())) {
       return fields().expiry().filter(_ -> here.isActive());
     }
     // The row of an alias says nothing about the state of its link, so Goto's state stands in.

@@ -87,7 +87,8 @@ public final class Comparison {
       if (findsLeftovers) {
         urls.beginLeftovers();
         for (var each : List.copyOf(hosts.entrySet())) {
-          compareAll(LinkRows.ofDomain(api, each.getKey(), each.getValue(), this::isLeft), findings);
+          compareAll(
+              LinkRows.ofDomain(api, each.getKey(), each.getValue(), this::isLeft), findings);
         }
       }
     } finally {

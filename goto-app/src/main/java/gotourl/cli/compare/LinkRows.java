@@ -62,7 +62,8 @@ public interface LinkRows {
               page -> {
                 for (Map<String, ?> link : page.list("links")) {
                   if (isWanted.test(link)) {
-                    RowPosition at = new RowPosition(RowPosition.Unit.LINK, count.incrementAndGet());
+                    RowPosition at =
+                        new RowPosition(RowPosition.Unit.LINK, count.incrementAndGet());
                     visitor.visit(new Row.Read(at, link(link).withDomain(host)));
                   }
                 }

@@ -78,7 +78,8 @@ final class ColumnCheck {
   TableHeader withoutTaggedTargets() {
     Map<TableColumn, Integer> indexes = new TreeMap<>(header.indexes());
     for (TableColumn column : TableColumn.SHORT_URLS) {
-      if (index(column) >= 0 && new UrlColumns(rows).tags(index(column), index(TableColumn.TARGET))) {
+      if (index(column) >= 0
+          && new UrlColumns(rows).tags(index(column), index(TableColumn.TARGET))) {
         indexes.remove(column);
       }
     }

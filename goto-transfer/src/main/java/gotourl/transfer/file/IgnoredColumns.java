@@ -35,8 +35,8 @@ final class IgnoredColumns {
 
   /** Notes a cell that a row's link gets. */
   void use(int index) {
- used.set(index);
-}
+    used.set(index);
+  }
 
   /** Notes the other cells of a link, and returns whether they could change its redirect. */
   boolean drop(TableRow row, TableHeader.Layout layout, TableLink link) {

@@ -280,11 +280,13 @@ final class JsonShape {
   private static int generation(List<String> names, TableOptions options) {
     // A mapped field that only describes a link can be a list, a number or nested.
     List<String> all = new ArrayList<>(names);
-    options.columns().forEach((field, name) -> {
-      if (TableColumn.named(field, false).filter(TableColumn.VERBATIM::contains).isEmpty()) {
-        all.add(name);
-      }
-    });
+    options
+        .columns()
+        .forEach((field, name) -> {
+          if (TableColumn.named(field, false).filter(TableColumn.VERBATIM::contains).isEmpty()) {
+            all.add(name);
+          }
+        });
     return names.size() > 1
         ? header(all, options).map(TableHeader::generation).orElse(NO_LINK)
         : NO_LINK;

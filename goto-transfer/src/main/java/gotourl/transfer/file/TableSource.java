@@ -1,6 +1,5 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.model.Diagnostic;
 import gotourl.link.LinkSettings;
 import gotourl.text.Utf16;
 import gotourl.transfer.file.Table.TableRow;
@@ -8,6 +7,7 @@ import gotourl.transfer.file.TableHeader.Layout;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.DateOrder;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.InvalidRowException;
@@ -226,8 +226,8 @@ final class TableSource implements Source {
     RowPosition place = placeOf(found, first);
     headerPlace = place;
     if (!found.isOurs()) {
- inspectUrls(found);
-}
+      inspectUrls(found);
+    }
     if (!table.hasObjects()) {
       ignored.reportNames(found, place, pending::add);
     }
@@ -243,11 +243,12 @@ final class TableSource implements Source {
   /** Notes what the sample shows about the URLs. */
   private void inspectUrls(TableHeader head) {
     UrlColumns urls = new UrlColumns(sample);
-    head.indexes().forEach((column, index) -> {
-      if (TableColumn.SHORT_URLS.contains(column) && urls.hasShortUrls(index)) {
-        onlyUrls.add(column);
-      }
-    });
+    head.indexes()
+        .forEach((column, index) -> {
+          if (TableColumn.SHORT_URLS.contains(column) && urls.hasShortUrls(index)) {
+            onlyUrls.add(column);
+          }
+        });
     if (head.hasTargets() && !options.table().columns().containsKey(TableColumn.TARGET.label())) {
       targets.inspect(head, urls, ignored);
     }
@@ -485,7 +486,9 @@ final class TableSource implements Source {
           new Row.Unreadable(
               row.place(), link.messagePrefix() + fault.reason(), fault.diagnostic());
       pending.add(
-          HAVE_LINKS.contains(fault.diagnostic().code()) ? withLink(refused, row, layout) : refused);
+          HAVE_LINKS.contains(fault.diagnostic().code())
+              ? withLink(refused, row, layout)
+              : refused);
     }
   }
 
@@ -583,10 +586,12 @@ final class TableSource implements Source {
     int index = column.getValue();
     String url = onlyUrls.contains(column.getKey()) ? row.url(index) : "";
     if (!url.isEmpty() && !UrlColumns.SHORT_URL.matcher(url).matches()) {
-      link.warn("ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
+      link.warn(
+          "ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
       return "";
     }
-    link.cellIndex = column.getKey() == TableColumn.TARGET ? targets.choose(row, head, index) : index;
+    link.cellIndex =
+        column.getKey() == TableColumn.TARGET ? targets.choose(row, head, index) : index;
     String cell = cell(row, column.getKey(), link.cellIndex, head, link);
     read(column.getKey(), cell, link);
     return cell;

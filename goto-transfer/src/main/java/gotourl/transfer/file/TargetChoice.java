@@ -1,15 +1,14 @@
 package gotourl.transfer.file;
 
 import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
-import gotourl.transfer.model.Row;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import gotourl.transfer.model.Diagnostic;
 import java.util.regex.Pattern;
 
 /** Prefers a row's target with more query parameters to the plain one, and reports the choice. */
@@ -34,9 +33,13 @@ final class TargetChoice {
       report(head, target, "the other URLs look more like short URLs");
     }
     head.layout().ignored().stream()
-        .filter(index -> !CONDITIONAL.matcher(head.name(index)).find() && sample.mayTag(index, target))
+        .filter(
+            index -> !CONDITIONAL.matcher(head.name(index)).find() && sample.mayTag(index, target))
         .forEach(candidates::add);
-    candidates.stream().filter(index -> sample.tags(index, target)).findFirst().ifPresent(ignored::use);
+    candidates.stream()
+        .filter(index -> sample.tags(index, target))
+        .findFirst()
+        .ifPresent(ignored::use);
   }
 
   /** Returns the index of the cell with the row's target. */

@@ -23,8 +23,10 @@ class UrlColumnsTest {
     assertThat(read("https://go.test/menu" + separator + url)).contains("menu -> " + url);
     assertThat(read(url + separator + "https://go.test/menu"))
         .contains("menu -> " + url, "the column \"1\"");
-    assertThat(read(url + separator + "Our menu")).contains(TargetCode.of(url) + " -> ", "Our menu");
-    assertThat(read("Our menu" + separator + url)).contains(TargetCode.of(url) + " -> ", "Our menu");
+    assertThat(read(url + separator + "Our menu"))
+        .contains(TargetCode.of(url) + " -> ", "Our menu");
+    assertThat(read("Our menu" + separator + url))
+        .contains(TargetCode.of(url) + " -> ", "Our menu");
   }
 
   @Test
@@ -34,7 +36,13 @@ class UrlColumnsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"@52.5,13.4,15z", "Washington,_D.C.", "?a=1,2&b=3", "a b,c d", "?u=http://a/,http://b/"})
+      strings = {
+        "@52.5,13.4,15z",
+        "Washington,_D.C.",
+        "?a=1,2&b=3",
+        "a b,c d",
+        "?u=http://a/,http://b/"
+      })
   void aCommaInsideAUrlSplitsNothing(String path) throws IOException {
     assertThat(read("http://t/" + path + "\n")).contains("-> http://t/" + path + "\n");
   }
@@ -59,7 +67,9 @@ class UrlColumnsTest {
 
   @Test
   void aTargetForSomeVisitorsIsNotTheTaggedUrl() throws IOException {
-    assertThat(read("code,url,ios\na,http://t/,http://t/?app=1\n")).doesNotContain("app=1").contains("may redirect differently");
+    assertThat(read("code,url,ios\na,http://t/,http://t/?app=1\n"))
+        .doesNotContain("app=1")
+        .contains("may redirect differently");
   }
 
   @Test
