@@ -1,5 +1,6 @@
 package gotourl.replica;
 
+import gotourl.io.AtomicFile;
 import gotourl.journal.CopyDetector;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ record LocalFiles(Path data, Replica replica) {
     for (ReplicaFile file : changed) {
       Path target = data.resolve(file.path());
       ClickDisk.createDirectories(target.resolveSibling(""));
-      Files.move(staging.resolve(file.path()), target, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.rename(staging.resolve(file.path()), target);
     }
     ReplicaDownload.deleteFiles(
         data, path -> !paths.contains(path) && (!onlyJournal || JournalFiles.isListed(path)));

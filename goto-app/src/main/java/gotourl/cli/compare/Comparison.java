@@ -58,6 +58,7 @@ public final class Comparison {
   /** The links that the source's URLs lead to. Those that do not fit are compared twice. */
   private final SeenCodes reached = new SeenCodes();
 
+  private boolean hasImportedRow;
   private String intendedChange = "";
   private int batchChars;
   private int consecutiveFailures;
@@ -84,7 +85,8 @@ public final class Comparison {
   public void run(LinkRows rows, Consumer<Finding> findings) throws CommandException {
     try (reached) {
       compareAll(rows, findings);
-      if (findsLeftovers) {
+      // If no row has been imported, the imported links come from other sources.
+      if (findsLeftovers && hasImportedRow) {
         urls.beginLeftovers();
         for (var each : List.copyOf(hosts.entrySet())) {
           compareAll(
@@ -192,6 +194,7 @@ public final class Comparison {
       hosts.putIfAbsent(here.domain(), probe.link().domain());
       if (!here.link().isEmpty()) {
         hosts.putIfAbsent(here.linkDomain(), probe.link().domain());
+        hasImportedRow |= here.mayBeImported();
         reached.add(here.text("shortUrl"));
       }
       if (!unknownHere.containsKey(probe.base())) {

@@ -69,7 +69,7 @@ class UrlColumnsTest {
   void aTargetForSomeVisitorsIsNotTheTaggedUrl() throws IOException {
     assertThat(read("code,url,ios\na,http://t/,http://t/?app=1\n"))
         .doesNotContain("app=1")
-        .contains("may redirect differently");
+        .contains("a -> http://t/");
   }
 
   @Test
