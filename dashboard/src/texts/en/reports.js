@@ -131,8 +131,7 @@ const CODES = {
   'text-truncated': ([limit]) => `The title or note is shortened to ${limit} characters.`,
   'ignored-setting': ([field, links]) =>
     `The field ${quoted([field ?? ''])} is not imported, so some links may redirect differently. Affected links: ${links}.`,
-  'partial-list': () =>
-    'The file is only part of a longer list. Put all pages into one file.',
+  'partial-list': () => 'The file is only part of a longer list. Put all pages into one file.',
   'file-truncated': () => 'The file ends too early. Some links may be missing.',
   'target-column': (name) => `Destination URLs are read from the column ${quoted(name)}.`,
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',

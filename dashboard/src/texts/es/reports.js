@@ -61,8 +61,7 @@ export const CODES = {
     `${quoted(code)} sigue siendo privado porque la fila no es de su versión actual. Edita el enlace para hacerlo público.`,
   'ends-earlier': ([code, ...limits]) =>
     `«${code}» finaliza antes que en el archivo (${restrictions(limits)}). Edita el enlace o selecciona «Actualizar».`,
-  'other-creation-time': ([code]) =>
-    `«${code}» conserva sus valores porque se importó con otra fecha de creación.`,
+  'other-creation-time': ([code]) => `«${code}» conserva sus valores porque se importó con otra fecha de creación.`,
   'not-in-source': ([count, ...codes]) =>
     `Se conservan los enlaces importados que no están en este origen (${count} en total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>

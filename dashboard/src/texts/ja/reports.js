@@ -60,8 +60,7 @@ export const CODES = {
     `この行は現在のバージョンのものではないため、${quoted(code)}は非公開のままです。公開するにはリンクを編集してください。`,
   'ends-earlier': ([code, ...limits]) =>
     `「${code}」はファイルの設定より早く終了します（${restrictions(limits)}）。リンクを編集するか、「更新」を選択してください。`,
-  'other-creation-time': ([code]) =>
-    `「${code}」は異なる作成日時でインポートされているため、値は変更されません。`,
+  'other-creation-time': ([code]) => `「${code}」は異なる作成日時でインポートされているため、値は変更されません。`,
   'not-in-source': ([count, ...codes]) =>
     `このインポート元にないインポート済みリンクは保持されます（合計 ${count} 件）：${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
@@ -135,8 +134,7 @@ export const CODES = {
   'text-truncated': ([limit]) => `タイトルまたはメモは${limit}文字に切り詰められます。`,
   'ignored-setting': ([field, links]) =>
     `フィールド${quoted([field ?? ''])}はインポートされないため、${links} 件のリンクでリダイレクトが変わる可能性があります。`,
-  'partial-list': () =>
-    'このファイルはリストの一部のみです。すべてのページを 1 つのファイルにまとめてください。',
+  'partial-list': () => 'このファイルはリストの一部のみです。すべてのページを 1 つのファイルにまとめてください。',
   'file-truncated': () => 'ファイルが途中で終わっています。一部のリンクが欠けている可能性があります。',
   'target-column': (name) => `リンク先URLは列${quoted(name)}から読み込まれます。`,
   'generated-codes': () => '短縮コードの列がないため、リンクごとにコードが自動生成されます。',

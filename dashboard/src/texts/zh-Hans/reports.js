@@ -52,10 +52,8 @@ export const CODES = {
   'stays-private': (code) => `${quoted(code)}仍为私有，因为此行并非来自其当前版本。如需公开，请编辑该链接。`,
   'ends-earlier': ([code, ...limits]) =>
     `“${code}”会比文件中的设置更早失效（${restrictions(limits)}）。请编辑该链接，或选择“更新”。`,
-  'other-creation-time': ([code]) =>
-    `“${code}”导入时的创建时间不同，因此其值保持不变。`,
-  'not-in-source': ([count, ...codes]) =>
-    `此来源中没有的已导入链接将保留（共 ${count} 个）：${quoted(codes)}`,
+  'other-creation-time': ([code]) => `“${code}”导入时的创建时间不同，因此其值保持不变。`,
+  'not-in-source': ([count, ...codes]) => `此来源中没有的已导入链接将保留（共 ${count} 个）：${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) => `“${code}”与在此处所做的更改冲突。以下字段保持不变：${fields.join('、')}`,
   'domain-stays-public': (name) =>
     `域名${quoted(name)}在文件中为私有，但在此处仍为公开。只有此次导入保存的链接会设为私有。`,
@@ -112,8 +110,7 @@ export const CODES = {
   'text-truncated': ([limit]) => `标题或备注会截短为 ${limit} 个字符。`,
   'ignored-setting': ([field, links]) =>
     `字段${quoted([field ?? ''])}不会导入，因此 ${links} 个链接的跳转可能有所不同。`,
-  'partial-list': () =>
-    '此文件只是列表的一部分。请将所有分页合并到一个文件中。',
+  'partial-list': () => '此文件只是列表的一部分。请将所有分页合并到一个文件中。',
   'file-truncated': () => '文件不完整，可能缺少部分链接。',
   'target-column': (name) => `目标网址从${quoted(name)}列读取。`,
   'generated-codes': () => '文件中没有短码列。每个链接都会获得新短码。',

@@ -131,8 +131,9 @@ class MigrationRehearsalTest {
     String page =
         """
         {"limit":1,"skip":0,"total":291,"data":[{"address":"docs","target":"%sdocs"}]}
-        """;
-    String file = Files.writeString(directory.resolve("1.json"), page.formatted(SITE)).toString();
+        """
+            .formatted(SITE);
+    String file = Files.writeString(directory.resolve("1.json"), page).toString();
     assertThat(server.run("import", file, "-json").out().getLast()).contains("\"new\":1");
     String old = "http://127.0.0.1:" + redirects.getAddress().getPort();
     List<String> words = List.of("compare", file, "-old", old, "-rate", "9999");

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Compares the files of a locked data directory with those of its replica, and restores them. */
+/** Compares a locked data directory with its replica, and restores its files. */
 record LocalFiles(Path data, Replica replica) {
 
   /** The files that describe the replaced journal. Without the second, webhooks are paused. */

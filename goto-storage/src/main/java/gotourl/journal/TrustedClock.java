@@ -27,7 +27,7 @@ public final class TrustedClock implements InstantSource {
   /** The state file, with the trusted time, the candidate, and the seconds left to wait. */
   public static final String FILE = "trusted-time";
 
-  /** The state file, followed by those of earlier releases. The last one has no trusted time. */
+  /** The state file, followed by the files of earlier releases. The last has no trusted time. */
   private static final List<String> SOURCES = List.of(FILE, "clicks/clock", "clock");
 
   /** The largest step that is not a jump. It allows for a daily job and daylight saving time. */

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /** Decides whether a link was imported from an earlier state of a row. */
 final class RowIdentity {
 
-  /** Covers a timestamp that has lost its seconds, its time of day or its time zone. */
-  private static final Duration TOLERANCE = Duration.ofDays(1);
+  private static final long DAY = Duration.ofDays(1).toSeconds();
+  private static final long QUARTER_HOUR = Duration.ofMinutes(15).toSeconds();
 
   private RowIdentity() {}
 
@@ -31,8 +31,15 @@ final class RowIdentity {
   static boolean hasSimilarTime(Valid row, Link link) {
     return row.origin()
         .created()
-        .filter(at -> Duration.between(at, link.created()).abs().compareTo(TOLERANCE) < 0)
+        .filter(at -> areSimilar(at.getEpochSecond(), link.created().getEpochSecond()))
         .isPresent();
+  }
+
+  /** Allows for a timestamp that has lost its seconds, its time of day or its time zone. */
+  private static boolean areSimilar(long one, long other) {
+    long difference = Math.abs(one - other);
+    boolean isExplained = one % 60 == 0 || other % 60 == 0 || difference % QUARTER_HOUR == 0;
+    return difference < (isExplained ? DAY : QUARTER_HOUR);
   }
 
   /** Returns whether the link was imported from a row with a clearly different creation time. */

@@ -361,6 +361,14 @@ class LinkMergeTest {
   }
 
   @Test
+  void aLinkThatWasCreatedLaterThatDayIsAnotherLink() throws Exception {
+    load(KEEP, "code,url,created\naB,http://t1/,2020-01-01T09:00:07Z\n");
+    load(UPDATE, "code,url,created\nAb,http://t2/,2020-01-01T17:31:44Z\n");
+
+    assertThat(link("aB").target()).isEqualTo("http://t1/");
+  }
+
+  @Test
   void twoRowsNeverApplyToOneLink() throws Exception {
     load(KEEP, "code,url\nabc,http://abc/\nxyz,http://xyz/\nold,http://old/\n");
     List<String> codes = List.of("abc", "ABC", "XYZ", "xyz", "Old", "OLD", "both", "BOTH");

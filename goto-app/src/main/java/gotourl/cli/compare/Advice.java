@@ -50,6 +50,8 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
   Finding difference() throws CommandException {
     if (!probe.intendedChange().isEmpty()
         && old().isRedirect()
+        && here.reply().location().split("101", -1).length
+            == old().location().split("101", -1).length
         && old().replacing(SAMPLE_PATH, "").equals(here.reply().replacing(SAMPLE_PATH, ""))) {
       return finding(SKIPPED, "The import changed this on purpose: " + probe.intendedChange());
     }

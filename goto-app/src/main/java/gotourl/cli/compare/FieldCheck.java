@@ -66,6 +66,11 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
 
   /** Checks a link whose response shows its target on neither side. */
   Finding ofProtectedLink() {
+    if (source.areLeftovers()) {
+      return finding(
+          Result.UNKNOWN,
+          "The source lacks this imported link. Check whether it was deleted in the old service.");
+    }
     return target()
         .or(this::expiry)
         .orElse(

@@ -51,7 +51,7 @@ record Reply(int status, String location) {
     return canonical(location).equals(canonical(WebUrl.normalize(target).orElse(target)));
   }
 
-  /** Returns whether this is a redirect to another site than that of the URL. */
+  /** Returns whether this is a redirect to a site other than the URL's. */
   boolean leaves(RequestUrl url) {
     return isRedirect()
         && RequestUrl.parse(location)

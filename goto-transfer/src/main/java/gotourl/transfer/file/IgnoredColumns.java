@@ -25,12 +25,15 @@ final class IgnoredColumns {
   private static final Pattern DESCRIPTIVE =
       Pattern.compile("(?i)(image|icon|qr.?code)(.?url)?$|^(references|user|creator|owner)\\.");
 
+  private static final Pattern YES_OR_URL =
+      Pattern.compile("(?i)true|yes|wahr|vrai|[\\w.-]{1,250}\\.[a-z]{2,}/\\S*");
+
   private final BitSet used = new BitSet();
   private final BitSet dropped = new BitSet();
   private final Map<String, Long> links = new LinkedHashMap<>();
 
   static boolean isUrlOrTrue(String value) {
-    return value.contains("://") || value.equalsIgnoreCase("true");
+    return value.contains("://") || YES_OR_URL.matcher(value).matches();
   }
 
   /** Notes a cell that a row's link gets. */

@@ -18,11 +18,13 @@ final class PageSigns {
 
   /** The kinds of fields, by the end of their normalized path. */
   private enum Kind {
-    UNRELATED("(prev|click|visit|view|tag|quota|csrf|access|auth|api).*"),
+    UNRELATED(
+        "(prev|click|visit|view|tag|quota|csrf|access|auth|api).*|(user|domain|folder)s?(count|total)"),
     MORE("(more|hasnext)(pages?|results|items|links|data)?|truncated|incomplete(results)?"),
     END("completed?|done|last|islastpage"),
-    CURSOR("cursor|token|after|continuation|next(page)?(url|uri|link|href|offset|key|marker)?"),
-    PAGES("pages(total)?|pages?count|lastpage"),
+    CURSOR(
+        "cursor|token|after|continuation|next(page)?(url|uri|link|href|offset|key|marker|id|number)?"),
+    PAGES("pages(total)?|pages?count|lastpage|totalpage"),
     TOTAL("total(items|links|urls|results|records|rows|entries|elements|size)?|(?<!ac)count");
 
     private final Pattern path;
@@ -50,7 +52,8 @@ final class PageSigns {
     if (token == JsonToken.START_OBJECT) {
       objects.merge(in.at(), 1L, Long::sum);
     } else if (name != null && token.isScalarValue() && token != JsonToken.VALUE_NULL) {
-      String parent = in.in().streamReadContext().getParent().currentName();
+      var outer = in.in().streamReadContext().getParent();
+      String parent = (outer.inArray() ? outer.getParent() : outer).currentName();
       String path = ColumnName.normalize(parent == null ? name : parent + name);
       for (Kind kind : Kind.values()) {
         if (kind.path.matcher(path).find()) {
@@ -78,10 +81,17 @@ final class PageSigns {
     return switch (sign.kind()) {
       case UNRELATED -> false;
       case MORE, END -> sign.number() >= pages;
-      case CURSOR -> sign.number() >= pages && !hasLastPage;
+      case CURSOR ->
+          sign.number() >= pages
+              && !hasLastPage
+              && signs.values().stream().noneMatch(this::countsAllLinks);
       case PAGES -> sign.number() > pages;
       case TOTAL -> sign.number() > links;
     };
+  }
+
+  private boolean countsAllLinks(Sign sign) {
+    return sign.kind() == Kind.TOTAL && sign.name().startsWith("total") && sign.number() == links;
   }
 
   Optional<Row> warning() {

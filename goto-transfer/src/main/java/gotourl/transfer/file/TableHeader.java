@@ -297,6 +297,10 @@ record TableHeader(
             .toList();
     Map<TableColumn, Integer> own = of(present, rows, chosen.keySet()).indexes;
     own.keySet().removeIf(column -> hasCodes(chosen) && CODES.contains(column));
+    if (filled.get(indexes.getOrDefault(TableColumn.CODE, names.size()))) {
+      // Beside a code and an empty target, "link" is the short URL.
+      own.remove(TableColumn.TARGET, names.indexOf("link"));
+    }
     own.putAll(chosen);
     Map<TableColumn, Integer> kept = new TreeMap<>(indexes);
     kept.values().removeIf(index -> !filled.get(index));

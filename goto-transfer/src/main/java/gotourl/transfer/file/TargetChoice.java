@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
 /** Prefers a row's target with more query parameters to the plain one, and reports the choice. */
 final class TargetChoice {
 
-  /** Matches the names of targets for only some visitors, which often just add a query too. */
+  /** Matches the names of targets for some visitors or times, which often just add a query too. */
   private static final Pattern CONDITIONAL =
-      Pattern.compile("(?i)^(ios|iphone|apple|android|google$|mobile|geo\\b|split|targeting)");
+      Pattern.compile(
+          "(?i)^(ios|iphone|apple|android|google$|mobile|geo\\b|split|targeting|old|previous)|variant|preview|expir|fallback");
 
   private final BiConsumer<String, Diagnostic> warnings;
   private final List<Integer> candidates = new ArrayList<>();

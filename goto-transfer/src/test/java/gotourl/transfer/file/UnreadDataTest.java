@@ -56,6 +56,8 @@ class UnreadDataTest {
             "'list_complete':false",
             "'cursor':'x'",
             "'total':291",
+            "'totalPage':5",
+            "'nextPageId':'x'",
             "'has_more':true",
             "'count':1,'nextPageToken':'x'",
             "'pagination':{'pagesCount':2}",
@@ -77,6 +79,7 @@ class UnreadDataTest {
     for (String file :
         List.of(
             "{@,'total':1,'next':null,'cursor':'','total_clicks':9,'visits':{'total':9}}",
+            "{@,'total':1,'cursor':'x','domains':[{'name':'x','count':40}]}",
             "{@,'endCursor':'x','hasNextPage':false}",
             "{@,'paging':{'cursor':'x'}}\n{@}\n",
             "{\n@,'list_complete':false}{\n@,'list_complete':true}",
@@ -102,6 +105,25 @@ class UnreadDataTest {
         .containsExactly("2 links apple", "1 link geo", "1 link cloaking", "1 link variants");
     assertThat(rows("code,url,Phone\na,https://z.test/a,https://z.test/m\n"))
         .anyMatch(row -> row.contains("1 link may redirect differently"));
+  }
+
+  @Test
+  void aSheetCanSayYesInOtherWays() throws IOException {
+    assertThat(rows("code,url,cloaking,ios\na,https://z.test/a,yes,apps.test/a\n"))
+        .filteredOn(row -> row.contains("may redirect differently"))
+        .hasSize(2);
+  }
+
+  @Test
+  void neitherAVariantNorTheShortUrlBecomesTheTarget() throws IOException {
+    assertThat(
+            rows(
+                """
+                [{'slug':'a','url':'https://z.test/a','testVariants':[{'url':'https://z.test/a?v=2'}]},
+                 {'slug':'b','url':'','link':'https://s.test/b'}]
+                """))
+        .filteredOn(row -> row.contains(" -> "))
+        .containsExactly("line 1 a -> https://z.test/a", "line 2 b ->  [domain=s.test]");
   }
 
   @Test
