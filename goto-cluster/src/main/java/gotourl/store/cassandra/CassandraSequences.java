@@ -72,6 +72,7 @@ final class CassandraSequences {
   private final PreparedQuery shard;
   private final RandomGenerator random = new SecureRandom();
   private volatile State now;
+  private volatile boolean isIndexed;
 
   /**
    * A snapshot of the sequences table.
@@ -152,8 +153,8 @@ final class CassandraSequences {
     now = State.of(secret, foldsCase);
     read =
         session.prepare(
-            "SELECT secret, folds_case, forks, sharded_from, sequence, next FROM sequences"
-                + " WHERE scope = 0");
+            "SELECT secret, folds_case, forks, sharded_from, x_indexed, sequence, next"
+                + " FROM sequences WHERE scope = 0");
     advance =
         session.prepare(
             "UPDATE sequences SET next = :next WHERE scope = 0 AND sequence = :sequence"
@@ -203,6 +204,9 @@ final class CassandraSequences {
       foldsCase = row.getBoolean("folds_case");
       forks = row.get("forks", Boolean.class);
       shardedFrom = number(row, "sharded_from", NOT_SHARDED);
+      if (row.getBoolean("x_indexed")) {
+        isIndexed = true;
+      }
       if (!row.isNull("sequence")) {
         next[row.getByte("sequence")] = row.getLong("next");
       }
@@ -227,6 +231,14 @@ final class CassandraSequences {
   /** Returns whether the schema upgrade is complete, so that no older server is running. */
   boolean isUpgraded() {
     return now.isUpgraded();
+  }
+
+  /**
+   * Returns whether every link is indexed and counted under all of today's {@link Labels}. In a
+   * keyspace of an earlier version, this is false until the {@link DataUpgrade} is complete.
+   */
+  boolean isIndexed() {
+    return isIndexed;
   }
 
   /** Returns the first link number whose index entry is in a sharded partition. */

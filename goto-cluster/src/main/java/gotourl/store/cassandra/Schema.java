@@ -201,7 +201,7 @@ public final class Schema {
     var _ =
         session.compareAndSet(
             SimpleStatement.newInstance(
-                "UPDATE sequences SET secret = ?, folds_case = ?, sharded_from = 0"
+                "UPDATE sequences SET secret = ?, folds_case = ?, sharded_from = 0, x_indexed = true"
                     + " WHERE scope = 0 IF secret = null",
                 ByteBuffer.wrap(secret),
                 foldsCase));
