@@ -6,6 +6,7 @@ import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.domain.NamedDomain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,14 @@ public record DomainWithholding(LinkService links) {
 
   /** The reason why a pass stopped early. */
   public record Failure(String message, Duration retryAfter) {}
+
+  /**
+   * Returns whether a change to a domain needs a pass. A change without effect to a private domain
+   * does, because it may repeat an interrupted request.
+   */
+  public static boolean isNeeded(NamedDomain before, NamedDomain after) {
+    return before.isPrivate() != after.isPrivate() || (after.isPrivate() && before.equals(after));
+  }
 
   /** Updates all links of a domain, including those in the trash. Blocks. */
   public Optional<Failure> update(int domain) {

@@ -151,7 +151,7 @@ final class DomainsResource {
     return switch (await(domains.update(before.number(), input::applyTo))) {
       case Domains.Saved(NamedDomain domain) ->
           warn(
-              before.isPrivate() || domain.isPrivate()
+              DomainWithholding.isNeeded(before, domain)
                   ? afterWithholding(domain, call.access().links())
                   : shown(200, domain),
               warnings.ofChanging(domain));
