@@ -158,6 +158,14 @@ public record LinkFilter(List<Condition> conditions) {
     }
   }
 
+  /** Matches links that are private on their own, whatever their domain is. */
+  public record MarkedPrivate() implements Condition {
+    @Override
+    public boolean isMetBy(Link link) {
+      return link.settings().isPrivate();
+    }
+  }
+
   /** Matches the links that are archived, or all others if {@code value} is false. */
   public record Archived(boolean value) implements Condition {
     @Override

@@ -6,6 +6,7 @@ import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.StepCancellation;
+import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
@@ -15,17 +16,21 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
-import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
-import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkWalk;
+import gotourl.link.TagName;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkSelection;
+import gotourl.link.ranking.LinkSelection.Outcome;
+import gotourl.link.ranking.LinkSelection.Selected;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Selects the links whose clicks a share counts, which leaves out private links and the trash.
@@ -37,6 +42,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 record SharedLinks(
     ApiRequest call, ClickScope scope, Shares shares, QueryPool queries, Periods periods) {
+
+  /** Limits a search for private links. A cluster returns an empty page after five seconds. */
+  private static final int MAX_EMPTY_PAGES = 4;
 
   /**
    * The links that an aggregate names.
@@ -69,10 +77,19 @@ record SharedLinks(
     }
     boolean isCampaign = share.subject() instanceof Share.OfCampaign;
     Optional<Links> aggregate = scope.access().clicks().aggregate(choice.tag(), Optional.empty());
-    if (!scope.totals().clicks().hasGroups()
-        || aggregate.isEmpty()
-        || (isCampaign && !share.domains().isEmpty())) {
-      return search(choice, Optional.empty(), memory);
+    LinkFilter links = scope.filter(choice);
+    LinkSelection selection =
+        new LinkSelection(
+                scope.access().links(),
+                scope.totals(),
+                StepCancellation.ofSearches(call),
+                memory::tryAdd)
+            .only(shares::isShown);
+    if (!scope.totals().clicks().hasGroups()) {
+      return ClickScope.selected(selection.clicked(links), memory);
+    }
+    if (aggregate.isEmpty() || (isCampaign && !share.domains().isEmpty())) {
+      return requireFew(selection.ifFew(links), memory);
     }
     Named named = named(filter.on(aggregate.get()));
     if (choice.tag().isEmpty()) {
@@ -92,40 +109,55 @@ record SharedLinks(
         return aggregate.get();
       }
     }
-    return search(choice, aggregate.filter(_ -> !named.hasPrivate), memory);
-  }
-
-  /** Searches for the links. A cluster prefers the aggregate, unless it has a private link. */
-  private Links search(Selection choice, Optional<Links> aggregate, Reservation memory)
-      throws ApiException {
-    AtomicBoolean hasPrivate = new AtomicBoolean();
-    LinkSelection selection =
-        new LinkSelection(
-                scope.access().links(),
-                scope.totals(),
-                StepCancellation.ofSearches(call),
-                memory::tryAdd)
-            .only(link -> {
-              hasPrivate.compareAndSet(false, shares.isPrivate(link));
-              return shares.isShown(link);
-            });
-    LinkFilter filter = scope.filter(choice);
-    if (!scope.totals().clicks().hasGroups()) {
-      return ClickScope.selected(selection.clicked(filter), memory);
-    }
-    Links shown = ClickScope.selected(selection.all(filter), memory);
-    boolean isTooLarge =
-        shown instanceof LinkNumbers numbers && numbers.size() > ClickStore.MAX_CLUSTER_LINKS;
     // A large share keeps counting the trash instead of failing, but does not name its links.
-    if (aggregate.isPresent() && !hasPrivate.get() && (isTooLarge || !selection.hasExcluded())) {
+    boolean isLargeTag = choice.tag().filter(this::isLarge).isPresent();
+    if (isLargeTag && isPublic(named, links)) {
       return aggregate.get();
     }
-    if (isTooLarge) {
+    Optional<Outcome> few = selection.ifFew(links);
+    boolean usesAggregate =
+        few.isEmpty()
+            ? !isLargeTag && isPublic(named, links)
+            : few.get() instanceof Selected && !selection.hasExcluded() && !named.hasPrivate;
+    return usesAggregate ? aggregate.get() : requireFew(few, memory);
+  }
+
+  private static Links requireFew(Optional<Outcome> few, Reservation memory) throws ApiException {
+    if (few.isEmpty()) {
       throw new UnsupportedQueryException(
           "A cluster can count at most 1,000 links and aliases for this share. Ask its creator to "
               + "share fewer links.");
     }
-    return shown;
+    return ClickScope.selected(few.get(), memory);
+  }
+
+  private boolean isLarge(TagName name) {
+    return shares.links().tags().all().stream()
+        .anyMatch(tag -> tag.links() > ClickStore.MAX_CLUSTER_LINKS && tag.name().equals(name));
+  }
+
+  /** Returns whether none of the named or selected links is private. */
+  private boolean isPublic(Named named, LinkFilter links) throws ApiException {
+    Set<Integer> privateDomains =
+        scope.access().domains().stream()
+            .filter(NamedDomain::isPrivate)
+            .map(NamedDomain::number)
+            .collect(Collectors.toSet());
+    return !named.hasPrivate
+        && hasNone(links, new LinkFilter.MarkedPrivate())
+        && hasNone(links, new LinkFilter.OfDomain(privateDomains));
+  }
+
+  /** Returns whether no link meets the condition. A search that takes too long proves nothing. */
+  private boolean hasNone(LinkFilter links, LinkFilter.Condition condition) throws ApiException {
+    LinkWalk walk = scope.access().links().walk(links.and(LinkFilter.of(condition)));
+    walk = walk.newestFirst().pageSize(1).watchedBy(StepCancellation.ofSearches(call));
+    while (walk.hasNext() && walk.pages() < MAX_EMPTY_PAGES) {
+      if (!StoreFailures.orThrow(walk.next()).links().isEmpty()) {
+        return false;
+      }
+    }
+    return !walk.hasNext();
   }
 
   private Named named(ClickFilter filter) throws ApiException {
@@ -141,14 +173,13 @@ record SharedLinks(
     LinkNumbers.Builder shareable = new LinkNumbers.Builder();
     int trashed = 0;
     boolean hasPrivate = false;
-    for (Value value : links.values()) {
-      long number = Long.parseLong(value.value());
-      Optional<Link> link = shares.clickedLink(number);
-      if (link.filter(shares::isShown).isPresent()) {
-        shareable.add(number);
-      } else if (link.filter(shares::isPrivate).isPresent()) {
+    List<Long> numbers = links.values().stream().map(each -> Long.valueOf(each.value())).toList();
+    for (var clicked : shares.clickedLinks(numbers).entrySet()) {
+      if (shares.isShown(clicked.getValue())) {
+        shareable.add(clicked.getKey());
+      } else if (shares.isPrivate(clicked.getValue())) {
         hasPrivate = true;
-      } else if (link.isPresent()) {
+      } else {
         trashed++;
       }
     }

@@ -12,6 +12,7 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.PendingPage;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -21,6 +22,12 @@ import java.util.function.Predicate;
  * methods block until they have finished.
  */
 public final class LinkSelection {
+
+  /** Two pages of this size show that a cluster has too many links. */
+  private static final int CLUSTER_PAGE_SIZE = ClickStore.MAX_CLUSTER_LINKS / 2 + 1;
+
+  /** Ends a cluster's search if it selects hardly any of the 10,000 links that it has read. */
+  private static final int MAX_CLUSTER_PAGES = 20;
 
   public sealed interface Outcome {}
 
@@ -72,7 +79,7 @@ public final class LinkSelection {
 
   /** Selects all links that match the filter. */
   public Outcome all(LinkFilter filter) {
-    return select(List.of(filter), Long.MAX_VALUE);
+    return select(List.of(filter));
   }
 
   /**
@@ -81,7 +88,26 @@ public final class LinkSelection {
    * @throws UnsupportedQueryException if there are too many
    */
   public Outcome few(LinkFilter filter) {
-    return select(List.of(filter), ClickStore.MAX_CLUSTER_LINKS);
+    return ifFew(filter)
+        .orElseThrow(() ->
+            new UnsupportedQueryException(
+                "A cluster can add up the clicks of at most %d of your links and aliases. Select a tag, a domain or a single link."
+                    .formatted(ClickStore.MAX_CLUSTER_LINKS)));
+  }
+
+  /** Works like {@link #few}, but returns empty if there are too many links. */
+  public Optional<Outcome> ifFew(LinkFilter filter) {
+    LinkWalk walk = accessible.walk(filter).pageSize(CLUSTER_PAGE_SIZE).watchedBy(searches);
+    while (walk.hasNext()) {
+      Optional<Outcome> failure = addPage(walk);
+      if (size > ClickStore.MAX_CLUSTER_LINKS || walk.pages() > MAX_CLUSTER_PAGES) {
+        return Optional.empty();
+      }
+      if (failure.isPresent()) {
+        return failure;
+      }
+    }
+    return Optional.of(new Selected(numbers.build()));
   }
 
   /**
@@ -94,32 +120,35 @@ public final class LinkSelection {
         List.of(
             filter.and(
                 LinkFilter.of(new WithNumber(number -> totals.clicks().count(number).total() > 0))),
-            filter.and(EarlierVisits.FILTER)),
-        Long.MAX_VALUE);
+            filter.and(EarlierVisits.FILTER)));
   }
 
-  private Outcome select(List<LinkFilter> filters, long limit) {
+  private Outcome select(List<LinkFilter> filters) {
     for (LinkFilter filter : filters) {
       LinkWalk walk = accessible.walk(filter).watchedBy(searches);
       while (walk.hasNext()) {
-        switch (walk.next()) {
-          case Unlisted why -> {
-            return new SearchFailed(why);
-          }
-          case Page page -> page.links().forEach(this::add);
+        Optional<Outcome> failure = addPage(walk);
+        if (failure.isPresent()) {
+          return failure.get();
         }
-        if (size > limit) {
-          throw new UnsupportedQueryException(
-              "A cluster can add up the clicks of at most %d of your links and aliases. Select a tag, a domain or a single link."
-                  .formatted(limit));
-        }
-        if (!memory.test(Math.toIntExact(numbers.bytes() - reserved))) {
-          return new NoMemory();
-        }
-        reserved = numbers.bytes();
       }
     }
     return new Selected(numbers.build());
+  }
+
+  /** Adds the next page, and returns the failure if there is one. */
+  private Optional<Outcome> addPage(LinkWalk walk) {
+    switch (walk.next()) {
+      case Unlisted why -> {
+        return Optional.of(new SearchFailed(why));
+      }
+      case Page page -> page.links().forEach(this::add);
+    }
+    if (!memory.test(Math.toIntExact(numbers.bytes() - reserved))) {
+      return Optional.of(new NoMemory());
+    }
+    reserved = numbers.bytes();
+    return Optional.empty();
   }
 
   /** Adds a link with all its codes. */

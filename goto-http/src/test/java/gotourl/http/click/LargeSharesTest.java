@@ -1,0 +1,133 @@
+package gotourl.http.click;
+
+import static gotourl.click.ClickStore.MAX_CLUSTER_LINKS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.click.Click;
+import gotourl.click.LinkGroup;
+import gotourl.http.fixture.ApiClient.Reply;
+import gotourl.http.fixture.TestAccounts;
+import gotourl.http.fixture.TestAccounts.Caller;
+import gotourl.http.fixture.TestServer;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkStore;
+import gotourl.link.ListRequest;
+import gotourl.link.PendingPage;
+import gotourl.support.MemoryStore;
+import gotourl.support.TagCounts;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how many links a cluster reads for shares and private domains. */
+class LargeSharesTest {
+
+  private static final int LINKS = 3 * MAX_CLUSTER_LINKS;
+  private static final int JUST_ABOVE_LIMIT = MAX_CLUSTER_LINKS + 100;
+  private static final String SALE = "'tag': 'sale'";
+
+  private final AtomicInteger listed = new AtomicInteger();
+  private final TestAccounts accounts;
+  private final TestServer server;
+  private final Caller admin;
+
+  private final class CountingStore extends MemoryStore {
+    @Override
+    public boolean isShared() {
+      return true;
+    }
+
+    @Override
+    public synchronized PendingPage list(ListRequest request) {
+      PendingPage page = super.list(request);
+      listed.addAndGet(((Page) page.join()).links().size());
+      return page;
+    }
+  }
+
+  LargeSharesTest() throws IOException {
+    TestServer.storeIn(CountingStore::new);
+    accounts = new TestAccounts();
+    server = accounts.server();
+    admin = accounts.admin();
+    ok(admin.post("domains", "{'name': 'team.example', 'private': true}"));
+  }
+
+  @AfterEach
+  void close() {
+    TestServer.storeIn(MemoryStore::new);
+    accounts.close();
+  }
+
+  private static Reply ok(Reply reply) {
+    assertThat(reply.status()).as(reply.response().body()).isLessThan(300);
+    return reply;
+  }
+
+  private void addLinks() {
+    var metadata = new LinkMetadata("", "", TagCounts.tags("sale"));
+    LinkContent content = LinkContent.to("https://a.test/").withMetadata(metadata);
+    Instant time = Instant.parse("2026-12-02T12:00:00Z");
+    var campaign = new Click.Campaign("", "", "fall");
+    for (int i = 0; i < LINKS; i++) {
+      var added = server.store().add(server.key("link" + i), content).toCompletableFuture().join();
+      long link = ((LinkStore.Saved) added).link().number();
+      server.clicks().addToGroup(LinkGroup.ofTag("sale"), link);
+      server.clicks().add(Click.at(link, time).campaign(campaign).build());
+    }
+  }
+
+  private void addTagged(String fields) throws IOException {
+    ok(admin.post("links", "{'longUrl': 'https://a.test/', 'tags': ['sale'], " + fields + "}"));
+  }
+
+  private Reply view(String fields) throws IOException {
+    Reply share = ok(admin.post("shares", "{" + fields + "}"));
+    listed.set(0);
+    return accounts
+        .withHeader("Share-Token: " + String.valueOf(share.field("url")).replaceAll(".*=", ""))
+        .get("shared-stats?from=2026-12-01&to=2026-12-31&by=link");
+  }
+
+  @Test
+  void aLargeTagNeedsNoLinks() throws IOException {
+    addLinks();
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
+    assertThat(listed).hasValue(0);
+  }
+
+  @Test
+  void aLargeCampaignStopsJustAboveTheLimit() throws IOException {
+    addLinks();
+
+    assertThat(ok(view("'utmCampaign': 'fall'")).field("clicks")).isEqualTo((long) LINKS);
+    assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'private': true", "'domain': 'team.example'"})
+  void aPrivateLinkThatTheAggregateMayCountIsFoundBeyondTheLimit(String fields) throws IOException {
+    addLinks();
+    addTagged(fields);
+
+    assertThat(view(SALE).status()).isEqualTo(501);
+    assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
+    assertThat(view("'utmCampaign': 'fall'").status()).isEqualTo(501);
+  }
+
+  @Test
+  void anEditThatKeepsADomainPrivateReadsNoLinks() throws IOException {
+    addTagged("'domain': 'team.example'");
+    listed.set(0);
+
+    ok(admin.patch("domains/team.example", "{'unknownRedirect': 'https://a.test/'}"));
+
+    assertThat(listed).hasValue(0);
+  }
+}
