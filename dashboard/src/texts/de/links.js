@@ -163,7 +163,7 @@ export const links = {
     result: 'Gerade erstellt',
     rules: (count) => many(count, ['Regel', 'Regeln']),
     searchedByWords:
-      'Ältere Links werden nur über Kurzcode, Tag und Wortanfänge im Titel oder im Host des Ziels gefunden.',
+      'Ältere Links werden nur über Kurzcode, Tag und Wortanfänge in Titel, Notiz oder Ziel gefunden.',
     searchField: 'Suchen',
     select: (code) => `${code} auswählen`,
     selectAll: 'Alle Links der Liste auswählen',

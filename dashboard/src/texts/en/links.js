@@ -164,7 +164,7 @@ export const links = {
     result: 'Just created',
     rules: (/** @type {number} */ count) => many(count, ['rule', 'rules']),
     searchedByWords:
-      'Older links are found only by short code, tag, and the beginnings of words in the title or destination host.',
+      'Older links are found only by short code, tag, and the beginnings of words in the title, note or destination.',
     searchField: 'Search',
     select: (/** @type {string} */ code) => `Select ${code}`,
     selectAll: 'Select all links in the list',

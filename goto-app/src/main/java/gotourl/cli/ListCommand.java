@@ -24,7 +24,7 @@ final class ListCommand extends RemoteCommand {
   private static final String SEARCH_EXACT = "searchExact";
 
   private static final String WORD_SEARCH =
-      "older links were searched only by code, tag, host and the words of their title, "
+      "older links were searched only by code, tag and the beginnings of words, "
           + "so there may be more matches";
 
   private static final String IMPORTED_VISITS =

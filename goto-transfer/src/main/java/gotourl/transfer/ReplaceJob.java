@@ -36,7 +36,7 @@ final class ReplaceJob implements Jobs.Work, BatchSaver.Stoppable {
   private static final int MAX_ATTEMPTS = 8;
 
   private static final String INEXACT_SEARCH =
-      "the search covered older links only by code, tag, host and title, so some may be missing";
+      "the search covered older links only by code, tag and the beginnings of words, so some may be missing";
 
   private final JobStore store;
   private final Transfer transfer;

@@ -122,7 +122,7 @@ final class LinkJson {
           .field(ApiTypes.NEXT, Listing::next)
           .optional("searchExact", FLAG, page -> page.isSearchExact ? null : false)
           .doc(
-              "Present and false if a cluster searched its older links only by short code, tag, and the beginnings of words in the title, code and target host.")
+              "Present and false if a cluster searched its older links only by short code, tag, and the beginnings of words in the title, note, code, and target host and path.")
           .optional("orderExact", FLAG, page -> page.isOrderExact ? null : false)
           .doc(
               "False if a cluster has too many matching links to sort them all by clicks or visits. The top links then come first, and the others follow, newest first. Absent if the order is exact.")

@@ -28,7 +28,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,7 +57,7 @@ final class CandidateSelector {
   private final NumberBlocks numbers;
   private final CassandraTags tags;
   private final IndexedSearch search;
-  private final BooleanSupplier areWordsIndexed;
+  private final CassandraSequences sequences;
   private final int window;
 
   /** Caches which labels are too common to query through the index. See {@link EntryScan}. */
@@ -71,21 +70,20 @@ final class CandidateSelector {
   /**
    * Creates the selector.
    *
-   * @param areWordsIndexed whether all links have labels for their words, which those saved by
-   *     older servers lack until the upgrade is complete
+   * @param sequences tells which labels the links of older servers may still lack
    */
   CandidateSelector(
       LinkDirectory directory,
       NumberBlocks numbers,
       CassandraTags tags,
       IndexedSearch search,
-      BooleanSupplier areWordsIndexed,
+      CassandraSequences sequences,
       int window) {
     this.directory = directory;
     this.numbers = numbers;
     this.tags = tags;
     this.search = search;
-    this.areWordsIndexed = areWordsIndexed;
+    this.sequences = sequences;
     this.window = window;
   }
 
@@ -132,7 +130,7 @@ final class CandidateSelector {
 
   private boolean isIndexedSearch(LinkFilter filter) {
     return filter.conditions().stream().anyMatch(TextFilter.class::isInstance)
-        && areWordsIndexed.getAsBoolean();
+        && sequences.isUpgraded();
   }
 
   private CandidateScan exact(List<Set<String>> required, Slice slice, long top) {
@@ -197,12 +195,13 @@ final class CandidateSelector {
   /**
    * Returns the filter's sets of labels, starting with the one that is best to scan. That is
    * usually the smallest set. A user's groups make a large set that few links may have, so a filter
-   * by owner is decided by a sample of the newest links.
+   * by owner is decided by a sample of the newest links. So is one by domain, which can be tiny.
    */
   private List<Set<String>> cheapestFirst(LinkFilter filter, long top) {
     List<Set<String>> required = labels(filter);
     Comparator<Set<String>> order = Comparator.comparingInt(Set::size);
-    if (required.size() > 1 && filter.owners().isPresent()) {
+    boolean needsSample = filter.owners().isPresent() || filter.has(OfDomain.class);
+    if (needsSample && required.size() > 1 && !required.contains(Set.<String>of())) {
       order = Comparator.comparingDouble(window(List.of(), top)::share).thenComparing(order);
     }
     return required.stream().sorted(order).toList();
@@ -218,7 +217,21 @@ final class CandidateSelector {
 
   /** Returns sets of labels. Every link that passes the filter has a label from each set. */
   private List<Set<String>> labels(LinkFilter filter) {
-    return filter.conditions().stream().flatMap(each -> labels(each).stream()).toList();
+    if (!filter.has(LinkFilter.MarkedPrivate.class) || !sequences.isIndexed()) {
+      return filter.conditions().stream().flatMap(each -> labels(each).stream()).toList();
+    }
+    var narrow = filter.conditions().stream().flatMap(each -> privateLabels(each).stream()).toList();
+    return narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), Labels::privateIn) : narrow;
+  }
+
+  private List<Set<String>> privateLabels(Condition condition) {
+    return switch (condition) {
+      case Tagged tagged ->
+          tagged(tagged).stream().flatMap(some -> anyOf(some, Labels::privateIn).stream()).toList();
+      case OfDomain(Set<Integer> domains) ->
+          anyOf(domains, number -> Labels.privateIn(Labels.domain(number)));
+      default -> List.of();
+    };
   }
 
   private List<Set<String>> labels(Condition condition) {
@@ -239,7 +252,7 @@ final class CandidateSelector {
       case LinkFilter.Archived(boolean value) when value -> List.of(Set.of(Labels.ARCHIVED));
       case LinkFilter.OtherCode _ -> anyOf(Set.of(LinkState.MOVED), Labels::state);
       case Overdue _ -> anyOf(Set.of(LinkState.BINNED, LinkState.EXPIRED), Labels::state);
-      case TargetHostFilter host when areWordsIndexed.getAsBoolean() -> Labels.host(host.text());
+      case TargetHostFilter host when sequences.isUpgraded() -> Labels.host(host.text());
       default -> List.of();
     };
   }

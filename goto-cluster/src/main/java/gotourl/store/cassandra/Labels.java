@@ -45,9 +45,10 @@ final class Labels {
 
   private static final int LONG_WORD = 6;
 
-  /** The limit on word labels for a title, which is enough for at least 24 words. */
-  private static final int MAX_TITLE_LABELS = 48;
+  /** The limit on word labels for a title or note, which is enough for at least 24 words. */
+  private static final int MAX_TEXT_LABELS = 48;
 
+  private static final int MAX_PATH_LABELS = 24;
   private static final int MAX_CODE_LABELS = 16;
 
   /** The label of a link with an invalid host, which matches every filter by host. */
@@ -71,6 +72,11 @@ final class Labels {
 
   static String domain(int number) {
     return "domain:" + number;
+  }
+
+  /** Returns the label of the links that are marked private in a tag, a domain or {@link #ALL}. */
+  static String privateIn(String label) {
+    return "private:" + label;
   }
 
   static String author(int number) {
@@ -156,6 +162,10 @@ final class Labels {
     for (int tag : NumberedTagSet.numbers(link.metadata().tags())) {
       labels.add(tag(tag));
     }
+    if (link.settings().isPrivate()) {
+      Stream.concat(Set.copyOf(labels).stream(), Stream.of(ALL, domain(key.domain())))
+          .forEach(group -> labels.add(privateIn(group)));
+    }
     if (link.author() != LinkContent.NO_AUTHOR) {
       labels.add(author(link.author()));
     }
@@ -173,7 +183,12 @@ final class Labels {
     for (LinkKey other : link.otherKeys()) {
       addWords(labels, SearchWords.ofText(other.code()), MAX_CODE_LABELS);
     }
-    addWords(labels, SearchWords.ofText(link.metadata().title()), MAX_TITLE_LABELS);
+    addWords(labels, SearchWords.ofText(link.metadata().title()), MAX_TEXT_LABELS);
+    addWords(labels, SearchWords.ofText(link.metadata().note()), MAX_TEXT_LABELS);
+    addWords(labels, SearchWords.ofPath(link.target()), MAX_PATH_LABELS);
+    link.settings()
+        .template()
+        .ifPresent(template -> addWords(labels, SearchWords.ofPath(template.text()), MAX_PATH_LABELS));
     addHost(labels, link.target());
     link.settings().template().ifPresent(template -> addHost(labels, template.origin()));
     link.settings().otherTargets().forEach(target -> addHost(labels, target));

@@ -2,6 +2,7 @@ package gotourl.store.cassandra;
 
 import gotourl.link.SearchTerm;
 import gotourl.link.TextFilter;
+import gotourl.link.url.UrlParts;
 import java.net.IDN;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -57,6 +58,11 @@ final class SearchWords {
         .filter(word -> !word.equals("www"))
         .distinct()
         .toList();
+  }
+
+  /** Returns the words of a URL's decoded path. Queries are mostly tracking codes and tokens. */
+  static List<String> ofPath(String url) {
+    return ofText(UrlParts.decode(UrlParts.split(UrlParts.withoutQuery(url)).path()));
   }
 
   /** Returns the words of a term. If it looks like a URL or its beginning, only the host counts. */

@@ -115,6 +115,7 @@ class IndexedSearchTest {
           SUMMER                       | Summer big-summer edited new1
           summert                      | edited
           summer big s                 | big-summer
+          midsum                       | path new1
           winter                       | ''
           q3                           | big-summer
           u\u0308berb                  | big-summer
@@ -186,6 +187,40 @@ class IndexedSearchTest {
     assertThat(codes(store, host)).isEqualTo("Summer big-summer");
     assertThat(total(host)).isEqualTo(new Total(2, true));
     assertThat(codes(store, new TargetHostFilter(new TargetHost("org")))).isEqualTo("new2");
+  }
+
+  @Test
+  void findsPrivateLinksByTheirLabelsOnlyOnceAllAreIndexed() throws ClusterException {
+    ClusterAddress other = CassandraKeyspaces.empty(false);
+    try (CassandraStore opened = TestStores.open(other, 1)) {
+      LinkContent open = content("https://a.test/", "", "sale");
+      LinkContent hidden = open.withSettings(open.settings().withIsPrivate(true));
+      join(opened.add(key("open"), open));
+      join(opened.add(key("edited"), open));
+      join(opened.replace(key("edited"), 1, hidden));
+      Link old = ((Saved) join(opened.add(key("old"), hidden))).link();
+      String earlier = String.join("','", Labels.of(old.withContent(old.content().withSettings(open.settings()))));
+      CassandraKeyspaces.run(
+          other,
+          "UPDATE numbers SET labels = {'%s'} WHERE bucket = %d AND number = %d"
+              .formatted(earlier, Buckets.SHARDED.of(old.number()), old.number()));
+
+      assertPrivateLinks(opened, "edited");
+    }
+    CassandraKeyspaces.run(other, "DELETE x_indexed FROM sequences WHERE scope = 0");
+    try (CassandraStore upgrading = TestStores.open(other, 1)) {
+      assertPrivateLinks(upgrading, "edited old");
+    }
+  }
+
+  private static void assertPrivateLinks(CassandraStore store, String codes) {
+    for (Condition selection :
+        List.of(
+            new LinkFilter.NotInTrash(),
+            new LinkFilter.OfDomain(store.domain().number()),
+            new LinkFilter.Tagged(Set.of(TagCounts.name("sale")), false))) {
+      assertThat(codes(store, selection, new LinkFilter.MarkedPrivate())).isEqualTo(codes);
+    }
   }
 
   @Test

@@ -25,7 +25,7 @@ class LabelsTest {
 
   @Test
   void aPlainLinkHasFourLabels() {
-    assertThat(Labels.of(link("aB3xK9q", "https://www.example.com/a/long/path", "")))
+    assertThat(Labels.of(link("aB3xK9q", "https://www.example.com/?utm_source=a/b", "")))
         .containsExactlyInAnyOrder("code:ab", "code:ab3x", "w:exa", "w:exampl");
   }
 
@@ -42,6 +42,17 @@ class LabelsTest {
             .mapToObj(i -> Character.toString(0x20000 + i))
             .collect(Collectors.joining());
     assertThat(Labels.of(link("a", "mailto:a", title))).hasSize(48);
+  }
+
+  @Test
+  void thePathAndTheNoteHaveALimitedNumberOfLabels() {
+    String path = IntStream.range(100, 200).mapToObj(i -> "/" + i).collect(Collectors.joining());
+    String note = IntStream.range(200, 300).mapToObj(i -> " " + i).collect(Collectors.joining());
+    Link link = link("a", "https://a.test/%C3%9Cber" + path, "");
+
+    assertThat(Labels.of(link.withContent(link.content().withMetadata(new LinkMetadata("", note)))))
+        .contains("w:über", "w:uber", "w:100", "w:121", "w:200", "w:247")
+        .doesNotContain("w:122", "w:248");
   }
 
   @ParameterizedTest
