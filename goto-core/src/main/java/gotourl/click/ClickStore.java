@@ -104,6 +104,16 @@ public interface ClickStore {
     return statistics(query, QueryBudget.DEFAULT);
   }
 
+  /**
+   * Answers several queries with the same filter, in their order and within one memory budget.
+   * Their time ranges may overlap, so a store can save work by reading each click once.
+   *
+   * @throws QueryTooLargeException if the budget is far too small for these clicks
+   */
+  default List<Statistics> statistics(List<StatisticsQuery> queries, QueryBudget budget) {
+    return queries.stream().map(query -> statistics(query, budget)).toList();
+  }
+
   /** Receives click counts. The clicks of one link may arrive in several parts. */
   interface LinkCounter {
     void add(long link, long clicks);
