@@ -83,16 +83,17 @@ final class BlockCounter {
           }
         });
     Instant begin = clock.instant();
-    // Servers of earlier versions write late clicks without invalidating the cache.
-    long firstUncached =
-        isUpgraded.getAsBoolean()
-            ? Math.max(from, ClickTimes.firstQuarter(DayCountCache.firstUncachedDay(begin)))
-            : from;
+    long firstUncached = Math.max(from, ClickTimes.firstQuarter(firstUncachedDay(begin)));
     countEndedDays(busy, from, Math.min(until, firstUncached), begin, each);
     window.run(
         busy.stream().filter(month -> month.overlaps(firstUncached, until)).toList(),
         month -> month.bind(addUp, firstUncached, until),
         (month, rows) -> byQuarter(rows).forEach(total -> each.accept(month, total)));
+  }
+
+  long firstUncachedDay(Instant begin) {
+    // Servers of earlier versions write late clicks without invalidating the cache.
+    return isUpgraded.getAsBoolean() ? DayCountCache.firstUncachedDay(begin) : 0;
   }
 
   private void countEndedDays(

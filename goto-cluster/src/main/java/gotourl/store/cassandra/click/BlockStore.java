@@ -5,9 +5,11 @@ import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Stores a cluster's clicks as opaque blocks of bytes. A block's key includes the click journal
@@ -72,6 +74,19 @@ public interface BlockStore {
 
   /** Streams the click counts of these links for each 15-minute interval that has clicks. */
   void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each);
+
+  /** The encoded parts of a {@link DaySummary}. */
+  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
+  record Summary(byte[] counts, byte[] visitorIds) {}
+
+  /** Returns the first UTC epoch day that must not be summarized yet. */
+  long firstUncachedDay();
+
+  /** Returns the cached summaries of these days. They may lack clicks that were written late. */
+  Map<Long, Summary> summaries(long link, List<Long> days, boolean withIds);
+
+  /** Computes a day's summary, and caches it until its clicks are deleted or lose their details. */
+  Summary summarize(long link, long day, Supplier<Summary> compute);
 
   /** Like {@link ClickStore#totals}, but also accepts {@code Orphan} numbers. */
   Map<Long, Total> totals(LinkNumbers links);

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Stores the clicks of all servers. Each block has a row in the partition of its link and month,
@@ -48,6 +49,7 @@ final class CassandraBlocks implements BlockStore {
   private final RecordedMonthCache recordedMonths = new RecordedMonthCache();
   private final BlockPayloads payloads;
   private final DayCountCache days;
+  private final DaySummaryCache summaries;
   private final BlockCounter counter;
   private final PreparedQuery insert;
   private final PreparedQuery addDetails;
@@ -69,6 +71,7 @@ final class CassandraBlocks implements BlockStore {
     months = new LinkMonths(session, retention);
     payloads = new BlockPayloads(session, retention);
     days = new DayCountCache(session, retention);
+    summaries = new DaySummaryCache(session, retention);
     counter = new BlockCounter(session, days, retention.clock(), isUpgraded);
     insert =
         session.prepare(
@@ -193,6 +196,21 @@ final class CassandraBlocks implements BlockStore {
         (month, total) ->
             each.accept(
                 new Quarter(month.link(), ClickTimes.quarter(total.last()), total.count())));
+  }
+
+  @Override
+  public long firstUncachedDay() {
+    return counter.firstUncachedDay(retention.clock().instant());
+  }
+
+  @Override
+  public Map<Long, Summary> summaries(long link, List<Long> days, boolean withIds) {
+    return summaries.read(link, days, withIds);
+  }
+
+  @Override
+  public Summary summarize(long link, long day, Supplier<Summary> compute) {
+    return summaries.computeAndCache(link, day, compute);
   }
 
   @Override

@@ -21,6 +21,7 @@ import gotourl.link.TagName;
 import gotourl.link.UnreachableException;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
+import gotourl.store.cassandra.click.ClusterStatisticsScan.Range;
 import gotourl.store.clicks.ClickImport;
 import gotourl.store.clicks.ClickIntake;
 import gotourl.store.clicks.ClickJournal;
@@ -424,8 +425,7 @@ public final class ClusterClicks implements ServerClicks {
             + "most clicked links.");
   }
 
-  @Override
-  public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
+  private Range range(StatisticsQuery query) {
     ClickFilter filter = query.filter();
     long[] starts = query.periods().starts();
     long today = day(options.clock.instant().getEpochSecond());
@@ -434,10 +434,35 @@ public final class ClusterClicks implements ServerClicks {
         Math.min(
             today + FUTURE_DAYS,
             day(Math.min(starts[starts.length - 1], filter.until().getEpochSecond()) - 1));
-    if (filter.links() instanceof LinkNumbers) {
-      LinkNumbers links = requireFewLinks(filter.links(), "Too many links are selected.");
-      return ClusterStatisticsScan.statistics(query, blocks, links, first, last, budget);
+    return new Range(query, first, last);
+  }
+
+  private List<Statistics> scanLinks(List<StatisticsQuery> queries, QueryBudget budget) {
+    LinkNumbers links =
+        requireFewLinks(queries.getFirst().filter().links(), "Too many links are selected.");
+    return ClusterStatisticsScan.statistics(
+        queries.stream().map(this::range).toList(), blocks, links, budget);
+  }
+
+  @Override
+  public List<Statistics> statistics(List<StatisticsQuery> queries, QueryBudget budget) {
+    if (!queries.isEmpty()
+        && queries.getFirst().filter().links() instanceof LinkNumbers
+        && RangeVisitors.fit(queries)) {
+      return scanLinks(queries, budget);
     }
+    return ServerClicks.super.statistics(queries, budget);
+  }
+
+  @Override
+  public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
+    ClickFilter filter = query.filter();
+    if (filter.links() instanceof LinkNumbers) {
+      return scanLinks(List.of(query), budget).getFirst();
+    }
+    Range range = range(query);
+    long first = range.first();
+    long last = range.last();
     Optional<String> campaign = CampaignGroups.selectedBy(filter);
     if (campaign.isPresent()) {
       return SumScan.statistics(

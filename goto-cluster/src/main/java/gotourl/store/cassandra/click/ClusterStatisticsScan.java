@@ -4,207 +4,279 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
-import gotourl.click.FirstClick;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
-import gotourl.click.QueryBudget.QueryTooLargeException;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.store.cassandra.click.BlockStore.Block;
+import gotourl.store.cassandra.click.BlockStore.Summary;
 import gotourl.store.clicks.Breakdowns;
-import gotourl.store.clicks.FirstVisits;
 import gotourl.store.clicks.PeriodCounts;
 import gotourl.store.clicks.StatisticsScan;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /**
- * Answers a {@link StatisticsQuery} from the blocks of some links in a cluster. It holds one block
- * at a time, and reads the blocks again if values or visitors need more than one pass.
+ * Answers queries with the same filter from the clicks of some links in a cluster. It reads a
+ * {@link DaySummary} wherever that gives the exact result, and blocks elsewhere. It reads them
+ * again only if values or visitors do not fit in memory.
  */
 final class ClusterStatisticsScan {
 
-  private static final long MINUTE = Duration.ofMinutes(1).toSeconds();
-  private static final long DAY = Duration.ofDays(1).toSeconds();
-  private static final long DAY_QUARTERS = DAY / Click.QUARTER_HOUR;
+  /** The average number of clicks per day from which summaries cost less than blocks. */
+  private static final int BUSY_CLICKS = 32;
 
-  /** The two parts of the first UTC day: before the time range, and within it. */
-  private static final int BEFORE = 0;
+  /** The limits on the links whose daily counts are in memory, and on the summaries in memory. */
+  private static final int LINKS_AT_ONCE = 16;
 
-  private static final int WITHIN = 1;
+  private static final int DAYS_AT_ONCE = 4;
 
-  /** The query's filter, widened to all audiences and times. */
+  /** A query, with the first and last UTC epoch day to read for it. */
+  record Range(StatisticsQuery query, long first, long last) {
+
+    Periods periods() {
+      return StatisticsScan.within(query.filter(), query.periods());
+    }
+
+    boolean has(long day) {
+      return day >= first && day <= last;
+    }
+  }
+
+  private record Report(Range range, Periods periods, PeriodCounts counts, Breakdowns values) {}
+
+  /** The filter of the queries, widened to all audiences and times. */
   private final ClickFilter filter;
 
   private final Audience audience;
-  private final Periods periods;
-  private final PeriodCounts counts;
-  private final Breakdowns values;
-  private final FirstVisits visits;
+  private final List<Report> reports = new ArrayList<>();
+  private final RangeVisitors visitors;
   private final QueryBudget budget;
   private final BlockStore store;
-  private final LinkNumbers links;
+  private final LinkNumbers clicked;
 
   /** Whether a visitor's first click on a link is also the first one that the filter selects. */
   private final boolean doFlagsFit;
 
-  private int passes;
-  private boolean countsVisitors = true;
-  private boolean hasEarlierVisitors;
+  /** The days that any query covers. */
+  private final BitSet days = new BitSet();
+
+  private boolean isFirstPass = true;
 
   private ClusterStatisticsScan(
-      StatisticsQuery query,
-      BlockStore store,
-      LinkNumbers links,
-      Breakdowns values,
-      QueryBudget budget) {
-    this.filter = query.filter().by(Audience.ALL).between(Instant.MIN, Instant.MAX);
-    this.audience = query.filter().audience();
-    this.periods = StatisticsScan.within(query.filter(), query.periods());
-    this.counts = new PeriodCounts(periods.count());
-    this.values = values;
-    this.visits = new FirstVisits(periods, counts.visitors(), tableBytes(budget));
+      List<Range> ranges, BlockStore store, LinkNumbers links, QueryBudget budget) {
+    ClickFilter selected = ranges.getFirst().query.filter();
+    this.filter = selected.by(Audience.ALL).between(Instant.MIN, Instant.MAX);
+    this.audience = selected.audience();
     this.budget = budget;
     this.store = store;
-    this.links = links;
+    this.clicked = links.size() == 1 ? links : store.clicked(links);
     this.doFlagsFit = links.size() == 1 && !filter.selectsByDetails();
+    this.visitors = new RangeVisitors(ranges.stream().map(Range::periods).toList(), budget);
+    long tables = Math.max(1, ranges.stream().filter(each -> !each.query.by().isEmpty()).count());
+    for (Range range : ranges) {
+      Periods periods = range.periods();
+      Breakdowns values = new Breakdowns(range.query, budget.bytes() / 8 * 3 / tables);
+      reports.add(new Report(range, periods, new PeriodCounts(periods.count()), values));
+      if (range.first <= range.last) {
+        days.set((int) range.first, (int) range.last + 1);
+      }
+    }
   }
 
-  /**
-   * Returns the memory limit that applies separately to the visitor table and to the dimension
-   * value tables. The rest of the budget is used for reading blocks.
-   */
-  private static long tableBytes(QueryBudget budget) {
-    return budget.bytes() / 8 * 3;
+  /** Runs one or more queries, which must {@linkplain RangeVisitors#fit fit} into one scan. */
+  static List<Statistics> statistics(
+      List<Range> ranges, BlockStore store, LinkNumbers links, QueryBudget budget) {
+    return new ClusterStatisticsScan(ranges, store, links, budget).run();
   }
 
-  /** Runs a query over the UTC epoch days from {@code first} to {@code last}, inclusive. */
-  static Statistics statistics(
-      StatisticsQuery query,
-      BlockStore store,
-      LinkNumbers links,
-      long first,
-      long last,
-      QueryBudget budget) {
-    try (Breakdowns values = new Breakdowns(query, tableBytes(budget))) {
-      ClusterStatisticsScan scan = new ClusterStatisticsScan(query, store, links, values, budget);
+  private List<Statistics> run() {
+    try {
       do {
-        links.stream().forEach(link -> scan.read(link, first, last));
-      } while (scan.endPass());
-      scan.countReturningVisitors();
-      return scan.counts.statistics(values);
+        clicked.stream().boxed().gather(Gatherers.windowFixed(LINKS_AT_ONCE)).forEach(this::read);
+        isFirstPass = false;
+        reports.forEach(report -> report.values.endPass());
+      } while (visitors.endPass() || nextDay(0) < days.length());
+      reports.forEach(report -> visitors.addTo(report.counts, report.periods));
+      return reports.stream().map(report -> report.counts.statistics(report.values)).toList();
+    } finally {
+      reports.forEach(report -> report.values.close());
     }
   }
 
-  /** Reads a link's blocks. A pass that only counts visitors skips the days outside its range. */
-  private void read(long link, long first, long last) {
+  private List<Report> reportsOf(long day) {
+    return reports.stream().filter(report -> report.range.has(day)).toList();
+  }
+
+  private boolean isNeeded(long day) {
+    return reportsOf(day).stream()
+        .anyMatch(each -> isFirstPass || visitors.needs(day) || !each.values.pending().isEmpty());
+  }
+
+  /** Returns the first day from this one on that the pass needs, or a day after all ranges. */
+  private long nextDay(long from) {
+    long day = Math.max(from, days.nextSetBit((int) from));
+    while (day < days.length() && !isNeeded(day)) {
+      day++;
+    }
+    return day;
+  }
+
+  private void read(List<Long> links) {
     budget.checkCancelled();
-    boolean readsAll = passes == 0 || !values.pending().isEmpty();
-    long from = readsAll ? first : visits.firstDay();
-    for (Block block : store.blocks(link, from * DAY_QUARTERS, (last + 1) * DAY_QUARTERS, false)) {
-      budget.checkCancelled();
-      long day = block.key().quarter() / DAY_QUARTERS;
-      if (!readsAll && day > visits.lastDay()) {
-        return;
-      }
-      boolean isExpired = block.details().length == 0;
-      LinkBlock.read(block, click -> count(click, day, isExpired));
+    long first = nextDay(0);
+    long open = filter.selectsByDetails() ? 0 : Math.min(days.length(), store.firstUncachedDay());
+    Map<Long, NavigableMap<Long, Long>> clicks = new HashMap<>();
+    if (first < open) {
+      store.forEachQuarter(
+          LinkNumbers.of(links.stream().mapToLong(Long::longValue).toArray()),
+          ClickTimes.firstQuarter(first),
+          ClickTimes.firstQuarter(open),
+          each ->
+              clicks
+                  .computeIfAbsent(each.link(), _ -> new TreeMap<>())
+                  .merge(ClickTimes.day(each.quarter()), each.count().total(), Long::sum));
     }
-  }
-
-  /** Returns the time of a click, rounded down to the minute as in the embedded store. */
-  private static long time(Click click) {
-    return click.time().getEpochSecond() / MINUTE * MINUTE;
-  }
-
-  private void count(Click click, long day, boolean isExpired) {
-    int extended = visits.extendedPeriods().of(time(click));
-    int period = extended - 1;
-    boolean isWithin = period >= 0 && period < periods.count();
-    boolean isSelected = audience.has(click.isBot());
-    // A flag does not say whether its visitor clicked again, or what those clicks were like.
-    if (isSelected && click.first() != FirstClick.NO && (period < 0 || (isWithin && !doFlagsFit))) {
-      counts.markVisitorsEstimated();
-    }
-    if (!filter.has(click)) {
-      return;
-    }
-    if (isWithin && passes == 0) {
-      counts.addBots(click.isBot() ? 1 : 0);
-      if (isSelected) {
-        countOnce(click, period, isExpired);
+    BitSet seen = new BitSet();
+    BitSet shared = new BitSet();
+    for (Map<Long, Long> ofLink : clicks.values()) {
+      for (long day : ofLink.keySet()) {
+        shared.set((int) day, seen.get((int) day) || links.size() < clicked.size());
+        seen.set((int) day);
       }
     }
-    if (isSelected && countsVisitors && click.visitor() != 0) {
-      visits.offer(day, click.visitor(), extended);
-      hasEarlierVisitors |= period < 0;
-    }
-    if (isSelected && isWithin) {
-      for (Dimension dimension : values.pending()) {
-        values.add(dimension, dimension.of(click), 1);
+    for (long link : links) {
+      NavigableMap<Long, Long> ended = clicks.getOrDefault(link, new TreeMap<>());
+      if (ended.values().stream().mapToLong(count -> count - BUSY_CLICKS).sum() < 0) {
+        readBlocks(link, ended.firstKey(), days.length());
+      } else {
+        ended.keySet().stream()
+            .filter(this::isNeeded)
+            .gather(Gatherers.windowFixed(DAYS_AT_ONCE))
+            .forEach(some -> readEndedDays(link, some, ended, shared));
+        readBlocks(link, open, days.length());
       }
-    }
-  }
-
-  private void countOnce(Click click, int period, boolean isExpired) {
-    counts.clicks()[period]++;
-    if (click.first() != FirstClick.NO) {
-      counts.visitors()[period]++;
-    } else if (click.visitor() == 0 && !isExpired) {
-      counts.addClicksWithoutVisitor(1);
-    }
-    if (isExpired) {
-      counts.markVisitorsEstimated(); // A cluster sets no flags when visitor IDs expire.
     }
   }
 
   /**
-   * Counts the visitors who clicked both before and within the time range on its first UTC day. The
-   * value tables are no longer needed, so their share of the memory is available.
+   * Reads some days of a busy link, and caches the summaries that are missing or outdated.
+   *
+   * @param clicks the link's current number of clicks per day
+   * @param shared the days on which its visitors may also have clicked another selected link
    */
-  private void countReturningVisitors() {
-    if (hasEarlierVisitors) {
-      long[] starts = periods.starts();
-      long midnight = Math.floorDiv(starts[0], DAY) * DAY;
-      long until = Math.min(starts[starts.length - 1], midnight + DAY);
-      Periods day = new Periods(new long[] {midnight, starts[0], until});
-      counts.addReturningVisitors(firstWithin(day, WITHIN) - firstWithin(day, BEFORE));
-    }
-  }
-
-  /** Counts the visitors whose first click since a part of the day is {@link #WITHIN} the range. */
-  private long firstWithin(Periods day, int since) {
-    long[] visitors = new long[day.count()];
-    FirstVisits first = new FirstVisits(day, visitors, tableBytes(budget));
-    ClickFilter selected = filter.by(audience);
-    long from = LinkBlock.quarter(day.starts()[since]);
-    long until = LinkBlock.quarter(day.starts()[day.count()]) + 1;
-    do {
-      for (int i = 0; i < links.size(); i++) {
-        for (Block block : store.blocks(links.get(i), from, until, false)) {
-          budget.checkCancelled();
-          LinkBlock.read(
-              block,
-              click -> {
-                int part = day.of(time(click));
-                if (part >= since && click.visitor() != 0 && selected.has(click)) {
-                  first.offer(0, click.visitor(), part + 1);
-                }
-              });
+  private void readEndedDays(long link, List<Long> some, Map<Long, Long> clicks, BitSet shared) {
+    budget.checkCancelled();
+    List<Long> whole = some.stream().filter(visitors::isWhole).toList();
+    boolean withIds = !isFirstPass || whole.stream().anyMatch(day -> shared.get(day.intValue()));
+    Map<Long, Summary> cached = store.summaries(link, whole, withIds);
+    for (long day : some) {
+      if (whole.contains(day)) {
+        Summary summary = cached.get(day);
+        if (summary == null || !DaySummary.isCurrent(summary, clicks.getOrDefault(day, 0L))) {
+          summary = store.summarize(link, day, () -> DaySummarizer.of(store, link, day, budget));
+        }
+        if (tryCount(new DaySummary(day, summary), day, shared.get((int) day))) {
+          continue;
         }
       }
-    } while (first.endPass());
-    return visitors[WITHIN];
+      readBlocks(link, day, day + 1);
+    }
   }
 
-  /** Ends a pass, and returns whether another one is needed. */
-  private boolean endPass() {
-    values.endPass();
-    countsVisitors = countsVisitors && visits.endPass();
-    if (++passes >= Breakdowns.MAX_PASSES && countsVisitors) {
-      throw new QueryTooLargeException("visitors");
+  /** Counts a day from its summary, unless that lacks values or visitor IDs that are needed. */
+  private boolean tryCount(DaySummary summary, long day, boolean isShared) {
+    List<Report> covering = reportsOf(day);
+    boolean needsIds = (isShared || !isFirstPass) && visitors.needs(day);
+    if ((needsIds && !summary.hasVisitorIds())
+        || !covering.stream().allMatch(report -> summary.has(report.values.pending()))) {
+      return false;
     }
-    return countsVisitors || !values.pending().isEmpty();
+    if (needsIds) {
+      summary.offerVisitorIds(audience, visitors);
+    } else if (isFirstPass && !isShared) {
+      visitors.addDay(day, summary.visitors(audience));
+    }
+    for (Report report : covering) {
+      summary.forEachCount(
+          (time, isBot, kind, clicks) -> count(report, time, isBot, kind, clicks));
+      summary.addValues(audience, report.values);
+    }
+    return true;
+  }
+
+  /** Reads a link's blocks on the needed days of a range, whose end is exclusive. */
+  private void readBlocks(long link, long from, long until) {
+    for (long day = nextDay(from); day < until; ) {
+      day = nextDay(readWhileNeeded(link, day, until));
+    }
+  }
+
+  /** Returns the day at which reading has stopped. */
+  private long readWhileNeeded(long link, long from, long until) {
+    for (Block block :
+        store.blocks(link, ClickTimes.firstQuarter(from), ClickTimes.firstQuarter(until), false)) {
+      budget.checkCancelled();
+      long day = ClickTimes.day(block.key().quarter());
+      if (!isNeeded(day)) {
+        return day;
+      }
+      if (clicked.size() == 1) {
+        visitors.advanceTo(day);
+      }
+      List<Report> covering = reportsOf(day);
+      LinkBlock.read(block, click -> count(covering, click, VisitorKind.of(click, block)));
+    }
+    return until;
+  }
+
+  private void count(List<Report> covering, Click click, VisitorKind kind) {
+    // As in the embedded store, the time is rounded down to the minute.
+    long time = click.time().getEpochSecond() / 60 * 60;
+    boolean matches = !filter.selectsByDetails() || filter.has(click);
+    boolean isSelected = matches && audience.has(click.isBot());
+    if (isSelected && click.visitor() != 0) {
+      visitors.offer(time, click.visitor());
+    }
+    for (Report report : covering) {
+      count(report, time, click.isBot(), kind, matches ? 1 : 0);
+      if (isSelected && report.periods.of(time) >= 0) {
+        for (Dimension dimension : report.values.pending()) {
+          report.values.add(dimension, dimension.of(click), 1);
+        }
+      }
+    }
+  }
+
+  /** Counts similar clicks, of which {@code matching} pass the filter. */
+  private void count(Report report, long time, boolean isBot, VisitorKind kind, long matching) {
+    PeriodCounts counts = report.counts;
+    int period = report.periods.of(time);
+    // A flag does not say whether its visitor clicked again, or what those clicks were like.
+    if (audience.has(isBot)
+        && kind.isFlagged()
+        && (time < report.periods.from() || (period >= 0 && !doFlagsFit))) {
+      counts.markVisitorsEstimated();
+    }
+    if (!isFirstPass || period < 0 || matching == 0) {
+      return;
+    }
+    counts.addBots(isBot ? matching : 0);
+    if (audience.has(isBot)) {
+      counts.clicks()[period] += matching;
+      counts.visitors()[period] += kind.isFlagged() ? matching : 0;
+      counts.addClicksWithoutVisitor(kind == VisitorKind.UNKNOWN ? matching : 0);
+      if (kind.isExpired()) {
+        counts.markVisitorsEstimated(); // A cluster sets no flags when visitor IDs expire.
+      }
+    }
   }
 }

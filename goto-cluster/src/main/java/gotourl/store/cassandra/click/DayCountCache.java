@@ -91,7 +91,7 @@ final class DayCountCache {
       BiConsumer<LinkMonth, Map<Long, List<Total>>> each) {
     window.run(
         months,
-        month -> bind(read, month, first, last),
+        month -> bind(read, month, Math.max(0, first), last), // Negative days hold summaries.
         (month, rows) -> {
           Map<Long, List<Total>> days = new HashMap<>();
           rows.forEach(

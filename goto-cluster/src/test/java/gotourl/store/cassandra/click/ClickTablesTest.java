@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.click.Click;
+import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
 import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
 import gotourl.store.cassandra.TestKeyspace;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
@@ -178,6 +181,58 @@ class ClickTablesTest {
       assertThat(total()).isEqualTo(busy + 112);
       now = now.plus(Duration.ofMinutes(2));
     }
+  }
+
+  private Block visits(Instant time, long position) {
+    return LinkBlock.of(
+        new BlockKey(link, ClickTimes.quarter(time), journal, position),
+        now,
+        IntStream.rangeClosed(1, 50).mapToObj(i -> Click.at(link, time).visitor(i).build()).toList());
+  }
+
+  private long reportedClicks(BlockStore store) {
+    Periods week = Periods.one(start.minus(DAY.multipliedBy(7)), start);
+    var ranges = List.of(DaySummaryTest.range(ClickFilter.of(links), week, Set.of()));
+    return ClusterStatisticsScan.statistics(ranges, store, links, QueryBudget.DEFAULT)
+        .getFirst()
+        .clicks();
+  }
+
+  @Test
+  void aSummaryIsCachedRightAfterAnImportAndFollowsLateClicksAndDeletions() {
+    Instant yesterday = now.minus(DAY);
+    for (int uploads = 1; uploads <= 2; uploads++) {
+      long clicks = 50L * uploads;
+      blocks.write(List.of(visits(yesterday, uploads)));
+      now = now.plusSeconds(1);
+      assertThat(reportedClicks(blocks)).isEqualTo(clicks);
+      assertThat(blocks.summaries(link, List.of(today - 1), true).values())
+          .singleElement()
+          .matches(each -> DaySummary.isCurrent(each, clicks) && each.visitorIds().length > 0);
+    }
+    var _ =
+        blocks.summarize(
+            link,
+            today - 1,
+            () -> {
+              var summary = DaySummarizer.of(blocks, link, today - 1, QueryBudget.DEFAULT);
+              blocks.delete(links, blocks.beginDeletion());
+              now = now.plus(HOUR);
+              return summary;
+            });
+    assertThat(rows("click_days", yesterday)).isEmpty();
+  }
+
+  @Test
+  void aSummaryExpiresWithItsBlocksEvenIfTheRetentionWasRaised() {
+    Instant yesterday = now.minus(DAY);
+    blocks.write(List.of(visits(yesterday, 0)));
+    CassandraClicks raised =
+        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> true);
+    assertThat(reportedClicks(raised.blocks())).isEqualTo(50);
+    String read = "SELECT ttl(summary) FROM click_days WHERE link = ? AND month = ? AND day < 0";
+    assertThat(run(read, link, ClickTimes.month(yesterday)).getFirst().getInt(0))
+        .isBetween(1, payloads(yesterday).getFirst().getInt(0));
   }
 
   @Test

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * An in-memory fake of a cluster's click tables. It can simulate an outage that begins at any
@@ -51,6 +52,10 @@ public final class MemoryBlocks implements BlockStore {
   private final AtomicLong writes = new AtomicLong();
   private volatile long lastWrite = Long.MAX_VALUE;
   private final Sums sums = new Sums();
+  private final Map<SummaryKey, Summary> summaries = new ConcurrentHashMap<>();
+
+  boolean hasSummaries = true;
+  Consumer<BlockKey> onRead = _ -> {};
 
   public MemoryBlocks(int fullDays, InstantSource clock) {
     this.fullDays = fullDays;
@@ -152,6 +157,12 @@ public final class MemoryBlocks implements BlockStore {
 
   @Override
   public Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst) {
+    List<Block> found = find(link, from, until, isNewestFirst);
+    found.forEach(block -> onRead.accept(block.key()));
+    return found;
+  }
+
+  private List<Block> find(long link, long from, long until, boolean isNewestFirst) {
     List<Block> found =
         new ArrayList<>(
             of(link).stream()
@@ -169,13 +180,45 @@ public final class MemoryBlocks implements BlockStore {
     Map<List<Long>, Count> counts = new HashMap<>();
     links.stream()
         .forEach(link ->
-            blocks(link, from, until, false)
+            find(link, from, until, false)
                 .forEach(block ->
                     counts.merge(
                         List.of(link, block.key().quarter()), block.count(), Count::plus)));
     counts.entrySet().stream()
         .map(each -> new Quarter(each.getKey().get(0), each.getKey().get(1), each.getValue()))
         .forEach(action);
+  }
+
+  @Override
+  public long firstUncachedDay() {
+    return hasSummaries ? DayCountCache.firstUncachedDay(clock.instant()) : 0;
+  }
+
+  @Override
+  public Map<Long, Summary> summaries(long link, List<Long> days, boolean withIds) {
+    Map<Long, Summary> found = new HashMap<>();
+    for (long day : days) {
+      Summary summary = summaries.get(summaryKey(link, day));
+      if (summary != null) {
+        found.put(day, withIds ? summary : new Summary(summary.counts(), new byte[0]));
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public Summary summarize(long link, long day, Supplier<Summary> compute) {
+    SummaryKey key = summaryKey(link, day);
+    Summary summary = compute.get();
+    summaries.put(key, summary);
+    return summary;
+  }
+
+  private record SummaryKey(long link, long day, boolean hasDetails, Instant deleted) {}
+
+  private SummaryKey summaryKey(long link, long day) {
+    Instant deleted = deletions.getOrDefault(link, Instant.MIN);
+    return new SummaryKey(link, day, hasDetails(LocalDate.ofEpochDay(day)), deleted);
   }
 
   @Override

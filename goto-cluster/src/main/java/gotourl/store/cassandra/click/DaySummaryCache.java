@@ -1,0 +1,95 @@
+package gotourl.store.cassandra.click;
+
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import gotourl.store.cassandra.click.BlockStore.Summary;
+import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.session.Rows;
+import gotourl.store.cassandra.session.StatementWindow;
+import gotourl.store.cassandra.session.TimeToLive;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Caches summaries in the partitions of the {@link DayCountCache}, and with the same timestamps, so
+ * that a purge by a server of any version deletes them. Otherwise a day only gains clicks, so its
+ * count shows whether a summary is current.
+ *
+ * <p>A summary has its own row. In the day's row, it could not be written for a minute after a late
+ * click, and earlier versions would see a day without clicks if it outlived the counts.
+ */
+final class DaySummaryCache {
+
+  private static final String KEY = " WHERE link = :link AND month = :month AND day = :day";
+
+  private final CassandraSession session;
+  private final ClickRetention retention;
+  private final PreparedQuery read;
+  private final PreparedQuery readWithIds;
+  private final PreparedQuery readTtl;
+  private final PreparedQuery write;
+
+  DaySummaryCache(CassandraSession session, ClickRetention retention) {
+    this.session = session;
+    this.retention = retention;
+    read = session.prepare("SELECT summary FROM click_days" + KEY);
+    readWithIds = session.prepare("SELECT summary, visitor_ids FROM click_days" + KEY);
+    readTtl = session.prepare("SELECT min(ttl(last))" + BlockCounter.RANGE);
+    write =
+        session.prepare(
+            "UPDATE click_days USING TIMESTAMP :written AND TTL :life"
+                + " SET summary = :summary, visitor_ids = :visitor_ids"
+                + KEY);
+  }
+
+  private static BoundStatement bind(PreparedQuery query, long link, long day) {
+    return new LinkMonth(link, ClickTimes.month(day)).bind(query).setInt("day", (int) (-1 - day));
+  }
+
+  Map<Long, Summary> read(long link, List<Long> days, boolean withIds) {
+    Map<Long, Summary> found = new HashMap<>();
+    new StatementWindow(session)
+        .run(
+            days,
+            day -> bind(withIds ? readWithIds : read, link, day),
+            (day, rows) -> {
+              for (Row row : rows) {
+                byte[] ids = withIds ? Rows.bytes(row, "visitor_ids") : new byte[0];
+                found.put(day, new Summary(Rows.bytes(row, "summary"), ids));
+              }
+            });
+    return found;
+  }
+
+  Summary computeAndCache(long link, long day, Supplier<Summary> compute) {
+    Instant written = retention.clock().instant().minus(ClickTimes.MAX_SKEW);
+    int ttl = detailsTtl(link, day);
+    Summary summary = compute.get();
+    long left = ttl - Duration.between(written, retention.clock().instant()).toSeconds();
+    if (ttl == TimeToLive.NO_EXPIRY || left > 0) {
+      session.run(
+          bind(write, link, day)
+              .setLong("written", ClickTimes.micros(written))
+              .setInt("life", Math.clamp(left, TimeToLive.NO_EXPIRY, ttl))
+              .setByteBuffer("summary", ByteBuffer.wrap(summary.counts()))
+              .setByteBuffer("visitor_ids", ByteBuffer.wrap(summary.visitorIds())));
+    }
+    return summary;
+  }
+
+  /** Returns the shortest TTL of a day's blocks, which may be from an earlier retention setting. */
+  private int detailsTtl(long link, long day) {
+    long first = ClickTimes.firstQuarter(day);
+    LinkMonth month = new LinkMonth(link, ClickTimes.month(day));
+    Row row = session.run(month.bind(readTtl, first, ClickTimes.firstQuarter(day + 1))).one();
+    return row == null || row.isNull(0)
+        ? Math.max(TimeToLive.NO_EXPIRY, retention.remainingTtl(ClickTimes.start(first)))
+        : Math.max(1, row.getInt(0));
+  }
+}
