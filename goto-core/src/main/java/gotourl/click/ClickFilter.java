@@ -100,6 +100,11 @@ public record ClickFilter(
     return !values.isEmpty() || visitor != ANY_VISITOR;
   }
 
+  /** Returns whether totals that are kept for all links together can answer this filter. */
+  public boolean canUseSummaries() {
+    return !(links instanceof LinkNumbers) && !selectsByDetails();
+  }
+
   public boolean has(Click click) {
     return links.has(click.link())
         && !click.time().isBefore(from)

@@ -211,19 +211,18 @@ record StatisticsResponse(
     // Fetch extra rows, because the counts for a link's current and previous codes are merged
     // later.
     int top = query.by().contains(Dimension.LINK) ? StatisticsQuery.MAX_TOP : query.top();
-    Instant now = Instant.now();
-    Statistics statistics =
-        clicks.statistics(new StatisticsQuery(filter, query.periods(), query.by(), top), budget);
-    Totals previous = Totals.count(clicks, filter, query.time().previous(), budget);
+    Timespan time = query.time();
+    StatisticsQuery report = new StatisticsQuery(filter, query.periods(), query.by(), top);
+    RangeCounts counts = new RangeCounts(clicks, time, report, budget);
+    Optional<Trend> trend = Trend.count(clicks, filter, time, Instant.now(), isShared, counts);
     return new StatisticsResponse(
         query,
-        statistics,
+        counts.of(time),
         query.byTag()
             ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
             : Optional.empty(),
-        previous,
-        Trend.of(
-            clicks, filter, new Totals(query.time(), statistics), previous, now, isShared, budget));
+        new Totals(time.previous(), counts.of(time.previous())),
+        trend);
   }
 
   /** Returns the response body. Only shared statistics have a subject. */

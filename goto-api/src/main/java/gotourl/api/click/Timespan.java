@@ -95,6 +95,10 @@ record Timespan(ZonedDateTime from, ZonedDateTime until) {
     return new Timespan(from.minus(Duration.between(from, until)), from);
   }
 
+  boolean isEmpty() {
+    return !from.isBefore(until);
+  }
+
   Duration length() {
     return Duration.between(from, until);
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The totals of a time range and of the preceding one, over the same elapsed time. Without this, a
@@ -25,71 +26,89 @@ record Trend(Totals current, Totals previous) {
   /** Above this many clicks, a trend uses the precomputed quarter hours instead of a slow scan. */
   private static final long MAX_SCANNED_CLICKS = 1_000_000;
 
-  private static final Statistics NONE =
+  static final Statistics NONE =
       new Statistics(0, 0, 0, 0, 0, false, List.of(), Map.of(), false);
 
   /** The totals of a time range. */
   record Totals(Timespan time, Statistics statistics) {
 
     static Totals count(ClickStore clicks, ClickFilter filter, Timespan time, QueryBudget budget) {
-      if (!time.from().isBefore(time.until())) {
-        return new Totals(time, NONE);
-      }
-      Periods range = Periods.one(time.from().toInstant(), time.until().toInstant());
       return new Totals(
-          time, clicks.statistics(new StatisticsQuery(filter, range, Set.of(), 1), budget));
+          time, time.isEmpty() ? NONE : clicks.statistics(query(filter, time), budget));
     }
 
-    private long clicksAndBots() {
-      return statistics.clicks() + statistics.bots();
+    static StatisticsQuery query(ClickFilter filter, Timespan time) {
+      Periods range = Periods.one(time.from().toInstant(), time.until().toInstant());
+      return new StatisticsQuery(filter, range, Set.of(), 1);
     }
   }
 
   /**
-   * Shortens two whole ranges to the time that has elapsed in both, unless they have ended and are
-   * equally long.
+   * The equally long first parts of two ranges.
+   *
+   * @param counted the range whose clicks {@code later} reports
+   */
+  private record Cut(Timespan later, Timespan counted, Timespan earlier) {
+
+    static Cut at(Instant end, Timespan time, Instant now) {
+      // On March 31, more of the month has elapsed than February had.
+      Timespan earlier = time.previous().first(time.elapsedAt(end));
+      Timespan later = time.first(earlier.length());
+      return new Cut(later, later.until().toInstant().isAfter(now) ? time : later, earlier);
+    }
+  }
+
+  /**
+   * Loads a range and the preceding one into {@code counts}, and shortens them to the time that has
+   * elapsed in both, unless they have ended and are equally long.
    *
    * @param isShared whether the reader is anonymous, and must not learn the minute of a past click
    */
-  static Optional<Trend> of(
+  static Optional<Trend> count(
       ClickStore clicks,
       ClickFilter filter,
-      Totals current,
-      Totals previous,
+      Timespan time,
       Instant now,
       boolean isShared,
-      QueryBudget budget) {
-    Instant end = current.time.until().toInstant();
-    if (now.isBefore(end)) {
-      boolean isHourly =
-          isShared || (clicks.hasGroups() && !(filter.links() instanceof LinkNumbers));
-      end = isHourly ? now.truncatedTo(ChronoUnit.HOURS) : end(clicks, current, previous, now);
-    } else if (current.time.length().equals(previous.time.length())) {
+      RangeCounts counts) {
+    List<Cut> cuts =
+        ends(clicks, filter, time, now, isShared).map(end -> Cut.at(end, time, now)).toList();
+    // A scan counts both possible cuts at no extra cost. With summaries, the cut is chosen first,
+    // because the finer one would cause the scan that the coarser one is meant to avoid.
+    Stream<Timespan> parts =
+        cuts.size() > 1 && filter.canUseSummaries()
+            ? Stream.empty()
+            : cuts.stream().flatMap(cut -> Stream.of(cut.counted, cut.earlier));
+    counts.load(Stream.concat(Stream.of(time, time.previous()), parts));
+    if (cuts.isEmpty()) {
       return Optional.empty();
     }
-    // On March 31, more of the month has elapsed than February had.
-    Duration elapsed = current.time.elapsedAt(end);
-    Timespan earlier = previous.time.first(elapsed);
-    Timespan later = current.time.first(earlier.length());
+    Statistics previous = counts.of(time.previous());
+    long previousClicks = previous.clicks() + previous.bots();
+    Cut cut = previousClicks > MAX_SCANNED_CLICKS ? cuts.getLast() : cuts.getFirst();
     return Optional.of(
         new Trend(
-            later.equals(current.time) || later.until().toInstant().isAfter(now)
-                ? new Totals(later, current.statistics)
-                : Totals.count(clicks, filter, later, budget),
-            previous.clicksAndBots() == 0
-                ? new Totals(earlier, NONE)
-                : Totals.count(clicks, filter, earlier, budget)));
+            new Totals(cut.later, counts.of(cut.counted)),
+            new Totals(cut.earlier, previousClicks == 0 ? NONE : counts.of(cut.earlier))));
   }
 
   /**
-   * Returns where to cut the current range. Stores count by the minute, so that is usually the end
-   * of this minute. With coarser counts, the unfinished quarter hour is left out.
+   * Returns where the range may be cut, finest first. Stores count by the minute, so that is
+   * usually the end of this minute. Coarser counts leave out the unfinished hour or quarter hour.
    */
-  private static Instant end(ClickStore clicks, Totals current, Totals previous, Instant now) {
-    Instant then = previous.time.first(current.time.elapsedAt(now)).until().toInstant();
-    if (clicks.areDetailsExpired(then) || previous.clicksAndBots() > MAX_SCANNED_CLICKS) {
-      return Instant.ofEpochSecond(now.getEpochSecond() / Click.QUARTER_HOUR * Click.QUARTER_HOUR);
+  private static Stream<Instant> ends(
+      ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
+    Instant end = time.until().toInstant();
+    if (!now.isBefore(end)) {
+      return time.length().equals(time.previous().length()) ? Stream.empty() : Stream.of(end);
     }
-    return now.truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1));
+    if (isShared || (clicks.hasGroups() && !(filter.links() instanceof LinkNumbers))) {
+      return Stream.of(now.truncatedTo(ChronoUnit.HOURS));
+    }
+    Instant quarter =
+        Instant.ofEpochSecond(now.getEpochSecond() / Click.QUARTER_HOUR * Click.QUARTER_HOUR);
+    return clicks.areDetailsExpired(Cut.at(now, time, now).earlier.until().toInstant())
+        ? Stream.of(quarter)
+        : Stream.of(now.truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(1)), quarter);
   }
 }

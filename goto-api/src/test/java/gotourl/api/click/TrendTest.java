@@ -5,12 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.api.click.Trend.Totals;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore;
+import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
+import gotourl.click.Statistics;
+import gotourl.click.StatisticsQuery;
 import gotourl.json.InvalidValueException;
 import gotourl.support.MemoryClicks;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,14 +41,54 @@ class TrendTest {
         at = at.plus(Duration.ofMinutes(15))) {
       clicks.add(Click.at(1, at).build());
     }
-    return Trend.of(
-        clicks,
-        ClickFilter.ALL,
-        Totals.count(clicks, ClickFilter.ALL, time, QueryBudget.DEFAULT),
-        Totals.count(clicks, ClickFilter.ALL, time.previous(), QueryBudget.DEFAULT),
-        now,
-        isShared,
-        QueryBudget.DEFAULT);
+    return trend(clicks, ClickFilter.ALL, time, now, isShared);
+  }
+
+  private static Optional<Trend> trend(
+      ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
+    RangeCounts counts =
+        new RangeCounts(clicks, time, Totals.query(filter, time), QueryBudget.DEFAULT);
+    return Trend.count(clicks, filter, time, now, isShared, counts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true,  1000000, 09:21, 1, true",
+    "true,  1000001, 09:15, 1, true",
+    "false, 1000000, 09:21, 2, true",
+    "false, 1000001, 09:15, 3, false"
+  })
+  void aScanTakesOneCallAndLargeSummariesAreNotCutByTheMinute(
+      boolean isOneLink, long count, String end, int calls, boolean asksForMinute) {
+    Statistics result = new Statistics(count, 0, 0, 0, 0, false, List.of(), Map.of(), false);
+    List<List<?>> asked = new ArrayList<>();
+    InvocationHandler store =
+        (_, method, arguments) -> {
+          if (!method.getName().equals("statistics")) {
+            return false;
+          }
+          asked.add((List<?>) arguments[0]);
+          return Collections.nCopies(asked.getLast().size(), result);
+        };
+    ClickStore clicks =
+        (ClickStore)
+            Proxy.newProxyInstance(
+                ClickStore.class.getClassLoader(), new Class<?>[] {ClickStore.class}, store);
+    ZonedDateTime day = ZonedDateTime.parse("2026-06-10T00:00:00Z");
+    ClickFilter filter = isOneLink ? ClickFilter.of(LinkNumbers.of(1)) : ClickFilter.ALL;
+    Instant now = Instant.parse("2026-06-10T09:20:00Z");
+
+    Trend trend =
+        trend(clicks, filter, new Timespan(day, day.plusDays(1)), now, false).orElseThrow();
+
+    assertThat(trend.previous().time().until().toLocalTime()).isEqualTo(end);
+    assertThat(asked).hasSize(calls);
+    assertThat(
+            asked.stream()
+                .flatMap(List::stream)
+                .map(StatisticsQuery.class::cast)
+                .anyMatch(query -> query.periods().until() % Click.QUARTER_HOUR != 0))
+        .isEqualTo(asksForMinute);
   }
 
   @ParameterizedTest

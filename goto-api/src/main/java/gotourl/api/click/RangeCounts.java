@@ -1,0 +1,53 @@
+package gotourl.api.click;
+
+import static java.util.Objects.requireNonNull;
+
+import gotourl.api.click.Trend.Totals;
+import gotourl.click.ClickStore;
+import gotourl.click.QueryBudget;
+import gotourl.click.Statistics;
+import gotourl.click.StatisticsQuery;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The statistics of a report and of the ranges that it is compared with, each counted once. */
+final class RangeCounts {
+
+  private final ClickStore clicks;
+  private final Timespan time;
+  private final StatisticsQuery report;
+  private final QueryBudget budget;
+  private final Map<Timespan, Statistics> counted = new HashMap<>();
+
+  RangeCounts(ClickStore clicks, Timespan time, StatisticsQuery report, QueryBudget budget) {
+    this.clicks = clicks;
+    this.time = time;
+    this.report = report;
+    this.budget = budget;
+  }
+
+  /** Counts the ranges that are still unknown, in one call to the store. */
+  void load(Stream<Timespan> ranges) {
+    List<Timespan> missing =
+        ranges.distinct().filter(each -> !each.isEmpty() && !counted.containsKey(each)).toList();
+    if (!missing.isEmpty()) {
+      List<Statistics> results =
+          clicks.statistics(missing.stream().map(this::query).toList(), budget);
+      for (int i = 0; i < missing.size(); i++) {
+        counted.put(missing.get(i), results.get(i));
+      }
+    }
+  }
+
+  private StatisticsQuery query(Timespan range) {
+    return range.equals(time) ? report : Totals.query(report.filter(), range);
+  }
+
+  /** Returns the statistics of a range, and counts it first if it was not loaded. */
+  Statistics of(Timespan range) {
+    load(Stream.of(range));
+    return range.isEmpty() ? Trend.NONE : requireNonNull(counted.get(range));
+  }
+}
