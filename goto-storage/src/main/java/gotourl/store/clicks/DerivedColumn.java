@@ -51,7 +51,7 @@ final class DerivedColumn implements DimensionColumn {
     for (Step step : steps) {
       DimensionColumn column = DimensionColumn.of(block, step.from());
       Input input = new Input(column, step.result(), offset);
-      if (column.values().size() > 1 || !input.value(0).isEmpty()) {
+      if (column.values().stream().map(step.result()).anyMatch(value -> !value.isEmpty())) {
         inputs.addFirst(input);
         offset += column.values().size();
       }

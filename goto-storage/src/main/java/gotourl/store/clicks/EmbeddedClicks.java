@@ -349,7 +349,12 @@ public final class EmbeddedClicks implements ServerClicks {
 
   @Override
   public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
-    return runQuery(snapshot -> StatisticsScan.statistics(query, snapshot, budget));
+    return statistics(List.of(query), budget).getFirst();
+  }
+
+  @Override
+  public List<Statistics> statistics(List<StatisticsQuery> queries, QueryBudget budget) {
+    return runQuery(snapshot -> StatisticsScan.statistics(queries, snapshot, budget));
   }
 
   @Override

@@ -19,6 +19,9 @@ public final class FirstVisits {
   private static final int PERIOD_BITS = 14;
   private static final int INITIAL_SLOTS = 1 << 8;
 
+  /** The number of periods that an entry can tell apart, besides the two catch-all periods. */
+  static final int MAX_PERIODS = (1 << PERIOD_BITS) - 2;
+
   /** The number of keys sampled to choose the new end of a range. */
   private static final int SAMPLE_SIZE = 256;
 
@@ -31,6 +34,9 @@ public final class FirstVisits {
 
   /** A hash table with linear probing, in which 0 is a free slot. */
   private long[] entries = new long[INITIAL_SLOTS];
+
+  /** The first entry that each click of a batch meets in the table. */
+  private final long[] preloaded = new long[256];
 
   private int size;
   private long from;
@@ -75,11 +81,39 @@ public final class FirstVisits {
    * @param period the click's index in {@link #extendedPeriods}
    */
   public void offer(long day, int visitor, int period) {
-    long key = day << Integer.SIZE | Integer.toUnsignedLong(visitor);
+    put(entry(time(day, period), visitor));
+  }
+
+  /** Returns the part of an {@link #entry} that depends on the time of the click. */
+  static long time(long day, int period) {
+    return day << (Integer.SIZE + PERIOD_BITS) | period;
+  }
+
+  static long entry(long time, int visitor) {
+    return time | Integer.toUnsignedLong(visitor) << PERIOD_BITS;
+  }
+
+  /**
+   * Records clicks, each given as an {@link #entry}. Their slots are first loaded in a loop without
+   * branches, in which the cache misses overlap.
+   */
+  void offerAll(long[] clicks, int count) {
+    for (int at = 0; at < count; at += preloaded.length) {
+      int length = Math.min(preloaded.length, count - at);
+      for (int i = 0; i < length; i++) {
+        preloaded[i] = entries[home(key(clicks[at + i]))];
+      }
+      for (int i = 0; i < length; i++) {
+        put(clicks[at + i]);
+      }
+    }
+  }
+
+  private void put(long entry) {
+    long key = key(entry);
     if (key < from || key >= until) {
       return;
     }
-    long entry = key << PERIOD_BITS | period;
     int slot = slot(key);
     if (entries[slot] != 0) {
       entries[slot] = Math.min(entries[slot], entry);
@@ -99,9 +133,13 @@ public final class FirstVisits {
     return entry >>> PERIOD_BITS;
   }
 
+  private int home(long key) {
+    return (int) EarliestClicks.mix(key) & (entries.length - 1);
+  }
+
   private int slot(long key) {
     int mask = entries.length - 1;
-    int slot = (int) EarliestClicks.mix(key) & mask;
+    int slot = home(key);
     while (entries[slot] != 0 && key(entries[slot]) != key) {
       slot = (slot + 1) & mask;
     }
@@ -145,8 +183,13 @@ public final class FirstVisits {
    * counter can be used for other days.
    */
   public boolean endPass() {
-    for (long entry : entries) {
-      int period = (int) (entry & ((1 << PERIOD_BITS) - 1)) - 1;
+    int used = 0;
+    for (long entry : entries) { // Skips free slots without an unpredictable branch.
+      entries[used] = entry;
+      used += Long.signum(entry);
+    }
+    for (int i = 0; i < used; i++) {
+      int period = (int) (entries[i] & ((1 << PERIOD_BITS) - 1)) - 1;
       if (period >= 0 && period < visitors.length) {
         visitors[period]++;
       }

@@ -16,40 +16,49 @@ final class ReturningVisitors {
   private static final int BEFORE = 0;
   private static final int WITHIN = 1;
 
+  /** A third counter, of all visitors within the range, whether or not they clicked before. */
+  private static final int DISTINCT = 2;
+
+  /** The part of a time range that is on its first UTC day, in Unix seconds. */
+  record FirstDay(long midnight, long from, long until) {
+
+    static FirstDay of(Periods range) {
+      long midnight = Math.floorDiv(range.from(), ScanPlan.DAY) * ScanPlan.DAY;
+      return new FirstDay(midnight, range.from(), Math.min(range.until(), midnight + ScanPlan.DAY));
+    }
+  }
+
   private final ClickFilter filter;
   private final ScanPlan plan;
   private final ClickColumn mark;
-  private final PeriodCounts counts;
   private final QueryBudget budget;
 
   /** The first day, divided into the periods {@link #BEFORE} and {@link #WITHIN} the range. */
   private final Periods day;
 
   private final @Nullable MonthSummary summary;
+  private long returning;
+  private boolean isEstimated;
 
-  /** Prepares the count. {@code mark} is the first-click column that the query uses. */
-  ReturningVisitors(
-      ClickFilter filter,
-      Periods periods,
-      ScanPlan plan,
-      ClickColumn mark,
-      PeriodCounts counts,
-      QueryBudget budget) {
+  private ReturningVisitors(
+      ClickFilter filter, FirstDay first, ScanPlan plan, ClickColumn mark, QueryBudget budget) {
     this.filter = filter;
     this.plan = plan;
     this.mark = mark;
-    this.counts = counts;
     this.budget = budget;
-    long midnight = Math.floorDiv(periods.from(), ScanPlan.DAY) * ScanPlan.DAY;
-    this.day =
-        new Periods(
-            new long[] {
-              midnight, periods.from(), Math.min(periods.until(), midnight + ScanPlan.DAY)
-            });
-    this.summary = plan.summaryAt(midnight);
+    this.day = new Periods(new long[] {first.midnight, first.from, first.until});
+    this.summary = plan.summaryAt(first.midnight);
   }
 
-  void count() {
+  /** Counts the visitors. {@code mark} is the first-click column that the query uses. */
+  static ReturningVisitors count(
+      ClickFilter filter, FirstDay first, ScanPlan plan, ClickColumn mark, QueryBudget budget) {
+    ReturningVisitors visitors = new ReturningVisitors(filter, first, plan, mark, budget);
+    visitors.count();
+    return visitors;
+  }
+
+  private void count() {
     long from = day.starts()[WITHIN];
     if (from == day.from() || from >= day.until()) {
       return;
@@ -57,40 +66,43 @@ final class ReturningVisitors {
     Audience audience = filter.audience();
     if (summary != null
         && summary.sum(Counter.EXPIRED_FIRST_CLICKS, audience, day.from(), from) > 0) {
-      counts.markVisitorsEstimated();
+      isEstimated = true;
     }
     if (summary != null && day.from() < summary.lastDay()) {
-      counts.addReturningVisitors(
+      returning =
           summary.sum(Counter.LAST_CLICKS, audience, from, day.until())
-              - summary.sum(Counter.FIRST_CLICKS, audience, from, day.until()));
+              - summary.sum(Counter.FIRST_CLICKS, audience, from, day.until());
     } else {
-      long[] firstClicks = firstClicks(BEFORE);
-      if (firstClicks[BEFORE] > 0) {
-        counts.addReturningVisitors(firstClicks(WITHIN)[WITHIN] - firstClicks[WITHIN]);
-      }
+      returning = countByIds();
     }
   }
 
-  /** Counts visitors by the period of their first click, ignoring clicks before {@code since}. */
-  private long[] firstClicks(int since) {
-    long[] visitors = new long[day.count()];
+  void addTo(PeriodCounts counts) {
+    counts.addReturningVisitors(returning);
+    if (isEstimated) {
+      counts.markVisitorsEstimated();
+    }
+  }
+
+  private long countByIds() {
+    long[] visitors = new long[DISTINCT + 1];
     FirstVisits first = new FirstVisits(day, visitors, StatisticsScan.tableBytes(budget));
     do {
       if (summary != null && summary.lastDay() == day.from()) {
         summary.forEachOnLastDay(
-            filter.audience(), (visitor, second) -> offer(first, visitor, day.of(second), since));
+            filter.audience(), (visitor, second) -> offer(first, visitor, day.of(second)));
       }
       for (ClickBlock block : plan.blocks()) {
         budget.checkCancelled();
         if (ClickScan.overlaps(block, day)) {
-          scan(block, first, since);
+          scan(block, first);
         }
       }
     } while (first.endPass());
-    return visitors;
+    return visitors[DISTINCT] - visitors[WITHIN];
   }
 
-  private void scan(ClickBlock block, FirstVisits first, int since) {
+  private void scan(ClickBlock block, FirstVisits first) {
     Batch visitors = new Batch();
     Batch marks = new Batch();
     ClickScan.scan(
@@ -103,17 +115,20 @@ final class ReturningVisitors {
           for (int i = 0; i < count; i++) {
             int row = rows[i];
             if (visitors.numbers[row] != 0) {
-              offer(first, visitors.numbers[row], periodOf[row], since);
+              offer(first, visitors.numbers[row], periodOf[row]);
             } else if (periodOf[row] == BEFORE && marks.numbers[row] == 1) {
-              counts.markVisitorsEstimated(); // This visitor may have returned, but has no ID.
+              isEstimated = true; // This visitor may have returned, but has no ID.
             }
           }
         });
   }
 
-  private static void offer(FirstVisits first, int visitor, int period, int since) {
-    if (period >= since) {
+  private static void offer(FirstVisits first, int visitor, int period) {
+    if (period >= BEFORE) {
       first.offer(0, visitor, period + 1);
+    }
+    if (period == WITHIN) {
+      first.offer(1, visitor, DISTINCT + 1); // As another day, it is deduplicated separately.
     }
   }
 }

@@ -2,7 +2,6 @@ package gotourl.store.clicks;
 
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
-import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,7 +24,7 @@ record ScanPlan(List<ClickBlock> blocks, Map<MonthSummary, List<StoredClicks>> s
 
   static ScanPlan of(ClickFilter filter, Periods periods, ClickSnapshot snapshot) {
     List<ClickBlock> blocks = snapshot.blocks(filter.links());
-    if (filter.links() instanceof LinkNumbers || filter.selectsByDetails()) {
+    if (!filter.canUseSummaries()) {
       return new ScanPlan(blocks, Map.of());
     }
     Map<StoredClicks, Boolean> isMerged = snapshot.markedBlocks();

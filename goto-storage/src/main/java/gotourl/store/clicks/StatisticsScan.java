@@ -1,43 +1,78 @@
 package gotourl.store.clicks;
 
 import gotourl.click.ClickFilter;
-import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.store.clicks.ClickBlock.Batch;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Runs a {@link StatisticsQuery} over summaries and columnar blocks. The first pass counts
- * everything. Further passes count only the values that did not fit in memory.
+ * Runs statistics queries over summaries and columnar blocks. Queries with the same filter share
+ * the search for matching rows and one {@link TotalsScan}. Breakdowns are counted afterwards,
+ * because they need the memory of the visitor table, and in several passes if they do not fit.
  */
 public final class StatisticsScan {
 
   private final StatisticsQuery query;
   private final Periods periods;
-  private final PeriodCounts counts;
   private final Breakdowns values;
 
-  private StatisticsScan(StatisticsQuery query, Breakdowns values) {
+  private StatisticsScan(StatisticsQuery query, Periods periods, Breakdowns values) {
     this.query = query;
-    this.periods = within(query.filter(), query.periods());
-    this.counts = new PeriodCounts(periods.count());
+    this.periods = periods;
     this.values = values;
   }
 
-  public static Statistics statistics(
-      StatisticsQuery query, ClickSnapshot snapshot, QueryBudget budget) {
-    try (Breakdowns values = new Breakdowns(query, tableBytes(budget));
-        RowSelector selector = new RowSelector(query.filter())) {
-      return new StatisticsScan(query, values).run(snapshot, selector, budget);
+  static List<Statistics> statistics(
+      List<StatisticsQuery> queries, ClickSnapshot snapshot, QueryBudget budget) {
+    return canShareScan(queries)
+        ? scan(queries, snapshot, budget)
+        : queries.stream().map(each -> scan(List.of(each), snapshot, budget).getFirst()).toList();
+  }
+
+  /**
+   * Returns whether the queries should be counted together. Those that use summaries should not,
+   * because one range that is too fine for a summary would make all of them scan its month.
+   */
+  private static boolean canShareScan(List<StatisticsQuery> queries) {
+    return queries.size() > 1
+        && queries.stream().allMatch(each -> each.filter().equals(queries.getFirst().filter()))
+        && !queries.getFirst().filter().canUseSummaries()
+        && queries.stream().mapToInt(each -> each.periods().starts().length).sum()
+            <= FirstVisits.MAX_PERIODS;
+  }
+
+  private static List<Statistics> scan(
+      List<StatisticsQuery> queries, ClickSnapshot snapshot, QueryBudget budget) {
+    ClickFilter filter = queries.getFirst().filter();
+    List<Periods> periods = queries.stream().map(each -> within(filter, each.periods())).toList();
+    SliceCounts totals = new SliceCounts(periods);
+    try (RowSelector selector = new RowSelector(filter)) {
+      ScanPlan plan =
+          ScanPlan.of(filter, totals.slices, snapshot)
+              .map(block -> {
+                budget.checkCancelled();
+                return ClickScan.overlaps(block, totals.slices) ? selector.narrow(block) : block;
+              });
+      TotalsScan scan = new TotalsScan(filter, snapshot, plan, totals, budget);
+      scan.countMonths();
+      List<Statistics> results = new ArrayList<>();
+      for (int i = 0; i < queries.size(); i++) {
+        PeriodCounts counts = scan.counts(periods.get(i));
+        try (Breakdowns values = new Breakdowns(queries.get(i), tableBytes(budget))) {
+          new StatisticsScan(queries.get(i), periods.get(i), values).countValues(plan, budget);
+          results.add(counts.statistics(values));
+        }
+      }
+      return results;
     }
   }
 
@@ -49,42 +84,26 @@ public final class StatisticsScan {
     return budget.bytes() / 4 * 3;
   }
 
-  private Statistics run(ClickSnapshot snapshot, RowSelector selector, QueryBudget budget) {
-    ScanPlan plan =
-        ScanPlan.of(query.filter(), periods, snapshot)
-            .map(block -> {
-              budget.checkCancelled();
-              return ClickScan.overlaps(block, periods) ? selector.narrow(block) : block;
-            });
-    VisitorScan visitors =
-        VisitorScan.scan(query.filter(), periods, snapshot, plan, counts, budget);
-    List<ClickBlock> blocks =
-        plan.blocks().stream().filter(block -> ClickScan.overlaps(block, periods)).toList();
-    for (ClickBlock block : blocks) {
-      budget.checkCancelled();
-      count(block, visitors.marks(block));
+  /** Clamps the periods to the filter's time range. Periods outside it remain but become empty. */
+  public static Periods within(ClickFilter filter, Periods periods) {
+    long from = filter.from().getEpochSecond();
+    long until = filter.until().getEpochSecond();
+    long[] starts = periods.starts();
+    if (from <= starts[0] && until >= starts[starts.length - 1]) {
+      return periods;
     }
-    plan.summaries().keySet().forEach(this::count);
-    while (true) {
-      plan.summaries().forEach((summary, covered) -> countValues(summary, covered, budget));
-      values.endPass();
-      if (values.pending().isEmpty()) {
-        return counts.statistics(values);
-      }
-      countValues(blocks, values.pending(), budget);
-    }
+    return new Periods(
+        Arrays.stream(starts).map(start -> Math.clamp(start, from, until)).toArray());
   }
 
-  private void count(MonthSummary summary) {
-    Audience audience = query.filter().audience();
-    long[] starts = periods.starts();
-    for (int period = 0; period < periods.count(); period++) {
-      counts.clicks()[period] +=
-          summary.sum(Counter.CLICKS, audience, starts[period], starts[period + 1]);
+  private void countValues(ScanPlan plan, QueryBudget budget) {
+    List<ClickBlock> blocks =
+        plan.blocks().stream().filter(block -> ClickScan.overlaps(block, periods)).toList();
+    while (!values.pending().isEmpty()) {
+      countValues(blocks, values.pending(), budget);
+      plan.summaries().forEach((summary, covered) -> countValues(summary, covered, budget));
+      values.endPass();
     }
-    counts.addBots(summary.sum(Counter.CLICKS, Audience.BOTS, periods.from(), periods.until()));
-    counts.addClicksWithoutVisitor(
-        summary.sum(Counter.WITHOUT_VISITOR, audience, periods.from(), periods.until()));
   }
 
   /** Counts a month's values from its summary, and scans its blocks for what the summary lacks. */
@@ -106,28 +125,13 @@ public final class StatisticsScan {
     }
   }
 
-  /** Clamps the periods to the filter's time range. Periods outside it remain but become empty. */
-  public static Periods within(ClickFilter filter, Periods periods) {
-    long from = filter.from().getEpochSecond();
-    long until = filter.until().getEpochSecond();
-    long[] starts = periods.starts();
-    if (from <= starts[0] && until >= starts[starts.length - 1]) {
-      return periods;
-    }
-    return new Periods(
-        Arrays.stream(starts).map(start -> Math.clamp(start, from, until)).toArray());
-  }
-
-  private List<DimensionCounter> counters(ClickBlock block, Set<Dimension> dimensions) {
-    return dimensions.stream().map(each -> DimensionCounter.of(each, block, values)).toList();
-  }
-
   private void countValues(
       List<? extends ClickBlock> blocks, Set<Dimension> dimensions, QueryBudget budget) {
     Batch batch = new Batch();
     for (ClickBlock block : blocks) {
       budget.checkCancelled();
-      List<DimensionCounter> counters = counters(block, dimensions);
+      List<DimensionCounter> counters =
+          dimensions.stream().map(each -> DimensionCounter.of(each, block, values)).toList();
       ClickScan.scan(
           block,
           query.filter(),
@@ -136,81 +140,5 @@ public final class StatisticsScan {
               counters.forEach(counter -> counter.count(from, rows, count, batch)));
       counters.forEach(DimensionCounter::end);
     }
-  }
-
-  private void count(ClickBlock block, Optional<ClickColumn> marks) {
-    List<DimensionCounter> counters = counters(block, values.pending());
-    long[] clicks = counts.clicks();
-    Batch batch = new Batch();
-    ClickScan.scan(
-        block,
-        query.filter().by(Audience.ALL),
-        periods,
-        (from, rows, count, periodOf) -> {
-          int counted = filterAudience(block, from, rows, count, batch);
-          if (counted == 0) {
-            return;
-          }
-          if (marks.isPresent()) {
-            block.readMarks(
-                marks.get(), query.filter().audience(), from, rows[counted - 1] + 1, batch);
-            addMarked(rows, counted, periodOf, batch.numbers);
-          } else {
-            for (int i = 0; i < counted; i++) {
-              clicks[periodOf[rows[i]]]++;
-            }
-          }
-          countWithoutVisitor(block, from, rows, counted, batch);
-          for (DimensionCounter counter : counters) {
-            counter.count(from, rows, counted, batch);
-          }
-        });
-    counters.forEach(DimensionCounter::end);
-  }
-
-  private void countWithoutVisitor(ClickBlock block, int from, int[] rows, int count, Batch batch) {
-    if (block.has(ClickColumn.VISITOR)) {
-      block.read(ClickColumn.VISITOR, from, rows[count - 1] + 1, batch);
-      int unknown = 0;
-      for (int i = 0; i < count; i++) {
-        unknown += batch.numbers[rows[i]] == 0 ? 1 : 0;
-      }
-      counts.addClicksWithoutVisitor(unknown);
-    }
-  }
-
-  /** Counts clicks and visitors in one loop, which overlaps the memory latency of both counters. */
-  private void addMarked(int[] rows, int count, int[] periodOf, int[] marks) {
-    long[] all = counts.clicks();
-    long[] visitors = counts.visitors();
-    for (int i = 0; i < count; i++) {
-      int row = rows[i];
-      int period = periodOf[row];
-      all[period]++;
-      visitors[period] += marks[row];
-    }
-  }
-
-  /** Counts bot clicks, applies the human/bot filter to the rows, and returns how many remain. */
-  private int filterAudience(ClickBlock block, int from, int[] rows, int count, Batch batch) {
-    block.read(ClickColumn.BOT, from, rows[count - 1] + 1, batch);
-    int[] isBot = batch.numbers;
-    int here = 0;
-    int kept = 0;
-    int other =
-        switch (query.filter().audience()) {
-          case PEOPLE -> 1;
-          case BOTS -> 0;
-          case ALL -> -1;
-        };
-    for (int i = 0; i < count; i++) {
-      int row = rows[i];
-      int bot = isBot[row];
-      here += bot;
-      rows[kept] = row;
-      kept += bot == other ? 0 : 1;
-    }
-    counts.addBots(here);
-    return kept;
   }
 }

@@ -16,6 +16,7 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
+import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.support.MemoryClicks;
 import gotourl.support.RandomClicks;
@@ -34,9 +35,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares random queries with a plain list of clicks, between merges, purges and restarts. */
 class ClickModelTest {
@@ -58,10 +62,14 @@ class ClickModelTest {
   private ClickRing ring;
 
   private void open() throws IOException {
+    open(400);
+  }
+
+  private void open(int fullDays) throws IOException {
     clicks =
         EmbeddedClicks.open(
             ClickDisks.in(directory),
-            400,
+            fullDays,
             entry -> recorded.get((int) entry.millis()),
             InstantSource.fixed(NOW));
     ring = clicks.rings().newRing();
@@ -141,6 +149,63 @@ class ClickModelTest {
       assertThat(clicks.statistics(query)).isEqualTo(expected.statistics(query));
     }
     clicks.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void queriesGiveTheSameResultsTogetherAsSeparately(boolean isExpired) throws IOException {
+    Random random = new Random(Seed.next("ClickModelTest together"));
+    open();
+    recordSome(random, 3_000);
+    record(Click.withoutDetails(1, NOW));
+    clicks.intake().recordOnce();
+    clicks.merge();
+    clicks.close();
+    open(isExpired ? 0 : 400);
+    assertThat(clicks.maintainer().workOnce()).isTrue();
+    recordSome(random, 100);
+    QueryBudget small = new QueryBudget(8 << 10, () -> false);
+    boolean hasEstimates = false;
+    for (int round = 0; round < Seed.rounds(30, 1_000); round++) {
+      List<StatisticsQuery> queries = report(random);
+      List<Statistics> together =
+          clicks.statistics(queries, random.nextBoolean() ? small : QueryBudget.DEFAULT);
+      assertThat(together).isEqualTo(queries.stream().map(clicks::statistics).toList());
+      if (!isExpired) {
+        assertThat(together).isEqualTo(expected.statistics(queries, QueryBudget.DEFAULT));
+      }
+      hasEstimates |= together.stream().anyMatch(Statistics::areVisitorsEstimated);
+    }
+    assertThat(hasEstimates).isEqualTo(isExpired);
+    clicks.close();
+  }
+
+  private void recordSome(Random random, int count) {
+    for (int i = 0; i < count; i++) {
+      record(click(random));
+      clicks.intake().recordOnce();
+    }
+  }
+
+  /** Returns a report, an unrelated one, the earlier range, and prefixes of both ranges. */
+  private static List<StatisticsQuery> report(Random random) {
+    ClickFilter filter = filter(random);
+    Periods periods = periods(random);
+    long length = periods.until() - periods.from();
+    Instant from = periods.start(0);
+    Instant earlier = from.minusSeconds(length);
+    Duration part = Duration.ofMinutes(random.nextLong(random.nextBoolean() ? 600 : length / 60));
+    return Stream.of(
+            periods,
+            periods(random),
+            Periods.one(earlier, from),
+            Periods.one(from, from.plus(part)),
+            Periods.one(earlier, earlier.plus(part)))
+        .map(each ->
+            new StatisticsQuery(
+                filter, each, random.nextBoolean() ? Set.of() : Set.of(Dimension.SOURCE), 3))
+        .toList();
   }
 
   private void compare(Random random) throws IOException {
