@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * <pre>
  * clicks/unshared/JOURNAL/POSITION.clicks   see ClickJournal
  * clicks/unshared/JOURNAL/FIRST-LAST.batch  see UploadBatch
+ * clicks/unshared/JOURNAL/POSITION.part     see JournalParts
  * clicks/temporary/                         clicks spilled to disk by a download
  * clicks/purges/                            purges that are not complete yet
  * </pre>

@@ -38,6 +38,7 @@ final class ClickLoader {
   private final GroupSums sums;
   private final ClickGrouper grouper;
   private final CampaignGroups campaigns = new CampaignGroups();
+  private final Map<UUID, JournalParts> parts = new HashMap<>();
 
   /** The uploaded journals of earlier processes. One with a damaged file stays on the disk. */
   private final Set<UUID> finished = new HashSet<>();
@@ -94,7 +95,7 @@ final class ClickLoader {
         if (!load(journal, batches, shouldContinue)) {
           return false;
         }
-        sums.finish(journal);
+        parts(journal).finish();
         deleteJournal(journal);
         finished.add(journal);
       }
@@ -103,6 +104,15 @@ final class ClickLoader {
         current,
         UploadBatch.plan(journals.disk(current), completeFiles(durable), untouched),
         shouldContinue);
+  }
+
+  /** Lets the cluster fold the aggregates so far. {@link #load} must just have returned true. */
+  void beginPart() throws IOException {
+    parts(current).beginAt(totaled);
+  }
+
+  private JournalParts parts(UUID journal) {
+    return parts.computeIfAbsent(journal, id -> new JournalParts(id, journals.disk(id), sums));
   }
 
   private List<String> completeFiles(long durable) throws IOException {
@@ -122,7 +132,7 @@ final class ClickLoader {
   void finishIfUploaded(long end) throws IOException {
     List<String> left = ClickJournal.names(journals.disk(current));
     if (end > 0 && left.stream().allMatch(name -> ClickJournal.position(name) >= end)) {
-      sums.finish(current);
+      parts(current).finish();
     }
   }
 
@@ -161,7 +171,7 @@ final class ClickLoader {
     return true;
   }
 
-  private void upload(UUID journal, List<String> names, Set<String> damaged) {
+  private void upload(UUID journal, List<String> names, Set<String> damaged) throws IOException {
     List<JournalClick> clicks = new ArrayList<>();
     for (String name : names) {
       List<JournalClick> ofFile = read(journal, name, damaged);
@@ -170,11 +180,11 @@ final class ClickLoader {
     }
     // A click can be in 52 groups, so grouping a whole batch at once could take too much memory.
     for (int start = 0; start < clicks.size(); start += RecentClicks.MAX_ROWS) {
-      List<JournalClick> part =
+      List<JournalClick> chunk =
           clicks.subList(start, Math.min(start + RecentClicks.MAX_ROWS, clicks.size()));
-      Map<LinkGroup, List<JournalClick>> groups = new HashMap<>(grouper.byDomainAndTag(part));
-      groups.putAll(campaigns.group(part));
-      sums.add(journal, end(part), groups);
+      Map<LinkGroup, List<JournalClick>> groups = new HashMap<>(grouper.byDomainAndTag(chunk));
+      groups.putAll(campaigns.group(chunk));
+      sums.add(parts(journal).idFor(end(chunk)), end(chunk), groups);
     }
     blocks.write(journal, clicks, sums.deletions());
   }
@@ -190,12 +200,12 @@ final class ClickLoader {
   }
 
   /** Adds one file. The steps must be the same when an upload is repeated after a crash. */
-  private void addToTotals(UUID journal, List<JournalClick> ofFile) {
+  private void addToTotals(UUID journal, List<JournalClick> ofFile) throws IOException {
     boolean isCurrent = journal.equals(current);
     if (ofFile.isEmpty() || (isCurrent && end(ofFile) <= totaled)) {
       return;
     }
-    sums.add(journal, end(ofFile), ClickGrouper.byKind(ofFile));
+    sums.add(parts(journal).idFor(end(ofFile)), end(ofFile), ClickGrouper.byKind(ofFile));
     if (isCurrent) {
       totaled = end(ofFile);
     }

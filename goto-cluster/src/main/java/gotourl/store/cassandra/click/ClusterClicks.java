@@ -129,6 +129,9 @@ public final class ClusterClicks implements ServerClicks {
   /** The position up to which the journal is durable. */
   private final AtomicLong durable = new AtomicLong();
 
+  /** The {@link #uploadDay} on which the last of the {@link JournalParts} began. */
+  private long partDay;
+
   private boolean isFailing;
   private volatile long sharedNanos = System.nanoTime();
 
@@ -152,6 +155,7 @@ public final class ClusterClicks implements ServerClicks {
             new GroupSums(sums),
             new ClickGrouper(options.groups, options.tags));
     this.pace = new UploadPace(options.clock);
+    this.partDay = uploadDay();
   }
 
   /**
@@ -260,6 +264,7 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   private void upload() throws IOException {
+    long today = uploadDay();
     boolean isComplete =
         loader.load(
             durable.get(),
@@ -272,6 +277,15 @@ public final class ClusterClicks implements ServerClicks {
     }
     merger.merge();
     sharedNanos = System.nanoTime();
+    if (today != partDay) {
+      loader.beginPart();
+      partDay = today;
+    }
+  }
+
+  /** Returns the UTC day. It changes a minute late, when a day's last clicks are in the journal. */
+  private long uploadDay() {
+    return ClickTimes.day(ClickTimes.quarter(options.clock.instant().minusSeconds(60)));
   }
 
   /** Syncs the journal and frees the memory of the full blocks that are now durable in it. */

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * <p>A journal's write timestamp is derived from its position, so the most complete aggregate wins
  * regardless of clock skew. The timestamps between two positions are left for {@link #rewrite}.
  *
- * <p>A partition takes about 3 MB per running server. An upload writes two rows per clicked domain
- * and tag, and one per campaign.
+ * <p>A partition takes about 3 MB, plus 85 KB per server for each day that is not folded yet. An
+ * upload writes two rows per clicked domain and tag, and one per campaign.
  */
 final class SumRows {
 

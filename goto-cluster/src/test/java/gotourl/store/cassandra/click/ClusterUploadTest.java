@@ -321,7 +321,8 @@ class ClusterUploadTest {
   /**
    * Each trial uploads a batch of journal files and injects a failure at a random write to the
    * cluster or to the disk. The server then either keeps running or restarts, with or without a
-   * power failure. The next trial adds more clicks and retries the upload.
+   * power failure. The next trial adds more clicks and retries the upload. Half of the uploads are
+   * the first of their day.
    */
   @Test
   void anInterruptedBatchCountsOnce() throws IOException {
@@ -337,6 +338,7 @@ class ClusterUploadTest {
       }
       // This syncs the recorded clicks to disk, so none of the failures below may lose any of them.
       server.clicks().seal();
+      now = now.plus(Duration.ofDays(random.nextInt(2)));
       if (random.nextBoolean()) {
         blocks.failAfter(random.nextInt(20));
       } else {
@@ -363,6 +365,45 @@ class ClusterUploadTest {
     assertThat(count(Links.All.ALL)).isEqualTo(2L * perLink);
     for (SimDisk disk : server.journals().disks()) {
       assertThat(disk.list()).noneMatch(name -> name.endsWith(".batch"));
+    }
+  }
+
+  @Test
+  void clicksCountOnceWhereverTheChangeOfDayIsInterrupted() throws IOException {
+    long clicks = 0;
+    for (int step = 0; step < 14; step++) {
+      for (int kind = 0; kind < 6; kind++) {
+        for (int day = 0; day < 2; day++) {
+          server.clicks().share();
+          server.redirect(click(3));
+          server.clicks().seal();
+          now = now.plus(Duration.ofDays(1));
+        }
+        if (kind % 2 == 0) {
+          blocks.failAfter(step);
+        } else {
+          for (SimDisk disk : server.journals().disks()) {
+            disk.faultAfter(step, Fault.ERROR);
+          }
+        }
+        var _ = tryShare();
+        if (kind < 2) {
+          server.crash();
+        }
+        server.journals().disks().forEach(SimDisk::heal);
+        server.clicks().intake().writeNow();
+        server.redirect(click(3));
+        blocks.failAfter(3);
+        var _ = tryShare();
+        if (kind < 4) {
+          server.crash();
+        }
+        blocks.failAfter(Long.MAX_VALUE);
+        server.clicks().share();
+
+        clicks += 3;
+        assertThat(List.of(count(3), count(NEWS), count(Links.All.ALL))).containsOnly(clicks);
+      }
     }
   }
 
