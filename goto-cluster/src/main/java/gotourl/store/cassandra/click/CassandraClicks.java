@@ -1,12 +1,17 @@
 package gotourl.store.cassandra.click;
 
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.store.cassandra.session.CassandraSession;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /** The click data that the servers of a cluster share. */
 public final class CassandraClicks {
 
+  private final CassandraSession session;
   private final BlockStore blocks;
   private final SumStore sums;
   private final CassandraSalts salts;
@@ -18,6 +23,7 @@ public final class CassandraClicks {
     SumRows rows = new SumRows(session, retention);
     SumDirectory directory = new SumDirectory(session);
     DeletionLog log = new DeletionLog(session);
+    this.session = session;
     this.blocks = new CassandraBlocks(session, retention, log, isUpgraded);
     this.sums = new CassandraSums(rows, directory, log);
     this.salts = new CassandraSalts(session, retention.clock(), isUpgraded);
@@ -59,8 +65,14 @@ public final class CassandraClicks {
    * One server should call this every hour. The next call completes an interrupted one.
    */
   public void cleanUp() {
+    String query = "SELECT toTimestamp(now()) FROM system.local WHERE key = 'local'";
+    Row row = Objects.requireNonNull(session.run(SimpleStatement.newInstance(query)).one());
+    cleanUp(Objects.requireNonNull(row.getInstant(0)));
+  }
+
+  void cleanUp(Instant nodeTime) {
     if (isUpgraded.getAsBoolean()) {
-      cleanup.run();
+      cleanup.notAheadOf(nodeTime).run();
     }
   }
 

@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
 import gotourl.store.cassandra.click.SumStore.SumKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -13,6 +14,17 @@ record SumCleanup(SumRows rows, SumDirectory directory, DeletionLog log, Instant
 
   /** How many snapshots of the log a run applies, enough for a million rarely clicked links. */
   private static final int MAX_ROUNDS = 35;
+
+  /**
+   * Returns a cleanup whose clock is not ahead of a Cassandra node's. A server with a new data
+   * directory has no other way to notice that its clock is wrong.
+   */
+  SumCleanup notAheadOf(Instant nodeTime) {
+    Duration offset = Duration.between(clock.instant(), nodeTime);
+    return offset.isNegative()
+        ? new SumCleanup(rows, directory, log, InstantSource.offset(clock, offset))
+        : this;
+  }
 
   /** Folds the rows of finished journals, and erases deleted links from all rows. */
   void run() {
@@ -32,7 +44,7 @@ record SumCleanup(SumRows rows, SumDirectory directory, DeletionLog log, Instant
     for (long day : deleted.days()) {
       for (String group : directory.groups(day)) {
         for (Stored row : rows.read(group, day, day + 1)) {
-          deleted.erase(row).ifPresent(rows::rewrite);
+          deleted.erase(row).ifPresent(erased -> rows.rewrite(erased, clock.instant()));
         }
       }
     }
@@ -60,7 +72,7 @@ record SumCleanup(SumRows rows, SumDirectory directory, DeletionLog log, Instant
         directory.add(List.of(key));
       }
       if (SumRows.isOfFirstSchema(row.sum().values()) && key.day() != SumStore.ALL_TIME) {
-        rows.rewrite(row.with(row.decode()));
+        rows.rewrite(row.with(row.decode()), clock.instant());
       }
     }
   }

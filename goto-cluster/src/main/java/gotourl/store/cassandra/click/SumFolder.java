@@ -90,7 +90,7 @@ record SumFolder(SumRows rows, SumDirectory directory, InstantSource clock) {
     }
     if (isChanged) {
       Sum folded = new Sum(key, 0, sum.values(), sum.details());
-      rows.rewrite(new Stored(folded, written, ttl, remaining));
+      rows.rewrite(new Stored(folded, written, ttl, remaining), clock.instant());
     }
     return remaining;
   }

@@ -9,6 +9,7 @@ import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.Rows;
 import gotourl.store.cassandra.session.StatementWindow;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -145,11 +146,10 @@ final class SumRows {
    * Atomically replaces the row that was read with the given timestamp. If its journal adds clicks
    * to it, before or after this call, that write wins.
    */
-  void rewrite(Stored row) {
+  void rewrite(Stored row, Instant now) {
     SumKey key = row.sum.key();
     boolean isFolded = row.journal().equals(FOLDED);
-    long now = ClickTimes.micros(retention.clock().instant());
-    long written = isFolded ? Math.max(now, row.written + 1) : row.written + 1;
+    long written = isFolded ? Math.max(ClickTimes.micros(now), row.written + 1) : row.written + 1;
     List<BoundStatement> writes = new ArrayList<>(insertions(row.sum, written, row.ttl));
     writes.add(
         isFolded

@@ -21,6 +21,7 @@ import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.Rows;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -349,7 +350,7 @@ class ClickTablesTest {
 
   private void cleanUpAfter(Duration time) {
     now = now.plus(time);
-    shared.cleanUp();
+    shared.cleanUp(now);
   }
 
   @Test
@@ -385,6 +386,51 @@ class ClickTablesTest {
     }
     assertThat(sumRows(today)).hasSize(1);
     assertThat(sumRows(SumStore.ALL_TIME)).hasSize(1);
+  }
+
+  @Test
+  void anEndedDayHasOneRowWhileItsServersKeepRunning() throws IOException {
+    List<ClusterServer> servers =
+        Stream.of(1, 2).map(i -> new ClusterServer(i, blocks, shared.sums(), () -> now)).toList();
+    SumRows rows = new SumRows(keyspace.session, new ClickRetention(1, () -> now, () -> now));
+    String all = GroupSums.LINKS.label();
+    for (int day = 0; day < 3; day++) {
+      for (ClusterServer server : servers) {
+        server.redirect(Click.withoutDetails(link, now));
+        server.clicks().share();
+        server.redirect(Click.withoutDetails(link, now));
+      }
+      now = start.plus(DAY.multipliedBy(day + 1));
+      for (ClusterServer server : servers) {
+        server.clicks().share();
+      }
+      for (int run = 0; run < 3; run++) {
+        cleanUpAfter(HOUR);
+        assertThat(servers.getFirst().clicks().count().total()).isEqualTo(4L * (day + 1));
+      }
+
+      assertThat(rows.read(all, today + day, today + day + 1))
+          .extracting(row -> row.decode().clicks().total())
+          .containsExactly(4L);
+      assertThat(rows.read(all, SumStore.ALL_TIME, SumStore.ALL_TIME + 1)).hasSize(1);
+    }
+    assertThat(new SumDirectory(keyspace.session).unfolded()).isEmpty();
+  }
+
+  @Test
+  void aClockThatIsFarAheadNeitherRemovesFreshDeletionsNorDelaysFolding() {
+    Instant real = Instant.now();
+    writeSums(shared, journal, link + 1, "a");
+    shared.sums().finish(journal);
+    shared.sums().erase(List.of(new ClickDeletion(link, real, Set.of(), Set.of(), false)));
+
+    now = real.plus(DAY.multipliedBy(1_000));
+    shared.cleanUp();
+    assertThat(shared.sums().deletions().byLink()).containsKey(link);
+
+    now = real;
+    cleanUpAfter(HOUR.multipliedBy(2));
+    assertThat(sumRows(today)).hasSize(1);
   }
 
   @Test
