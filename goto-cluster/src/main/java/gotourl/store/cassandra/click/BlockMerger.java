@@ -105,10 +105,7 @@ final class BlockMerger {
     List<Block> pending = new ArrayList<>();
     long clicks = 0;
     long bytes = 0;
-    for (Block block : store.blocks(run.link, run.quarter, run.quarter + 1, false)) {
-      if (!block.key().journal().equals(run.journal)) {
-        continue;
-      }
+    for (Block block : store.blocksOfJournal(run.link, run.quarter, run.journal)) {
       if (clicks + block.count().total() > LinkBlock.MAX_CLICKS
           || bytes + block.bytes() > MAX_BYTES) {
         replace(pending, recorded);

@@ -70,6 +70,9 @@ public interface BlockStore {
    */
   Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst);
 
+  /** Returns the blocks that one journal has for a link and interval, ordered by position. */
+  Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal);
+
   record Quarter(long link, long quarter, ClickStore.Count count) {}
 
   /** Streams the click counts of these links for each 15-minute interval that has clicks. */

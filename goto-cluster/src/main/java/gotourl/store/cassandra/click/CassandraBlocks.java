@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,6 +56,7 @@ final class CassandraBlocks implements BlockStore {
   private final PreparedQuery addDetails;
   private final PreparedQuery readOldestFirst;
   private final PreparedQuery readNewestFirst;
+  private final PreparedQuery readJournal;
   private final PreparedQuery deleteMerged;
   private final PreparedQuery deleteMonth;
 
@@ -88,6 +90,8 @@ final class CassandraBlocks implements BlockStore {
     String read = "SELECT " + BlockPages.COLUMNS + BlockCounter.RANGE;
     readOldestFirst = session.prepare(read);
     readNewestFirst = session.prepare(read + " ORDER BY quarter DESC, journal DESC, position DESC");
+    readJournal =
+        session.prepare("SELECT " + BlockPages.COLUMNS + " FROM click_blocks" + BLOCK + ">= 0");
     String delete = "DELETE FROM click_blocks USING TIMESTAMP :written";
     deleteMerged = session.prepare(delete + BLOCK + ">= :position AND position <= :last_position");
     deleteMonth = session.prepare(delete + " WHERE link = :link AND month = :month");
@@ -175,6 +179,13 @@ final class CassandraBlocks implements BlockStore {
     if (hasPayload) {
       payloads.deleteMerged(merged, lastPosition);
     }
+  }
+
+  @Override
+  public Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal) {
+    int month = ClickTimes.month(ClickTimes.day(quarter));
+    BoundStatement read = readJournal.bind(link, month, Math.toIntExact(quarter), journal);
+    return () -> new BlockPages(session, payloads, List.of(read));
   }
 
   @Override

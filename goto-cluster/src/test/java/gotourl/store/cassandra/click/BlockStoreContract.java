@@ -95,6 +95,9 @@ public abstract class BlockStoreContract {
     List<BlockKey> places = inOrder.stream().map(Block::key).toList();
     assertThat(all(store, 7, false)).isEqualTo(places);
     assertThat(all(store, 7, true)).isEqualTo(places.reversed());
+    assertThat(store.blocksOfJournal(7, ClickTimes.quarter(NOW), ONE))
+        .extracting(Block::key)
+        .isEqualTo(places.subList(1, 3));
     long quarter = inOrder.getFirst().key().quarter();
     assertThat(store.blocks(7, quarter, quarter + 1, false)).hasSize(1);
     assertThat(store.blocks(7, quarter + 1, quarter + 1, false)).isEmpty();

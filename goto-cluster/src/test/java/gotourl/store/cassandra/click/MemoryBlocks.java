@@ -156,6 +156,14 @@ public final class MemoryBlocks implements BlockStore {
   }
 
   @Override
+  public Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal) {
+    return of(link).stream()
+        .filter(each -> each.key().quarter() == quarter && each.key().journal().equals(journal))
+        .map(this::asOfNow)
+        .toList();
+  }
+
+  @Override
   public Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst) {
     List<Block> found = find(link, from, until, isNewestFirst);
     found.forEach(block -> onRead.accept(block.key()));
