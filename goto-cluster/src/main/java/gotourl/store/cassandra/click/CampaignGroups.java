@@ -5,8 +5,6 @@ import gotourl.click.ClickFilter.Links;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.Orphan;
-import gotourl.click.QueryBudget;
-import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.clicks.JournalContent.JournalClick;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +22,7 @@ import java.util.stream.Collectors;
  *
  * <p>A visitor can send a new campaign with each click, so a server aggregates a limited number per
  * day. Earlier versions aggregate none. The aggregate of all links still counts those clicks by
- * campaign and hour, so they are in a campaign's {@link #totals}, but not in its breakdowns.
+ * campaign and hour, so they are in a campaign's totals, but not in its breakdowns.
  */
 final class CampaignGroups {
 
@@ -76,26 +74,5 @@ final class CampaignGroups {
             && filter.values().size() == 1
             && names.size() == 1;
     return names.stream().filter(name -> isOneCampaign && !name.isEmpty()).findAny();
-  }
-
-  /** A campaign's clicks by day, which may be too low if a day had too many campaigns. */
-  record Totals(Map<Long, HourCounts> byDay, boolean isIncomplete) {
-    static final Totals NONE = new Totals(Map.of(), false);
-  }
-
-  /** Returns a campaign's clicks according to the aggregates of all links. */
-  static Totals totals(String name, Iterable<Sum> ofAllLinks, QueryBudget budget) {
-    Map<Long, HourCounts> totals = new HashMap<>();
-    boolean isIncomplete = false;
-    for (Sum each : ofAllLinks) {
-      budget.checkCancelled();
-      DaySum sum = DaySum.read(each.values(), each.details());
-      isIncomplete |= sum.lacksCampaigns();
-      HourCounts clicks = sum.ofCampaign(name);
-      if (clicks.total() > 0) {
-        totals.computeIfAbsent(each.key().day(), _ -> new HourCounts()).add(clicks);
-      }
-    }
-    return new Totals(totals, isIncomplete);
   }
 }

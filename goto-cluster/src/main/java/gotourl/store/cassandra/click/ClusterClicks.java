@@ -459,45 +459,33 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public List<Statistics> statistics(List<StatisticsQuery> queries, QueryBudget budget) {
-    if (!queries.isEmpty()
-        && queries.getFirst().filter().links() instanceof LinkNumbers
-        && RangeVisitors.fit(queries)) {
-      return scanLinks(queries, budget);
-    }
-    return ServerClicks.super.statistics(queries, budget);
+  public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
+    return statistics(List.of(query), budget).getFirst();
   }
 
   @Override
-  public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
-    ClickFilter filter = query.filter();
-    if (filter.links() instanceof LinkNumbers) {
-      return scanLinks(List.of(query), budget).getFirst();
+  public List<Statistics> statistics(List<StatisticsQuery> queries, QueryBudget budget) {
+    if (queries.isEmpty()) {
+      return List.of();
     }
-    Range range = range(query);
-    long first = range.first();
-    long last = range.last();
-    Optional<String> campaign = CampaignGroups.selectedBy(filter);
-    if (campaign.isPresent()) {
-      return SumScan.statistics(
-          query,
-          () -> sums.sums(LinkGroup.ofCampaign(campaign.get()).label(), first, last + 1),
-          CampaignGroups.totals(
-              campaign.get(), sums.sums(GroupSums.LINKS.label(), first, last + 1), budget),
-          this::areDetailsExpired,
-          budget);
+    if (!(queries.getFirst().filter().links() instanceof LinkNumbers)) {
+      return fromSums(queries, budget);
     }
-    if (filter.selectsByDetails()) {
+    return queries.size() == 1 || RangeVisitors.fit(queries)
+        ? scanLinks(queries, budget)
+        : ServerClicks.super.statistics(queries, budget);
+  }
+
+  private List<Statistics> fromSums(List<StatisticsQuery> queries, QueryBudget budget) {
+    ClickFilter filter = queries.getFirst().filter();
+    if (filter.selectsByDetails() && CampaignGroups.selectedBy(filter).isEmpty()) {
       throw new UnsupportedQueryException(
           "Clicks cannot be filtered by their details across many links, except all links by one campaign."
               + ONE_LINK);
     }
-    return SumScan.statistics(
-        query,
-        () -> sums.sums(group(filter.links()).label(), first, last + 1),
-        CampaignGroups.Totals.NONE,
-        this::areDetailsExpired,
-        budget);
+    long lastDay = day(options.clock.instant().getEpochSecond()) + FUTURE_DAYS;
+    return new SumQueries(sums, lastDay, this::areDetailsExpired, budget)
+        .statistics(group(filter.links()), queries);
   }
 
   private static long day(long second) {

@@ -6,102 +6,107 @@ import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.Periods;
-import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
-import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.clicks.Breakdowns;
 import gotourl.store.clicks.PeriodCounts;
 import gotourl.store.clicks.StatisticsScan;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /**
- * Runs a {@link StatisticsQuery} over a cluster's aggregates. Each UTC hour is assigned to the
- * period in which it starts. In a set of hours, bit n stands for hour n.
+ * One pass of a {@link StatisticsQuery} over a cluster's aggregates. Each UTC hour is assigned to
+ * the period in which it starts. In a set of hours, bit n stands for hour n.
  */
 final class SumScan {
 
   private static final long HOUR = Duration.ofHours(1).toSeconds();
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
+  private final StatisticsQuery query;
   private final Periods periods;
   private final Audience audience;
 
   /** Whether a visitor's first click on any link is also the first on the selected links. */
   private final boolean hasAllLinks;
 
-  private final Predicate<Instant> areDetailsExpired;
   private final PeriodCounts counts;
   private final Breakdowns values;
   private final double[] visitors;
   private double returning;
 
-  private SumScan(StatisticsQuery query, Predicate<Instant> areDetailsExpired, Breakdowns values) {
+  /** The clicks that each day is known to have, but that no added aggregate has had so far. */
+  private final Map<Long, HourCounts> missing = new HashMap<>();
+
+  private Day current;
+
+  SumScan(StatisticsQuery query, Breakdowns values) {
+    this.query = query;
     this.periods = StatisticsScan.within(query.filter(), query.periods());
     this.audience = query.filter().audience();
     this.hasAllLinks =
         !(query.filter().links() instanceof LinkGroup) && !query.filter().selectsByDetails();
-    this.areDetailsExpired = areDetailsExpired;
     this.counts = new PeriodCounts(periods.count());
     this.values = values;
     this.visitors = new double[periods.count()];
+    this.current = new Day(0);
+  }
+
+  /** Returns the UTC epoch days that the query covers, up to the given one. */
+  BitSet days(long last) {
+    long[] starts = periods.starts();
+    int limit = Math.toIntExact(last + 1);
+    BitSet days = new BitSet();
+    days.set(
+        Math.clamp(Math.floorDiv(starts[0], DAY), 0, limit),
+        Math.clamp(Math.ceilDiv(starts[starts.length - 1], DAY), 0, limit));
+    return days;
   }
 
   /**
-   * Runs a query.
-   *
-   * @param sums returns the aggregates in day order, once for each pass
-   * @param totals the clicks that some days are known to have. Those that the aggregates lack are
-   *     counted without any details
+   * Notes a campaign's clicks in an aggregate of all links. Those that the campaign's own
+   * aggregates then lack are counted without any details.
    */
-  static Statistics statistics(
-      StatisticsQuery query,
-      Supplier<Iterable<Sum>> sums,
-      CampaignGroups.Totals totals,
-      Predicate<Instant> areDetailsExpired,
-      QueryBudget budget) {
-    try (Breakdowns values = new Breakdowns(query, budget.bytes() / 2)) {
-      SumScan first = new SumScan(query, areDetailsExpired, values);
-      first.scan(sums.get(), totals.byDay(), budget);
-      if (totals.isIncomplete()) {
-        first.counts.markIncomplete();
-      }
-      while (!values.pending().isEmpty()) {
-        new SumScan(query, areDetailsExpired, values).scan(sums.get(), totals.byDay(), budget);
-      }
-      Arrays.setAll(first.counts.visitors(), period -> Math.round(first.visitors[period]));
-      first.counts.addReturningVisitors(Math.round(first.returning));
-      return first.counts.statistics(values);
+  void expectCampaign(String name, long day, DaySum ofAllLinks) {
+    if (ofAllLinks.lacksCampaigns()) {
+      counts.markIncomplete();
     }
+    missing.computeIfAbsent(day, _ -> new HourCounts()).add(ofAllLinks.ofCampaign(name));
   }
 
-  private void scan(Iterable<Sum> sums, Map<Long, HourCounts> totals, QueryBudget budget) {
-    Map<Long, HourCounts> missing = new HashMap<>(totals);
-    Day day = new Day(0);
-    for (Sum each : sums) {
-      budget.checkCancelled();
-      if (each.key().day() * DAY != day.start) {
-        day.countSamples();
-        day = new Day(each.key().day() * DAY);
-      }
-      DaySum sum = DaySum.read(each.values(), each.details());
-      if (each.details().length == 0 && areDetailsExpired.test(Instant.ofEpochSecond(day.start))) {
-        sum.expireDetails();
-      }
-      day.add(sum);
-      missing.computeIfPresent(each.key().day(), (_, clicks) -> clicks.minus(sum.clicks()));
+  /** Adds an aggregate. The days must come in order. */
+  void add(long day, DaySum sum) {
+    if (day * DAY != current.start) {
+      current.countSamples();
+      current = new Day(day * DAY);
     }
-    day.countSamples();
-    missing.forEach((number, clicks) -> new Day(number * DAY).addWithoutDetails(clicks));
+    current.add(sum);
+    missing.computeIfPresent(day, (_, clicks) -> clicks.minus(sum.clicks()));
+  }
+
+  /** Ends this pass, and returns the next one if the breakdowns did not fit into memory. */
+  Optional<SumScan> endPass() {
+    current.countSamples();
+    missing.forEach((day, clicks) -> new Day(day * DAY).addWithoutDetails(clicks));
+    Arrays.setAll(counts.visitors(), period -> Math.round(visitors[period]));
+    counts.addReturningVisitors(Math.round(returning));
     values.endPass();
+    return values.pending().isEmpty() ? Optional.empty() : Optional.of(new SumScan(query, values));
+  }
+
+  /** Returns the statistics once all passes have ended. */
+  Statistics result() {
+    return counts.statistics(values);
+  }
+
+  void close() {
+    values.close();
   }
 
   /** Adds up the aggregates that the servers wrote for one UTC day. */
@@ -197,6 +202,7 @@ final class SumScan {
           });
     }
 
+    /** Merges into a sample that other scans share. They merge the same ones, which is harmless. */
     private void addSample(VisitorSample sample) {
       for (VisitorSample merged : samples) {
         if (merged.tryAdd(sample)) {
