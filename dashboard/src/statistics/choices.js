@@ -3,19 +3,20 @@
 import { get } from '../api/client.js';
 import { allDomains, domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
-import { may } from '../api/session.js';
+import { isInCluster, may } from '../api/session.js';
 import { daysAgo, FIRST_DAY } from './period.js';
 
 /** @type {Remote<Api.Tag[]>} */
 export const allTags = new Remote(async () => (await get('tags', { limit: 1000 })).tags);
 
 /**
- * The campaigns with the most clicks in the last 7 days, and then those with the most clicks ever.
+ * The campaigns with the most clicks in the last 7 days, and then those with the most clicks ever. A cluster reads
+ * one aggregate per day, so it looks back only a year.
  * @type {Remote<string[]>}
  */
 export const allCampaigns = new Remote(async () => {
   const since = (/** @type {string} */ from) => get('stats', { from, interval: 'year', by: 'utmCampaign', top: 1000 });
-  const lists = await Promise.all([daysAgo(6), FIRST_DAY].map(since));
+  const lists = await Promise.all([daysAgo(6), isInCluster() ? daysAgo(364) : FIRST_DAY].map(since));
   return [...new Set(lists.flatMap(({ by }) => by.utmCampaign?.values ?? []).map(({ value }) => value))].filter(
     Boolean,
   );
