@@ -83,7 +83,7 @@ class ColumnTablesTest {
     List<List<String>> versions = Schema.versions();
     for (int added = 4; added < versions.size(); added++) {
       for (String statement : versions.get(added)) {
-        if (statement.startsWith("ALTER TABLE ")) {
+        if (statement.startsWith("ALTER TABLE ") && !statement.contains(" WITH ")) {
           String table = statement.split(" ", -1)[2];
           String last = Collections.max(columns(table, versions.subList(0, added)));
           assertThat(columns(table, List.of(List.of(statement))))
