@@ -102,7 +102,8 @@ class RollingUpgradeTest {
     assertEverythingSurvives(
         commit,
         load -> {
-          assertThat(run(CURRENT, "cluster", "init")).contains(initOutput);
+          assertThat(run(CURRENT, "cluster", "init"))
+              .contains(initOutput, "2 servers of an earlier version");
           serve(0, CURRENT);
           load.awaitMore(Kind.EDIT, 4);
           assertBothVersionsListEachOthersLinks();
@@ -117,6 +118,7 @@ class RollingUpgradeTest {
             NewerLinks.assertServed(release);
           });
           serve(1, CURRENT);
+          assertThat(run(CURRENT, "cluster", "init")).contains("completed the upgrade");
         });
   }
 

@@ -18,20 +18,22 @@ public final class AccessibleTags {
   /** Small pages keep the memory of concurrent requests low without a reservation. */
   private static final int MAX_PAGE_BYTES = 256 << 10;
 
-  /** The limits of the search for aliases and previous codes. */
+  /** The limits of a search for the links that no counter covers. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
 
   private static final int MAX_PAGES = 1_000;
 
   private static final LinkFilter NOT_IN_TRASH = LinkFilter.of(new LinkFilter.NotInTrash());
 
+  private static final LinkFilter LISTED = NOT_IN_TRASH.and(LinkFilter.PRIMARY_CODES);
+
   public sealed interface Outcome {}
 
   /**
    * The tags that the links outside the trash have, sorted by name.
    *
-   * @param isExact false if the search reached its limit, so that some aliases and previous codes
-   *     are still counted
+   * @param isExact false if the search reached its limit, so that counts can be wrong and tags can
+   *     be missing
    */
   public record Counted(List<Tag> tags, boolean isExact) implements Outcome {}
 
@@ -39,13 +41,21 @@ public final class AccessibleTags {
 
   private AccessibleTags() {}
 
-  /** Reads all accessible links, and also their other codes unless {@code groupsCodes} is set. */
+  /** Counts the accessible links, and also their other codes unless {@code groupsCodes} is set. */
   public static Outcome count(
       LinkService accessible, boolean groupsCodes, Consumer<PendingPage> searches) {
     Map<TagName, Long> counts = new HashMap<>();
-    LinkWalk walk = accessible.walk(NOT_IN_TRASH).pageBytes(MAX_PAGE_BYTES).watchedBy(searches);
-    Optional<Unlisted> failure =
-        (groupsCodes ? walk : walk.withOtherCodes()).forEach(link -> add(link, counts));
+    Optional<List<Tag>> stored = accessible.tags().counted(LISTED.and(accessible.restrictions()));
+    List<Tag> used = stored.orElse(List.of()).stream().filter(tag -> tag.links() > 0).toList();
+    if (stored.isPresent() && groupsCodes) {
+      return new Counted(used, true);
+    }
+    used.forEach(tag -> counts.put(tag.name(), tag.links()));
+    // No counter knows whether the link of an alias or previous code is accessible.
+    LinkWalk walk =
+        accessible.walk(
+            stored.isPresent() ? NOT_IN_TRASH.and(LinkFilter.OTHER_CODES) : NOT_IN_TRASH);
+    Optional<Unlisted> failure = add(groupsCodes ? walk : walk.withOtherCodes(), counts, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -53,23 +63,18 @@ public final class AccessibleTags {
                 .sorted(TagName.ORDER)
                 .map(tag -> new Tag(tag, counts.getOrDefault(tag, 0L)))
                 .toList(),
-            true);
+            !walk.hasNext());
   }
 
   /** Returns all stored tags, with counts that exclude aliases and previous codes. */
   public static Outcome withoutOtherCodes(LinkService links, Consumer<PendingPage> searches) {
+    Optional<List<Tag>> stored = links.tags().counted(LISTED);
+    if (stored.isPresent()) {
+      return new Counted(stored.get(), true);
+    }
     Map<TagName, Long> others = new HashMap<>();
-    LinkWalk walk =
-        links
-            .walkUnrestricted(NOT_IN_TRASH.and(LinkFilter.OTHER_CODES))
-            .withOtherCodes()
-            .pageBytes(MAX_PAGE_BYTES)
-            .watchedBy(searches);
-    long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-    Optional<Unlisted> failure =
-        walk.forEach(
-            () -> walk.pages() == MAX_PAGES || System.nanoTime() - deadline > 0,
-            code -> add(code, others));
+    LinkWalk walk = links.walkUnrestricted(NOT_IN_TRASH.and(LinkFilter.OTHER_CODES));
+    Optional<Unlisted> failure = add(walk.withOtherCodes(), others, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -81,7 +86,14 @@ public final class AccessibleTags {
             !walk.hasNext());
   }
 
-  private static void add(Link link, Map<TagName, Long> counts) {
-    link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum));
+  /** Counts the tags of a walk until it ends or reaches a limit, and returns any failure. */
+  private static Optional<Unlisted> add(
+      LinkWalk walk, Map<TagName, Long> counts, Consumer<PendingPage> searches) {
+    long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+    return walk.pageBytes(MAX_PAGE_BYTES)
+        .watchedBy(searches)
+        .forEach(
+            () -> walk.pages() == MAX_PAGES || System.nanoTime() - deadline > 0,
+            link -> link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum)));
   }
 }

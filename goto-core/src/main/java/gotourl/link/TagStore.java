@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -17,6 +18,14 @@ public interface TagStore {
 
   /** Returns all tags, sorted by {@link TagName#ORDER}. Reads only memory and never blocks. */
   List<Tag> all();
+
+  /**
+   * Works like {@link #all}, but counts the links that pass a filter. Returns empty if the store
+   * has no counters for that filter.
+   */
+  default Optional<List<Tag>> counted(LinkFilter filter) {
+    return Optional.empty();
+  }
 
   /** Returns the number of tags. Reads only memory and never blocks. */
   int size();

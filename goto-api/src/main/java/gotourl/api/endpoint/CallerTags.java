@@ -31,6 +31,9 @@ public record CallerTags(CallerAccess access, CallerLimits limits) {
   /** The limit on searches for one tag. Each ends after about a second. */
   private static final int MAX_SEARCHES = 60;
 
+  private static final Unlisted TOO_SLOW =
+      new Unlisted(Unlisted.Reason.BUSY, Duration.ofSeconds(1));
+
   /** Lists the tags with their link counts. A key that is limited to tags gets only those. */
   public Counted list(boolean groupsCodes, Consumer<PendingPage> searches) throws ApiException {
     LinkService links = access.links();
@@ -51,9 +54,14 @@ public record CallerTags(CallerAccess access, CallerLimits limits) {
 
   /** Lists every tag of the caller's links. The counts include aliases and previous codes. */
   public List<Tag> ofLinks(Consumer<PendingPage> searches) throws ApiException {
-    return limits.seesAllLinks()
-        ? access.links().tags().all()
-        : orThrow(AccessibleTags.count(access.links(), false, searches)).tags();
+    if (limits.seesAllLinks()) {
+      return access.links().tags().all();
+    }
+    Counted counted = orThrow(AccessibleTags.count(access.links(), false, searches));
+    if (!counted.isExact()) {
+      throw StoreFailures.failure(TOO_SLOW);
+    }
+    return counted.tags();
   }
 
   private static Counted orThrow(AccessibleTags.Outcome outcome) throws ApiException {
@@ -73,7 +81,7 @@ public record CallerTags(CallerAccess access, CallerLimits limits) {
     LinkWalk walk = access.links().walk(tagged).pageSize(1).watchedBy(searches);
     while (walk.hasNext()) {
       if (walk.pages() == MAX_SEARCHES) {
-        throw StoreFailures.failure(new Unlisted(Unlisted.Reason.BUSY, Duration.ofSeconds(1)));
+        throw StoreFailures.failure(TOO_SLOW);
       }
       if (!StoreFailures.orThrow(walk.next()).links().isEmpty()) {
         return true;

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,7 @@ class SchemaUpgradeTest {
     assertExports(SCHEMA_1);
     try (GotoProcess server = serve()) {
       assertResponses(SCHEMA_1, server);
+      assertTotalsMatchLists(server);
       rewriteAggregates();
       assertResponses(SCHEMA_1, server);
       assertNewClicksAreAdded(server);
@@ -109,13 +111,15 @@ class SchemaUpgradeTest {
   void aLaterKeyspaceKeepsItsDataAndAcceptsNewClicks(ReleasedKeyspace released) throws Exception {
     load(released);
 
-    assertThat(run(ExitCode.DONE, "cluster", "init")).contains(upgradeOf(released));
+    assertThat(run(ExitCode.DONE, "cluster", "init"))
+        .contains(upgradeOf(released), "completed the upgrade");
 
     assertExports(released);
     try (GotoProcess server = serve()) {
       // The requests use the admin key that the release has stored in the keyspace.
       Files.write(dir.resolve("goto-data/admin-secret"), released.lines("admin-secret"));
       assertResponses(released, server);
+      assertTotalsMatchLists(server);
       assertNewClicksAreAdded(server);
     }
   }
@@ -136,6 +140,17 @@ class SchemaUpgradeTest {
         "-click-days=" + CLICK_DAYS,
         "-history-days=36500",
         "-audit-days=0");
+  }
+
+  private void assertTotalsMatchLists(GotoProcess server) throws Exception {
+    for (String list : List.of("order=created", "state=binned", "archived=true", "tag=shop")) {
+      for (boolean groups : List.of(false, true)) {
+        String path = "links?total=true&limit=100&groupCodes=" + groups + "&" + list;
+        Map<?, ?> page = (Map<?, ?>) Objects.requireNonNull(get(server, path));
+        int listed = ((List<?>) Objects.requireNonNull(page.get("links"))).size();
+        assertContains(path, page, JsonTree.parse("{\"total\":" + listed + "}"));
+      }
+    }
   }
 
   private void assertNewClicksAreAdded(GotoProcess server) throws Exception {

@@ -70,8 +70,10 @@ final class CassandraSequences {
   private final PreparedQuery advance;
   private final PreparedQuery identify;
   private final PreparedQuery shard;
+  private final PreparedQuery index;
   private final RandomGenerator random = new SecureRandom();
   private volatile State now;
+  private volatile boolean hasIndexingBegun;
   private volatile boolean isIndexed;
 
   /**
@@ -168,6 +170,8 @@ final class CassandraSequences {
         session.prepare(
             "UPDATE sequences SET sharded_from = :first, forks = :forks WHERE scope = 0"
                 + " IF sharded_from = null");
+    index =
+        session.prepare("UPDATE sequences SET x_indexed = ? WHERE scope = 0 IF x_indexed != true");
   }
 
   /** Reloads the sequences to see which numbers other servers have claimed. */
@@ -204,6 +208,9 @@ final class CassandraSequences {
       foldsCase = row.getBoolean("folds_case");
       forks = row.get("forks", Boolean.class);
       shardedFrom = number(row, "sharded_from", NOT_SHARDED);
+      if (!row.isNull("x_indexed")) {
+        hasIndexingBegun = true;
+      }
       if (row.getBoolean("x_indexed")) {
         isIndexed = true;
       }
@@ -228,7 +235,7 @@ final class CassandraSequences {
     return now.foldsCase;
   }
 
-  /** Returns whether the schema upgrade is complete, so that no older server is running. */
+  /** Returns whether the upgrade to schema version 4 is complete. */
   boolean isUpgraded() {
     return now.isUpgraded();
   }
@@ -239,6 +246,17 @@ final class CassandraSequences {
    */
   boolean isIndexed() {
     return isIndexed;
+  }
+
+  /** Returns whether the {@link DataUpgrade} is known to have seen that no older server is left. */
+  boolean hasIndexingBegun() {
+    return hasIndexingBegun;
+  }
+
+  /** Records that the indexing has begun or is complete. A complete one stays complete. */
+  void recordIndexing(boolean isComplete) {
+    var _ = session.compareAndSet(index.bind(isComplete));
+    refreshSerial();
   }
 
   /** Returns the first link number whose index entry is in a sharded partition. */

@@ -92,6 +92,7 @@ public final class CassandraStore implements LinkStore {
   private final LinkReader reader;
   private final LinkDirectory directory;
   private final DeletedCodes deletedCodes;
+  private final VersionWriter writer;
   private final LinkEditor editor;
   private final LinkLists lists;
   private final HintedLists hintedLists;
@@ -131,7 +132,6 @@ public final class CassandraStore implements LinkStore {
             InstantSource.system());
     numbers = new NumberBlocks(sequences, counters::servers, System::nanoTime);
     access = new CassandraAccess(session, calls);
-    tags.countBy(tag -> counters.count(Labels.tag(tag)));
     visits = new VisitCounter(links, calls, new VisitLeases(options.visitLease, System::nanoTime));
     cache = new LinkCache(options.cacheTtl, options.cacheBytes, System::nanoTime, this::renew);
     reader = new LinkReader(links, cache, visits, calls, this::readsLocally);
@@ -140,9 +140,17 @@ public final class CassandraStore implements LinkStore {
     reusable = new ReuseTable(session);
     LinkHints hints = new LinkHints(session, InstantSource.system());
     directory = new LinkDirectory(session, sequences, hints);
-    VersionWriter writer =
+    writer =
         new VersionWriter(
-            links, directory, spellings, reusable, counters, cache, visits, InstantSource.system());
+            links,
+            directory,
+            spellings,
+            reusable,
+            counters,
+            sequences,
+            cache,
+            visits,
+            InstantSource.system());
     IndexedSearch search = new IndexedSearch(links, spellings, tags, domains);
     CandidateSelector selector =
         new CandidateSelector(
@@ -155,7 +163,8 @@ public final class CassandraStore implements LinkStore {
         new LinkEditor(
             links, directory, deletedCodes, retries, numbers, tags, domains, cache, writer, reuse);
     createdLists = new CreatedLists(lists, this::size);
-    totals = new LinkTotals(lists, counters, tags);
+    totals = new LinkTotals(lists, counters, tags, sequences::isIndexed);
+    tags.countBy(tag -> counters.count(Labels.tag(tag)), totals::countByTag);
     domains.searchBy(this::list);
     domains.indexBy(number -> spellings.indexSpellings(domain -> domain == number));
     durability =
@@ -319,7 +328,7 @@ public final class CassandraStore implements LinkStore {
 
   /** Returns whether the keyspace is known to be waiting for its {@link #upgrade}. */
   public boolean needsUpgrade() {
-    return hasJoined() && !sequences.isUpgraded();
+    return hasJoined() && !sequences.isIndexed();
   }
 
   /** Returns the step that completes the upgrade of a keyspace from an earlier version. */
@@ -328,9 +337,7 @@ public final class CassandraStore implements LinkStore {
         session,
         sequences,
         lists,
-        link ->
-            Stream.concat(directory.reindex(link).stream(), reusable.reindex(link).stream())
-                .toList(),
+        writer,
         () -> {
           spellings.deleteOrphans();
           if (domains.current().all().stream().anyMatch(each -> ignoresSeparators(each.number()))) {

@@ -3,6 +3,7 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
 import gotourl.link.TagName;
 import gotourl.link.TagRules;
 import gotourl.link.TagStore;
@@ -35,6 +36,8 @@ final class CassandraTags implements TagStore, TagList.Source {
    */
   private volatile TagCounts counts = _ -> 0;
 
+  private volatile Function<LinkFilter, Optional<TagCounts>> filtered = _ -> Optional.empty();
+
   interface TagCounts {
     long of(int tag);
   }
@@ -46,8 +49,9 @@ final class CassandraTags implements TagStore, TagList.Source {
     delete = session.prepare("DELETE FROM tags WHERE scope = 0 AND id = :id");
   }
 
-  void countBy(TagCounts other) {
-    counts = other;
+  void countBy(TagCounts counts, Function<LinkFilter, Optional<TagCounts>> filtered) {
+    this.counts = counts;
+    this.filtered = filtered;
   }
 
   private static TagList read(List<Row> rows) {
@@ -122,6 +126,15 @@ final class CassandraTags implements TagStore, TagList.Source {
 
   @Override
   public List<Tag> all() {
+    return withCounts(counts);
+  }
+
+  @Override
+  public Optional<List<Tag>> counted(LinkFilter filter) {
+    return filtered.apply(filter).map(this::withCounts);
+  }
+
+  private List<Tag> withCounts(TagCounts counts) {
     List<Tag> all = new ArrayList<>();
     table.now().all().forEach((name, number) -> all.add(new Tag(name, counts.of(number))));
     return all;

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,12 @@ final class CounterSlot {
   /** Returns the slot's count for a label, including all finished writes. */
   synchronized long count(String label) {
     return saved.counts().getOrDefault(label, 0L) + unsaved.getOrDefault(label, 0L);
+  }
+
+  /** Passes on the saved counts, and then the changes of all finished writes. */
+  synchronized void forEachCount(BiConsumer<String, Long> action) {
+    saved.counts().forEach(action);
+    unsaved.forEach(action);
   }
 
   synchronized Head head() {

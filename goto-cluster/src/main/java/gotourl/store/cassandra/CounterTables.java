@@ -34,6 +34,14 @@ final class CounterTables {
   /** The run ID of each slot's placeholder row, which sorts before all other IDs. */
   static final UUID NO_RUN = new UUID(0, 0);
 
+  /** The first half of this version's run IDs. Those of earlier releases are random UUIDs. */
+  private static final long RUN_PREFIX = ((long) Schema.VERSION << 32) | 0x8000;
+
+  /** Returns a unique run ID, which also tells the schema version of this server. */
+  static UUID newRun() {
+    return new UUID(RUN_PREFIX, UUID.randomUUID().getLeastSignificantBits());
+  }
+
   /**
    * The lease on a slot.
    *
@@ -44,6 +52,10 @@ final class CounterTables {
 
     static Head unused(int slot) {
       return new Head(slot, null, RELEASED, 0);
+    }
+
+    boolean isOfThisVersion() {
+      return holder != null && holder.getMostSignificantBits() == RUN_PREFIX;
     }
 
     boolean isHeld(Instant now) {

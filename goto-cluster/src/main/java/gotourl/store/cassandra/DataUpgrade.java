@@ -1,35 +1,29 @@
 package gotourl.store.cassandra;
 
-import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
-import gotourl.link.Cursor;
-import gotourl.link.Link;
-import gotourl.link.LinkStore.Page;
-import gotourl.link.ListRequest;
+import gotourl.link.LinkFilter;
 import gotourl.link.ListRequest.Order;
-import gotourl.link.PendingPage;
-import gotourl.store.cassandra.CounterTables.Head;
+import gotourl.store.cassandra.CandidateSelector.Slice;
+import gotourl.store.cassandra.LinkDirectory.Entry;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
- * Completes the upgrade to schema version 4 by indexing and rewriting what earlier versions have
- * stored. Their servers do not maintain the new indexes, so this must wait until all of them have
- * stopped. Servers of this version may keep running, and an interrupted upgrade can be repeated.
+ * Completes a schema upgrade by indexing, counting and rewriting what earlier versions have stored.
+ * Their servers do not maintain the new indexes and counters, so this must wait until all of them
+ * have stopped. Servers of this version may keep running, and an interrupted upgrade resumes.
+ *
+ * <p>Each link has a mark that says whether it is counted in its {@linkplain LinkCategory
+ * categories}. Edits keep the mark, and new links have it once the indexing has begun. The others
+ * get it here, by a compare-and-set that is counted like any edit, and therefore exactly once.
  */
 public final class DataUpgrade {
 
-  /** The number of links that are indexed concurrently, which leaves capacity for the servers. */
+  /** The number of index entries that are read at once. */
   private static final int PAGE_LINKS = 256;
 
   /** The result of {@link #run}. */
@@ -48,7 +42,7 @@ public final class DataUpgrade {
   private final CassandraSequences sequences;
   private final CounterTables counters;
   private final LinkLists lists;
-  private final Function<Link, List<CompletionStage<AsyncResultSet>>> index;
+  private final VersionWriter writer;
   private final Runnable convertTables;
   private final PreparedQuery readPosition;
   private final PreparedQuery savePosition;
@@ -56,23 +50,22 @@ public final class DataUpgrade {
   /**
    * Creates the upgrade.
    *
-   * @param index starts the idempotent writes that add a link to the indexes
-   * @param convertTables converts the tables that are not organised by link
+   * @param convertTables converts the tables that are not organised by link to schema version 4
    */
   DataUpgrade(
       CassandraSession session,
       CassandraSequences sequences,
       LinkLists lists,
-      Function<Link, List<CompletionStage<AsyncResultSet>>> index,
+      VersionWriter writer,
       Runnable convertTables) {
     this.session = session;
     this.sequences = sequences;
     this.counters = new CounterTables(session);
     this.lists = lists;
-    this.index = index;
+    this.writer = writer;
     this.convertTables = convertTables;
-    readPosition = session.prepare("SELECT indexed_until FROM schema_version WHERE id = 0");
-    savePosition = session.prepare("UPDATE schema_version SET indexed_until = ? WHERE id = 0");
+    readPosition = session.prepare("SELECT y_indexed_until FROM schema_version WHERE id = 0");
+    savePosition = session.prepare("UPDATE schema_version SET y_indexed_until = ? WHERE id = 0");
   }
 
   /**
@@ -82,21 +75,25 @@ public final class DataUpgrade {
    */
   public Outcome run(LongConsumer progress) {
     sequences.refresh();
-    if (sequences.isUpgraded()) {
+    if (sequences.isIndexed()) {
       return new NotNeeded();
     }
     int servers = earlierServers();
     if (servers > 0) {
       return postpone(servers);
     }
+    sequences.recordIndexing(false);
     long links = indexLinks(progress);
-    convertTables.run();
+    if (!sequences.isUpgraded()) {
+      convertTables.run();
+    }
     servers = earlierServers();
     if (servers > 0) {
       return postpone(servers);
     }
     counters.scan().forEach(counters::announce);
     sequences.completeUpgrade();
+    sequences.recordIndexing(true);
     return new Completed(links);
   }
 
@@ -106,34 +103,29 @@ public final class DataUpgrade {
     return new Postponed(servers);
   }
 
-  /** Counts the servers that hold a counter slot without announcing it. */
+  /** Counts the servers of earlier versions that hold a counter slot. */
   private int earlierServers() {
     Instant now = Instant.now();
-    List<Head> held = counters.scan().stream().filter(head -> head.isHeld(now)).toList();
-    Set<UUID> announced =
-        counters.listed().stream()
-            .map(Head::holder)
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
-    return (int) held.stream().filter(head -> !announced.contains(head.holder())).count();
+    return (int)
+        counters.scan().stream().filter(head -> head.isHeld(now) && !head.isOfThisVersion()).count();
   }
 
   private long indexLinks(LongConsumer progress) {
     Row saved = session.run(readPosition.bind()).one();
-    long first = saved == null ? 0 : saved.getLong("indexed_until");
-    Optional<Cursor> from = Optional.of(new Cursor(Order.OLDEST, first));
+    long first = saved == null ? 0 : saved.getLong("y_indexed_until");
+    Slice rest = new Slice(Order.OLDEST, first, Long.MAX_VALUE, PAGE_LINKS);
+    CandidateScan scan = lists.selector().select(LinkFilter.ALL, rest);
     long links = 0;
-    while (from.isPresent()) {
-      ListRequest request = ListRequest.first(Order.OLDEST, PAGE_LINKS).from(from.get());
-      Page page = lists.list(request, new PendingPage());
-      page.links().stream()
-          .flatMap(link -> index.apply(link).stream())
-          .toList()
-          .forEach(CassandraSession::await);
-      links += page.links().size();
-      progress.accept(links);
-      from = page.next();
-      from.ifPresent(next -> session.run(savePosition.bind(next.number())));
+    while (!scan.isAtEnd()) {
+      for (List<Entry> batch : LinkLists.batches(LinkDirectory.withKeys(scan.next()))) {
+        links +=
+            batch.stream()
+                .gather(Gatherers.mapConcurrent(batch.size(), writer::upgrade))
+                .filter(exists -> exists)
+                .count();
+        session.run(savePosition.bind(batch.getLast().number() + 1));
+        progress.accept(links);
+      }
     }
     return links;
   }

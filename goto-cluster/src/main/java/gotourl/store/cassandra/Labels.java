@@ -30,7 +30,7 @@ final class Labels {
   /** The label that counts all links. */
   static final String ALL = "all";
 
-  /** The label of archived links. Its count excludes the trash. */
+  /** The label of archived links. Only servers of version 0.5.0 read its count. */
   static final String ARCHIVED = "archived";
 
   private static final String TAG = "tag:";
@@ -65,6 +65,10 @@ final class Labels {
 
   /** Returns the tag number in a label, or empty if it is another kind of label. */
   static OptionalInt tagOf(String label) {
+    if (label.startsWith(LinkCategory.PREFIX)) {
+      int tag = LinkCategory.parse(label).tag();
+      return tag == LinkCategory.ANY_TAG ? OptionalInt.empty() : OptionalInt.of(tag);
+    }
     return label.startsWith(TAG)
         ? OptionalInt.of(Integer.parseInt(label.substring(TAG.length())))
         : OptionalInt.empty();
@@ -249,9 +253,12 @@ final class Labels {
   }
 
   /** Returns the labels under which a link is counted. Tag counts exclude links in the trash. */
-  static Set<String> counted(Link link) {
+  static Set<String> counted(Link link, boolean withCategories) {
     Set<String> labels = new HashSet<>();
     labels.add(ALL);
+    if (withCategories) {
+      LinkCategory.of(link).map(LinkCategory::label).forEach(labels::add);
+    }
     if (!link.settings().trashed()) {
       if (link.metadata().archived()) {
         labels.add(ARCHIVED);

@@ -13,6 +13,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -156,6 +158,25 @@ final class LinkCounters {
     return Math.max(0, count);
   }
 
+  /** Returns the counts of all labels with this prefix, as of the last refresh. */
+  Map<String, Long> counts(String prefix) {
+    Map<String, Long> counts = new HashMap<>();
+    BiConsumer<String, Long> add =
+        (label, count) -> {
+          if (label.startsWith(prefix)) {
+            counts.merge(label, count, Long::sum);
+          }
+        };
+    CounterSlot slot = own;
+    if (slot != null) {
+      slot.forEachCount(add);
+    }
+    others.values().stream()
+        .filter(sums -> slot == null || sums.head().slot() != slot.slot)
+        .forEach(sums -> sums.counts().forEach(add));
+    return counts;
+  }
+
   /** Returns the number of running servers that can write links, which is at least 1. */
   int servers() {
     return servers;
@@ -247,7 +268,7 @@ final class LinkCounters {
         continue;
       }
       Sums seen = tables.readSerial(number);
-      UUID run = UUID.randomUUID();
+      UUID run = CounterTables.newRun();
       Sums next = seen.next(run, now.plus(LEASE), Map.of());
       if (!seen.head().isHeld(now) && tables.save(seen, next, List.of())) {
         tables.insertPlaceholder(number);

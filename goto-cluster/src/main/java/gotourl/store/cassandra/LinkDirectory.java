@@ -121,6 +121,19 @@ final class LinkDirectory {
     return add(link, Labels.of(link), LinkHints.of(link));
   }
 
+  /**
+   * Adds the labels that {@link #reindex} could not, because an earlier release removed them when
+   * it saved this version. Only these get the timestamp of the next version, which outlasts a
+   * deletion.
+   */
+  void restoreLabels(Link link) {
+    for (Entry entry : findAll(List.of(link.number()))) {
+      Link next = link.next(link.content(), link.changed());
+      add(next, difference(Labels.of(link), entry.labels), Set.of())
+          .forEach(CassandraSession::await);
+    }
+  }
+
   /** Adds the labels and hints that are new in the next version. */
   void prepare(Link before, Link next) {
     // Earlier releases did not index the words of a link's other codes, or words without accents.

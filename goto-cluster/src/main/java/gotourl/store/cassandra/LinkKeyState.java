@@ -12,10 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param claim the ID of the write that created this version
  * @param head the value that the next compare-and-set must expect, or {@code null}
  * @param visits the number of counted visits
+ * @param isCounted whether the link is counted in its {@linkplain LinkCategory categories}
  */
-record LinkKeyState(@Nullable Link link, @Nullable UUID claim, @Nullable UUID head, int visits) {
+record LinkKeyState(
+    @Nullable Link link, @Nullable UUID claim, @Nullable UUID head, int visits, boolean isCounted) {
 
   static final LinkKeyState UNUSED = new LinkKeyState(null, null, null, 0);
+
+  LinkKeyState(@Nullable Link link, @Nullable UUID claim, @Nullable UUID head, int visits) {
+    this(link, claim, head, visits, false);
+  }
+
+  LinkKeyState withCounted(boolean counted) {
+    return new LinkKeyState(link, claim, head, visits, counted);
+  }
 
   Optional<Link> found() {
     return Optional.ofNullable(link);

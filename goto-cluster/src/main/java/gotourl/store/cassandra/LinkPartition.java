@@ -68,6 +68,7 @@ final class LinkPartition {
   private final PreparedQuery dropUpTo;
   private final PreparedQuery dropFrom;
   private final PreparedQuery keepClaims;
+  private final PreparedQuery markCounted;
   private final PreparedQuery insertRemoval;
   private final PreparedQuery countVisits;
 
@@ -107,6 +108,8 @@ final class LinkPartition {
                 + " SET claims = :claims"
                 + ofNumber
                 + " AND version = :version");
+    markCounted =
+        session.prepare("UPDATE links SET y_counted = true" + ofNumber + " AND version = :version");
     insertRemoval =
         session.prepare(
             "INSERT INTO links (domain, code, number, version, claim, claims, removed)"
@@ -161,7 +164,12 @@ final class LinkPartition {
     UUID head = row.getUuid("head");
     return row.isNull("number") || row.getBoolean("removed")
         ? new LinkKeyState(null, null, head, 0)
-        : new LinkKeyState(rows.read(row), row.getUuid("claim"), head, row.getInt("visits"));
+        : new LinkKeyState(
+            rows.read(row),
+            row.getUuid("claim"),
+            head,
+            row.getInt("visits"),
+            row.getBoolean("y_counted"));
   }
 
   /** Returns as many of a link's retained versions as fit on one page, newest first. */
@@ -232,7 +240,7 @@ final class LinkPartition {
   /** Adds a link under an unused short code. Returns false if {@code seen} is out of date. */
   boolean add(LinkKeyState seen, Link link, int visits, UUID claim) {
     BatchStatementBuilder batch =
-        batch(head(seen, link.key(), visits, claim)).addStatement(rows.insert(link, claim, 0));
+        batch(head(seen, link.key(), visits, claim)).addStatement(insert(seen, link, claim, 0));
     if (seen.head() != null) {
       deleteShadowingRows(link, batch);
     }
@@ -263,18 +271,35 @@ final class LinkPartition {
    */
   boolean replace(LinkKeyState seen, Link before, Link next, int visits, UUID claim) {
     BatchStatementBuilder batch =
-        batch(head(seen, next.key(), visits, claim)).addStatement(rows.insert(next, claim, 0));
+        batch(head(seen, next.key(), visits, claim)).addStatement(insert(seen, next, claim, 0));
     if (next.version() > before.version()) {
       batch.addStatement(
           historyVersions == 0 || history.isZero()
               ? trace(before, before.version(), seen.claim())
-              : rows.insert(before, seen.claim(), TimeToLive.seconds(history, Instant.now())));
+              : insert(seen, before, seen.claim(), TimeToLive.seconds(history, Instant.now())));
     }
     int dropped = next.version() - 1 - historyVersions;
     if (dropped > 0) {
       batch.addStatement(version(dropUpTo, next, dropped));
     }
     return write(seen, next, claim, batch.build());
+  }
+
+  private BoundStatement insert(LinkKeyState seen, Link link, @Nullable UUID claim, int ttl) {
+    BoundStatement row = rows.insert(link, claim, ttl);
+    return seen.isCounted() ? row.setBoolean("y_counted", true) : row;
+  }
+
+  /** Marks a link as counted without a new version. Returns false if {@code seen} is outdated. */
+  boolean markCounted(LinkKeyState seen, Link link, UUID claim) {
+    List<UUID> claims = new ArrayList<>(List.of(claim));
+    claims.addAll(claims(bind(readClaimsOf, link.key()).setLong("number", link.number())));
+    BatchStatementBuilder batch =
+        batch(head(seen, link.key(), 0, claim))
+            .addStatements(
+                version(markCounted, link, link.version()),
+                version(keepClaims, link, link.version()).setList("claims", claims, UUID.class));
+    return write(seen, link, claim, batch.build());
   }
 
   /** Deletes a link and all its versions. Returns false if {@code seen} is out of date. */

@@ -1,63 +1,73 @@
 package gotourl.store.cassandra;
 
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkState;
-import gotourl.link.LinkState.LinkStates;
+import gotourl.link.LinkFilter.Condition;
 import gotourl.link.LinkStore.Total;
 import gotourl.link.PendingPage;
 import gotourl.link.TagName;
+import gotourl.store.cassandra.CassandraTags.TagCounts;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Counts the links that pass a filter. It uses the {@link LinkCounters} if they have the answer,
  * and otherwise reads links until its time is up.
  */
-record LinkTotals(LinkLists lists, LinkCounters counters, CassandraTags tags) {
+record LinkTotals(
+    LinkLists lists, LinkCounters counters, CassandraTags tags, BooleanSupplier isIndexed) {
 
   /** The time limit of a scan, which is enough to read several thousand links. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
-  /** Selects the trash. Whether a link is in it depends neither on the time nor on its visits. */
-  private static final LinkFilter TRASH =
-      LinkFilter.of(
-          new LinkFilter.InState(Set.of(LinkState.BINNED), new LinkStates(Instant.EPOCH, _ -> 0)));
-
   /** Counts with blocking queries, and stops early if {@code pending} is cancelled. */
   Total count(LinkFilter filter, PendingPage pending) {
-    Optional<TagName> tag = filter.countedTag();
-    if (tag.isPresent()) {
-      Optional<Integer> number = tags.now().number(tag.get());
-      return new Total(number.map(Labels::tag).map(counters::count).orElse(0L), true);
-    }
-    if (filter.isCountedByTotals()) {
-      // The trash has no counter, but it is indexed and usually small.
-      Total trash = scan(TRASH, pending);
-      if (trash.isExact()) {
-        long untrashed = counters.count(Labels.ALL) - trash.links();
-        long archived = filter.has(LinkFilter.Archived.class) ? archived(pending) : 0;
-        return new Total(filter.countByTotals(untrashed, archived), true);
+    Set<TagName> named = new HashSet<>();
+    List<Condition> others = new ArrayList<>();
+    for (Condition condition : filter.conditions()) {
+      if (condition instanceof LinkFilter.Tagged(Set<TagName> names, _) && names.size() == 1) {
+        named.addAll(names);
+      } else {
+        others.add(condition);
       }
     }
-    return scan(filter, pending);
+    Optional<Integer> tag =
+        switch (named.size()) {
+          case 0 -> Optional.of(LinkCategory.ANY_TAG);
+          case 1 -> tags.now().number(named.iterator().next());
+          default -> Optional.empty();
+        };
+    return tag.flatMap(number ->
+            sums(LinkCategory.prefix(number), others).map(sums -> new Total(sums.of(number), true)))
+        .orElseGet(() -> scan(filter, pending));
   }
 
-  /**
-   * Counts the archived links outside the trash. The counter is too high if an older server has
-   * edited one during an upgrade. That would show in a small archive, which is therefore read.
-   */
-  private long archived(PendingPage pending) {
-    long counted = counters.count(Labels.ARCHIVED);
-    if (counted == 0 || counted > LinkLists.MAX_READS) {
-      return counted;
+  /** Counts the links that pass a filter by tag. Returns empty if the counters cannot tell. */
+  Optional<TagCounts> countByTag(LinkFilter filter) {
+    return sums(LinkCategory.PREFIX, filter.conditions());
+  }
+
+  private Optional<TagCounts> sums(String prefix, List<Condition> conditions) {
+    Optional<Predicate<LinkCategory>> selected = LinkCategory.selectedBy(conditions);
+    if (selected.isEmpty() || !isIndexed.getAsBoolean()) {
+      return Optional.empty();
     }
-    Total read =
-        scan(LinkFilter.of(new LinkFilter.Archived(true), new LinkFilter.NotInTrash()), pending);
-    return read.isExact() ? read.links() : counted;
+    Map<Integer, Long> sums = new HashMap<>();
+    for (Map.Entry<String, Long> count : counters.counts(prefix).entrySet()) {
+      LinkCategory category = LinkCategory.parse(count.getKey());
+      if (selected.get().test(category)) {
+        sums.merge(category.tag(), count.getValue(), Long::sum);
+      }
+    }
+    return Optional.of(tag -> Math.max(0, sums.getOrDefault(tag, 0L)));
   }
 
   private Total scan(LinkFilter filter, PendingPage pending) {

@@ -189,9 +189,9 @@ public final class Schema {
         session
             .run(
                 CassandraSession.schemaStatement(
-                    "SELECT sharded_from FROM sequences WHERE scope = 0"))
+                    "SELECT x_indexed FROM sequences WHERE scope = 0"))
             .one();
-    return row == null || row.isNull("sharded_from");
+    return row == null || !row.getBoolean("x_indexed");
   }
 
   /** Creates the code generator's secret unless it already exists. */

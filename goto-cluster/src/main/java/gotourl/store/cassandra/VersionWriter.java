@@ -38,6 +38,7 @@ record VersionWriter(
     SpellingIndex spellings,
     ReuseTable reusable,
     LinkCounters counters,
+    CassandraSequences sequences,
     LinkCache cache,
     VisitCounter visits,
     InstantSource clock) {
@@ -145,7 +146,6 @@ record VersionWriter(
       }
       seen = now;
     }
-    updateCache(link.key(), new LinkKeyState(link, claim, claim, visits));
     return new Saved(link);
   }
 
@@ -161,16 +161,65 @@ record VersionWriter(
         isGenerated ? entered : spellings.insertAsync(link, seen);
     List<CompletionStage<AsyncResultSet>> before =
         List.of(entered, spelled, reusable.insertAsync(link));
+    if (!sequences.hasIndexingBegun()) {
+      // In this order, either this server learns of the upgrade, or the upgrade finds the entry.
+      CassandraSession.await(entered);
+      sequences.refresh();
+    }
+    boolean isCounted = sequences.hasIndexingBegun();
+    boolean added =
+        write(
+            link.key(),
+            claim,
+            seen.head(),
+            Set.of(),
+            Labels.counted(link, isCounted),
+            () -> {
+              before.forEach(CassandraSession::await);
+              return links.add(seen.withCounted(isCounted), link, visits, claim);
+            });
+    if (added) {
+      updateCache(link.key(), new LinkKeyState(link, claim, claim, visits, isCounted));
+    }
+    return added;
+  }
+
+  /**
+   * Counts and indexes an entry's link for the {@link DataUpgrade}, and returns whether it exists.
+   * If not, an add that does not count the link may be in progress, and is made to retry.
+   */
+  boolean upgrade(LinkDirectory.Entry entry) {
+    LinkKey key = entry.key();
+    LinkKeyState seen = links.readSerial(key);
+    if (seen.link() == null) {
+      boolean _ = links.settle(key, seen.head(), UUID.randomUUID());
+    }
+    return decide(
+        key,
+        seen,
+        LinkStore.ANY_VERSION,
+        false,
+        _ -> false,
+        (state, link) -> {
+          directory.reindex(link).forEach(CassandraSession::await);
+          directory.restoreLabels(link);
+          reusable.reindex(link).forEach(CassandraSession::await);
+          if (!state.isCounted() && !tryMarkCounted(state, link)) {
+            return null;
+          }
+          return link.number() == entry.number();
+        });
+  }
+
+  private boolean tryMarkCounted(LinkKeyState seen, Link link) {
+    UUID claim = UUID.randomUUID();
     return write(
         link.key(),
         claim,
         seen.head(),
-        Set.of(),
-        Labels.counted(link),
-        () -> {
-          before.forEach(CassandraSession::await);
-          return links.add(seen, link, visits, claim);
-        });
+        Labels.counted(link, false),
+        Labels.counted(link, true),
+        () -> links.markCounted(seen, link, claim));
   }
 
   /**
@@ -187,8 +236,8 @@ record VersionWriter(
             link.key(),
             claim,
             seen.head(),
-            Labels.counted(link),
-            Labels.counted(next),
+            Labels.counted(link, seen.isCounted()),
+            Labels.counted(next, seen.isCounted()),
             () ->
                 followedBy(
                     () -> links.replace(seen, link, next, visits, claim),
@@ -198,7 +247,7 @@ record VersionWriter(
                     }));
     if (replaced) {
       int counted = visits == 0 ? seen.visits() : visits;
-      updateCache(next.key(), new LinkKeyState(next, claim, claim, counted));
+      updateCache(next.key(), new LinkKeyState(next, claim, claim, counted, seen.isCounted()));
     }
     return replaced;
   }
@@ -213,7 +262,7 @@ record VersionWriter(
             link.key(),
             claim,
             seen.head(),
-            Labels.counted(link),
+            Labels.counted(link, seen.isCounted()),
             Set.of(),
             () -> followedBy(() -> links.remove(seen, link, claim), () -> deleteIndexRows(link)));
     if (removed) {

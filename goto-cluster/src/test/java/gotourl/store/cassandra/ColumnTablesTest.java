@@ -90,7 +90,9 @@ class ColumnTablesTest {
               .as(statement)
               .isNotEmpty()
               .allSatisfy(name -> assertThat(name).isGreaterThan(last));
-          assertThat(statement).as("static columns come first").doesNotContain("STATIC");
+          if (!table.equals("sequences")) { // All releases name the columns that they read from it.
+            assertThat(statement).as("static columns come first").doesNotContain("STATIC");
+          }
         }
       }
     }

@@ -226,7 +226,7 @@ class IndexedSearchTest {
   @Test
   void readsAllLinksUntilTheUpgradeIsComplete() throws ClusterException {
     ClusterAddress old = CassandraKeyspaces.empty(false);
-    CassandraKeyspaces.run(old, "DELETE sharded_from FROM sequences WHERE scope = 0");
+    CassandraKeyspaces.run(old, "DELETE sharded_from, x_indexed FROM sequences WHERE scope = 0");
     try (CassandraStore upgrading = TestStores.open(old, 1)) {
       Link link = ((Saved) join(upgrading.add(key("a"), "https://example.com/"))).link();
       join(upgrading.add(key("b"), "https://b.test/"));

@@ -42,7 +42,8 @@ class ShardingUpgradeTest {
   void open() throws Exception {
     address = CassandraKeyspaces.empty(false);
     session = TestSessions.open(address);
-    session.run(SimpleStatement.newInstance("DELETE sharded_from FROM sequences WHERE scope = 0"));
+    CassandraKeyspaces.run(
+        address, "DELETE sharded_from, x_indexed FROM sequences WHERE scope = 0");
     store = TestStores.open(address);
   }
 
