@@ -34,6 +34,12 @@ final class CounterTables {
   /** The run ID of each slot's placeholder row, which sorts before all other IDs. */
   static final UUID NO_RUN = new UUID(0, 0);
 
+  /**
+   * A change of the counts or the holder raises a slot's revision to the next multiple of this. A
+   * renewal raises it by 1, as every save of an earlier release does.
+   */
+  private static final long REVISION_STEP = 1 << 12;
+
   /** The first half of this version's run IDs. Those of earlier releases are random UUIDs. */
   private static final long RUN_PREFIX = ((long) Schema.VERSION << 32) | 0x8000;
 
@@ -58,6 +64,12 @@ final class CounterTables {
       return holder != null && holder.getMostSignificantBits() == RUN_PREFIX;
     }
 
+    /** Returns whether the slot's counts may have changed since it had the given state. */
+    boolean hasNewerCountsThan(Head known) {
+      long step = isOfThisVersion() ? REVISION_STEP : 1;
+      return revision / step > known.revision / step;
+    }
+
     boolean isHeld(Instant now) {
       return heldUntil.isAfter(now);
     }
@@ -70,7 +82,9 @@ final class CounterTables {
     Sums next(UUID holder, Instant heldUntil, Map<String, Long> changes) {
       Map<String, Long> next = new HashMap<>(counts);
       changes.forEach((label, change) -> next.merge(label, change, Long::sum));
-      return new Sums(new Head(head.slot, holder, heldUntil, head.revision + 1), next);
+      long step = changes.isEmpty() && holder.equals(head.holder) ? 1 : REVISION_STEP;
+      long revision = (head.revision / step + 1) * step;
+      return new Sums(new Head(head.slot, holder, heldUntil, revision), next);
     }
   }
 

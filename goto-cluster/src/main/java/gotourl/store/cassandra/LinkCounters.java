@@ -193,7 +193,7 @@ final class LinkCounters {
     for (Head head : slots) {
       Sums known = others.get(head.slot());
       boolean isOwn = slot != null && slot.slot == head.slot();
-      if (!isOwn && (known == null || known.head().revision() < head.revision())) {
+      if (!isOwn && (known == null || head.hasNewerCountsThan(known.head()))) {
         others.put(head.slot(), tables.read(head.slot()));
       }
     }

@@ -3,6 +3,7 @@ package gotourl.store.cassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.UnreachableException;
@@ -169,6 +170,26 @@ class LinkCountersTest {
     outlastLease(stalled, running);
 
     assertThat(List.of(stalled.count(TAG), running.count(TAG))).containsOnly(3L);
+  }
+
+  @Test
+  void theSumsOfAnotherServerAreReadAgainOnlyIfTheyMayHaveChanged() {
+    LinkCounters writer = server();
+    LinkCounters reader = server();
+    add(writer);
+    outlastLease(writer, reader);
+    // Only a server that reads the sums again can see this count.
+    keyspace.session.run(
+        SimpleStatement.newInstance("UPDATE tallies SET sums['probe'] = 1 WHERE slot = 0"));
+
+    outlastLease(writer, reader);
+    assertThat(reader.count("probe")).isZero();
+
+    // An earlier release raises the revision by 1 for any change.
+    tables.announce(new Head(0, UUID.randomUUID(), now, tables.read(0).head().revision() + 1));
+    now = now.plusSeconds(1);
+    reader.refresh();
+    assertThat(reader.count("probe")).isOne();
   }
 
   @Test
