@@ -41,6 +41,7 @@ public final class CassandraKeyspaces {
   private static final Set<String> TIMED =
       Set.of(
           "numbers",
+          "creation_order",
           "reusable_links",
           "similar_codes",
           "tallies",

@@ -211,6 +211,11 @@ final class CandidateSelector {
     return required.isEmpty() ? null : required.getFirst();
   }
 
+  /** Returns a test that the entry of every link that passes the filter passes too. */
+  Predicate<Entry> hasLabelsOf(LinkFilter filter) {
+    return hasAll(labels(filter));
+  }
+
   private static Predicate<Entry> hasAll(List<Set<String>> required) {
     return entry -> required.stream().allMatch(entry::hasAnyOf);
   }

@@ -162,7 +162,7 @@ public final class CassandraStore implements LinkStore {
     editor =
         new LinkEditor(
             links, directory, deletedCodes, retries, numbers, tags, domains, cache, writer, reuse);
-    createdLists = new CreatedLists(lists, this::size);
+    createdLists = new CreatedLists(lists, this::size, sequences::isIndexed);
     totals = new LinkTotals(lists, counters, tags, sequences::isIndexed);
     tags.countBy(tag -> counters.count(Labels.tag(tag)), totals::countByTag);
     domains.searchBy(this::list);

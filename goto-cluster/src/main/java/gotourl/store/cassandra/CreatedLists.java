@@ -1,103 +1,133 @@
 package gotourl.store.cassandra;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.CreatedPage;
+import gotourl.link.Cursor;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Listed;
-import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.link.TextFilter;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
- * Lists links by creation time, which no table is sorted by. Each page considers every candidate in
- * the {@link LinkDirectory}, so their number is limited. A creation time never changes and is
- * cached, so that a link is read only the first time and when it is near the page.
+ * Lists links by creation time. Following the {@link CreationIndex} is fast if many links pass the
+ * filter, and sorting all its candidates is fast if few do. The two take turns until one has the
+ * page. Until the {@link DataUpgrade} is complete, only sorting works, and it has to read the links.
  */
-final class CreatedLists {
-
-  /** The maximum number of candidates. Reading so many links takes a few seconds. */
-  private static final int MAX_LINKS = 10_000;
+record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexed) {
 
   private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
+
+  /** Roughly how many links can be read within the time limit. */
+  private static final int MAX_UNINDEXED = 10_000;
 
   private static final Unlisted TOO_MANY =
       new Unlisted(Unlisted.Reason.TOO_MANY_TO_SORT, Duration.ZERO);
 
-  private static final Unlisted TIMEOUT =
-      new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(1));
+  /** The steps of sorting in each turn, which cost about as much as one step in the index. */
+  private static final int SORT_STEPS = 3;
 
-  private final LinkLists lists;
-  private final LongSupplier size;
-
-  /** Creation times in Unix milliseconds by link number. The cache takes up to 2 MB. */
-  private final Cache<Long, Long> times = Caffeine.newBuilder().maximumSize(2L * MAX_LINKS).build();
-
-  /**
-   * Creates the lists.
-   *
-   * @param size returns the number of all links
-   */
-  CreatedLists(LinkLists lists, LongSupplier size) {
-    this.lists = lists;
-    this.size = size;
-  }
+  /** The same for a search, which has to read every link that it meets in the index. */
+  private static final int SEARCH_STEPS = 16;
 
   /** Lists one page with blocking queries, and stops early if {@code pending} is cancelled. */
   Listed list(ListRequest request, PendingPage pending) {
-    if (lists.scansAll(request.filter()) && size.getAsLong() > MAX_LINKS) {
+    long begin = System.nanoTime();
+    BooleanSupplier hasTime =
+        () -> !pending.isDone() && System.nanoTime() - begin < TIME_LIMIT.toNanos();
+    LinkFilter filter = request.filter();
+    boolean follows = isIndexed.getAsBoolean();
+    if (!follows && lists.scansAll(filter) && size.getAsLong() > MAX_UNINDEXED) {
       return TOO_MANY;
     }
-    long begin = System.nanoTime();
-    BooleanSupplier isOver =
-        () -> pending.isDone() || System.nanoTime() - begin > TIME_LIMIT.toNanos();
-    List<Entry> candidates = new ArrayList<>();
-    CandidateScan scan = lists.candidates(request.filter());
-    while (!scan.isAtEnd()) {
-      if (isOver.getAsBoolean()) {
-        return TIMEOUT;
+    int steps = filter.has(TextFilter.class) ? SEARCH_STEPS : SORT_STEPS;
+    CandidateScan scan = follows && lists.scansAll(filter) ? null : lists.candidates(filter);
+    CreatedPage sorted = new CreatedPage(request);
+    IndexWalk walk = new IndexWalk(request);
+    while (hasTime.getAsBoolean()) {
+      for (int i = 0; scan != null && i < steps && hasTime.getAsBoolean(); i++) {
+        read(scan.next(), filter, sorted).forEach(sorted::offer);
+        if (scan.isAtEnd()) {
+          return sorted.page().withExactSearch(scan.isExact());
+        }
       }
-      candidates.addAll(LinkLists.mayPass(scan.next(), request.filter()));
-      if (candidates.size() > MAX_LINKS) {
-        return TOO_MANY;
-      }
-    }
-    Listed listed = page(request, candidates, isOver);
-    return listed instanceof Page page ? page.withExactSearch(scan.isExact()) : listed;
-  }
-
-  private Listed page(ListRequest request, List<Entry> candidates, BooleanSupplier isOver) {
-    Map<Long, Long> known = times.getAllPresent(candidates.stream().map(Entry::number).toList());
-    // Links with unknown times come first. The others follow in page order, so most are never read.
-    candidates.sort(
-        Comparator.<Entry>comparingLong(entry -> known.getOrDefault(entry.number(), Long.MAX_VALUE))
-            .thenComparingLong(Entry::number)
-            .reversed());
-    CreatedPage page = new CreatedPage(request);
-    for (List<Entry> batch : LinkLists.batches(candidates)) {
-      if (isOver.getAsBoolean()) {
-        return TIMEOUT;
-      }
-      List<Entry> wanted = batch.stream().filter(entry -> mayBeOn(page, entry, known)).toList();
-      for (Link link : lists.read(wanted)) {
-        times.put(link.number(), link.created().toEpochMilli());
-        page.offer(link);
+      if (follows && !walk.step()) {
+        return walk.page.page();
       }
     }
-    return page.page();
+    return TOO_MANY;
   }
 
-  private static boolean mayBeOn(CreatedPage page, Entry entry, Map<Long, Long> times) {
-    Long time = times.get(entry.number());
-    return time == null || page.covers(time, entry.number());
+  /** Reads the links lazily and in page order, so that a full page rules out the remaining ones. */
+  private Stream<Link> read(List<Entry> entries, LinkFilter filter, CreatedPage page) {
+    return LinkLists.mayPass(entries, filter).stream()
+        .sorted(
+            Comparator.comparingLong(Entry::createdMillis)
+                .thenComparingLong(Entry::number)
+                .reversed())
+        .filter(entry ->
+            entry.createdMillis() == Entry.UNKNOWN_TIME
+                || page.covers(entry.createdMillis(), entry.number()))
+        .gather(Gatherers.windowFixed(LinkLists.MAX_READS))
+        .flatMap(batch -> lists.read(batch).stream());
+  }
+
+  private final class IndexWalk {
+
+    private final LinkFilter filter;
+    private final CreatedPage page;
+    private Cursor position;
+    private Instant oldest = Instant.MIN;
+
+    IndexWalk(ListRequest request) {
+      filter = request.filter();
+      page = new CreatedPage(request);
+      position = request.from();
+      for (LinkFilter.Condition condition : filter.conditions()) {
+        if (condition instanceof LinkFilter.CreatedBetween(Instant from, Instant until)) {
+          oldest = from;
+          if (until.isBefore(time()) && until.isAfter(Instant.EPOCH)) {
+            position = new Cursor(Order.CREATED, Long.MAX_VALUE, until.toEpochMilli());
+          }
+        }
+      }
+    }
+
+    private Instant time() {
+      return Instant.ofEpochMilli(position.createdMillis());
+    }
+
+    /** Reads the next batch. Returns false once the page is complete. */
+    boolean step() {
+      CreationIndex.Batch batch = lists.directory().creations().after(position).orElse(null);
+      if (batch == null) {
+        return false;
+      }
+      List<Entry> entries =
+          LinkLists.batches(batch.numbers()).stream()
+              .flatMap(numbers -> lists.directory().findAll(numbers).stream())
+              .filter(lists.selector().hasLabelsOf(filter))
+              .toList();
+      read(entries, filter, page)
+          .filter(link -> isAfter(link, position) && !isAfter(link, batch.end()))
+          .forEach(page::offer);
+      position = batch.end();
+      return page.page().next().isEmpty() && !time().isBefore(oldest);
+    }
+
+    private static boolean isAfter(Link link, Cursor position) {
+      return position.precedes(link.created().toEpochMilli(), link.number());
+    }
   }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Indexes short codes by link number and label in the table {@code numbers}. Rows are only hints,
@@ -25,14 +26,16 @@ import java.util.concurrent.CompletionStage;
  * afterwards, so a failure can leave extra labels but never missing ones.
  *
  * <p>Write timestamps are derived from the link's version, so writes may arrive in any order. The
- * same steps also maintain the {@link LinkHints}.
+ * same steps also maintain the {@link LinkHints} and the {@link CreationIndex}.
  */
 final class LinkDirectory {
 
   private final CassandraSession session;
   private final CassandraSequences sequences;
   private final LinkHints hints;
+  private final CreationIndex creations;
   private final PreparedQuery insert;
+  private final PreparedQuery setCreated;
   private final PreparedQuery addLabels;
   private final PreparedQuery removeLabels;
   private final PreparedQuery delete;
@@ -44,7 +47,13 @@ final class LinkDirectory {
   private final PreparedQuery anywhereWithLabel;
 
   /** An index row. The code in {@code key} is empty if only a deleted link's labels remain. */
-  record Entry(long number, LinkKey key, Set<String> labels) {
+  record Entry(long number, LinkKey key, Set<String> labels, long createdMillis) {
+
+    static final long UNKNOWN_TIME = Long.MAX_VALUE;
+
+    Entry(long number, LinkKey key, Set<String> labels) {
+      this(number, key, labels, UNKNOWN_TIME);
+    }
 
     boolean hasKey() {
       return !key.code().isEmpty();
@@ -59,17 +68,21 @@ final class LinkDirectory {
     this.session = session;
     this.sequences = sequences;
     this.hints = hints;
+    creations = new CreationIndex(session);
     String row = " WHERE bucket = :bucket AND number = :number";
     insert =
         session.prepare(
-            "INSERT INTO numbers (bucket, number, domain, code, labels)"
-                + " VALUES (:bucket, :number, :domain, :code, :labels) USING TIMESTAMP :time");
+            "INSERT INTO numbers (bucket, number, domain, code, labels, y_created)"
+                + " VALUES (:bucket, :number, :domain, :code, :labels, :created)"
+                + " USING TIMESTAMP :time");
+    setCreated =
+        session.prepare("UPDATE numbers USING TIMESTAMP :time SET y_created = :created" + row);
     addLabels =
         session.prepare("UPDATE numbers USING TIMESTAMP :time SET labels = labels + :labels" + row);
     removeLabels =
         session.prepare("UPDATE numbers USING TIMESTAMP :time SET labels = labels - :labels" + row);
     delete = session.prepare("DELETE FROM numbers USING TIMESTAMP :time" + row);
-    String select = "SELECT number, domain, code, labels FROM numbers WHERE ";
+    String select = "SELECT number, domain, code, labels, y_created FROM numbers WHERE ";
     find = session.prepare(select + "bucket = :bucket AND number = :number");
     String between = "bucket = :bucket AND number >= :first AND number < :end";
     below = session.prepare(select + between + " LIMIT :most");
@@ -92,6 +105,10 @@ final class LinkDirectory {
     return new Buckets(sequences.shardedFrom(last));
   }
 
+  CreationIndex creations() {
+    return creations;
+  }
+
   private BoundStatement bind(PreparedQuery statement, long number) {
     return statement.bind().setLong("bucket", buckets(number).of(number)).setLong("number", number);
   }
@@ -102,13 +119,15 @@ final class LinkDirectory {
     for (CompletionStage<AsyncResultSet> write : hints.add(link.number(), LinkHints.of(link))) {
       all = all.thenCombine(write, (entry, _) -> entry);
     }
-    return all;
+    return all.thenCombine(
+        creations.insertAsync(link, time(link.version(), false)), (entry, _) -> entry);
   }
 
   BoundStatement entry(Link link) {
     return bind(insert, link.number())
         .setInt("domain", link.key().domain())
         .setString("code", link.key().code())
+        .setLong("created", link.created().toEpochMilli())
         .setSet("labels", Labels.of(link), String.class)
         .setLong("time", time(link.version(), false));
   }
@@ -118,7 +137,15 @@ final class LinkDirectory {
    * version or a deletion has removed stay removed, because those writes have higher timestamps.
    */
   List<CompletionStage<AsyncResultSet>> reindex(Link link) {
-    return add(link, Labels.of(link), LinkHints.of(link));
+    List<CompletionStage<AsyncResultSet>> writes = add(link, Labels.of(link), LinkHints.of(link));
+    writes.addAll(addCreation(link, link.created().toEpochMilli()));
+    return writes;
+  }
+
+  private List<CompletionStage<AsyncResultSet>> addCreation(Link link, @Nullable Long millis) {
+    long time = time(link.version(), false);
+    BoundStatement entry = bind(setCreated, link.number()).set("created", millis, Long.class);
+    return List.of(session.start(entry.setLong("time", time)), creations.insertAsync(link, time));
   }
 
   /**
@@ -136,6 +163,10 @@ final class LinkDirectory {
 
   /** Adds the labels and hints that are new in the next version. */
   void prepare(Link before, Link next) {
+    if (!before.created().equals(next.created())) {
+      // The write may still fail, so the entry can have neither time.
+      addCreation(next, null).forEach(CassandraSession::await);
+    }
     // Earlier releases did not index the words of a link's other codes, or words without accents.
     boolean isComplete =
         before.otherKeys().isEmpty()
@@ -186,6 +217,7 @@ final class LinkDirectory {
 
   /** Deletes the entry and hints of a link that was deleted or could not be added. */
   void deleteAsync(Link last) {
+    creations.deleteAsync(last, time(last.version(), true));
     CleanUp.start(
         session, () -> bind(delete, last.number()).setLong("time", time(last.version(), true)));
     for (Hint hint : LinkHints.of(last)) {
@@ -265,6 +297,7 @@ final class LinkDirectory {
     return new Entry(
         row.getLong("number"),
         LinkKey.ofStored(domain, code == null ? "" : code),
-        labels == null ? Set.of() : labels);
+        labels == null ? Set.of() : labels,
+        row.isNull("y_created") ? Entry.UNKNOWN_TIME : row.getLong("y_created"));
   }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * blocking queries, and throw {@link UnconfirmedWriteException} if the compare-and-set itself
  * fails.
  *
- * <p>A new link takes one compare-and-set and three writes, or four with a custom code. A link that
+ * <p>A new link takes one compare-and-set and four writes, or five with a custom code. A link that
  * expires, is in the trash or is crawlable takes one more write. Reuse adds two compare-and-sets,
  * and two reads of 16 small partitions each.
  */

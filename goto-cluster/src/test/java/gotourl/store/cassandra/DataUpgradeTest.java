@@ -133,6 +133,7 @@ class DataUpgradeTest {
   @Test
   void anInterruptedUpgradeCountsEachLinkOnce() throws Exception {
     List<Link> links = List.of(add("a", TAGGED), add("b", ARCHIVED), add("c", TRASHED));
+    CassandraKeyspaces.run(address, "TRUNCATE creation_order");
     faults.afterApplying("a");
 
     assertThatThrownBy(this::upgrade).isInstanceOf(UnreachableException.class);
@@ -144,7 +145,8 @@ class DataUpgradeTest {
 
     try (CassandraStore next = TestStores.open(address)) {
       assertTotals(next, links);
-      assertThat(Listings.newest(next)).isEqualTo(links.reversed());
+      assertThat(Listings.all(next, ListRequest.Order.CREATED, LinkFilter.ALL, 2))
+          .isEqualTo(links.reversed());
     }
   }
 

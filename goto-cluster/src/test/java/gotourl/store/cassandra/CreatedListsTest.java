@@ -1,0 +1,68 @@
+package gotourl.store.cassandra;
+
+import static gotourl.support.Keys.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.store.cassandra.session.StatementLog;
+import gotourl.support.CassandraKeyspaces;
+import gotourl.support.Listings;
+import gotourl.support.TagCounts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("cluster")
+class CreatedListsTest {
+
+  private static final Instant DAY = Instant.parse("2020-01-01T00:00:00Z");
+
+  @AfterEach
+  void release() {
+    CassandraKeyspaces.release();
+  }
+
+  /** Half of the links have the same time, and the others get older as their numbers rise. */
+  private static Link link(int i) {
+    Instant created = i % 2 == 0 ? DAY : DAY.minus(Duration.ofDays(i - 20));
+    var content = TagCounts.tagged("http://a/", "t" + i % 3);
+    return new Link(i * 100L, 1, key("k" + i), content, created, created);
+  }
+
+  @Test
+  void pagesFollowTheCreationTimesAndReadOnlyNearbyLinks() throws Exception {
+    ClusterAddress address = CassandraKeyspaces.empty(false);
+    StatementLog log = new StatementLog();
+    try (var store = CassandraStore.open(log.open(address), TestStores.options(address, 1))) {
+      assertThat(store.replica().tryReserveNumbers(12_000)).isTrue();
+      List<Link> links =
+          IntStream.range(0, 120).mapToObj(i -> store.replica().copy(link(i), 0)).toList().stream()
+              .map(copy -> ((Saved) copy.toCompletableFuture().join()).link())
+              .sorted(Listings.BY_CREATION)
+              .toList();
+
+      assertThat(log.during(() -> Listings.page(store, ListRequest.first(Order.CREATED, 3))))
+          .filteredOn(sent -> sent.table().equals("links"))
+          .hasSizeLessThan(40);
+      for (LinkFilter filter :
+          List.of(
+              LinkFilter.ALL,
+              LinkFilter.of(new LinkFilter.Tagged(Set.of(TagCounts.name("t1")), false)),
+              LinkFilter.of(new LinkFilter.CreatedBetween(DAY, Instant.MAX)),
+              LinkFilter.of(new LinkFilter.CreatedBetween(Instant.MIN, DAY)))) {
+        assertThat(Listings.all(store, Order.CREATED, filter, 11))
+            .isEqualTo(links.stream().filter(filter::passes).toList());
+      }
+    }
+  }
+}
