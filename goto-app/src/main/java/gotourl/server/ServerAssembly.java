@@ -276,6 +276,10 @@ public final class ServerAssembly implements AutoCloseable {
     return new AccessServices(credentials, InstantSource.system(), new SecureRandom());
   }
 
+  StorageEngine engine() {
+    return engine;
+  }
+
   public List<Listener> listeners() {
     return http.listeners();
   }

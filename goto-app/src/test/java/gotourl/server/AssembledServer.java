@@ -9,7 +9,11 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.http.Listener;
+import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.session.CassandraSession;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -25,6 +29,7 @@ import java.util.Random;
 final class AssembledServer implements AutoCloseable {
 
   private static final String ADMIN_SECRET = ApiKey.random(new Random(1)).reveal();
+  static final String AS_ADMIN = "Authorization: Bearer " + ADMIN_SECRET;
   private static final String BROWSER =
       "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -83,11 +88,14 @@ final class AssembledServer implements AutoCloseable {
 
   /** Calls the API as the administrator. Single quotes in the body stand for double quotes. */
   Reply api(String method, String path, String body) throws IOException {
+    return api(method, path, "Content-Type: application/json\r\n" + AS_ADMIN, body);
+  }
+
+  Reply api(String method, String path, String headers, String body) throws IOException {
     return send(
         assembly.listeners().getFirst(),
         method + " /-/api/v1/" + path,
-        "Host: localhost\r\nContent-Type: application/json\r\nAuthorization: Bearer "
-            + ADMIN_SECRET,
+        "Host: localhost\r\n" + headers,
         body.replace('\'', '"'));
   }
 
@@ -104,6 +112,10 @@ final class AssembledServer implements AutoCloseable {
     assembly.reloadable().forEach(part -> part.reload().run());
   }
 
+  CassandraSession session() {
+    return ((CassandraStore) assembly.engine().links()).session();
+  }
+
   String health() throws IOException {
     return send(Objects.requireNonNull(assembly.admin()), "GET /-/health", "Host: localhost", "")
         .text;
@@ -118,8 +130,19 @@ final class AssembledServer implements AutoCloseable {
           "%s HTTP/1.1\r\n%s\r\nUser-Agent: %s\r\nContent-Length: %d\r\nConnection: close\r\n\r\n%s"
               .formatted(request, headers, BROWSER, body.length(), body);
       socket.getOutputStream().write(text.getBytes(UTF_8));
-      return new Reply(new String(socket.getInputStream().readAllBytes(), UTF_8));
+      return read(socket.getInputStream());
     }
+  }
+
+  /** Reads a whole response, or an event stream up to its first event. */
+  private static Reply read(InputStream in) throws IOException {
+    ByteArrayOutputStream received = new ByteArrayOutputStream();
+    byte[] buffer = new byte[1 << 16];
+    int count;
+    while (!received.toString(UTF_8).contains("\ndata: ") && (count = in.read(buffer)) >= 0) {
+      received.write(buffer, 0, count);
+    }
+    return new Reply(received.toString(UTF_8));
   }
 
   @Override

@@ -1,0 +1,351 @@
+package gotourl.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.api.ApiRouteList;
+import gotourl.api.endpoint.ApiRoute;
+import gotourl.api.openapi.Operation;
+import gotourl.server.AssembledServer.Reply;
+import gotourl.server.RequestCosts.Cost;
+import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.support.CassandraKeyspaces;
+import gotourl.support.Eventually;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that no API request costs more statements or rows after the links, aliases, trash and
+ * clicks have doubled. It prints all counts. See {@code growth-requests.txt} for the requests.
+ */
+@Tag("cluster")
+@Tag("long")
+class ClusterGrowthTest {
+  /** Even without the trash, this exceeds the 2,000 links that are sorted exactly by clicks. */
+  private static final int LINKS = 2_400;
+
+  private static final Map<String, String> EXEMPT =
+      Map.of(
+          "importLinks", "is a job",
+          "startReplacement", "is a job",
+          "undoJob", "is a job",
+          "startBackup", "is a job",
+          "exportLinks", "streams all links",
+          "jobReport", "streams a line for each row of a job");
+
+  /** The operations of which only a refusal is measured. All others must succeed for a caller. */
+  private static final Set<String> REFUSED =
+      Set.of(
+          // These need outbound requests.
+          "dismissBrokenMark",
+          "showIcon",
+          "testWebhook",
+          "showDelivery",
+          "redeliver",
+          // These need an image, and read the same link as a QR code without a logo.
+          "qrSvgWithLogo",
+          "qrPngWithLogo",
+          // These concern the credentials of one user.
+          "revokeUserKey",
+          "changePassword",
+          "connectIdentity",
+          "beginPasskey",
+          "addPasskey",
+          "renamePasskey",
+          "removePasskey",
+          "removeUserPasskey",
+          "beginTwoFactor",
+          "beginRequiredTwoFactor",
+          "enableTwoFactor",
+          "replaceRecoveryCodes",
+          "disableTwoFactor",
+          "resetUserTwoFactor",
+          "createVisitToken");
+
+  /**
+   * The cases that still grow. They need not fail, because a time limit can end a scan early on a
+   * slow machine.
+   */
+  private static final Set<String> KNOWN_TO_GROW =
+      Set.of(
+          "ADMIN DELETE links/{shortCode}/broken/dismissal",
+          "ADMIN GET links/{shortCode}/history",
+          "ADMIN GET links/{shortCode}",
+          "ADMIN GET links?order=clicks&groupCodes=true",
+          "ADMIN GET links?order=created&groupCodes=true",
+          "ADMIN GET links?total=true&groupCodes=true&state=binned",
+          "ADMIN GET links?total=true&groupCodes=true&tag=sale",
+          "ADMIN GET links?total=true&groupCodes=true",
+          "ADMIN GET lookup?text=c1234x",
+          "ADMIN GET stats?by=link,tag",
+          "ADMIN GET stats?code=c0&browser=firefox",
+          "ADMIN GET stats?code=c0&by=browser",
+          "ADMIN GET tags?groupCodes=true",
+          "ADMIN PATCH domains/staff.example {'brandName':'{new}'}",
+          "ADMIN PATCH domains/staff.example {'private':false}",
+          "ADMIN PATCH domains/staff.example {'private':true}",
+          "ADMIN POST simulations {'urls':['http://localhost/c0']}",
+          "LIMITED GET links?order=created&groupCodes=true",
+          "LIMITED GET links?total=true&groupCodes=true&state=binned",
+          "LIMITED GET lookup?text=c1234x",
+          "LIMITED GET stats?code=c0&browser=firefox",
+          "LIMITED GET stats?code=c0&by=browser",
+          "LIMITED GET tags?groupCodes=true",
+          "SHARE GET shared-stats?by=browser#shortCode",
+          "SHARE GET shared-stats?by=link#domain",
+          "SHARE GET shared-stats?by=link#tag",
+          "SHARE GET shared-stats?by=link#utmCampaign",
+          // Whether these exceed the tolerance depends on the speed of the machine.
+          "ADMIN GET stats/live?code=c0",
+          "ADMIN POST replacements/preview {'mode':'host','find':'example.org','replace':'example.net'}",
+          "LIMITED DELETE links/{shortCode}/broken/dismissal",
+          "LIMITED GET links/{shortCode}",
+          "LIMITED GET links/{shortCode}/history",
+          "LIMITED GET links?order=clicks&groupCodes=true",
+          "LIMITED GET links?total=true&groupCodes=true",
+          "LIMITED GET links?total=true&groupCodes=true&tag=sale",
+          "LIMITED GET stats/live?code=c0",
+          "LIMITED POST replacements/preview {'mode':'host','find':'example.org','replace':'example.net'}");
+
+  private static final Map<String, String> SHARES =
+      Map.of("shortCode", "c0", "tag", "sale", "domain", "DEFAULT", "utmCampaign", "spring");
+  private static final String PASSWORD = "correct horse battery";
+  private static final String JSON = "Content-Type: application/json\r\nOrigin: http://localhost";
+  private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+
+  private enum Caller {
+    ADMIN,
+    LIMITED,
+    SHARE
+  }
+
+  private record Request(Operation operation, String path, String body) {
+    String name(Caller caller) {
+      return "%s %s %s %s".formatted(caller, operation.method(), path, body).strip();
+    }
+  }
+
+  private record Result(String operation, int status, Cost cost) {
+    /** Leaves room for retries, and for rows that are spread differently over partitions. */
+    boolean exceeds(Result small) {
+      return cost.statements() > 1.25 * small.cost.statements() + 50
+          || cost.rows() > 1.25 * small.cost.rows() + 50;
+    }
+
+    @Override
+    public String toString() {
+      return "%d statements, %d rows (status %d)".formatted(cost.statements(), cost.rows(), status);
+    }
+  }
+
+  @TempDir private Path directory;
+  private final RequestCosts costs = new RequestCosts();
+  private final Instant today = Instant.now().truncatedTo(ChronoUnit.DAYS);
+  private final Map<String, String> shareTokens = new HashMap<>();
+
+  @AfterEach
+  void release() {
+    CassandraKeyspaces.release();
+  }
+
+  @Test
+  void noRequestCostsMoreWithTwiceTheData() throws Exception {
+    ClusterAddress address = CassandraKeyspaces.empty(false);
+    try (AssembledServer server = start(address)) {
+      assertThat(server.api("POST", "domains", "{'name':'staff.example'}").status()).isEqualTo(201);
+      addData(server, 0);
+      addCallers(server);
+    }
+    Map<String, Result> small = measure(address, LINKS);
+    try (AssembledServer server = start(address)) {
+      addData(server, LINKS);
+    }
+    Map<String, Result> large = measure(address, 2 * LINKS);
+
+    List<String> failures = new ArrayList<>();
+    Set<String> unanswered = new TreeSet<>();
+    requests().forEach(request -> unanswered.add(request.operation.id()));
+    large.forEach((name, after) -> {
+      Result before = Objects.requireNonNull(small.get(name));
+      boolean grows = after.exceeds(before) || after.status != before.status;
+      String line = "%s %s: %s, then %s".formatted(grows ? "GROWS" : "flat", name, before, after);
+      System.out.println(line);
+      if (grows && !KNOWN_TO_GROW.contains(name)) {
+        failures.add(line);
+      }
+      if (after.status < 300) {
+        unanswered.remove(after.operation);
+      }
+    });
+    unanswered.removeAll(REFUSED);
+    unanswered.forEach(id -> failures.add(id + " needs a valid request in growth-requests.txt"));
+    assertThat(failures).withFailMessage(() -> String.join("\n", failures)).isEmpty();
+    assertThat(large.keySet()).containsAll(KNOWN_TO_GROW);
+    Cost page = Objects.requireNonNull(large.get("ADMIN GET links")).cost;
+    assertThat(Math.min(page.statements(), page.rows())).as("the cost of a page").isPositive();
+  }
+
+  private AssembledServer start(ClusterAddress address) throws Exception {
+    String nodes = String.join(",", address.contacts());
+    return new AssembledServer(
+        directory, "cassandra://%s/%s?timeout=60s".formatted(nodes, address.keyspace()));
+  }
+
+  /** Adds links, as many clicks on c0, and clicks on more links than a day's aggregate names. */
+  private void addData(AssembledServer server, int first) throws IOException {
+    String link =
+        "{'shortCode':'c%1$d','longUrl':'https://example.org/%1$d','title':'Offer %1$d',"
+            + "'tags':['sale','all%2$d','all%3$d']}";
+    upload(server, "import", rows(first, 1, i -> link.formatted(i, LINKS, 2 * LINKS)));
+    upload(server, "import", rows(first, 1, i -> click(0, i)) + rows(first, 8, i -> click(i, i)));
+    upload(server, "changes", rows(first + 1, 10, "{'shortCode':'c%d','remove':'bin'}"::formatted));
+    String alias = "{'shortCode':'c%1$d','aliases':['alias%1$d']}";
+    upload(server, "changes", rows(first + 2, 20, alias::formatted));
+    // This domain is smaller, because making it private saves each of its links again.
+    String staff = "{'domain':'staff.example','shortCode':'s%d','longUrl':'https://example.org/'}";
+    upload(server, "links", rows(first, 20, staff::formatted));
+    // This also stores the summaries of ended days, which only the first report has to compute.
+    Eventually.untilAsserted(() ->
+        assertThat(server.api("GET", "stats?code=c0&by=browser", "").text())
+            .contains("\"clicks\":" + (first + LINKS + 1)));
+  }
+
+  /** Returns a click on one of the same four ended days at both sizes. */
+  private String click(int link, int index) {
+    Instant time = today.minus(Duration.ofDays(2 + index % 4)).plusSeconds(17L * index);
+    return ("{'time':'%s','shortCode':'c%d','bot':false,'browser':'firefox','system':'linux',"
+            + "'device':'desktop','utmCampaign':'spring','visitor':%d}")
+        .formatted(time, link, index + 1);
+  }
+
+  private static String rows(int first, int step, IntFunction<String> row) {
+    return IntStream.range(0, LINKS / step)
+        .mapToObj(i -> row.apply(first + i * step) + "\n")
+        .collect(joining());
+  }
+
+  private static void upload(AssembledServer server, String path, String rows) throws IOException {
+    String headers = "Content-Type: application/x-ndjson\r\n" + AssembledServer.AS_ADMIN;
+    Reply reply = server.api("POST", path, headers, rows);
+    assertThat(reply.text()).startsWith("HTTP/1.1 20").doesNotContainPattern("\"status\":[45]");
+    Eventually.until(
+        Duration.ofMinutes(3),
+        "the import has ended",
+        () -> !server.api("GET", "jobs", "").text().contains("\"endedAt\":null"));
+  }
+
+  private void addCallers(AssembledServer server) throws IOException {
+    String user = "{'name':'Ada','email':'ada@example.org','role':'editor','domains':['DEFAULT']}";
+    String invitation = require(server.api("POST", "users", user), "#invitation=([^&\"]+)");
+    var _ = signIn(server, "'invitation':'" + invitation + "'");
+    for (var share : SHARES.entrySet()) {
+      String body = "{'%s':'%s'}".formatted(share.getKey(), share.getValue());
+      shareTokens.put(share.getKey(), require(server.api("POST", "shares", body), "token=([^\"]+)"));
+    }
+  }
+
+  private static String signIn(AssembledServer server, String identity) throws IOException {
+    String body = "{%s,'password':'%s'}".formatted(identity, PASSWORD);
+    return require(server.api("POST", "session", JSON, body), "(?i)set-(cookie: [^;]+)");
+  }
+
+  /** Gives each caller a new server, so that caches in memory do not hide a cost. */
+  private Map<String, Result> measure(ClusterAddress address, int size) throws Exception {
+    Map<String, Result> results = new LinkedHashMap<>();
+    for (Caller caller : Caller.values()) {
+      try (AssembledServer server = start(address)) {
+        costs.watch(server.session());
+        results.putAll(sendAll(server, caller, size));
+      }
+    }
+    return results;
+  }
+
+  private Map<String, Result> sendAll(AssembledServer server, Caller caller, int size)
+      throws IOException {
+    String cookie = caller == Caller.LIMITED ? signIn(server, "'email':'ada@example.org'") : "";
+    Map<String, String> values = new HashMap<>(Map.of("shortCode", "c0", "password", PASSWORD));
+    values.put("size", Integer.toString(size));
+    values.put("new", caller.name().toLowerCase(Locale.ROOT) + size);
+    Map<String, Result> results = new LinkedHashMap<>();
+    for (Request request : requests()) {
+      String[] path = fill(request.path, values).split("#", 2);
+      String credential =
+          switch (caller) {
+            case ADMIN -> AssembledServer.AS_ADMIN;
+            case LIMITED -> cookie;
+            case SHARE -> "Share-Token: " + shareTokens.get(path.length == 2 ? path[1] : "tag");
+          };
+      String body = fill(request.body, values);
+      var _ = costs.take();
+      Reply reply = server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
+      results.put(
+          request.name(caller), new Result(request.operation.id(), reply.status(), costs.take()));
+      if (caller != Caller.SHARE && !request.operation.id().equals("endSession")) {
+        assertThat(reply.status()).as(request.name(caller)).isNotEqualTo(401);
+      }
+      for (String field : List.of("id", "number")) {
+        find(reply, "\"" + field + "\":\"?(\\w+)").ifPresent(value -> values.put(field, value));
+      }
+    }
+    return results;
+  }
+
+  private static List<Request> requests() throws IOException {
+    List<Operation> all = ApiRouteList.routes().stream().map(ApiRoute::operation).toList();
+    Map<String, Operation> byId = all.stream().collect(toMap(Operation::id, each -> each));
+    assertThat(byId.keySet()).containsAll(EXEMPT.keySet()).containsAll(REFUSED);
+    List<Request> listed = new ArrayList<>();
+    try (InputStream file = ClusterGrowthTest.class.getResourceAsStream("growth-requests.txt")) {
+      for (String line : new String(file.readAllBytes(), UTF_8).lines().toList()) {
+        if (!line.isEmpty() && !line.startsWith("#")) {
+          String[] parts = (line + " ").split(" ", 3);
+          Operation operation = Objects.requireNonNull(byId.get(parts[0]), line);
+          listed.add(new Request(operation, parts[1], parts[2].strip()));
+        }
+      }
+    }
+    Stream<Request> others =
+        all.stream()
+            .filter(operation -> !EXEMPT.containsKey(operation.id()))
+            .filter(operation -> listed.stream().noneMatch(each -> each.operation.equals(operation)))
+            .map(operation -> new Request(operation, operation.path().template().substring(1), ""));
+    return Stream.concat(others, listed.stream()).toList();
+  }
+
+  private static String fill(String text, Map<String, String> values) {
+    return VARIABLE.matcher(text).replaceAll(name -> values.getOrDefault(name.group(1), "0"));
+  }
+
+  private static Optional<String> find(Reply reply, String pattern) {
+    return Pattern.compile(pattern).matcher(reply.text()).results().findFirst().map(m -> m.group(1));
+  }
+
+  private static String require(Reply reply, String pattern) {
+    return find(reply, pattern).orElseThrow(() -> new AssertionError(reply.text()));
+  }
+}
