@@ -264,7 +264,8 @@ class ClusterGrowthTest {
     var _ = signIn(server, "'invitation':'" + invitation + "'");
     for (var share : SHARES.entrySet()) {
       String body = "{'%s':'%s'}".formatted(share.getKey(), share.getValue());
-      shareTokens.put(share.getKey(), require(server.api("POST", "shares", body), "token=([^\"]+)"));
+      shareTokens.put(
+          share.getKey(), require(server.api("POST", "shares", body), "token=([^\"]+)"));
     }
   }
 
@@ -302,7 +303,8 @@ class ClusterGrowthTest {
           };
       String body = fill(request.body, values);
       var _ = costs.take();
-      Reply reply = server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
+      Reply reply =
+          server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
       results.put(
           request.name(caller), new Result(request.operation.id(), reply.status(), costs.take()));
       if (caller != Caller.SHARE && !request.operation.id().equals("endSession")) {
@@ -332,7 +334,8 @@ class ClusterGrowthTest {
     Stream<Request> others =
         all.stream()
             .filter(operation -> !EXEMPT.containsKey(operation.id()))
-            .filter(operation -> listed.stream().noneMatch(each -> each.operation.equals(operation)))
+            .filter(
+                operation -> listed.stream().noneMatch(each -> each.operation.equals(operation)))
             .map(operation -> new Request(operation, operation.path().template().substring(1), ""));
     return Stream.concat(others, listed.stream()).toList();
   }
@@ -342,7 +345,11 @@ class ClusterGrowthTest {
   }
 
   private static Optional<String> find(Reply reply, String pattern) {
-    return Pattern.compile(pattern).matcher(reply.text()).results().findFirst().map(m -> m.group(1));
+    return Pattern.compile(pattern)
+        .matcher(reply.text())
+        .results()
+        .findFirst()
+        .map(m -> m.group(1));
   }
 
   private static String require(Reply reply, String pattern) {

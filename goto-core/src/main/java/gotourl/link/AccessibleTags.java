@@ -94,6 +94,7 @@ public final class AccessibleTags {
         .watchedBy(searches)
         .forEach(
             () -> walk.pages() == MAX_PAGES || System.nanoTime() - deadline > 0,
-            link -> link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum)));
+            link ->
+                link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum)));
   }
 }

@@ -26,8 +26,7 @@ record Trend(Totals current, Totals previous) {
   /** Above this many clicks, a trend uses the precomputed quarter hours instead of a slow scan. */
   private static final long MAX_SCANNED_CLICKS = 1_000_000;
 
-  static final Statistics NONE =
-      new Statistics(0, 0, 0, 0, 0, false, List.of(), Map.of(), false);
+  static final Statistics NONE = new Statistics(0, 0, 0, 0, 0, false, List.of(), Map.of(), false);
 
   /** The totals of a time range. */
   record Totals(Timespan time, Statistics statistics) {

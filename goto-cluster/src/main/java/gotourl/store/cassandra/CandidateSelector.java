@@ -225,7 +225,8 @@ final class CandidateSelector {
     if (!filter.has(LinkFilter.MarkedPrivate.class) || !sequences.isIndexed()) {
       return filter.conditions().stream().flatMap(each -> labels(each).stream()).toList();
     }
-    var narrow = filter.conditions().stream().flatMap(each -> privateLabels(each).stream()).toList();
+    var narrow =
+        filter.conditions().stream().flatMap(each -> privateLabels(each).stream()).toList();
     return narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), Labels::privateIn) : narrow;
   }
 

@@ -153,8 +153,7 @@ public final class CassandraStore implements LinkStore {
             InstantSource.system());
     IndexedSearch search = new IndexedSearch(links, spellings, tags, domains);
     CandidateSelector selector =
-        new CandidateSelector(
-            directory, numbers, tags, search, sequences, searchWindow);
+        new CandidateSelector(directory, numbers, tags, search, sequences, searchWindow);
     lists = new LinkLists(links, directory, selector, visits, calls);
     hintedLists = new HintedLists(hints, directory, lists::read);
     reuse = new LinkReuse(session, reusable, links, lists::find);

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /**
  * Lists links by creation time. Following the {@link CreationIndex} is fast if many links pass the
  * filter, and sorting all its candidates is fast if few do. The two take turns until one has the
- * page. Until the {@link DataUpgrade} is complete, only sorting works, and it has to read the links.
+ * page. Until the {@link DataUpgrade} is complete, only sorting works, and it has to read the
+ * links.
  */
 record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexed) {
 

@@ -107,7 +107,9 @@ public final class DataUpgrade {
   private int earlierServers() {
     Instant now = Instant.now();
     return (int)
-        counters.scan().stream().filter(head -> head.isHeld(now) && !head.isOfThisVersion()).count();
+        counters.scan().stream()
+            .filter(head -> head.isHeld(now) && !head.isOfThisVersion())
+            .count();
   }
 
   private long indexLinks(LongConsumer progress) {

@@ -192,7 +192,8 @@ final class Labels {
     addWords(labels, SearchWords.ofPath(link.target()), MAX_PATH_LABELS);
     link.settings()
         .template()
-        .ifPresent(template -> addWords(labels, SearchWords.ofPath(template.text()), MAX_PATH_LABELS));
+        .ifPresent(
+            template -> addWords(labels, SearchWords.ofPath(template.text()), MAX_PATH_LABELS));
     addHost(labels, link.target());
     link.settings().template().ifPresent(template -> addHost(labels, template.origin()));
     link.settings().otherTargets().forEach(target -> addHost(labels, target));

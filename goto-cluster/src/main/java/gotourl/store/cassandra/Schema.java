@@ -188,8 +188,7 @@ public final class Schema {
     Row row =
         session
             .run(
-                CassandraSession.schemaStatement(
-                    "SELECT x_indexed FROM sequences WHERE scope = 0"))
+                CassandraSession.schemaStatement("SELECT x_indexed FROM sequences WHERE scope = 0"))
             .one();
     return row == null || !row.getBoolean("x_indexed");
   }

@@ -199,7 +199,9 @@ class IndexedSearchTest {
       join(opened.add(key("edited"), open));
       join(opened.replace(key("edited"), 1, hidden));
       Link old = ((Saved) join(opened.add(key("old"), hidden))).link();
-      String earlier = String.join("','", Labels.of(old.withContent(old.content().withSettings(open.settings()))));
+      String earlier =
+          String.join(
+              "','", Labels.of(old.withContent(old.content().withSettings(open.settings()))));
       CassandraKeyspaces.run(
           other,
           "UPDATE numbers SET labels = {'%s'} WHERE bucket = %d AND number = %d"

@@ -166,7 +166,8 @@ class QueryBudgetTest {
   }
 
   private static int steps(ClickStore engine, StatisticsQuery query, long bytes) {
-    var _ = engine.statistics(query); // A cluster's first query has extra steps, to cache summaries.
+    var _ =
+        engine.statistics(query); // A cluster's first query has extra steps, to cache summaries.
     AtomicInteger steps = new AtomicInteger();
     var _ = engine.statistics(query, new QueryBudget(bytes, () -> steps.incrementAndGet() < 0));
     return steps.get();

@@ -206,8 +206,7 @@ final class ClusterStatisticsScan {
       visitors.addDay(day, summary.visitors(audience));
     }
     for (Report report : covering) {
-      summary.forEachCount(
-          (time, isBot, kind, clicks) -> count(report, time, isBot, kind, clicks));
+      summary.forEachCount((time, isBot, kind, clicks) -> count(report, time, isBot, kind, clicks));
       summary.addValues(audience, report.values);
     }
     return true;

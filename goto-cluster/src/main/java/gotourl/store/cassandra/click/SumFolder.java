@@ -15,7 +15,8 @@ import java.util.UUID;
 
 /**
  * Combines the aggregates of finished journals into one row per group and day, so that a report's
- * cost does not depend on the number of servers. Each finishes one of its {@link JournalParts} daily.
+ * cost does not depend on the number of servers. Each finishes one of its {@link JournalParts}
+ * daily.
  *
  * <p>One run writes the folded row, which names the journals that it has taken in. Readers get that
  * row first and skip the rows that it names. A later run deletes those rows. Every version of the

@@ -188,7 +188,9 @@ class ClickTablesTest {
     return LinkBlock.of(
         new BlockKey(link, ClickTimes.quarter(time), journal, position),
         now,
-        IntStream.rangeClosed(1, 50).mapToObj(i -> Click.at(link, time).visitor(i).build()).toList());
+        IntStream.rangeClosed(1, 50)
+            .mapToObj(i -> Click.at(link, time).visitor(i).build())
+            .toList());
   }
 
   private long reportedClicks(BlockStore store) {
