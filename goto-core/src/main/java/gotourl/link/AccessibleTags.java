@@ -18,10 +18,13 @@ public final class AccessibleTags {
   /** Small pages keep the memory of concurrent requests low without a reservation. */
   private static final int MAX_PAGE_BYTES = 256 << 10;
 
-  /** The limits of a search for the links that no counter covers. */
-  private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
+  /** Limits a search whose end only leaves some aliases and previous codes counted. */
+  private static final Duration CODES_TIME_LIMIT = Duration.ofSeconds(5);
 
-  private static final int MAX_PAGES = 1_000;
+  /** Limits a search whose end can leave out tags. */
+  private static final Duration LINKS_TIME_LIMIT = Duration.ofMinutes(1);
+
+  private static final int MAX_PAGES_PER_SECOND = 200;
 
   private static final LinkFilter NOT_IN_TRASH = LinkFilter.of(new LinkFilter.NotInTrash());
 
@@ -55,7 +58,8 @@ public final class AccessibleTags {
     LinkWalk walk =
         accessible.walk(
             stored.isPresent() ? NOT_IN_TRASH.and(LinkFilter.OTHER_CODES) : NOT_IN_TRASH);
-    Optional<Unlisted> failure = add(groupsCodes ? walk : walk.withOtherCodes(), counts, searches);
+    Optional<Unlisted> failure =
+        add(groupsCodes ? walk : walk.withOtherCodes(), LINKS_TIME_LIMIT, counts, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -74,7 +78,7 @@ public final class AccessibleTags {
     }
     Map<TagName, Long> others = new HashMap<>();
     LinkWalk walk = links.walkUnrestricted(NOT_IN_TRASH.and(LinkFilter.OTHER_CODES));
-    Optional<Unlisted> failure = add(walk.withOtherCodes(), others, searches);
+    Optional<Unlisted> failure = add(walk.withOtherCodes(), CODES_TIME_LIMIT, others, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -88,12 +92,13 @@ public final class AccessibleTags {
 
   /** Counts the tags of a walk until it ends or reaches a limit, and returns any failure. */
   private static Optional<Unlisted> add(
-      LinkWalk walk, Map<TagName, Long> counts, Consumer<PendingPage> searches) {
-    long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+      LinkWalk walk, Duration limit, Map<TagName, Long> counts, Consumer<PendingPage> searches) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    long maxPages = MAX_PAGES_PER_SECOND * limit.toSeconds();
     return walk.pageBytes(MAX_PAGE_BYTES)
         .watchedBy(searches)
         .forEach(
-            () -> walk.pages() == MAX_PAGES || System.nanoTime() - deadline > 0,
+            () -> walk.pages() == maxPages || System.nanoTime() - deadline > 0,
             link ->
                 link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum)));
   }

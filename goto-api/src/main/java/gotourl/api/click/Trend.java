@@ -72,12 +72,14 @@ record Trend(Totals current, Totals previous) {
       RangeCounts counts) {
     List<Cut> cuts =
         ends(clicks, filter, time, now, isShared).map(end -> Cut.at(end, time, now)).toList();
-    // A scan counts both possible cuts at no extra cost. With summaries, the cut is chosen first,
+    // An embedded scan counts both cuts at no extra cost. With summaries, the cut is chosen first,
     // because the finer one would cause the scan that the coarser one is meant to avoid.
     Stream<Timespan> parts =
         cuts.size() > 1 && filter.canUseSummaries()
             ? Stream.empty()
-            : cuts.stream().flatMap(cut -> Stream.of(cut.counted, cut.earlier));
+            : cuts.stream()
+                .limit(clicks.hasGroups() ? 1 : 2)
+                .flatMap(cut -> Stream.of(cut.counted, cut.earlier));
     counts.load(Stream.concat(Stream.of(time, time.previous()), parts));
     if (cuts.isEmpty()) {
       return Optional.empty();

@@ -67,7 +67,9 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
         return walk.page.page();
       }
     }
-    return TOO_MANY;
+    return size.getAsLong() > MAX_UNINDEXED
+        ? TOO_MANY
+        : new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(1));
   }
 
   /** Reads the links lazily and in page order, so that a full page rules out the remaining ones. */

@@ -105,7 +105,8 @@ public final class DataUpgrade {
 
   /** Counts the servers of earlier versions that hold a counter slot. */
   private int earlierServers() {
-    Instant now = Instant.now();
+    // A server whose lease has only just lapsed may be about to renew it.
+    Instant now = Instant.now().minus(LinkCounters.LEASE.multipliedBy(2));
     return (int)
         counters.scan().stream()
             .filter(head -> head.isHeld(now) && !head.isOfThisVersion())

@@ -5,7 +5,6 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.Link;
 import gotourl.link.ListRequest.Order;
-import gotourl.link.code.Accents;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkHints.Hint;
@@ -167,11 +166,8 @@ final class LinkDirectory {
       // The write may still fail, so the entry can have neither time.
       addCreation(next, null).forEach(CassandraSession::await);
     }
-    // Earlier releases did not index the words of a link's other codes, or words without accents.
-    boolean isComplete =
-        before.otherKeys().isEmpty()
-            && !Accents.mayBeIn(before.key().code() + before.metadata().title());
-    Set<String> indexed = isComplete ? Labels.of(before) : Set.of();
+    // Earlier releases wrote fewer labels.
+    Set<String> indexed = sequences.isIndexed() ? Labels.of(before) : Set.of();
     add(
             next,
             difference(Labels.of(next), indexed),

@@ -30,6 +30,10 @@ record LinkTotals(
 
   /** Counts with blocking queries, and stops early if {@code pending} is cancelled. */
   Total count(LinkFilter filter, PendingPage pending) {
+    if (!isIndexed.getAsBoolean() && filter.countedTag().isPresent()) { // All releases count tags.
+      Optional<Integer> number = filter.countedTag().flatMap(tags.now()::number);
+      return new Total(number.map(Labels::tag).map(counters::count).orElse(0L), true);
+    }
     Set<TagName> named = new HashSet<>();
     List<Condition> others = new ArrayList<>();
     for (Condition condition : filter.conditions()) {

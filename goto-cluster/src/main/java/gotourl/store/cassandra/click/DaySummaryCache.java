@@ -88,8 +88,16 @@ final class DaySummaryCache {
     long first = ClickTimes.firstQuarter(day);
     LinkMonth month = new LinkMonth(link, ClickTimes.month(day));
     Row row = session.run(month.bind(readTtl, first, ClickTimes.firstQuarter(day + 1))).one();
-    return row == null || row.isNull(0)
-        ? Math.max(TimeToLive.NO_EXPIRY, retention.remainingTtl(ClickTimes.start(first)))
-        : Math.max(1, row.getInt(0));
+    if (row != null && !row.isNull(0)) {
+      return Math.max(1, row.getInt(0));
+    }
+    Instant start = ClickTimes.start(first);
+    int ttl = retention.remainingTtl(start);
+    if (ttl == ClickRetention.EXPIRED) { // Payloads can outlive their rows by a moment.
+      ttl =
+          new ClickRetention(retention.fullDays() + 1, retention.clock(), retention.trusted())
+              .remainingTtl(start);
+    }
+    return Math.max(TimeToLive.NO_EXPIRY, ttl);
   }
 }
