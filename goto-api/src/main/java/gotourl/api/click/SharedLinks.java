@@ -19,7 +19,6 @@ import gotourl.click.Statistics.Breakdown;
 import gotourl.click.StatisticsQuery;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkWalk;
-import gotourl.link.TagName;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
@@ -110,7 +109,11 @@ record SharedLinks(
       }
     }
     // A large share keeps counting the trash instead of failing, but does not name its links.
-    boolean isLargeTag = choice.tag().filter(this::isLarge).isPresent();
+    boolean isLargeTag =
+        choice
+            .tag()
+            .filter(tag -> shares.linksWith(tag) > ClickStore.MAX_CLUSTER_LINKS)
+            .isPresent();
     if (isLargeTag && isPublic(named, links)) {
       return aggregate.get();
     }
@@ -129,11 +132,6 @@ record SharedLinks(
               + "share fewer links.");
     }
     return ClickScope.selected(few.get(), memory);
-  }
-
-  private boolean isLarge(TagName name) {
-    return shares.links().tags().all().stream()
-        .anyMatch(tag -> tag.links() > ClickStore.MAX_CLUSTER_LINKS && tag.name().equals(name));
   }
 
   /** Returns whether none of the named or selected links is private. */
