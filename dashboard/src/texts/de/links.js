@@ -162,8 +162,7 @@ export const links = {
     restoreLink: (link) => `${link} wiederherstellen`,
     result: 'Gerade erstellt',
     rules: (count) => many(count, ['Regel', 'Regeln']),
-    searchedByWords:
-      'Ältere Links werden nur über Kurzcode, Tag und Wortanfänge in Titel, Notiz oder Ziel gefunden.',
+    searchedByWords: 'Ältere Links werden nur über Kurzcode, Tag und Wortanfänge in Titel, Notiz oder Ziel gefunden.',
     searchField: 'Suchen',
     select: (code) => `${code} auswählen`,
     selectAll: 'Alle Links der Liste auswählen',

@@ -205,10 +205,12 @@ class ClusterGrowthTest {
 
   /** Adds links, as many clicks on c0, and clicks on more links than a day's aggregate names. */
   private void addData(AssembledServer server, int first) throws IOException {
-    String link =
-        "{'shortCode':'c%1$d','longUrl':'https://example.org/%1$d','title':'Offer %1$d',"
-            + "'tags':['sale','all%2$d','all%3$d']}";
-    upload(server, "import", rows(first, 1, i -> link.formatted(i, LINKS, 2 * LINKS)));
+    IntFunction<String> link =
+        i ->
+            ("{'shortCode':'c%1$d','longUrl':'https://example.org/%1$d','title':'Offer %1$d',"
+                    + "'tags':['sale','all%2$d','all%3$d']}")
+                .formatted(i, LINKS, 2 * LINKS);
+    upload(server, "import", rows(first, 1, link));
     upload(server, "import", rows(first, 1, i -> click(0, i)) + rows(first, 8, i -> click(i, i)));
     upload(server, "changes", rows(first + 1, 10, "{'shortCode':'c%d','remove':'bin'}"::formatted));
     String alias = "{'shortCode':'c%1$d','aliases':['alias%1$d']}";

@@ -40,7 +40,7 @@ final class CounterTables {
    */
   private static final long REVISION_STEP = 1 << 12;
 
-  /** The first half of this version's run IDs. Those of earlier releases are random UUIDs. */
+  /** The first half of this version's run IDs. Earlier releases use random UUIDs. */
   private static final long RUN_PREFIX = ((long) Schema.VERSION << 32) | 0x8000;
 
   /** Returns a unique run ID, which also tells the schema version of this server. */

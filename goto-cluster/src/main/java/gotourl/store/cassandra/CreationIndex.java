@@ -28,7 +28,7 @@ final class CreationIndex {
   /** The length of a period, which is about 25 days. It is part of the stored format. */
   private static final long PERIOD_MILLIS = 1L << 31;
 
-  /** The rows per read of a bucket. Those of all shards together fill a usual page. */
+  /** The rows per read of a bucket. One read of each shard fills a usual page. */
   private static final int BUCKET_ROWS = 8;
 
   private record Partition(long period, long bucket) {}

@@ -266,7 +266,7 @@ final class TotalsScan {
           });
     }
 
-    /** Counts the rows, keeps those of the filter's audience, and returns their number. */
+    /** Counts the rows, keeps the ones in the filter's audience, and returns their number. */
     private int countClicks(int[] rows, int count, int[] cellOf, int[] isBot) {
       int wanted = (filter.audience().has(false) ? 1 : 0) | (filter.audience().has(true) ? 2 : 0);
       int kept = 0;

@@ -28,7 +28,7 @@ import java.util.Set;
  */
 final class DaySummary {
 
-  /** The format's version, and that of the derived dimensions. */
+  /** The version of the format and of the derived dimensions. */
   static final long VERSION = 1L << Integer.SIZE | Integer.toUnsignedLong(Attribution.version());
 
   static final int QUARTERS = (int) ClickTimes.QUARTERS_PER_DAY;
