@@ -114,7 +114,7 @@ final class ModelImport {
       if (link == null) {
         continue;
       }
-      Url imported = isExport ? null : importedCode(link).orElse(null);
+      Url imported = isExport ? null : importedCode(link, row).orElse(null);
       if (imported != null
           && (row.createdAt != null
               || codes.stream().anyMatch(each -> model.areSimilar(each, imported)))) {
@@ -139,9 +139,12 @@ final class ModelImport {
     return Stream.concat(Stream.of(link.url), link.otherCodes.keySet().stream()).toList();
   }
 
-  private static Optional<Url> importedCode(ModelLink link) {
+  private static Optional<Url> importedCode(ModelLink link, ModelLink row) {
     return codesOf(link).stream()
-        .filter(url -> link.baseline != null && link.baseline.code().equals(url.code()))
+        .filter(url ->
+            link.baseline != null
+                && link.baseline.code().equals(url.code())
+                && (row.createdAt != null || link.baseline.createdAt() == null))
         .findFirst();
   }
 
@@ -315,7 +318,7 @@ final class ModelImport {
         ModelLink copy = new ModelLink(row.id, code, row.content());
         model
             .find(code)
-            .filter(it -> it.url.equals(code) && importedCode(it).equals(Optional.of(code)))
+            .filter(it -> it.url.equals(code) && importedCode(it, copy).equals(Optional.of(code)))
             .ifPresent(_ -> matched.add(copy));
         add(copy, true);
       } else {

@@ -24,7 +24,7 @@ final class RowIdentity {
         .filter(key ->
             FieldChecksums.isOfRow(stored, key, ImportOrigin.LOCAL)
                 || (FieldChecksums.isOfRow(stored, key, ImportOrigin.at(link.created()))
-                    && (row.origin().created().isEmpty() || hasSimilarTime(row, link))))
+                    && hasSimilarTime(row, link)))
         .findFirst();
   }
 
@@ -44,7 +44,8 @@ final class RowIdentity {
 
   /** Returns whether the link was imported from a row with a clearly different creation time. */
   static boolean hasOtherTime(Valid row, Link link) {
-    return importedCode(row, link).isEmpty()
+    return row.origin().created().isPresent()
+        && importedCode(row, link).isEmpty()
         && FieldChecksums.isOfRow(
             link.metadata().baseline(), row.key(), ImportOrigin.at(link.created()));
   }

@@ -333,11 +333,12 @@ class LinkMergeTest {
   }
 
   @Test
-  void aCreationTimeMayLoseItsPrecisionOrItsColumn() throws Exception {
+  void aCreationTimeMayLoseItsPrecisionButNotItsColumn() throws Exception {
     String header = "code,url,created,expires\n";
     load(KEEP, header + "a,http://t1/,2020-01-01T10:11:12Z,\n");
 
-    assertThat(load(UPDATE, row("a", "http://t2/"))).containsExactly("replaced");
+    assertThat(load(UPDATE, row("a", "http://t2/")))
+        .containsExactly("taken code-taken [http://t1/]");
     assertThat(load(UPDATE, header + "a,http://t3/,2020-01-01T10:11:00Z,\n"))
         .containsExactly("replaced");
     assertThat(load(UPDATE, header + "a,http://t3/,2020-01-01T10:11:00Z,2090-01-01T00:00:00Z\n"))

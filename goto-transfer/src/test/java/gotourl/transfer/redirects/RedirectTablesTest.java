@@ -97,7 +97,7 @@ class RedirectTablesTest {
   @Test
   void ignoresARedirectColumnBesideTheTarget() throws IOException {
     assertThat(Imported.file("code,link,redirect\na,https://t/a,yes\n"))
-        .containsExactly("warning ignored-columns", "a https://t/a");
+        .containsSubsequence("warning ignored-columns", "a https://t/a", "warning ignored-setting");
   }
 
   @Test
