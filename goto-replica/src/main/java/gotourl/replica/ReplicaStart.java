@@ -257,7 +257,7 @@ public final class ReplicaStart {
         EmptyDirectory.firstOther(EmptyDirectory.names(data), OWN_FILES::contains);
     if (other.isPresent() && !isInterrupted(data)) {
       throw ReplicaException.refused(
-          "%s has no links, but contains other files, such as \"%s\"; move them aside, or restore into a new directory"
+          "%s has no links, but contains other files, such as \"%s\"; move them aside, or restore into a new or empty directory"
               .formatted(data, other.get()));
     }
   }
