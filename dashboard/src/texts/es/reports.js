@@ -62,8 +62,8 @@ export const CODES = {
   'ends-earlier': ([code, ...limits]) =>
     `«${code}» finaliza antes que en el archivo (${restrictions(limits)}). Edita el enlace o selecciona «Actualizar».`,
   'other-creation-time': ([code]) => `«${code}» conserva sus valores porque se importó con otra fecha de creación.`,
-  'not-in-source': ([count, ...codes]) =>
-    `Se conservan los enlaces importados que no están en este origen (${count} en total): ${quoted(codes)}`,
+  'not-in-source': ([total, ...codes]) =>
+    `Se conservan los enlaces importados que no están en este origen (${total} en total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `«${code}» está en conflicto con un cambio hecho aquí. Estos campos conservan su valor: ${fields.join(', ')}`,
   'domain-stays-public': (name) =>

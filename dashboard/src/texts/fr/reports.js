@@ -65,8 +65,8 @@ export const CODES = {
     `« ${code} » prend fin plus tôt que dans le fichier (${restrictions(limits)}). Modifiez le lien ou sélectionnez « Mettre à jour ».`,
   'other-creation-time': ([code]) =>
     `« ${code} » conserve ses valeurs, car il a été importé avec une autre date de création.`,
-  'not-in-source': ([count, ...codes]) =>
-    `Les liens importés absents de cette source sont conservés (${count} au total) : ${quoted(codes)}`,
+  'not-in-source': ([total, ...codes]) =>
+    `Les liens importés absents de cette source sont conservés (${total} au total) : ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `« ${code} » est en conflit avec une modification faite ici. Ces champs gardent leur valeur : ${fields.join(', ')}`,
   'domain-stays-public': (name) =>

@@ -137,7 +137,7 @@ class IndexedSearchTest {
   }
 
   @Test
-  void findsAnOlderLinkByItsOtherCodes() {
+  void findsAnOlderLinkByItsOtherCodes() throws ClusterException {
     assertThat(grouped("befo")).isEqualTo("after");
 
     // Simulate a link from an earlier release, which did not index the words in a link's aliases
@@ -151,7 +151,15 @@ class IndexedSearchTest {
     assertThat(grouped("before")).isEqualTo("after");
     assertThat(grouped("go.test/before")).isEqualTo("after");
 
-    join(store.replace(link.key(), link.version(), link.content().withTarget("https://a.test/2")));
+    // Such a link exists only until the upgrade is complete, and an edit indexes it sooner.
+    CassandraKeyspaces.run(address, "DELETE x_indexed FROM sequences WHERE scope = 0");
+    try (CassandraStore upgrading = TestStores.open(address, 1)) {
+      join(
+          upgrading.replace(
+              link.key(), link.version(), link.content().withTarget("https://a.test/2")));
+    } finally {
+      CassandraKeyspaces.run(address, "UPDATE sequences SET x_indexed = true WHERE scope = 0");
+    }
     assertThat(grouped("befo")).isEqualTo("after");
   }
 
