@@ -11,6 +11,7 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.DaySum;
+import gotourl.store.cassandra.click.OldestServer;
 import gotourl.store.cassandra.click.ReleasedKeyspace;
 import gotourl.store.cassandra.click.ReleasedKeyspace.Entry;
 import gotourl.store.cassandra.click.SumStore;
@@ -214,7 +215,11 @@ class SchemaUpgradeTest {
     try (CassandraSession session = CassandraSession.open(address)) {
       SumStore sums =
           CassandraClicks.of(
-                  session, CLICK_DAYS, InstantSource.system(), InstantSource.system(), () -> true)
+                  session,
+                  CLICK_DAYS,
+                  InstantSource.system(),
+                  InstantSource.system(),
+                  () -> OldestServer.CURRENT)
               .sums();
       sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }

@@ -25,6 +25,7 @@ import gotourl.store.cassandra.ClusterJoin.Step;
 import gotourl.store.cassandra.Refresher.Part;
 import gotourl.store.cassandra.access.CassandraAccess;
 import gotourl.store.cassandra.click.CassandraClicks;
+import gotourl.store.cassandra.click.OldestServer;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
@@ -293,7 +294,14 @@ public final class CassandraStore implements LinkStore {
   /** Returns the shared click tables, which retain detailed clicks for {@code fullDays} days. */
   public CassandraClicks clicks(int fullDays, InstantSource trusted) {
     return CassandraClicks.of(
-        session, fullDays, InstantSource.system(), trusted, sequences::isUpgraded);
+        session, fullDays, InstantSource.system(), trusted, this::oldestServer);
+  }
+
+  private OldestServer oldestServer() {
+    if (sequences.isIndexed()) {
+      return OldestServer.CURRENT;
+    }
+    return sequences.isUpgraded() ? OldestServer.SCHEMA_4 : OldestServer.SCHEMA_1;
   }
 
   /** Returns the name of a tag number, or empty if the tag was deleted. This method may block. */

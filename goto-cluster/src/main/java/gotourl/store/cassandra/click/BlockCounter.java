@@ -4,23 +4,22 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Total;
 import gotourl.store.cassandra.click.DayCountCache.CountedDay;
+import gotourl.store.cassandra.click.LinkMonth.Slice;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
-import java.util.stream.LongStream;
 
 /**
  * Counts clicks per 15-minute interval. A month with few blocks takes one read. In other months,
- * Cassandra adds up only the days that are not in the {@link DayCountCache}.
+ * Cassandra adds up only what is not in the {@link DayCountCache}.
  */
 final class BlockCounter {
 
@@ -31,27 +30,22 @@ final class BlockCounter {
   /** The number of blocks up to which reading them costs less than caching their counts. */
   static final int FEW_BLOCKS = 128;
 
-  /** The number of days that are counted before they are cached, so that a timeout loses little. */
-  private static final int DAYS_AT_ONCE = 32;
+  /** The number of months that are counted before they are cached, so a timeout loses little. */
+  private static final int MONTHS_AT_ONCE = 32;
+
+  /** The number of intervals with clicks per statement, which must end within the timeout. */
+  private static final int QUARTERS_AT_ONCE = 96;
 
   private record DayOfMonth(LinkMonth month, long day) {}
 
   private final StatementWindow window;
   private final DayCountCache cache;
-  private final InstantSource clock;
-  private final BooleanSupplier isUpgraded;
   private final PreparedQuery readFew;
   private final PreparedQuery addUp;
 
-  BlockCounter(
-      CassandraSession session,
-      DayCountCache cache,
-      InstantSource clock,
-      BooleanSupplier isUpgraded) {
+  BlockCounter(CassandraSession session, DayCountCache cache) {
     this.window = new StatementWindow(session);
     this.cache = cache;
-    this.clock = clock;
-    this.isUpgraded = isUpgraded;
     readFew =
         session.prepare(
             "SELECT quarter, CAST(clicks AS bigint) AS clicks, CAST(bots AS bigint) AS bots, last"
@@ -63,80 +57,98 @@ final class BlockCounter {
             "SELECT quarter, sum(CAST(clicks AS bigint)) AS clicks,"
                 + " sum(CAST(bots AS bigint)) AS bots, max(last) AS last"
                 + RANGE
-                + " GROUP BY link, month, quarter");
+                + " GROUP BY link, month, quarter LIMIT "
+                + QUARTERS_AT_ONCE);
   }
 
   /**
-   * Passes on one total for each interval in a range that has clicks, in no particular order. The
-   * time of a total's last click identifies its interval.
+   * Passes on one total for each interval of the slices that has clicks, in no particular order.
+   * The time of a total's last click identifies its interval.
    */
-  void count(List<LinkMonth> months, long from, long until, BiConsumer<LinkMonth, Total> each) {
-    List<LinkMonth> busy = new ArrayList<>();
+  void count(List<Slice> slices, CacheHorizon horizon, BiConsumer<LinkMonth, Total> each) {
+    List<Slice> busy = new ArrayList<>();
     window.run(
-        months,
-        month -> month.bind(readFew, from, until),
-        (month, rows) -> {
+        within(slices, 0, Integer.MAX_VALUE),
+        slice -> slice.bind(readFew),
+        (slice, rows) -> {
           if (rows.size() > FEW_BLOCKS) {
-            busy.add(month);
+            busy.add(slice);
           } else {
-            byQuarter(rows).forEach(total -> each.accept(month, total));
+            byQuarter(rows).forEach(total -> each.accept(slice.month(), total));
           }
         });
-    Instant begin = clock.instant();
-    long firstUncached = Math.max(from, ClickTimes.firstQuarter(firstUncachedDay(begin)));
-    countEndedDays(busy, from, Math.min(until, firstUncached), begin, each);
-    window.run(
-        busy.stream().filter(month -> month.overlaps(firstUncached, until)).toList(),
-        month -> month.bind(addUp, firstUncached, until),
-        (month, rows) -> byQuarter(rows).forEach(total -> each.accept(month, total)));
+    within(busy, 0, horizon.ofDays()).stream()
+        .gather(Gatherers.windowFixed(MONTHS_AT_ONCE))
+        .forEach(some -> countAndCache(some, horizon, each));
+    addUp(within(busy, horizon.ofDays(), Integer.MAX_VALUE), each);
   }
 
-  long firstUncachedDay(Instant begin) {
-    // Servers of earlier versions write late clicks without invalidating the cache.
-    return isUpgraded.getAsBoolean() ? DayCountCache.firstUncachedDay(begin) : 0;
+  private static List<Slice> within(List<Slice> slices, long from, long until) {
+    return slices.stream()
+        .map(each -> each.within(from, until))
+        .filter(each -> !each.isEmpty())
+        .toList();
   }
 
-  private void countEndedDays(
-      List<LinkMonth> months,
-      long from,
-      long until,
-      Instant begin,
-      BiConsumer<LinkMonth, Total> each) {
-    BiConsumer<LinkMonth, List<Total>> select =
-        (month, quarters) ->
-            quarters.stream()
-                .filter(total -> ClickTimes.quarter(total.last()) >= from)
-                .filter(total -> ClickTimes.quarter(total.last()) < until)
-                .forEach(total -> each.accept(month, total));
-    List<DayOfMonth> missing = new ArrayList<>();
-    cache.read(
-        months.stream().filter(month -> month.overlaps(from, until)).toList(),
-        ClickTimes.day(from),
-        ClickTimes.day(until - 1),
-        (month, cached) -> {
-          cached.values().forEach(quarters -> select.accept(month, quarters));
-          LongStream.rangeClosed(
-                  ClickTimes.day(Math.max(from, month.firstQuarter())),
-                  ClickTimes.day(Math.min(until, month.endQuarter()) - 1))
-              .filter(day -> !cached.containsKey(day))
-              .forEach(day -> missing.add(new DayOfMonth(month, day)));
+  private void countAndCache(
+      List<Slice> slices, CacheHorizon horizon, BiConsumer<LinkMonth, Total> each) {
+    Map<Slice, List<CountedDay>> cached = cache.read(slices);
+    Map<DayOfMonth, CountedDay> extended = new HashMap<>();
+    List<Slice> missing = new ArrayList<>();
+    cached
+        .values()
+        .forEach(days ->
+            days.replaceAll(day -> {
+              long end = Math.min(ClickTimes.firstQuarter(day.day() + 1), horizon.ofDays());
+              if (day.until() >= end) {
+                return day;
+              }
+              append(missing, new Slice(day.month(), day.until(), end));
+              CountedDay longer =
+                  new CountedDay(day.month(), day.day(), end, new ArrayList<>(day.quarters()));
+              extended.put(new DayOfMonth(day.month(), day.day()), longer);
+              return longer;
+            }));
+    addUp(
+        missing,
+        (month, total) -> {
+          DayOfMonth day = new DayOfMonth(month, ClickTimes.day(ClickTimes.quarter(total.last())));
+          Objects.requireNonNull(extended.get(day)).quarters().add(total);
         });
-    missing.stream()
-        .gather(Gatherers.windowFixed(DAYS_AT_ONCE))
-        .flatMap(days -> countAndCache(days, begin).stream())
-        .forEach(counted -> select.accept(counted.month(), counted.quarters()));
+    cache.write(extended.values(), horizon);
+    cached.forEach((slice, days) ->
+        days.stream()
+            .flatMap(day -> day.quarters().stream())
+            .filter(total -> slice.has(ClickTimes.quarter(total.last())))
+            .forEach(total -> each.accept(slice.month(), total)));
   }
 
-  private List<CountedDay> countAndCache(List<DayOfMonth> days, Instant begin) {
-    List<CountedDay> counted = new ArrayList<>();
-    window.run(
-        days,
-        each ->
-            each.month.bind(
-                addUp, ClickTimes.firstQuarter(each.day), ClickTimes.firstQuarter(each.day + 1)),
-        (each, rows) -> counted.add(new CountedDay(each.month, each.day, byQuarter(rows))));
-    cache.write(counted, begin);
-    return counted;
+  /** Adds a slice to a list, and joins it with the last one if they are adjacent. */
+  private static void append(List<Slice> slices, Slice next) {
+    boolean isAdjacent =
+        !slices.isEmpty()
+            && slices.getLast().month().equals(next.month())
+            && slices.getLast().until() == next.from();
+    slices.add(
+        isAdjacent ? new Slice(next.month(), slices.removeLast().from(), next.until()) : next);
+  }
+
+  private void addUp(List<Slice> slices, BiConsumer<LinkMonth, Total> each) {
+    List<Slice> rest = new ArrayList<>(slices);
+    while (!rest.isEmpty()) {
+      List<Slice> round = List.copyOf(rest);
+      rest.clear();
+      window.run(
+          round,
+          slice -> slice.bind(addUp),
+          (slice, rows) -> {
+            byQuarter(rows).forEach(total -> each.accept(slice.month(), total));
+            if (rows.size() == QUARTERS_AT_ONCE) {
+              rest.add(slice.within(rows.getLast().getInt("quarter") + 1L, slice.until()));
+            }
+          });
+      rest.removeIf(Slice::isEmpty);
+    }
   }
 
   private static List<Total> byQuarter(List<Row> rows) {

@@ -35,6 +35,7 @@ final class BlockPayloads {
   private final CassandraSession session;
   private final ReplicaBatches batches;
   private final ClickRetention retention;
+  private final MonthSplits splits;
   private final PreparedQuery setKept;
   private final PreparedQuery setDetails;
   private final PreparedQuery read;
@@ -44,7 +45,8 @@ final class BlockPayloads {
   private final PreparedQuery deleteMerged;
   private final PreparedQuery deleteQuarter;
 
-  BlockPayloads(CassandraSession session, ClickRetention retention) {
+  BlockPayloads(CassandraSession session, ClickRetention retention, MonthSplits splits) {
+    this.splits = splits;
     this.session = session;
     this.batches = new ReplicaBatches(session);
     this.retention = retention;
@@ -137,7 +139,8 @@ final class BlockPayloads {
         .run(
             blocks.stream().filter(block -> block.recorded().isBefore(late)).toList(),
             block ->
-                bind(readClicks, block.key()).setInt("month", LinkMonth.of(block.key()).month()),
+                bind(readClicks, block.key())
+                    .setInt("month", splits.partition(block.key()).month()),
             (block, rows) -> {
               if (rows.stream().noneMatch(row -> row.getInt("clicks") == block.count().total())) {
                 hidden.add(block);

@@ -13,14 +13,17 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Stores the clicks of all servers. Each block has a row in the partition of its link and month,
@@ -44,7 +47,8 @@ final class CassandraBlocks implements BlockStore {
   private final CassandraSession session;
   private final ReplicaBatches batches;
   private final ClickRetention retention;
-  private final BooleanSupplier isUpgraded;
+  private final Supplier<OldestServer> oldest;
+  private final MonthSplits splits;
   private final DeletionLog deletions;
   private final LinkMonths months;
   private final RecordedMonthCache recordedMonths = new RecordedMonthCache();
@@ -64,17 +68,19 @@ final class CassandraBlocks implements BlockStore {
       CassandraSession session,
       ClickRetention retention,
       DeletionLog deletions,
-      BooleanSupplier isUpgraded) {
+      MonthSplits splits,
+      Supplier<OldestServer> oldest) {
     this.deletions = deletions;
     this.session = session;
     this.batches = new ReplicaBatches(session);
     this.retention = retention;
-    this.isUpgraded = isUpgraded;
+    this.splits = splits;
+    this.oldest = oldest;
     months = new LinkMonths(session, retention);
-    payloads = new BlockPayloads(session, retention);
+    payloads = new BlockPayloads(session, retention, splits);
     days = new DayCountCache(session, retention);
-    summaries = new DaySummaryCache(session, retention);
-    counter = new BlockCounter(session, days, retention.clock(), isUpgraded);
+    summaries = new DaySummaryCache(session, retention, splits);
+    counter = new BlockCounter(session, days);
     insert =
         session.prepare(
             "INSERT INTO click_blocks"
@@ -99,7 +105,7 @@ final class CassandraBlocks implements BlockStore {
 
   /** Returns the test for blocks that get a payload, which earlier versions could not read. */
   private Predicate<Block> needsPayload() {
-    boolean isAllowed = isUpgraded.getAsBoolean();
+    boolean isAllowed = oldest.get() != OldestServer.SCHEMA_1;
     return block -> isAllowed && block.count().total() > 1 && block.bytes() > MAX_INLINE_BYTES;
   }
 
@@ -112,7 +118,7 @@ final class CassandraBlocks implements BlockStore {
     List<List<BoundStatement>> writes = new ArrayList<>();
     for (Block block : blocks) {
       latest.merge(
-          LinkMonth.of(block.key()),
+          splits.partition(block.key()),
           block.recorded(),
           (one, other) -> one.isAfter(other) ? one : other);
       writes.add(insertions(block, hasPayload.test(block)));
@@ -128,13 +134,27 @@ final class CassandraBlocks implements BlockStore {
 
   /** Invalidates the days first, because a month's total is computed from them. */
   private void invalidate(Collection<Block> blocks) {
-    days.invalidate(blocks);
-    months.invalidate(blocks.stream().map(block -> LinkMonth.of(block.key())).distinct().toList());
+    Instant now = retention.clock().instant();
+    Map<LinkMonth, LongSummaryStatistics> late =
+        blocks.stream()
+            .map(Block::key)
+            .filter(key -> CacheHorizon.isLate(key.quarter(), now))
+            .collect(
+                Collectors.groupingBy(
+                    splits::partition,
+                    Collectors.summarizingLong(key -> ClickTimes.day(key.quarter()))));
+    days.invalidate(late);
+    months.invalidate(late.keySet());
   }
 
-  private static BoundStatement bind(PreparedQuery statement, Block block) {
+  private CacheHorizon horizon() {
+    return CacheHorizon.at(retention.clock().instant(), oldest.get());
+  }
+
+  private BoundStatement bind(PreparedQuery statement, Block block) {
     BlockKey key = block.key();
-    return LinkMonth.of(key)
+    return splits
+        .partition(key)
         .bind(statement)
         .setInt("quarter", Math.toIntExact(key.quarter()))
         .setUuid("journal", key.journal())
@@ -183,7 +203,7 @@ final class CassandraBlocks implements BlockStore {
 
   @Override
   public Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal) {
-    int month = ClickTimes.month(ClickTimes.day(quarter));
+    int month = splits.partition(link, ClickTimes.day(quarter)).month();
     BoundStatement read = readJournal.bind(link, month, Math.toIntExact(quarter), journal);
     return () -> new BlockPages(session, payloads, List.of(read));
   }
@@ -193,7 +213,7 @@ final class CassandraBlocks implements BlockStore {
     PreparedQuery read = isNewestFirst ? readNewestFirst : readOldestFirst;
     List<BoundStatement> reads =
         months.overlapping(LinkNumbers.of(link), from, until).stream()
-            .map(month -> month.bind(read, from, until))
+            .map(slice -> slice.bind(read))
             .toList();
     return () -> new BlockPages(session, payloads, isNewestFirst ? reads.reversed() : reads);
   }
@@ -202,8 +222,7 @@ final class CassandraBlocks implements BlockStore {
   public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each) {
     counter.count(
         months.overlapping(links, from, until),
-        from,
-        until,
+        horizon(),
         (month, total) ->
             each.accept(
                 new Quarter(month.link(), ClickTimes.quarter(total.last()), total.count())));
@@ -211,7 +230,7 @@ final class CassandraBlocks implements BlockStore {
 
   @Override
   public long firstUncachedDay() {
-    return counter.firstUncachedDay(retention.clock().instant());
+    return ClickTimes.day(horizon().ofDays());
   }
 
   @Override
@@ -226,25 +245,31 @@ final class CassandraBlocks implements BlockStore {
 
   @Override
   public Map<Long, Total> totals(LinkNumbers links) {
-    Instant begin = retention.clock().instant();
+    CacheHorizon horizon = horizon();
+    List<Listed> listed = months.of(links);
     Map<Long, Total> totals = new HashMap<>();
-    List<LinkMonth> uncounted = new ArrayList<>();
-    for (Listed listed : months.of(links)) {
-      Total cached = listed.total();
-      if (cached == null) {
-        uncounted.add(listed.month());
-      } else {
-        totals.merge(listed.month().link(), cached, BlockCounter::sum);
+    Map<LinkMonth, Total> toCache = new HashMap<>();
+    counter.count(
+        listed.stream().map(Listed::uncounted).toList(),
+        horizon,
+        (month, total) -> {
+          totals.merge(month.link(), total, BlockCounter::sum);
+          if (ClickTimes.quarter(total.last()) < horizon.ofMonths()) {
+            toCache.merge(month, total, BlockCounter::sum);
+          }
+        });
+    for (Listed each : listed) {
+      Total cached = each.total();
+      if (cached != null) {
+        totals.merge(each.month().link(), cached, BlockCounter::sum);
+        boolean hasJustEnded =
+            !each.uncounted().isEmpty() && each.uncounted().until() <= horizon.ofMonths();
+        if (hasJustEnded || toCache.containsKey(each.month())) {
+          toCache.merge(each.month(), cached, BlockCounter::sum);
+        }
       }
     }
-    Map<LinkMonth, Total> counted = new HashMap<>();
-    counter.count(
-        uncounted,
-        0,
-        Integer.MAX_VALUE,
-        (month, total) -> counted.merge(month, total, BlockCounter::sum));
-    counted.forEach((month, total) -> totals.merge(month.link(), total, BlockCounter::sum));
-    months.cache(counted, begin);
+    months.cache(toCache, horizon);
     return totals;
   }
 
@@ -270,17 +295,17 @@ final class CassandraBlocks implements BlockStore {
   public void delete(LinkNumbers links, Instant time) {
     List<LinkMonth> listed = months.of(links).stream().map(Listed::month).toList();
     Set<LinkMonth> all = new LinkedHashSet<>(listed);
-    for (int i = 0; i < links.size(); i++) {
-      all.add(new LinkMonth(links.get(i), ClickTimes.month(time) - 1));
-      all.add(new LinkMonth(links.get(i), ClickTimes.month(time)));
-    }
+    long today = ClickTimes.day(ClickTimes.quarter(time));
+    LongStream.rangeClosed(ClickTimes.firstDay(ClickTimes.month(time) - 1), today)
+        .forEach(day -> links.stream().forEach(link -> all.add(splits.partition(link, day))));
     payloads.delete(links, listed, time);
     batches.run(
         all, month -> List.of(month.bind(deleteMonth).setLong("written", ClickTimes.micros(time))));
-    days.delete(listed);
+    days.delete(
+        listed.stream().flatMap(each -> Stream.of(each, each.firstPart())).distinct().toList());
     months.invalidate(listed);
     // Servers of earlier versions list each month only once.
-    if (isUpgraded.getAsBoolean()) {
+    if (oldest.get() != OldestServer.SCHEMA_1) {
       months.remove(all, time);
     }
   }

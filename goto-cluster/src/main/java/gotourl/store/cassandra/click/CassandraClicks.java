@@ -6,7 +6,8 @@ import gotourl.store.cassandra.session.CassandraSession;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
 
 /** The click data that the servers of a cluster share. */
 public final class CassandraClicks {
@@ -16,19 +17,22 @@ public final class CassandraClicks {
   private final SumStore sums;
   private final CassandraSalts salts;
   private final SumCleanup cleanup;
-  private final BooleanSupplier isUpgraded;
+  private final MonthSplits splits;
+  private final Supplier<OldestServer> oldest;
 
   private CassandraClicks(
-      CassandraSession session, ClickRetention retention, BooleanSupplier isUpgraded) {
+      CassandraSession session, ClickRetention retention, Supplier<OldestServer> oldest) {
     SumRows rows = new SumRows(session, retention);
     SumDirectory directory = new SumDirectory(session);
     DeletionLog log = new DeletionLog(session);
     this.session = session;
-    this.blocks = new CassandraBlocks(session, retention, log, isUpgraded);
+    this.splits = new MonthSplits(session, retention.clock());
+    this.blocks = new CassandraBlocks(session, retention, log, splits, oldest);
     this.sums = new CassandraSums(rows, directory, log);
-    this.salts = new CassandraSalts(session, retention.clock(), isUpgraded);
+    this.salts =
+        new CassandraSalts(session, retention.clock(), () -> oldest.get() != OldestServer.SCHEMA_1);
     this.cleanup = new SumCleanup(rows, directory, log, retention.trusted());
-    this.isUpgraded = isUpgraded;
+    this.oldest = oldest;
   }
 
   /**
@@ -36,16 +40,14 @@ public final class CassandraClicks {
    *
    * @param fullDays how many days detailed clicks are retained
    * @param trusted the time by which data expires
-   * @param isUpgraded whether the schema upgrade is complete. Until then, only rows that servers of
-   *     earlier versions understand are written to their tables
    */
   public static CassandraClicks of(
       CassandraSession session,
       int fullDays,
       InstantSource clock,
       InstantSource trusted,
-      BooleanSupplier isUpgraded) {
-    return new CassandraClicks(session, new ClickRetention(fullDays, clock, trusted), isUpgraded);
+      Supplier<OldestServer> oldest) {
+    return new CassandraClicks(session, new ClickRetention(fullDays, clock, trusted), oldest);
   }
 
   public BlockStore blocks() {
@@ -61,8 +63,9 @@ public final class CassandraClicks {
   }
 
   /**
-   * Folds the aggregates of finished journals and erases deleted links from the stored aggregates.
-   * One server should call this every hour. The next call completes an interrupted one.
+   * Plans the {@link MonthSplits}, folds the aggregates of finished journals and erases deleted
+   * links from the stored aggregates. One server should call this every hour. The next call
+   * completes an interrupted one.
    */
   public void cleanUp() {
     String query = "SELECT toTimestamp(now()) FROM system.local WHERE key = 'local'";
@@ -71,7 +74,13 @@ public final class CassandraClicks {
   }
 
   void cleanUp(Instant nodeTime) {
-    if (isUpgraded.getAsBoolean()) {
+    if (oldest.get() == OldestServer.CURRENT) {
+      // Each server that has uploaded clicks today has its own aggregate.
+      long today = ClickTimes.day(ClickTimes.quarter(nodeTime));
+      Iterable<SumStore.Sum> ofServers = sums.sums(GroupSums.LINKS.label(), today, today + 1);
+      splits.plan(nodeTime, StreamSupport.stream(ofServers.spliterator(), false).count());
+    }
+    if (oldest.get() != OldestServer.SCHEMA_1) {
       cleanup.notAheadOf(nodeTime).run();
     }
   }

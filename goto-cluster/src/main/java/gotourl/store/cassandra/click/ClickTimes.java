@@ -1,10 +1,12 @@
 package gotourl.store.cassandra.click;
 
 import gotourl.click.Click;
+import gotourl.click.Periods;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoField;
+import java.util.BitSet;
 
 /** Converts between the time units of the click tables. Days and months are in UTC. */
 final class ClickTimes {
@@ -30,6 +32,17 @@ final class ClickTimes {
 
   static long firstQuarter(long day) {
     return day * QUARTERS_PER_DAY;
+  }
+
+  /** Returns the epoch days that some periods touch, up to the given one. */
+  static BitSet days(Periods periods, long last) {
+    long seconds = Duration.ofDays(1).toSeconds();
+    int limit = Math.toIntExact(last + 1);
+    BitSet days = new BitSet();
+    days.set(
+        Math.clamp(Math.floorDiv(periods.from(), seconds), 0, limit),
+        Math.clamp(Math.ceilDiv(periods.until(), seconds), 0, limit));
+    return days;
   }
 
   /** Returns the proleptic month number of an epoch day. */

@@ -21,7 +21,6 @@ import gotourl.link.TagName;
 import gotourl.link.UnreachableException;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
-import gotourl.store.cassandra.click.ClusterStatisticsScan.Range;
 import gotourl.store.clicks.ClickImport;
 import gotourl.store.clicks.ClickIntake;
 import gotourl.store.clicks.ClickJournal;
@@ -77,7 +76,6 @@ public final class ClusterClicks implements ServerClicks {
   /** The time limit for the final upload, so that a large backlog does not delay shutdown. */
   private static final long CLOSING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private static final long DAY = Duration.ofDays(1).toSeconds();
   private static final String ONE_LINK = " In a cluster, select a single link.";
 
   /**
@@ -439,23 +437,14 @@ public final class ClusterClicks implements ServerClicks {
             + "most clicked links.");
   }
 
-  private Range range(StatisticsQuery query) {
-    ClickFilter filter = query.filter();
-    long[] starts = query.periods().starts();
-    long today = day(options.clock.instant().getEpochSecond());
-    long first = Math.max(0, day(Math.max(starts[0], filter.from().getEpochSecond())));
-    long last =
-        Math.min(
-            today + FUTURE_DAYS,
-            day(Math.min(starts[starts.length - 1], filter.until().getEpochSecond()) - 1));
-    return new Range(query, first, last);
+  private long lastDay() {
+    return ClickTimes.day(ClickTimes.quarter(options.clock.instant())) + FUTURE_DAYS;
   }
 
   private List<Statistics> scanLinks(List<StatisticsQuery> queries, QueryBudget budget) {
     LinkNumbers links =
         requireFewLinks(queries.getFirst().filter().links(), "Too many links are selected.");
-    return ClusterStatisticsScan.statistics(
-        queries.stream().map(this::range).toList(), blocks, links, budget);
+    return ClusterStatisticsScan.statistics(queries, lastDay(), blocks, links, budget);
   }
 
   @Override
@@ -483,13 +472,8 @@ public final class ClusterClicks implements ServerClicks {
           "Clicks cannot be filtered by their details across many links, except all links by one campaign."
               + ONE_LINK);
     }
-    long lastDay = day(options.clock.instant().getEpochSecond()) + FUTURE_DAYS;
-    return new SumQueries(sums, lastDay, this::areDetailsExpired, budget)
+    return new SumQueries(sums, lastDay(), this::areDetailsExpired, budget)
         .statistics(group(filter.links()), queries);
-  }
-
-  private static long day(long second) {
-    return Math.floorDiv(second, DAY);
   }
 
   @Override

@@ -39,19 +39,7 @@ final class ClusterStatisticsScan {
 
   private static final int DAYS_AT_ONCE = 4;
 
-  /** A query, with the first and last UTC epoch day to read for it. */
-  record Range(StatisticsQuery query, long first, long last) {
-
-    Periods periods() {
-      return StatisticsScan.within(query.filter(), query.periods());
-    }
-
-    boolean has(long day) {
-      return day >= first && day <= last;
-    }
-  }
-
-  private record Report(Range range, Periods periods, PeriodCounts counts, Breakdowns values) {}
+  private record Report(BitSet days, Periods periods, PeriodCounts counts, Breakdowns values) {}
 
   /** The filter of the queries, widened to all audiences and times. */
   private final ClickFilter filter;
@@ -72,30 +60,37 @@ final class ClusterStatisticsScan {
   private boolean isFirstPass = true;
 
   private ClusterStatisticsScan(
-      List<Range> ranges, BlockStore store, LinkNumbers links, QueryBudget budget) {
-    ClickFilter selected = ranges.getFirst().query.filter();
+      List<StatisticsQuery> queries,
+      long lastDay,
+      BlockStore store,
+      LinkNumbers links,
+      QueryBudget budget) {
+    ClickFilter selected = queries.getFirst().filter();
     this.filter = selected.by(Audience.ALL).between(Instant.MIN, Instant.MAX);
     this.audience = selected.audience();
     this.budget = budget;
     this.store = store;
     this.clicked = links.size() == 1 ? links : store.clicked(links);
     this.doFlagsFit = links.size() == 1 && !filter.selectsByDetails();
-    this.visitors = new RangeVisitors(ranges.stream().map(Range::periods).toList(), budget);
-    long tables = Math.max(1, ranges.stream().filter(each -> !each.query.by().isEmpty()).count());
-    for (Range range : ranges) {
-      Periods periods = range.periods();
-      Breakdowns values = new Breakdowns(range.query, budget.bytes() / 8 * 3 / tables);
-      reports.add(new Report(range, periods, new PeriodCounts(periods.count()), values));
-      if (range.first <= range.last) {
-        days.set((int) range.first, (int) range.last + 1);
-      }
+    long tables = Math.max(1, queries.stream().filter(each -> !each.by().isEmpty()).count());
+    for (StatisticsQuery query : queries) {
+      Periods periods = StatisticsScan.within(query.filter(), query.periods());
+      Breakdowns values = new Breakdowns(query, budget.bytes() / 8 * 3 / tables);
+      BitSet covered = ClickTimes.days(periods, lastDay);
+      reports.add(new Report(covered, periods, new PeriodCounts(periods.count()), values));
+      days.or(covered);
     }
+    this.visitors = new RangeVisitors(reports.stream().map(Report::periods).toList(), budget);
   }
 
   /** Runs one or more queries, which must {@linkplain RangeVisitors#fit fit} into one scan. */
   static List<Statistics> statistics(
-      List<Range> ranges, BlockStore store, LinkNumbers links, QueryBudget budget) {
-    return new ClusterStatisticsScan(ranges, store, links, budget).run();
+      List<StatisticsQuery> queries,
+      long lastDay,
+      BlockStore store,
+      LinkNumbers links,
+      QueryBudget budget) {
+    return new ClusterStatisticsScan(queries, lastDay, store, links, budget).run();
   }
 
   private List<Statistics> run() {
@@ -113,7 +108,7 @@ final class ClusterStatisticsScan {
   }
 
   private List<Report> reportsOf(long day) {
-    return reports.stream().filter(report -> report.range.has(day)).toList();
+    return reports.stream().filter(report -> report.days.get((int) day)).toList();
   }
 
   private boolean isNeeded(long day) {

@@ -1,10 +1,11 @@
 package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Total;
 import gotourl.io.Varint;
-import gotourl.store.cassandra.click.BlockStore.Block;
+import gotourl.store.cassandra.click.LinkMonth.Slice;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.Rows;
@@ -12,7 +13,6 @@ import gotourl.store.cassandra.session.StatementWindow;
 import gotourl.store.cassandra.session.TimeToLive;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,14 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.function.BiConsumer;
 
 /**
- * Caches a link's clicks per 15-minute interval for days that have ended.
- *
- * <p>A reader caches a day with a timestamp from before it read the blocks. A writer that changes a
- * day late deletes the entry with a timestamp from after its write. So an entry that lacks a block
- * always loses against the deletion, in whichever order the two arrive.
+ * Caches a link's clicks per 15-minute interval, with a row per day up to the {@link CacheHorizon}.
  *
  * <pre>
  * counts   (clicks | bots | last click in epoch milliseconds) per interval, as varints
@@ -38,11 +33,8 @@ final class DayCountCache {
   private static final String MONTH = " WHERE link = :link AND month = :month";
   private static final String DAYS = MONTH + " AND day >= :first AND day <= :last";
 
-  /** How long after the end of a day its clicks can be written without deleting an entry. */
-  private static final Duration GRACE = Duration.ofMinutes(15);
-
-  /** A link's clicks on one day, with one total per interval that has clicks. */
-  record CountedDay(LinkMonth month, long day, List<Total> quarters) {}
+  /** A link's clicks on one day before an interval, with one total per interval that has clicks. */
+  record CountedDay(LinkMonth month, long day, long until, List<Total> quarters) {}
 
   private final StatementWindow window;
   private final ReplicaBatches batches;
@@ -56,24 +48,16 @@ final class DayCountCache {
     this.window = new StatementWindow(session);
     this.batches = new ReplicaBatches(session);
     this.retention = retention;
-    read = session.prepare("SELECT day, counts FROM click_days" + DAYS);
+    read = session.prepare("SELECT day, counts, y_until FROM click_days" + DAYS);
     write =
         session.prepare(
-            "UPDATE click_days USING TIMESTAMP :written AND TTL :life SET counts = :counts"
+            "UPDATE click_days USING TIMESTAMP :written AND TTL :life"
+                + " SET counts = :counts, y_until = :until"
                 + MONTH
                 + " AND day = :day");
     String delete = "DELETE FROM click_days USING TIMESTAMP :written";
     deleteDays = session.prepare(delete + DAYS);
     deleteMonth = session.prepare(delete + MONTH);
-  }
-
-  private static long firstOpenDay(Instant now) {
-    return ClickTimes.day(ClickTimes.quarter(now.minus(GRACE)));
-  }
-
-  /** Returns the first day that is too recent to be cached by a count that begins at this time. */
-  static long firstUncachedDay(Instant begin) {
-    return firstOpenDay(begin.minus(ClickTimes.MAX_SKEW));
   }
 
   private static BoundStatement bind(PreparedQuery days, LinkMonth month, long first, long last) {
@@ -83,25 +67,40 @@ final class DayCountCache {
         .setInt("last", Math.toIntExact(last));
   }
 
-  /** Passes on each month's entries from the first to the last day, inclusive. */
-  void read(
-      List<LinkMonth> months,
-      long first,
-      long last,
-      BiConsumer<LinkMonth, Map<Long, List<Total>>> each) {
+  /** Returns an entry for each day of each slice. One that is not cached covers no interval. */
+  Map<Slice, List<CountedDay>> read(List<Slice> slices) {
+    Map<Slice, List<CountedDay>> found = new HashMap<>();
     window.run(
-        months,
-        month -> bind(read, month, Math.max(0, first), last), // Negative days hold summaries.
-        (month, rows) -> {
-          Map<Long, List<Total>> days = new HashMap<>();
-          rows.forEach(
-              row -> days.put((long) row.getInt("day"), decode(Rows.bytes(row, "counts"))));
-          each.accept(month, days);
-        });
+        slices,
+        slice ->
+            bind(
+                read,
+                slice.month(),
+                ClickTimes.day(slice.from()),
+                ClickTimes.day(slice.until() - 1)),
+        (slice, rows) -> found.put(slice, days(slice, rows)));
+    return found;
   }
 
-  /** Caches days. Counting must not have started before {@code begin}. */
-  void write(List<CountedDay> days, Instant begin) {
+  private static List<CountedDay> days(Slice slice, List<Row> rows) {
+    long first = ClickTimes.day(slice.from());
+    List<CountedDay> days = new ArrayList<>();
+    for (long day = first; ClickTimes.firstQuarter(day) < slice.until(); day++) {
+      days.add(new CountedDay(slice.month(), day, ClickTimes.firstQuarter(day), List.of()));
+    }
+    for (Row row : rows) {
+      long day = row.getInt("day");
+      long until = row.isNull("y_until") ? ClickTimes.firstQuarter(day + 1) : row.getInt("y_until");
+      if (!row.isNull("counts")) {
+        days.set(
+            (int) (day - first),
+            new CountedDay(slice.month(), day, until, decode(Rows.bytes(row, "counts"))));
+      }
+    }
+    return days;
+  }
+
+  void write(Collection<CountedDay> days, CacheHorizon horizon) {
     batches.run(
         days,
         each -> {
@@ -110,23 +109,16 @@ final class DayCountCache {
               each.month
                   .bind(write)
                   .setInt("day", Math.toIntExact(each.day))
-                  .setLong("written", ClickTimes.micros(begin.minus(ClickTimes.MAX_SKEW)))
+                  .setLong("written", horizon.written())
+                  .setInt("until", Math.toIntExact(each.until))
                   .setInt("life", Math.max(TimeToLive.NO_EXPIRY, ttl))
                   .setByteBuffer("counts", encode(each.quarters, ttl)));
         });
   }
 
-  /** Deletes the entries that may lack these blocks, which have just been written. */
-  void invalidate(Collection<Block> blocks) {
+  /** Deletes the entries from the first to the last day of each month that has got late blocks. */
+  void invalidate(Map<LinkMonth, LongSummaryStatistics> late) {
     Instant now = retention.clock().instant();
-    Map<LinkMonth, LongSummaryStatistics> late = new HashMap<>();
-    for (Block block : blocks) {
-      long day = ClickTimes.day(block.key().quarter());
-      if (day < firstOpenDay(now)) {
-        late.computeIfAbsent(LinkMonth.of(block.key()), _ -> new LongSummaryStatistics())
-            .accept(day);
-      }
-    }
     batches.run(
         late.entrySet(),
         each ->

@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.store.cassandra.click.BlockStore.Summary;
+import gotourl.store.cassandra.click.LinkMonth.Slice;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.Rows;
@@ -17,9 +18,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Caches summaries in the partitions of the {@link DayCountCache}, and with the same timestamps, so
- * that a purge by a server of any version deletes them. Otherwise a day only gains clicks, so its
- * count shows whether a summary is current.
+ * Caches summaries in each month's first partition of the {@link DayCountCache}, and with the same
+ * timestamps, so that a purge by a server of any version deletes them. Otherwise a day only gains
+ * clicks, so its count shows whether a summary is current.
  *
  * <p>A summary has its own row. In the day's row, it could not be written for a minute after a late
  * click, and earlier versions would see a day without clicks if it outlived the counts.
@@ -30,12 +31,14 @@ final class DaySummaryCache {
 
   private final CassandraSession session;
   private final ClickRetention retention;
+  private final MonthSplits splits;
   private final PreparedQuery read;
   private final PreparedQuery readWithIds;
   private final PreparedQuery readTtl;
   private final PreparedQuery write;
 
-  DaySummaryCache(CassandraSession session, ClickRetention retention) {
+  DaySummaryCache(CassandraSession session, ClickRetention retention, MonthSplits splits) {
+    this.splits = splits;
     this.session = session;
     this.retention = retention;
     read = session.prepare("SELECT summary FROM click_days" + KEY);
@@ -86,8 +89,8 @@ final class DaySummaryCache {
   /** Returns the shortest TTL of a day's blocks, which may be from an earlier retention setting. */
   private int detailsTtl(long link, long day) {
     long first = ClickTimes.firstQuarter(day);
-    LinkMonth month = new LinkMonth(link, ClickTimes.month(day));
-    Row row = session.run(month.bind(readTtl, first, ClickTimes.firstQuarter(day + 1))).one();
+    Slice blocks = new Slice(splits.partition(link, day), first, ClickTimes.firstQuarter(day + 1));
+    Row row = session.run(blocks.bind(readTtl)).one();
     if (row != null && !row.isNull(0)) {
       return Math.max(1, row.getInt(0));
     }

@@ -1,37 +1,52 @@
 package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.session.PreparedQuery;
 
-/** The partition key of a link's blocks in one month. */
+/**
+ * The partition key of a link's blocks in one month, or in a part of it ({@link MonthSplits}).
+ *
+ * @param month the proleptic month, or the negated epoch day on which a later part of it begins
+ */
 record LinkMonth(long link, int month) {
 
-  static LinkMonth of(BlockKey key) {
-    return new LinkMonth(key.link(), ClickTimes.month(ClickTimes.day(key.quarter())));
+  /** A range of 15-minute intervals in one partition. The end is exclusive. */
+  record Slice(LinkMonth month, long from, long until) {
+    Slice within(long first, long end) {
+      return new Slice(month, Math.max(from, first), Math.min(until, end));
+    }
+
+    boolean isEmpty() {
+      return from >= until;
+    }
+
+    boolean has(long quarter) {
+      return quarter >= from && quarter < until;
+    }
+
+    BoundStatement bind(PreparedQuery statement) {
+      return month
+          .bind(statement)
+          .setInt("first", Math.toIntExact(from))
+          .setInt("until", Math.toIntExact(until));
+    }
   }
 
-  long firstQuarter() {
-    return ClickTimes.firstQuarter(ClickTimes.firstDay(month));
+  long firstDay() {
+    return month < 0 ? -month : ClickTimes.firstDay(month);
   }
 
-  /** Returns the first 15-minute interval of the next month. */
-  long endQuarter() {
-    return ClickTimes.firstQuarter(ClickTimes.firstDay(month + 1));
+  LinkMonth firstPart() {
+    return new LinkMonth(link, ClickTimes.month(firstDay()));
   }
 
-  boolean overlaps(long from, long until) {
-    return Math.max(from, firstQuarter()) < Math.min(until, endQuarter());
+  /** Returns the intervals up to the end of the month, so readers need not know later splits. */
+  Slice all() {
+    long end = ClickTimes.firstDay(firstPart().month + 1);
+    return new Slice(this, ClickTimes.firstQuarter(firstDay()), ClickTimes.firstQuarter(end));
   }
 
   BoundStatement bind(PreparedQuery statement) {
     return statement.bind().setLong("link", link).setInt("month", month);
-  }
-
-  /** Binds a statement that selects the part of a range of intervals that is in this month. */
-  BoundStatement bind(PreparedQuery statement, long from, long until) {
-    return bind(statement)
-        .setInt("first", Math.toIntExact(Math.max(from, firstQuarter())))
-        .setInt("until", Math.toIntExact(Math.min(until, endQuarter())));
   }
 }

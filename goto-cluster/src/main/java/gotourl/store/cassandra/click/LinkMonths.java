@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
+import gotourl.store.cassandra.click.LinkMonth.Slice;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
@@ -12,20 +13,25 @@ import gotourl.store.cassandra.session.TimeToLive;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the months in which each link was clicked, and caches the totals of those before the
- * previous month. Like {@link DayCountCache}, it relies on write timestamps to stay correct.
+ * Lists the months in which each link was clicked, and caches their totals up to the {@link
+ * CacheHorizon}.
  */
 final class LinkMonths {
 
   private static final String KEY = " WHERE link = :link AND month = :month";
 
-  /** A month that may have clicks, and its cached total, if there is one. */
-  record Listed(LinkMonth month, @Nullable Total total) {}
+  /** A month that may have clicks, with its cached total, if any, and the intervals after that. */
+  record Listed(Slice uncounted, @Nullable Total total) {
+    LinkMonth month() {
+      return uncounted.month();
+    }
+  }
 
   private final StatementWindow window;
   private final ReplicaBatches batches;
@@ -44,16 +50,18 @@ final class LinkMonths {
         session.prepare(
             "INSERT INTO click_months (link, month) VALUES (:link, :month)"
                 + " USING TIMESTAMP :written");
-    read = session.prepare("SELECT month, clicks, bots, last FROM click_months WHERE link = ?");
+    read =
+        session.prepare(
+            "SELECT month, clicks, bots, last, y_until FROM click_months WHERE link = ?");
     remove = session.prepare("DELETE FROM click_months USING TIMESTAMP :written" + KEY);
     cacheTotal =
         session.prepare(
             "UPDATE click_months USING TIMESTAMP :written AND TTL :life"
-                + " SET clicks = :clicks, bots = :bots, last = :last"
+                + " SET clicks = :clicks, bots = :bots, last = :last, y_until = :until"
                 + KEY);
     invalidateTotal =
         session.prepare(
-            "DELETE clicks, bots, last FROM click_months USING TIMESTAMP :written" + KEY);
+            "DELETE clicks, bots, last, y_until FROM click_months USING TIMESTAMP :written" + KEY);
   }
 
   /**
@@ -64,7 +72,6 @@ final class LinkMonths {
     return month.bind(add).setLong("written", ClickTimes.micros(recorded));
   }
 
-  /** Returns the months of these links, oldest first for each link. */
   List<Listed> of(LinkNumbers links) {
     List<Listed> listed = new ArrayList<>();
     window.run(
@@ -74,38 +81,38 @@ final class LinkMonths {
     return listed;
   }
 
-  List<LinkMonth> overlapping(LinkNumbers links, long from, long until) {
+  /** Returns the slices that may have blocks in a range of intervals, oldest first. */
+  List<Slice> overlapping(LinkNumbers links, long from, long until) {
     return of(links).stream()
         .map(Listed::month)
-        .filter(month -> month.overlaps(from, until))
+        .sorted(Comparator.comparingLong(LinkMonth::firstDay))
+        .map(month -> month.all().within(from, until))
+        .filter(slice -> !slice.isEmpty())
         .toList();
   }
 
   private static Listed listed(long link, Row row) {
+    Slice all = new LinkMonth(link, row.getInt("month")).all();
     Instant last = row.getInstant("last");
-    return new Listed(
-        new LinkMonth(link, row.getInt("month")),
-        last == null
-            ? null
-            : new Total(new Count(row.getLong("clicks"), row.getLong("bots")), last));
+    return last == null
+        ? new Listed(all, null)
+        : new Listed(
+            all.within(row.isNull("y_until") ? all.until() : row.getInt("y_until"), all.until()),
+            new Total(new Count(row.getLong("clicks"), row.getLong("bots")), last));
   }
 
-  private static boolean isClosed(LinkMonth month, Instant now) {
-    return month.month() < ClickTimes.month(now) - 1;
-  }
-
-  /** Caches those totals that are old enough. Counting must not have started before the time. */
-  void cache(Map<LinkMonth, Total> totals, Instant begin) {
-    Instant written = begin.minus(ClickTimes.MAX_SKEW);
+  /** Caches each month's total of the clicks before the horizon. */
+  void cache(Map<LinkMonth, Total> totals, CacheHorizon horizon) {
     batches.run(
-        totals.entrySet().stream().filter(each -> isClosed(each.getKey(), written)).toList(),
+        totals.entrySet(),
         each -> {
           int ttl = retention.remainingTtl(each.getValue().last());
           Total total = ClickRetention.retained(each.getValue(), ttl);
           return List.of(
               each.getKey()
                   .bind(cacheTotal)
-                  .setLong("written", ClickTimes.micros(written))
+                  .setLong("written", horizon.written())
+                  .setInt("until", Math.toIntExact(horizon.ofMonths()))
                   .setInt("life", Math.max(TimeToLive.NO_EXPIRY, ttl))
                   .setLong("clicks", total.count().total())
                   .setLong("bots", total.count().bots())
@@ -117,7 +124,7 @@ final class LinkMonths {
   void invalidate(Collection<LinkMonth> months) {
     Instant now = retention.clock().instant();
     batches.run(
-        months.stream().filter(month -> isClosed(month, now)).toList(),
+        months,
         month -> List.of(month.bind(invalidateTotal).setLong("written", ClickTimes.micros(now))));
   }
 

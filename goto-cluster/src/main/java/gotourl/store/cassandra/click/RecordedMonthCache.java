@@ -15,8 +15,8 @@ final class RecordedMonthCache {
   /** The 64-bit golden ratio, used for Fibonacci hashing. */
   private static final long GAMMA = 0x9E37_79B9_7F4A_7C15L;
 
-  /** The bits that hold the month in an entry, enough for a thousand years. */
-  private static final int MONTH_BITS = 14;
+  /** The bits that hold the month in an entry, enough to tell days and months apart until 2500. */
+  private static final int MONTH_BITS = 18;
 
   private final long[] months = new long[SIZE];
   private long revision;

@@ -60,13 +60,7 @@ final class SumScan {
 
   /** Returns the UTC epoch days that the query covers, up to the given one. */
   BitSet days(long last) {
-    long[] starts = periods.starts();
-    int limit = Math.toIntExact(last + 1);
-    BitSet days = new BitSet();
-    days.set(
-        Math.clamp(Math.floorDiv(starts[0], DAY), 0, limit),
-        Math.clamp(Math.ceilDiv(starts[starts.length - 1], DAY), 0, limit));
-    return days;
+    return ClickTimes.days(periods, last);
   }
 
   /**

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -67,7 +68,7 @@ class ClickTablesTest {
       Instant.now().truncatedTo(ChronoUnit.DAYS).plus(12, ChronoUnit.HOURS);
   private final long today = ClickTimes.day(ClickTimes.quarter(start));
   private Instant now = start;
-  private boolean isUpgraded = true;
+  private OldestServer oldest = OldestServer.CURRENT;
   private final CassandraClicks shared = server();
   private final BlockStore blocks = shared.blocks();
 
@@ -82,7 +83,7 @@ class ClickTablesTest {
   }
 
   private CassandraClicks server() {
-    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now, () -> isUpgraded);
+    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now, () -> oldest);
   }
 
   private static List<Row> run(String statement, Object... values) {
@@ -120,10 +121,10 @@ class ClickTablesTest {
 
   @Test
   void largeBlocksLeaveTheMonthlyPartitionOnceNoOldServerReadsIt() {
-    isUpgraded = false;
+    oldest = OldestServer.SCHEMA_1;
     blocks.write(List.of(large(now, 0, 2)));
     assertThat(payloads(now)).isEmpty();
-    isUpgraded = true;
+    oldest = OldestServer.SCHEMA_4;
     blocks.write(List.of(large(now, 1, 2), block(now, 3, 1, 100), large(now, 4, 4)));
     assertStored(large(now, 0, 2), large(now, 1, 2), block(now, 3, 1, 100), large(now, 4, 4));
     assertThat(payloads(now)).hasSize(2).allMatch(row -> row.getInt(0) > 0, "details expire");
@@ -157,10 +158,10 @@ class ClickTablesTest {
     int busy = makeBusy(yesterday);
     now = start;
     blocks.write(List.of(block(now, 1_000, 5, 10)));
-    isUpgraded = false;
+    oldest = OldestServer.SCHEMA_1;
     assertThat(total()).isEqualTo(busy + 5);
     assertThat(rows("click_days", yesterday)).as("old servers would not invalidate it").isEmpty();
-    isUpgraded = true;
+    oldest = OldestServer.SCHEMA_4;
     assertThat(total()).isEqualTo(busy + 5);
 
     long quarter = ClickTimes.quarter(yesterday);
@@ -184,6 +185,85 @@ class ClickTablesTest {
     }
   }
 
+  private long totalByQuarter(long from) {
+    List<Quarter> quarters = new ArrayList<>();
+    blocks.forEachQuarter(links, from, Integer.MAX_VALUE, quarters::add);
+    return quarters.stream().mapToLong(each -> each.count().total()).sum();
+  }
+
+  @Test
+  void todaysEndedIntervalsAreCountedOnceUnlessOldServersCouldAddToThem() {
+    int busy = makeBusy(now);
+    now = now.plus(HOUR);
+    String change =
+        "UPDATE click_blocks USING TIMESTAMP ? SET clicks = ?"
+            + " WHERE link = ? AND month = ? AND quarter = ? AND journal = ? AND position = 0";
+    int clicks = 1;
+    for (OldestServer each : List.of(OldestServer.SCHEMA_4, OldestServer.CURRENT)) {
+      oldest = each;
+      assertThat(List.of(total(), totalByQuarter(0))).containsOnly(busy - 1L + clicks);
+      clicks += 100;
+      run(
+          change,
+          ClickTimes.micros(now) + clicks,
+          clicks,
+          link,
+          ClickTimes.month(start),
+          (int) ClickTimes.quarter(start),
+          journal);
+    }
+    assertThat(List.of(total(), totalByQuarter(0))).containsOnly(busy + 100L);
+  }
+
+  @Test
+  void countsStayExactWhileTimePassesAndBlocksArriveLate() {
+    Random random = new Random(1);
+    List<Block> all = new ArrayList<>();
+    for (int step = 0; step < 80; step++) {
+      now = now.plusSeconds(1 + random.nextInt(1 << random.nextInt(4, 21)));
+      int maxDelay = 1 << random.nextInt(2, 22);
+      int before = all.size();
+      for (int i = random.nextInt(3) * 70; i > 0; i--) {
+        all.add(block(now.minusSeconds(random.nextInt(maxDelay)), all.size(), 1, 10));
+      }
+      blocks.write(all.subList(before, all.size()));
+      long from = ClickTimes.quarter(now) - random.nextInt(1 << random.nextInt(13));
+
+      assertThat(total()).isEqualTo(all.size());
+      assertThat(totalByQuarter(from))
+          .isEqualTo(all.stream().filter(each -> each.key().quarter() >= from).count());
+    }
+  }
+
+  @Test
+  void manyServersSplitAMonthSoThatNoPartitionOverflows() {
+    long first = ClickTimes.firstDay(ClickTimes.month(start) - 8); // No other test uses this month.
+    byte[] empty = new DaySum().values();
+    List<Block> all = new ArrayList<>();
+    for (long day = first; day < first + 5; day++) {
+      now = ClickTimes.start(ClickTimes.firstQuarter(day));
+      for (int server = 0; server < MonthSplits.MAX_SERVER_DAYS / 2; server++) {
+        SumKey key = new SumKey(GroupSums.LINKS.label(), day, new UUID(1, server));
+        shared.sums().write(List.of(new Sum(key, 1, empty, new byte[0])));
+      }
+      all.add(large(now, day, 2));
+      server().blocks().write(all); // This repeats the earlier uploads.
+      cleanUpAfter(HOUR);
+    }
+    String partitions =
+        "SELECT count(*) FROM click_blocks WHERE link = ? GROUP BY link, month ALLOW FILTERING";
+    assertThat(run(partitions, link))
+        .map(row -> row.getLong(0))
+        .containsExactlyInAnyOrder(2L, 2L, 1L);
+    assertStored(all.toArray(Block[]::new));
+    assertThat(total()).isEqualTo(10);
+    assertThat(blocks.blocksOfJournal(link, all.getLast().key().quarter(), journal)).hasSize(1);
+
+    blocks.delete(links, blocks.beginDeletion());
+    blocks.write(all);
+    assertThat(run(partitions, link)).isEmpty();
+  }
+
   private Block visits(Instant time, long position) {
     return LinkBlock.of(
         new BlockKey(link, ClickTimes.quarter(time), journal, position),
@@ -196,7 +276,7 @@ class ClickTablesTest {
   private long reportedClicks(BlockStore store) {
     Periods week = Periods.one(start.minus(DAY.multipliedBy(7)), start);
     var ranges = List.of(DaySummaryTest.range(ClickFilter.of(links), week, Set.of()));
-    return ClusterStatisticsScan.statistics(ranges, store, links, QueryBudget.DEFAULT)
+    return ClusterStatisticsScan.statistics(ranges, today, store, links, QueryBudget.DEFAULT)
         .getFirst()
         .clicks();
   }
@@ -231,7 +311,7 @@ class ClickTablesTest {
     Instant yesterday = now.minus(DAY);
     blocks.write(List.of(visits(yesterday, 0)));
     CassandraClicks raised =
-        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> true);
+        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> oldest);
     assertThat(reportedClicks(raised.blocks())).isEqualTo(50);
     String read = "SELECT ttl(summary) FROM click_days WHERE link = ? AND month = ? AND day < 0";
     assertThat(run(read, link, ClickTimes.month(yesterday)).getFirst().getInt(0))
@@ -365,10 +445,10 @@ class ClickTablesTest {
     shared.sums().finish(journal);
     shared.sums().finish(second);
     Map<String, Long> pages = Map.of("a", 2L, "b", 1L, "c", 1L);
-    isUpgraded = false;
+    oldest = OldestServer.SCHEMA_1;
     cleanUpAfter(HOUR);
     assertThat(sumRows(today)).as("old servers would count a folded row too").hasSize(3);
-    isUpgraded = true;
+    oldest = OldestServer.SCHEMA_4;
     for (int run = 0; run < 2; run++) {
       cleanUpAfter(Duration.ofMinutes(1));
       assertThat(sumRows(today)).as("a reader may still need the journals' rows").hasSize(4);
@@ -547,9 +627,9 @@ class ClickTablesTest {
   void serversAgreeOnTheSaltWhicheverPhaseTheyAreIn() {
     for (boolean isFirstUpgraded : List.of(false, true)) {
       now = now.plus(DAY);
-      isUpgraded = isFirstUpgraded;
+      oldest = isFirstUpgraded ? OldestServer.SCHEMA_4 : OldestServer.SCHEMA_1;
       byte[] salt = salt(server());
-      isUpgraded = !isFirstUpgraded;
+      oldest = isFirstUpgraded ? OldestServer.SCHEMA_1 : OldestServer.SCHEMA_4;
       assertThat(salt(server())).isEqualTo(salt);
       Row row =
           run(
@@ -569,7 +649,7 @@ class ClickTablesTest {
         "UPDATE visitor_salts SET proposals[?] = 0x01 WHERE day = ?",
         UUID.randomUUID(),
         (int) today + 5);
-    isUpgraded = false;
+    oldest = OldestServer.SCHEMA_1;
     assertThat(salt(server())).hasSize(16).isEqualTo(salt(server()));
   }
 }

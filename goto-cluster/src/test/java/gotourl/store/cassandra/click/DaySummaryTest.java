@@ -14,7 +14,6 @@ import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
-import gotourl.store.cassandra.click.ClusterStatisticsScan.Range;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -43,9 +42,8 @@ class DaySummaryTest {
     return ClickTimes.day(LinkBlock.quarter(second));
   }
 
-  static Range range(ClickFilter filter, Periods periods, Set<Dimension> by) {
-    return new Range(
-        new StatisticsQuery(filter, periods, by, 5), day(periods.from()), day(periods.until() - 1));
+  static StatisticsQuery range(ClickFilter filter, Periods periods, Set<Dimension> by) {
+    return new StatisticsQuery(filter, periods, by, 5);
   }
 
   private <T> T any(List<T> choices) {
@@ -75,7 +73,8 @@ class DaySummaryTest {
   }
 
   /** Returns the queries of a report, its preceding range and its trend. */
-  private static List<Range> report(ClickFilter filter, Periods periods, Set<Dimension> by) {
+  private static List<StatisticsQuery> report(
+      ClickFilter filter, Periods periods, Set<Dimension> by) {
     Instant from = periods.start(0);
     long length = periods.until() - periods.from();
     Instant before = from.minusSeconds(length);
@@ -85,12 +84,12 @@ class DaySummaryTest {
         range(filter, Periods.one(before, from.minusSeconds(length / 17)), Set.of()));
   }
 
-  private List<Statistics> run(List<Range> ranges, QueryBudget budget) {
-    LinkNumbers links = (LinkNumbers) ranges.getFirst().query().filter().links();
-    return ClusterStatisticsScan.statistics(ranges, store, links, budget);
+  private List<Statistics> run(List<StatisticsQuery> ranges, QueryBudget budget) {
+    LinkNumbers links = (LinkNumbers) ranges.getFirst().filter().links();
+    return ClusterStatisticsScan.statistics(ranges, TODAY + 2, store, links, budget);
   }
 
-  private void assertEqualsScan(List<Range> ranges, QueryBudget budget) {
+  private void assertEqualsScan(List<StatisticsQuery> ranges, QueryBudget budget) {
     store.hasSummaries = false;
     List<Statistics> scanned =
         ranges.stream().map(each -> run(List.of(each), QueryBudget.DEFAULT).getFirst()).toList();
@@ -146,7 +145,7 @@ class DaySummaryTest {
     ZoneId zone = ZoneId.of("Asia/Kathmandu");
     Instant until = Interval.DAY.next(NOW, zone);
     Periods week = Periods.of(Interval.DAY, zone, until.minus(Duration.ofDays(7)), until);
-    List<Range> report = report(ClickFilter.of(LinkNumbers.of(1, 2, 3)), week, ALL);
+    List<StatisticsQuery> report = report(ClickFilter.of(LinkNumbers.of(1, 2, 3)), week, ALL);
     List<BlockKey> read = new ArrayList<>();
     store.onRead = read::add;
     List<Statistics> first = run(report, QueryBudget.DEFAULT);
