@@ -117,15 +117,10 @@ class ClusterFaultTest {
         store().toString());
   }
 
-  /** Starts a server, which gets requests as soon as it listens. */
-  private static void serve(int server) throws Exception {
-    PROCESSES[server] = launch(Integer.toString(server));
-    SERVERS.get(server).setAddress(PROCESSES[server].address());
-  }
-
   /** Starts a server, and waits until it has joined the cluster. */
   private static void join(int server) throws Exception {
-    serve(server);
+    PROCESSES[server] = launch(Integer.toString(server));
+    SERVERS.get(server).setAddress(PROCESSES[server].address());
     SERVERS.get(server).awaitJoined();
   }
 
@@ -199,7 +194,7 @@ class ClusterFaultTest {
                   .count();
         },
         WATCHED,
-        () -> serve(1));
+        () -> join(1));
   }
 
   @Test
