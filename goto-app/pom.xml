@@ -195,6 +195,10 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <!-- Drops Cassandra's protocol documents, and the unused parts of both copies of Netty. -->
+                    <exclude>*_protocol_v*.spec</exclude>
+                    <exclude>%regex[.*/netty/channel/(local|pool|socket/oio)/.*]</exclude>
+                    <exclude>%regex[.*/netty/handler/(codec/serialization|ipfilter|pcap|traffic)/.*]</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -373,11 +377,7 @@
                   <artifact>org.apache.cassandra:java-driver-core-shaded</artifact>
                   <excludes>
                     <exclude>com/datastax/dse/driver/internal/core/graph/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/netty/channel/pool/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/netty/channel/socket/oio/**</exclude>
                     <exclude>com/datastax/oss/driver/shaded/netty/handler/codec/compression/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/netty/handler/pcap/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/netty/handler/traffic/**</exclude>
                     <exclude>com/datastax/oss/driver/shaded/netty/util/collection/**</exclude>
                     <exclude>META-INF/services/**</exclude>
                   </excludes>
