@@ -5,6 +5,7 @@ import gotourl.audit.AuditChange;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.config.AuditSettings;
+import gotourl.io.HostName;
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
 import gotourl.journal.FileDisk;
@@ -34,9 +35,6 @@ record SettingsAudit(AuditLog audit, Path data) {
 
   private static final String SETTINGS = "settings";
   private static final String SCOPES = "user-scopes";
-
-  /** Linux publishes the host name here. Asking the JDK could block on a DNS lookup. */
-  private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
   static boolean hasBaseline(Path data) {
     return Files.exists(AuditFiles.directory(data).resolve(SETTINGS));
@@ -83,9 +81,8 @@ record SettingsAudit(AuditLog audit, Path data) {
                 : new AuditChange(key, from, to));
       }
     }
-    String host = Files.isReadable(HOST_NAME) ? Files.readString(HOST_NAME).strip() : "";
     return changes.isEmpty()
-        || audit.by(AuditParty.server(host), "").tryRecord(action, null, changes, Map.of());
+        || audit.by(AuditParty.server(HostName.read()), "").tryRecord(action, null, changes, Map.of());
   }
 
   private static String format(SortedMap<String, String> values) {

@@ -3,6 +3,7 @@ package gotourl.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.crypto.Sha256;
+import gotourl.io.HostName;
 import gotourl.journal.Journal;
 import gotourl.journal.JournalFiles;
 import gotourl.json.JsonReader;
@@ -15,7 +16,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -63,8 +63,7 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
 
   /** Identifies a directory on this machine. A cloned machine has another hardware address. */
   static String writerOf(Path data) throws IOException {
-    Path host = Path.of("/proc/sys/kernel/hostname"); // The JDK could block on a DNS lookup.
-    String writer = (Files.isReadable(host) ? Files.readString(host) : "") + data.toRealPath();
+    String writer = HostName.read() + "\n" + data.toRealPath();
     return HexFormat.of().toHexDigits(Sha256.prefixOf(writer + hardwareAddress()));
   }
 
