@@ -199,8 +199,10 @@ public final class FileMirror implements Closeable {
   }
 
   private void deleteTemporary(BackupFile file) throws IOException {
-    if (disk(file.path()).list().contains(temporary(file))) {
+    try {
       disk(file.path()).delete(temporary(file));
+    } catch (NoSuchFileException _) {
+      // Only an interrupted copy leaves one.
     }
   }
 
