@@ -223,10 +223,9 @@ public final class ReplicaMarker implements Closeable {
     if (parts.length < 2) {
       return true;
     }
-    Path file = data.resolve(parts[0]);
     long size = copied == null ? 0 : copied.position - position(parts[0], 0);
-    return JournalFiles.hasSegment(FileDisk.openExisting(data), parts[0], parts[1])
-        && (size > Integer.MAX_VALUE || Files.notExists(file) || Files.size(file) >= size);
+    return JournalFiles.hasSegment(
+        FileDisk.openExisting(data), parts[0], parts[1], size > Integer.MAX_VALUE ? 0 : size);
   }
 
   synchronized void enter(Phase next) throws IOException {

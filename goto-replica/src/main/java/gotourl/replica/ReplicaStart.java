@@ -194,12 +194,7 @@ public final class ReplicaStart {
 
   private boolean hasLastFrame(ReplicaState own) throws IOException {
     ReplicaFile last = own.lastSegmentWithFrames().orElse(null);
-    if (last == null) {
-      return true;
-    }
-    Path file = data.resolve(last.path());
-    return JournalFiles.hasSegment(disk, last.path(), last.identity())
-        && (Files.notExists(file) || Files.size(file) >= last.size());
+    return last == null || JournalFiles.hasSegment(disk, last.path(), last.identity(), last.size());
   }
 
   /** Returns whether the replica has the directory's journal up to its last change. */

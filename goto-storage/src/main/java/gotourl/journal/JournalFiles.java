@@ -141,10 +141,11 @@ public final class JournalFiles implements Closeable {
     return size > SegmentHeader.BYTES;
   }
 
-  /** Returns whether a journal still has the segment that a copy has, or has compacted it. */
-  public static boolean hasSegment(Disk disk, String name, String identity) throws IOException {
+  /** Returns whether a journal still has {@code size} bytes of a segment, or has compacted it. */
+  public static boolean hasSegment(Disk disk, String name, String identity, long size)
+      throws IOException {
     try (Disk.Reader segment = disk.open(name)) {
-      return identity(header(name, segment)).equals(identity);
+      return identity(header(name, segment)).equals(identity) && segment.size() >= size;
     } catch (NoSuchFileException compactedOrLost) {
       return SegmentName.in(disk).higher(Objects.requireNonNull(SegmentName.parse(name), name))
           != null;
