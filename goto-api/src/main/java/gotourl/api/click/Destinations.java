@@ -104,6 +104,8 @@ final class Destinations {
     }
     Map<Dimension, Set<String>> values = new TreeMap<>(filter.values());
     values.put(Dimension.RULE, Set.of(Click.OWN_TARGET));
+    RangeCounts totals =
+        new RangeCounts(clicks, time, RangeCounts.totals(filter.with(values), time), budget);
     ZonedDateTime from = time.from();
     long carried = 0;
     for (Map.Entry<Instant, Default> span : spans.entrySet()) {
@@ -121,9 +123,8 @@ final class Destinations {
               click -> later.addAndGet(click.time().isBefore(end) ? 0 : 1));
         }
       }
-      var whole =
-          Trend.Totals.count(clicks, filter.with(values), new Timespan(from, until), budget);
-      counts.merge(span.getValue(), carried + whole.statistics().clicks() - later.get(), Long::sum);
+      long whole = totals.of(new Timespan(from, until)).clicks();
+      counts.merge(span.getValue(), carried + whole - later.get(), Long::sum);
       carried = later.get();
       from = until;
     }

@@ -2,14 +2,16 @@ package gotourl.api.click;
 
 import static java.util.Objects.requireNonNull;
 
-import gotourl.api.click.Trend.Totals;
+import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
+import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The statistics of a report and of the ranges that it is compared with, each counted once. */
@@ -42,7 +44,12 @@ final class RangeCounts {
   }
 
   private StatisticsQuery query(Timespan range) {
-    return range.equals(time) ? report : Totals.query(report.filter(), range);
+    return range.equals(time) ? report : totals(report.filter(), range);
+  }
+
+  static StatisticsQuery totals(ClickFilter filter, Timespan time) {
+    Periods range = Periods.one(time.from().toInstant(), time.until().toInstant());
+    return new StatisticsQuery(filter, range, Set.of(), 1);
   }
 
   /** Returns the statistics of a range, and counts it first if it was not loaded. */

@@ -4,17 +4,13 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
-import gotourl.click.Periods;
-import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
-import gotourl.click.StatisticsQuery;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,18 +25,7 @@ record Trend(Totals current, Totals previous) {
   static final Statistics NONE = new Statistics(0, 0, 0, 0, 0, false, List.of(), Map.of(), false);
 
   /** The totals of a time range. */
-  record Totals(Timespan time, Statistics statistics) {
-
-    static Totals count(ClickStore clicks, ClickFilter filter, Timespan time, QueryBudget budget) {
-      return new Totals(
-          time, time.isEmpty() ? NONE : clicks.statistics(query(filter, time), budget));
-    }
-
-    static StatisticsQuery query(ClickFilter filter, Timespan time) {
-      Periods range = Periods.one(time.from().toInstant(), time.until().toInstant());
-      return new StatisticsQuery(filter, range, Set.of(), 1);
-    }
-  }
+  record Totals(Timespan time, Statistics statistics) {}
 
   /**
    * The equally long first parts of two ranges.

@@ -2,7 +2,6 @@ package gotourl.api.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.api.click.Trend.Totals;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
@@ -47,7 +46,7 @@ class TrendTest {
   private static Optional<Trend> trend(
       ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
     RangeCounts counts =
-        new RangeCounts(clicks, time, Totals.query(filter, time), QueryBudget.DEFAULT);
+        new RangeCounts(clicks, time, RangeCounts.totals(filter, time), QueryBudget.DEFAULT);
     return Trend.count(clicks, filter, time, now, isShared, counts);
   }
 
