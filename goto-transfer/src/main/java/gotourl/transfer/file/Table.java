@@ -79,6 +79,14 @@ interface Table extends Closeable {
       return !damage.isEmpty();
     }
 
+    /**
+     * Returns whether the row is structurally damaged. Encoding errors are not considered damage
+     * here, because at worst they make a column name unrecognizable.
+     */
+    boolean isMalformed() {
+      return isDamaged() && !damage.startsWith(TextReader.INVALID_BYTES);
+    }
+
     boolean isBlank() {
       for (String cell : cells) {
         if (!cell.isBlank()) {

@@ -1,0 +1,307 @@
+package gotourl.transfer.file;
+
+import gotourl.link.LinkSettings;
+import gotourl.text.Utf16;
+import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.TableHeader.Layout;
+import gotourl.transfer.file.TableOptions.Inactive;
+import gotourl.transfer.model.DateOrder;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.FormulaGuard;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.SourceTime;
+import gotourl.transfer.model.SourceValue;
+import gotourl.transfer.redirects.Redirect;
+import gotourl.transfer.redirects.RedirectRows;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Turns the rows of a table into links. {@link TableColumn} parses the cells. An invalid cell that
+ * does not affect the redirect is ignored with a warning, and the link is still imported.
+ */
+final class TableRowReader {
+
+  static final List<TableColumn> DATES =
+      List.of(TableColumn.CREATED_AT, TableColumn.VALID_SINCE, TableColumn.VALID_UNTIL);
+
+  /** The reasons for refusing a row that still describes a link with a short URL. */
+  private static final Set<Code> HAVE_LINKS =
+      Set.of(Code.PASSWORD_MISSING, Code.RULES_MISSING, Code.INACTIVE, Code.INVALID_VALUE);
+
+  /** The placeholders for restrictions whose cells cannot be imported. */
+  private static final Map<TableColumn, UnaryOperator<LinkSettings>> UNREAD =
+      Map.of(
+          TableColumn.PASSWORD, each -> each.withPassword(SourceLink.UNKNOWN_PASSWORD),
+          TableColumn.HAS_PASSWORD, each -> each.withPassword(SourceLink.UNKNOWN_PASSWORD),
+          TableColumn.PRIVATE, each -> each.withPrivate(true),
+          TableColumn.VISIBILITY, each -> each.withPrivate(true),
+          TableColumn.VALID_UNTIL, each -> each.withValidUntil(Optional.of(LinkSettings.MAX_TIME)),
+          TableColumn.MAX_VISITS, each -> each.withMaxVisits(Integer.MAX_VALUE));
+
+  private final TextOptions options;
+  private final RedirectRows pending;
+  private final IgnoredColumns ignored;
+  private final TargetChoice targets;
+  private final Optional<NumberedColumns> numbered;
+  private final AssumedZone assumedZone = new AssumedZone();
+
+  /** The columns of short URLs in which any other text, such as "TBD", means that there is none. */
+  private final Set<TableColumn> onlyUrls = new HashSet<>();
+
+  private boolean isKutt;
+  private boolean hasCodes;
+  private boolean hasLinks;
+  private boolean hasWarnedOfExpiry;
+  private boolean hasWarnedOfSubdomains;
+
+  TableRowReader(
+      TextOptions options, RedirectRows pending, IgnoredColumns ignored, TargetChoice targets) {
+    this.options = options;
+    this.pending = pending;
+    this.ignored = ignored;
+    this.targets = targets;
+    this.numbered = NumberedColumns.of(options.table());
+  }
+
+  /** Notes what the header and the first rows show about the whole table. */
+  void begin(TableHeader head, List<TableRow> sample) {
+    isKutt = head.isKutt();
+    hasCodes = head.hasCodes();
+    if (head.isOurs()) {
+      return;
+    }
+    UrlColumns urls = new UrlColumns(sample);
+    head.indexes()
+        .forEach((column, index) -> {
+          if (TableColumn.SHORT_URLS.contains(column) && urls.hasShortUrls(index)) {
+            onlyUrls.add(column);
+          }
+        });
+    if (head.hasTargets() && !options.table().columns().containsKey(TableColumn.TARGET.label())) {
+      targets.inspect(head, urls, ignored);
+    }
+  }
+
+  /** Returns whether a row was a complete link, even one that is refused for its values. */
+  boolean hasLinks() {
+    return hasLinks;
+  }
+
+  void read(TableRow row, Layout layout, Optional<DateOrder> dates) {
+    TableHeader head = layout.header();
+    layout.cells().forEach(cell -> ignored.use(cell.getValue()));
+    if (row.isDamaged() && (row.isMalformed() || hasInvalidBytes(row, layout))) {
+      pending.add(new Row.Unreadable(row.place(), row.damage()));
+      return;
+    }
+    TableLink link = new TableLink(options.zone(), dates, head);
+    try {
+      rejectExtraCells(row, head);
+      requireNumberedTarget(row);
+      for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
+        String cell = readCell(row, column, head, link);
+        if (DATES.contains(column.getKey())) {
+          assumedZone.warning(row.place(), cell, options, dates).ifPresent(pending::add);
+        }
+        if (column.getKey() == TableColumn.VALID_UNTIL && SourceTime.isDateOnly(cell)) {
+          interpretExpiryDate(row, cell, link);
+        }
+      }
+      if (isKutt) {
+        link.target = SourceValue.withPercentSignsEscaped(link.target);
+      }
+      RedirectCells.checkShortUrl(link);
+      String source =
+          link.shortUrl.isEmpty() && link.customUrl.isEmpty() && link.secretKey.isEmpty()
+              ? link.code
+              : "";
+      if (link.code.isEmpty() && link.shortUrl.isEmpty() && !(hasCodes && head.hasHeader())) {
+        link.code = TargetCode.of(link.target);
+      }
+      SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
+      hasLinks |= !built.isPartial();
+      Optional<Redirect> rule =
+          head.isOurs()
+              ? Optional.empty()
+              : link.redirect.toRule(source, built, head.isRedirectList(), link);
+      addWarnings(row, link);
+      if (ignored.drop(row, layout, link)) {
+        pending.add(new Row.Changed(row.place()));
+      }
+      if (rule.isPresent()) {
+        pending.add(row.place(), rule.get(), built);
+      } else if (hasCodes && !head.isOurs()) {
+        pending.add(row.place(), built);
+      } else {
+        pending.add(new Row.Read(row.place(), built));
+      }
+    } catch (InvalidRowException fault) {
+      hasLinks |= !link.target.isEmpty();
+      addWarnings(row, link);
+      Row.Unreadable refused =
+          new Row.Unreadable(
+              row.place(), link.messagePrefix() + fault.reason(), fault.diagnostic());
+      pending.add(
+          HAVE_LINKS.contains(fault.diagnostic().code())
+              ? withLink(refused, row, layout, dates)
+              : refused);
+    }
+  }
+
+  /** Adds the link to a refused row, by reading the row again and passing over its faults. */
+  private Row withLink(
+      Row.Unreadable refused, TableRow row, Layout layout, Optional<DateOrder> dates) {
+    TableHeader head = layout.header();
+    TableLink link = new TableLink(options.zone(), dates, head);
+    for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
+      try {
+        readCell(row, column, head, link);
+      } catch (InvalidRowException _) {
+        link.settings(UNREAD.getOrDefault(column.getKey(), UnaryOperator.identity()));
+      }
+    }
+    Inactive choice = options.table().inactive();
+    try {
+      return refused.about(link.build(choice == Inactive.SKIP ? Inactive.DISABLE : choice));
+    } catch (InvalidRowException _) {
+      return refused;
+    }
+  }
+
+  private void addWarnings(TableRow row, TableLink link) {
+    for (TableLink.Warning warning : link.warnings()) {
+      pending.add(
+          new Row.Warning(
+              row.place(), link.messagePrefix() + warning.message(), warning.diagnostic()));
+    }
+    if (link.redirect.includesSubdomains && !hasWarnedOfSubdomains) {
+      hasWarnedOfSubdomains = true;
+      pending.add(
+          new Row.Warning(
+              row.place(),
+              "includeSubdomains is ignored in all rows, because a link belongs to one domain",
+              Code.IGNORED_COLUMNS.of(TableColumn.INCLUDE_SUBDOMAINS.label())));
+    }
+  }
+
+  /** Applies the option for an expiry date without a time, and reports the first such date. */
+  private void interpretExpiryDate(TableRow row, String cell, TableLink link) {
+    Optional<Instant> start = link.validUntil();
+    boolean isAtEnd = options.table().expiresAtEndOfDay();
+    if (start.isPresent() && isAtEnd) {
+      Instant end = SourceTime.endOfDay(start.get(), options.zone());
+      link.settings(settings -> settings.withValidUntil(Optional.of(end)));
+    }
+    if (start.isPresent() && !hasWarnedOfExpiry) {
+      hasWarnedOfExpiry = true;
+      String date = cell.strip();
+      pending.add(
+          new Row.Warning(
+              row.place(),
+              "links with an expiry date but no time, such as "
+                  + QuotedText.of(date)
+                  + (isAtEnd
+                      ? ", expire at the end of that day"
+                      : ", expire at the start of that day; use -expiry end to include the day"),
+              (isAtEnd ? Code.EXPIRY_END_OF_DAY : Code.EXPIRY_START_OF_DAY).of(date)));
+    }
+  }
+
+  /** Rejects a row with more cells than the header, which suggests an unquoted separator. */
+  private static void rejectExtraCells(TableRow row, TableHeader head) throws InvalidRowException {
+    if (!head.hasHeader() || row.cells().size() <= head.names().size()) {
+      return;
+    }
+    int count = head.names().size();
+    if (row.cells().stream().skip(count).anyMatch(cell -> !cell.isBlank())) {
+      throw new InvalidRowException(
+          row.cells().size() + " cells in this row, but the header has " + count,
+          Code.EXTRA_CELLS.of());
+    }
+  }
+
+  /** Rejects a row without a target, typically a comment or a row padded with spaces or tabs. */
+  private void requireNumberedTarget(TableRow row) throws InvalidRowException {
+    if (numbered.isPresent() && numbered.get().targetCell(row).isEmpty()) {
+      throw new InvalidRowException(
+          "the row has no URL in column "
+              + (numbered.get().target() + 1)
+              + (row.sheetCells().isEmpty()
+                  ? "; separate cells with exactly one comma, semicolon, tab or |"
+                  : ""),
+          Code.MISSING_URL.of());
+    }
+  }
+
+  /** Reads a column's cell into the link, and returns its text, which is empty in a short row. */
+  private String readCell(
+      TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
+      throws InvalidRowException {
+    if (column.getValue() >= row.cells().size()) {
+      return "";
+    }
+    int index = column.getValue();
+    String url = onlyUrls.contains(column.getKey()) ? row.url(index) : "";
+    if (!url.isEmpty() && !UrlColumns.SHORT_URL.matcher(url).matches()) {
+      link.warn(
+          "ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
+      return "";
+    }
+    link.cellIndex =
+        column.getKey() == TableColumn.TARGET ? targets.choose(row, head, index) : index;
+    String cell = cell(row, column.getKey(), link.cellIndex, head, link);
+    read(column.getKey(), cell, link);
+    return cell;
+  }
+
+  private static String cell(
+      TableRow row, TableColumn column, int index, TableHeader head, TableLink link)
+      throws InvalidRowException {
+    if (row.sheetCells().isEmpty()) {
+      return row.cells().get(index);
+    }
+    String target = row.url(head.indexes().getOrDefault(TableColumn.TARGET, index));
+    return SheetCellReader.read(column, row.sheetCells().get(index), target, link);
+  }
+
+  private static void read(TableColumn column, String cell, TableLink link)
+      throws InvalidRowException {
+    String value = link.isOurs() ? FormulaGuard.off(cell) : withoutPlaceholder(column, cell);
+    if (value.isBlank() && !column.keepsBlanks()) {
+      return;
+    }
+    try {
+      column.read(value, link);
+    } catch (InvalidRowException fault) {
+      if (!column.isOptional()) {
+        throw new InvalidRowException(fault.reason() + link.howToIgnoreCell(), fault.diagnostic());
+      }
+      link.warn(fault.reason() + "; the value was ignored", Code.IGNORED_VALUE.of(value));
+    }
+  }
+
+  private static String withoutPlaceholder(TableColumn column, String cell) {
+    if (TableColumn.VERBATIM.contains(column)) {
+      return cell;
+    }
+    boolean isText = TableColumn.FREE_TEXT.contains(column);
+    return (isText ? CellText.isNull(cell) : CellText.isEmptyOrPlaceholder(cell)) ? "" : cell;
+  }
+
+  /** Returns whether a cell has invalid bytes, other than a descriptive or ignored one. */
+  private static boolean hasInvalidBytes(TableRow row, Layout layout) {
+    return layout.cells().stream()
+        .filter(column ->
+            !(column.getKey().isOptional() && TableColumn.FREE_TEXT.contains(column.getKey())))
+        .anyMatch(column -> !Utf16.isWellFormed(row.url(column.getValue())));
+  }
+}
