@@ -122,7 +122,7 @@ class LayersTest {
     String storeInterfaces = "LinkStore|PendingPage|DomainRules";
     String redirects = "CodeResolver";
     String creation =
-        "Shortener|CodeAllocator|NumberAllocator|SeparatorRules|UrlGuard|CallerAccess|BulkCreation|ConflictResolver";
+        "Shortener|CodeAllocator|NumberAllocator|SeparatorRules|UrlGuard|CallerAccess|BulkCreation|ImportWriter";
     noClasses()
         .that()
         .resideInAnyPackage(

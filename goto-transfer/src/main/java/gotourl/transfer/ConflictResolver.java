@@ -2,10 +2,7 @@ package gotourl.transfer;
 
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.concurrent.Blocking.awaiting;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import gotourl.concurrent.Blocking;
-import gotourl.link.AddOptions;
 import gotourl.link.CodeHolder;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
@@ -13,7 +10,6 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
-import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.LinkWriter;
 import gotourl.link.Restriction;
@@ -29,7 +25,6 @@ import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.SeenCodes;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,15 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Saves an imported link, and applies the {@link OnConflict} policy if its code is already taken.
- * Deciding what to do only reads, and blocks. The resulting write is a future, so that the rows of
- * an import share syncs and new links get their numbers in source order.
+ * Decides what becomes of an imported link under the {@link OnConflict} policy. It only reads, and
+ * blocks. {@link ImportWriter} makes the resulting write.
  */
 final class ConflictResolver implements AutoCloseable {
 
@@ -56,22 +48,20 @@ final class ConflictResolver implements AutoCloseable {
   private static final Pattern SUFFIXED = Pattern.compile("(.+)-[1-9][0-9]?");
 
   /** The write that a row needs. */
-  private sealed interface Write {}
+  sealed interface Write {}
 
-  private record Nothing(Settled outcome) implements Write {}
+  record Nothing(Settled outcome) implements Write {}
 
   /** Creates the link, after deleting the record that {@code displaced} names. */
-  private record Add(LinkKey key, Optional<Link> displaced, Done intended) implements Write {}
+  record Add(LinkKey key, Optional<Link> displaced, Done intended) implements Write {}
 
-  private record Replace(CodeHolder holder, LinkContent content, Done intended) implements Write {}
+  record Replace(CodeHolder holder, LinkContent content, Done intended) implements Write {}
 
   /** A code that a row may use, and the link that has it now. */
   private record Slot(LinkKey key, Optional<CodeHolder> holder) {}
 
   private final LinkStore store;
-  private final LinkWriter writer;
   private final OnConflict onConflict;
-  private final int author;
   private final AccessComparison access;
   private final LinkStates states;
   private final ReplacementPlanner planner;
@@ -79,29 +69,13 @@ final class ConflictResolver implements AutoCloseable {
   /** The code of every row that may replace a link, so that no row replaces an earlier one. */
   private final SeenCodes seen = new SeenCodes();
 
-  /** Completes when the last row that displaces a link has queued its own. */
-  private volatile CompletionStage<?> lastDisplacement = completedFuture(true);
-
-  /**
-   * Whether a code is looked up before it is saved. That spares a conflicting row its thread, and
-   * keeps renamed rows in order, but only slows down a first import without duplicates.
-   */
-  private volatile boolean expectsConflicts;
-
   /** The shares of links from before the import, by the creation time of their link. */
   private final Map<Instant, List<Share>> shares = new HashMap<>();
 
-  /**
-   * Creates a resolver. Replaced links are attributed to {@code author}. If that is {@link
-   * LinkContent#NO_AUTHOR}, the author from the source is used.
-   */
-  ConflictResolver(LinkStore store, ImportOptions options, int author, Instant now) {
+  ConflictResolver(LinkStore store, ImportOptions options, Instant now) {
     this.states = new LinkStates(now, _ -> 0);
     this.store = store;
-    this.writer = new LinkWriter(store, store);
     this.onConflict = options.onConflict();
-    this.expectsConflicts = store.nextNumber() > 0 || onConflict == OnConflict.RENAME;
-    this.author = author;
     this.access = new AccessComparison(store);
     this.planner = new ReplacementPlanner(store, states, onConflict);
     for (Share share : Share.all(store.documents())) {
@@ -111,82 +85,8 @@ final class ConflictResolver implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts saving the link, without waiting for the disk or a database. With a local store, it must
-   * run on the import's thread. So does a retry, because such a store has no unconfirmed writes.
-   */
-  CompletionStage<Settled> save(LinkValidator.Valid link) {
-    return expectsConflicts
-            && store.isLocal()
-            && store.peek(link.key()) instanceof Peek.Found(Link record)
-        ? write(link, decide(link, record))
-        : add(link, link.key(), fresh(link));
-  }
-
-  private CompletionStage<Settled> write(LinkValidator.Valid link, Write write) {
-    return switch (write) {
-      case Nothing(Settled outcome) -> completedFuture(outcome);
-      case Add(LinkKey key, Optional<Link> displaced, Done intended) ->
-          displaced.isEmpty()
-              ? add(link, key, intended)
-              : displace(displaced.get(), intended, () -> add(link, key, intended));
-      case Replace replace -> Blocking.start(() -> replace(replace));
-    };
-  }
-
-  private CompletionStage<Settled> add(LinkValidator.Valid link, LinkKey key, Done intended) {
-    return writer
-        .add(key, link.newContent(), AddOptions.from(link.origin()))
-        .thenCompose(added ->
-            switch (added) {
-              case LinkStore.Saved(Link saved) -> completedFuture(intended.saved(saved, states));
-              case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, intended));
-              case LinkStore.Existing _ ->
-                  throw new IllegalStateException("an import never reuses an existing link");
-              case LinkStore.Reserved _ -> completedFuture(new Done(Outcome.TAKEN, reserved(key)));
-              case LinkStore.Taken _ when !key.equals(link.key()) ->
-                  completedFuture(conflict(intended));
-              case LinkStore.Taken(Link record) -> {
-                expectsConflicts = true;
-                yield Blocking.start(() -> decide(link, record))
-                    .thenCompose(next -> write(link, next));
-              }
-            });
-  }
-
-  /** Deletes the record and then adds a link. Deletions overlap, but the links keep their order. */
-  private CompletionStage<Settled> displace(
-      Link record, Done intended, Supplier<CompletionStage<Settled>> add) {
-    CompletionStage<CompletionStage<Settled>> queued =
-        Blocking.start(() -> writer.remove(record, record.version()))
-            .thenCombine(
-                lastDisplacement,
-                (removed, _) ->
-                    switch (removed) {
-                      case LinkStore.Deleted _, LinkStore.Missing _ -> add.get();
-                      case LinkStore.Stale _ -> completedFuture(conflict(intended));
-                      // Even if the deletion is confirmed later, the row has not been saved.
-                      case Unsaved failed ->
-                          completedFuture(
-                              new NotSaved(
-                                  new Unsaved(failed.cause(), failed.retryAfter()), intended));
-                    });
-    lastDisplacement = queued;
-    return queued.thenCompose(saving -> saving);
-  }
-
-  private Settled replace(Replace write) {
-    LinkContent content =
-        author == LinkContent.NO_AUTHOR ? write.content : write.content.withAuthor(author);
-    return switch (writer.replace(write.holder, content)) {
-      case LinkStore.Saved(Link saved) -> write.intended.saved(saved, states);
-      case Unsaved unsaved -> new NotSaved(unsaved, write.intended);
-      case LinkStore.Stale _, LinkStore.Missing _ -> conflict(write.intended);
-    };
-  }
-
   /** Decides what becomes of a row whose code, or a spelling of it, belongs to this record. */
-  private Write decide(LinkValidator.Valid link, Link record) {
+  Write decide(LinkValidator.Valid link, Link record) {
     try {
       CodeHolder holder = holderOf(record);
       if (holder.givesWayTo(link.content())) {
@@ -248,7 +148,7 @@ final class ConflictResolver implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Finds the link that {@link #save} would conflict with under this key. */
+  /** Finds the link that the row would conflict with under this key. */
   Optional<CodeHolder> holder(LinkKey key, LinkValidator.Valid link) {
     return staying(anyHolder(key, link), link);
   }
@@ -292,7 +192,7 @@ final class ConflictResolver implements AutoCloseable {
     }
   }
 
-  /** Finds out what {@link #save} will do with the row of a link. */
+  /** Finds out what {@link ImportWriter#save} will do with the row of a link. */
   Destination destination(LinkValidator.Valid link) {
     Optional<CodeHolder> holder = holder(link.key(), link);
     Destination taken = new Destination(link.key(), Optional.empty(), false);
@@ -311,23 +211,6 @@ final class ConflictResolver implements AutoCloseable {
         .orElse(taken);
   }
 
-  /** Tries to find out whether a failed write was applied. */
-  CompletionStage<Settled> confirm(NotSaved failed) {
-    Done intended = failed.intended();
-    return failed
-        .unsaved()
-        .settle(saved -> intended.saved(saved, states), still -> new NotSaved(still, intended));
-  }
-
-  /** Saves the link again, unless the failed attempt succeeded after all or still might have. */
-  CompletionStage<Settled> retry(LinkValidator.Valid link, NotSaved failed) {
-    return confirm(failed)
-        .thenCompose(settled ->
-            settled instanceof NotSaved(Unsaved unsaved, Done _) && unsaved.write().isEmpty()
-                ? save(link)
-                : completedFuture(settled));
-  }
-
   private List<AccessWarning> keepingWarnings(LinkValidator.Valid link, CodeHolder holder) {
     LinkSettings settings = link.content().settings();
     List<AccessWarning> missing = access.ofKeeping(holder.record(), settings);
@@ -344,10 +227,6 @@ final class ConflictResolver implements AutoCloseable {
 
   private boolean mayRename(LinkValidator.Valid link) {
     return onConflict == OnConflict.RENAME && link.linkKey().isEmpty();
-  }
-
-  private static String reserved(LinkKey key) {
-    return QuotedText.code(key.code()) + " belongs to a link that is currently unreadable";
   }
 
   /** Returns whether the existing code redirects every request that the imported one would. */
@@ -459,7 +338,7 @@ final class ConflictResolver implements AutoCloseable {
   }
 
   /** Returns the outcome for a link whose code is available. */
-  private Done fresh(LinkValidator.Valid link) {
+  Done fresh(LinkValidator.Valid link) {
     return new Done(
             Outcome.NEW,
             () ->
@@ -496,11 +375,6 @@ final class ConflictResolver implements AutoCloseable {
             .current()
             .named(shared.domain())
             .map(named -> link.key().referenceTo(LinkKey.ofStored(named.domain(), shared.code())));
-  }
-
-  /** Makes the import start over with a link that was changed or deleted concurrently. */
-  private static Settled conflict(Done intended) {
-    return new NotSaved(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO), intended);
   }
 
   /** Returns the key whose row may be renamed to this one, if the import renames. */

@@ -79,7 +79,7 @@ final class ImportPipeline implements AutoCloseable {
 
     @Override
     public CompletionStage<Settled> start() {
-      return conflicts.save(row.link());
+      return writer.save(row.link());
     }
 
     @Override
@@ -90,7 +90,7 @@ final class ImportPipeline implements AutoCloseable {
     @Override
     public CompletionStage<Settled> retry(Settled settled) {
       NotSaved failed = (NotSaved) settled;
-      return isStopping ? conflicts.confirm(failed) : conflicts.retry(row.link(), failed);
+      return isStopping ? writer.confirm(failed) : writer.retry(row.link(), failed);
     }
 
     @Override
@@ -110,7 +110,7 @@ final class ImportPipeline implements AutoCloseable {
                 new Done(Outcome.REFUSED, QuotedText.code(row.code()) + ": " + unsaved.message()));
         case NotSaved failed when !isStopping -> {
           isStopping = true;
-          finish(await(conflicts.confirm(failed)));
+          finish(await(writer.confirm(failed)));
           throw stopped(row.place(), failed.unsaved().cause().message());
         }
         case NotSaved(Unsaved unsaved, Done intended) ->
@@ -130,6 +130,7 @@ final class ImportPipeline implements AutoCloseable {
   }
 
   private final ConflictResolver conflicts;
+  private final ImportWriter writer;
   private final Retry retry;
   private final boolean endsAtConflict;
   private final Consumer<RowReport> reports;
@@ -152,11 +153,13 @@ final class ImportPipeline implements AutoCloseable {
 
   ImportPipeline(
       ConflictResolver conflicts,
+      ImportWriter writer,
       Retry retry,
       boolean endsAtConflict,
       Consumer<RowReport> reports,
       ChangeListener changes) {
     this.conflicts = conflicts;
+    this.writer = writer;
     this.retry = retry;
     this.endsAtConflict = endsAtConflict;
     this.reports = reports;

@@ -201,10 +201,11 @@ public final class Transfer {
       ChangeListener changes,
       Instant now,
       Closeable owned) {
-    ConflictResolver conflicts = new ConflictResolver(store, options, author, now);
+    ConflictResolver conflicts = new ConflictResolver(store, options, now);
     ImportPipeline pipeline =
         new ImportPipeline(
             conflicts,
+            new ImportWriter(store, conflicts, options.onConflict(), author, now),
             SaveRetry.with(pause),
             options.onConflict() == OnConflict.FAIL,
             reports,

@@ -1,0 +1,164 @@
+package gotourl.transfer;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.concurrent.Blocking;
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkState.LinkStates;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Peek;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.LinkWriter;
+import gotourl.link.code.LinkKey;
+import gotourl.transfer.ConflictResolver.Add;
+import gotourl.transfer.ConflictResolver.Nothing;
+import gotourl.transfer.ConflictResolver.Replace;
+import gotourl.transfer.ConflictResolver.Write;
+import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.Settled.Done;
+import gotourl.transfer.Settled.NotSaved;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.RowReport.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Saves an imported link, and asks the {@link ConflictResolver} if its code is taken. A write is a
+ * future, so that the rows of an import share syncs and new links are numbered in source order.
+ */
+final class ImportWriter {
+
+  private final LinkStore store;
+  private final ConflictResolver conflicts;
+  private final LinkWriter writer;
+  private final int author;
+  private final LinkStates states;
+
+  /** Completes when the last row that displaces a link has queued its own. */
+  private volatile CompletionStage<?> lastDisplacement = completedFuture(true);
+
+  /**
+   * Whether a code is looked up before it is saved. That spares a conflicting row its thread, and
+   * keeps renamed rows in order, but only slows down a first import without duplicates.
+   */
+  private volatile boolean expectsConflicts;
+
+  /**
+   * Creates a writer. Replaced links are attributed to {@code author}. If that is {@link
+   * LinkContent#NO_AUTHOR}, the author from the source is used.
+   */
+  ImportWriter(
+      LinkStore store, ConflictResolver conflicts, OnConflict onConflict, int author, Instant now) {
+    this.store = store;
+    this.conflicts = conflicts;
+    this.writer = new LinkWriter(store, store);
+    this.author = author;
+    this.states = new LinkStates(now, _ -> 0);
+    this.expectsConflicts = store.nextNumber() > 0 || onConflict == OnConflict.RENAME;
+  }
+
+  /**
+   * Starts saving the link, without waiting for the disk or a database. With a local store, it must
+   * run on the import's thread. So does a retry, because such a store has no unconfirmed writes.
+   */
+  CompletionStage<Settled> save(LinkValidator.Valid link) {
+    return expectsConflicts
+            && store.isLocal()
+            && store.peek(link.key()) instanceof Peek.Found(Link record)
+        ? write(link, conflicts.decide(link, record))
+        : add(link, link.key(), conflicts.fresh(link));
+  }
+
+  private CompletionStage<Settled> write(LinkValidator.Valid link, Write write) {
+    return switch (write) {
+      case Nothing(Settled outcome) -> completedFuture(outcome);
+      case Add(LinkKey key, Optional<Link> displaced, Done intended) ->
+          displaced.isEmpty()
+              ? add(link, key, intended)
+              : displace(displaced.get(), intended, () -> add(link, key, intended));
+      case Replace replace -> Blocking.start(() -> replace(replace));
+    };
+  }
+
+  private CompletionStage<Settled> add(LinkValidator.Valid link, LinkKey key, Done intended) {
+    return writer
+        .add(key, link.newContent(), AddOptions.from(link.origin()))
+        .thenCompose(added ->
+            switch (added) {
+              case LinkStore.Saved(Link saved) -> completedFuture(intended.saved(saved, states));
+              case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, intended));
+              case LinkStore.Existing _ ->
+                  throw new IllegalStateException("an import never reuses an existing link");
+              case LinkStore.Reserved _ -> completedFuture(new Done(Outcome.TAKEN, reserved(key)));
+              case LinkStore.Taken _ when !key.equals(link.key()) ->
+                  completedFuture(conflict(intended));
+              case LinkStore.Taken(Link record) -> {
+                expectsConflicts = true;
+                yield Blocking.start(() -> conflicts.decide(link, record))
+                    .thenCompose(next -> write(link, next));
+              }
+            });
+  }
+
+  /** Deletes the record and then adds a link. Deletions overlap, but the links keep their order. */
+  private CompletionStage<Settled> displace(
+      Link record, Done intended, Supplier<CompletionStage<Settled>> add) {
+    CompletionStage<CompletionStage<Settled>> queued =
+        Blocking.start(() -> writer.remove(record, record.version()))
+            .thenCombine(
+                lastDisplacement,
+                (removed, _) ->
+                    switch (removed) {
+                      case LinkStore.Deleted _, LinkStore.Missing _ -> add.get();
+                      case LinkStore.Stale _ -> completedFuture(conflict(intended));
+                      // Even if the deletion is confirmed later, the row has not been saved.
+                      case Unsaved failed ->
+                          completedFuture(
+                              new NotSaved(
+                                  new Unsaved(failed.cause(), failed.retryAfter()), intended));
+                    });
+    lastDisplacement = queued;
+    return queued.thenCompose(saving -> saving);
+  }
+
+  private Settled replace(Replace write) {
+    LinkContent content =
+        author == LinkContent.NO_AUTHOR ? write.content() : write.content().withAuthor(author);
+    return switch (writer.replace(write.holder(), content)) {
+      case LinkStore.Saved(Link saved) -> write.intended().saved(saved, states);
+      case Unsaved unsaved -> new NotSaved(unsaved, write.intended());
+      case LinkStore.Stale _, LinkStore.Missing _ -> conflict(write.intended());
+    };
+  }
+
+  /** Tries to find out whether a failed write was applied. */
+  CompletionStage<Settled> confirm(NotSaved failed) {
+    Done intended = failed.intended();
+    return failed
+        .unsaved()
+        .settle(saved -> intended.saved(saved, states), still -> new NotSaved(still, intended));
+  }
+
+  /** Saves the link again, unless the failed attempt succeeded after all or still might have. */
+  CompletionStage<Settled> retry(LinkValidator.Valid link, NotSaved failed) {
+    return confirm(failed)
+        .thenCompose(settled ->
+            settled instanceof NotSaved(Unsaved unsaved, Done _) && unsaved.write().isEmpty()
+                ? save(link)
+                : completedFuture(settled));
+  }
+
+  private static String reserved(LinkKey key) {
+    return QuotedText.code(key.code()) + " belongs to a link that is currently unreadable";
+  }
+
+  /** Makes the import start over with a link that was changed or deleted concurrently. */
+  private static Settled conflict(Done intended) {
+    return new NotSaved(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO), intended);
+  }
+}
