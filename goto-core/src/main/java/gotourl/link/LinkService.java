@@ -17,9 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Gatherers;
 
 /** Finds and lists links on behalf of one caller. Thread-safe. Lookups block. */
 public final class LinkService {
+
+  /** The number of links that are looked up concurrently. */
+  public static final int MAX_LOOKUPS = 64;
 
   private final LinkStore store;
   private final LinkAccess access;
@@ -204,12 +208,19 @@ public final class LinkService {
 
   /** Works like {@link #find(long)} for many numbers at once. The result keeps their order. */
   public Map<Long, Link> findAll(List<Long> numbers) {
-    Map<Long, CompletionStage<Optional<Link>>> lookups = new LinkedHashMap<>();
-    numbers.forEach(number -> lookups.put(number, store.findClicked(number)));
     Map<Long, Link> found = new LinkedHashMap<>();
-    lookups.forEach((number, lookup) ->
-        await(lookup).flatMap(access::visible).ifPresent(link -> found.put(number, link)));
+    for (List<Long> batch : numbers.stream().gather(Gatherers.windowFixed(MAX_LOOKUPS)).toList()) {
+      Map<Long, CompletionStage<Optional<Link>>> lookups = new LinkedHashMap<>();
+      batch.forEach(number -> lookups.put(number, store.findClicked(number)));
+      lookups.forEach((number, lookup) ->
+          await(lookup).flatMap(access::visible).ifPresent(link -> found.put(number, link)));
+    }
     return found;
+  }
+
+  /** Returns what the caller may see of a record that an unrestricted service has found. */
+  public Optional<Link> visible(Link link) {
+    return access.visible(link);
   }
 
   /** Returns the accessible links of {@link LinkStore#findReusable}. */

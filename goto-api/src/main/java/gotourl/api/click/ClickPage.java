@@ -106,6 +106,7 @@ final class ClickPage {
    * @param clicks up to {@code limit + 1} clicks; an extra one means that there is a next page
    */
   static byte[] json(List<ListedClick> clicks, int limit, LinkLabels labels) {
+    labels.load(clicks.stream().limit(limit).map(each -> each.click().link()).toList());
     Map<Long, Label> known = new HashMap<>();
     List<Row> rows =
         clicks.stream()

@@ -27,6 +27,7 @@ import gotourl.link.ranking.LinkSelection;
 import gotourl.link.ranking.LinkSelection.Outcome;
 import gotourl.link.ranking.TagClicks;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,10 +36,16 @@ import java.util.function.Predicate;
 
 /**
  * Selects the links whose clicks a request covers, restricted to those that its caller can access.
- *
- * @param isShown rejects the links that a share must not reveal
  */
-record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShown) {
+record ClickScope(CallerAccess access, LinkClicks totals, LinkLabels labels) {
+
+  /** Creates one request's scope. {@code isShown} rejects links that a share must not reveal. */
+  static ClickScope of(
+      CallerAccess access, LinkClicks totals, ShortUrls urls, Predicate<Link> isShown) {
+    LinkClicks own = new LinkClicks(access.links(), totals.clicks());
+    return new ClickScope(
+        access, totals, new LinkLabels(own, totals, urls, isShown, new HashMap<>()));
+  }
 
   /** Adds an error if the request names a domain that is unknown or inaccessible. */
   void check(Selection choice, FieldErrors faults) {
@@ -49,10 +56,6 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
 
   private Optional<NamedDomain> domain(Selection choice) {
     return choice.domain().flatMap(access::findDomain);
-  }
-
-  LinkLabels labels(ShortUrls urls) {
-    return new LinkLabels(new LinkClicks(access.links(), totals.clicks()), totals, urls, isShown);
   }
 
   TagClicks tags() {

@@ -65,7 +65,7 @@ final class ClicksResource {
   }
 
   private ClickScope scope(RoutedCall call) {
-    return new ClickScope(call.access(), totals, _ -> true);
+    return ClickScope.of(call.access(), totals, urls, _ -> true);
   }
 
   private Selection choice(ClickQuery query, RoutedCall call, FieldErrors faults) {
@@ -139,7 +139,7 @@ final class ClicksResource {
       StatisticsOptions options,
       StatisticsResponse.Subject subject)
       throws ApiException {
-    ClickScope scope = new ClickScope(reader, totals, shares::isShown);
+    ClickScope scope = ClickScope.of(reader, totals, urls, shares::isShown);
     Timespan time = options.time();
     Periods both = Periods.one(time.previous().from().toInstant(), time.until().toInstant());
     try (Reservation memory = queries.reservation(call)) {
@@ -162,7 +162,7 @@ final class ClicksResource {
             budget ->
                 StatisticsResponse.compute(
                         clicks, scope.tags(), chosen, options, subject != null, budget)
-                    .json(scope.labels(urls), subject));
+                    .json(scope.labels(), subject));
     return ApiResponse.json(200, json).uncached();
   }
 
@@ -195,7 +195,7 @@ final class ClicksResource {
                   ClickPage.json(
                       clicks.newest(chosen, cursor, limit + 1, budget),
                       limit,
-                      scope(call).labels(urls)));
+                      scope(call).labels()));
       return ApiResponse.json(200, json).uncached();
     }
   }
@@ -216,7 +216,10 @@ final class ClicksResource {
     ClickFile file = ClickFile.accepted(call.header("Accept")).orElseThrow();
     try (Reservation memory = queries.reservation(call)) {
       ClickFilter filter = filter(call, memory);
-      LinkLabels labels = scope(call).labels(urls);
+      LinkLabels labels = scope(call).labels();
+      if (clicks.hasGroups() && filter.links() instanceof LinkNumbers few) {
+        labels.load(few.stream().boxed().toList());
+      }
       if (file == ClickFile.PARQUET) {
         queries.download(call, budget -> writeParquet(stream, filter, labels, budget));
         return;

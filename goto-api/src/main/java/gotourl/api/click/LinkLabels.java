@@ -1,5 +1,6 @@
 package gotourl.api.click;
 
+import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
@@ -7,7 +8,12 @@ import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -17,9 +23,15 @@ import java.util.function.Predicate;
  * @param totals restricted to the caller's links, so that any other link appears to be deleted
  * @param all unrestricted, to find the link of a previous code in a domain that the caller cannot
  *     see
- * @param isShown rejects further links in {@link #ofCurrentCode}, which then appear to be deleted
+ * @param isShown rejects further links in {@link #ofCurrentCodes}, which then appear to be deleted
+ * @param loaded the results of {@link #load} during this request
  */
-record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls, Predicate<Link> isShown) {
+record LinkLabels(
+    LinkClicks totals,
+    LinkClicks all,
+    ShortUrls urls,
+    Predicate<Link> isShown,
+    Map<Long, Optional<Link>> loaded) {
 
   /**
    * The label of a link or of an orphan visit (a visit that matched no link). All fields are empty
@@ -35,14 +47,49 @@ record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls, Predicate<L
     static final Label REMOVED = new Label("", "", "", "");
   }
 
-  /** Returns the label with the link's current short code and its title. */
-  Label ofCurrentCode(long number) {
-    return label(
-        number,
-        visited -> {
-          Link current = totals.currentLink(visited);
-          return isShown.test(current) ? label(current, current.metadata().title()) : Label.REMOVED;
-        });
+  /** Reads links concurrently, so that the other methods need not read them one by one. */
+  void load(List<Long> numbers) {
+    List<Long> missing =
+        numbers.stream()
+            .filter(number -> !Orphan.isOrphan(number) && !loaded.containsKey(number))
+            .distinct()
+            .toList();
+    Map<Long, Link> found = all.links().findAll(missing);
+    missing.forEach(number -> loaded.put(number, Optional.ofNullable(found.get(number))));
+  }
+
+  /**
+   * Returns labels with the links' current short codes and titles. Once it has the wanted number of
+   * links, it reads only their other codes, and leaves out the remaining numbers.
+   */
+  Map<Long, Label> ofCurrentCodes(List<Long> ranked, int wanted) {
+    Map<Long, Label> labels = new HashMap<>();
+    int end = 0;
+    while (end < ranked.size() && Set.copyOf(labels.values()).size() < wanted) {
+      int start = end;
+      end = Math.min(ranked.size(), start + ClickStore.MAX_CLUSTER_VALUES);
+      addLabels(ranked.subList(start, end), labels);
+    }
+    if (end < ranked.size()) {
+      addLabels(
+          labels.keySet().stream()
+              .flatMap(number -> loaded.getOrDefault(number, Optional.empty()).stream())
+              .flatMap(code -> all.numbers(all.currentLink(code)).stream().boxed())
+              .filter(ranked.subList(end, ranked.size())::contains)
+              .toList(),
+          labels);
+    }
+    return labels;
+  }
+
+  private void addLabels(List<Long> numbers, Map<Long, Label> labels) {
+    load(numbers);
+    numbers.forEach(number -> labels.put(number, label(number, this::ofCurrentCode)));
+  }
+
+  private Label ofCurrentCode(Link visited) {
+    Link current = totals.currentLink(visited);
+    return isShown.test(current) ? label(current, current.metadata().title()) : Label.REMOVED;
   }
 
   /** Returns the label with the short code that was visited, which may be a previous code. */
@@ -57,12 +104,14 @@ record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls, Predicate<L
   }
 
   private Optional<Link> link(long number) {
-    return find(totals, number)
-        .or(() -> find(all, number).map(all::currentLink).filter(totals.links()::canAccess));
+    Optional<Link> code = stored(number);
+    return code.flatMap(totals.links()::visible)
+        .or(() -> code.map(all::currentLink).filter(totals.links()::canAccess));
   }
 
-  private static Optional<Link> find(LinkClicks source, long number) {
-    return source.links().find(number);
+  /** Returns the record that a click belongs to, even if the caller cannot see it. */
+  Optional<Link> stored(long number) {
+    return Objects.requireNonNullElseGet(loaded.get(number), () -> all.links().find(number));
   }
 
   private Label label(long number, Function<Link, Label> ofLink) {

@@ -17,6 +17,7 @@ import gotourl.click.Periods;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
 import gotourl.click.StatisticsQuery;
+import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkWalk;
 import gotourl.link.document.Share;
@@ -172,12 +173,14 @@ record SharedLinks(
     int trashed = 0;
     boolean hasPrivate = false;
     List<Long> numbers = links.values().stream().map(each -> Long.valueOf(each.value())).toList();
-    for (var clicked : shares.clickedLinks(numbers).entrySet()) {
-      if (shares.isShown(clicked.getValue())) {
-        shareable.add(clicked.getKey());
-      } else if (shares.isPrivate(clicked.getValue())) {
+    scope.labels().load(numbers);
+    for (long number : numbers) {
+      Optional<Link> link = scope.labels().stored(number).map(scope.totals()::currentLink);
+      if (link.filter(shares::isShown).isPresent()) {
+        shareable.add(number);
+      } else if (link.filter(shares::isPrivate).isPresent()) {
         hasPrivate = true;
-      } else {
+      } else if (link.isPresent()) {
         trashed++;
       }
     }

@@ -11,6 +11,7 @@ import gotourl.api.click.Trend.Totals;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
+import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
@@ -38,7 +39,8 @@ record StatisticsResponse(
     Statistics statistics,
     Optional<Breakdown> tags,
     Totals previous,
-    Optional<Trend> trend) {
+    Optional<Trend> trend,
+    boolean isAggregate) {
 
   /** The link, tag, campaign or domains of shared statistics. */
   record Subject(
@@ -222,7 +224,8 @@ record StatisticsResponse(
             ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
             : Optional.empty(),
         new Totals(time.previous(), counts.of(time.previous())),
-        trend);
+        trend,
+        clicks.hasGroups() && !(filter.links() instanceof LinkNumbers));
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
@@ -264,10 +267,15 @@ record StatisticsResponse(
    * link. All deleted links are combined into one row.
    */
   private Top topLinks(Breakdown breakdown, LinkLabels labels) {
+    // An exact ranking needs all links, because the last ones can add up to a top row.
+    Map<Long, Label> found =
+        labels.ofCurrentCodes(
+            breakdown.values().stream().map(value -> Long.valueOf(value.value())).toList(),
+            isAggregate ? query.top() : Integer.MAX_VALUE);
     Map<Label, Long> links = new HashMap<>();
     for (Value value : breakdown.values()) {
-      Label label = labels.ofCurrentCode(Long.parseLong(value.value()));
-      links.merge(label, value.clicks(), Long::sum);
+      Optional.ofNullable(found.get(Long.valueOf(value.value())))
+          .ifPresent(label -> links.merge(label, value.clicks(), Long::sum));
     }
     List<Row> rows =
         links.entrySet().stream()

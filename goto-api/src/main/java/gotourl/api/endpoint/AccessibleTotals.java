@@ -3,6 +3,7 @@ package gotourl.api.endpoint;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkNumbers;
+import gotourl.link.LinkService;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
@@ -11,9 +12,6 @@ import java.util.stream.Gatherers;
  * again whenever there is something new to report. Not thread-safe.
  */
 final class AccessibleTotals implements Supplier<Count> {
-
-  /** The maximum number of links to read concurrently. */
-  private static final int MAX_READS = 64;
 
   private final ClickStore clicks;
   private final CallerAccess access;
@@ -41,7 +39,7 @@ final class AccessibleTotals implements Supplier<Count> {
     LinkNumbers.Builder kept = new LinkNumbers.Builder();
     numbers.stream()
         .boxed()
-        .gather(Gatherers.windowFixed(MAX_READS))
+        .gather(Gatherers.windowFixed(LinkService.MAX_LOOKUPS))
         .forEach(batch -> access.links().findAll(batch).keySet().forEach(kept::add));
     return kept.build();
   }

@@ -19,6 +19,7 @@ import gotourl.support.MemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
+import java.util.HashMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -54,7 +55,8 @@ class ClickFileTest {
             new LinkClicks(links, new MemoryClicks()),
             new LinkClicks(links, new MemoryClicks()),
             new ShortUrls(base, store.domains()),
-            _ -> true),
+            _ -> true,
+            new HashMap<>()),
         out,
         QueryBudget.DEFAULT);
     assertThat(out.toString(UTF_8))

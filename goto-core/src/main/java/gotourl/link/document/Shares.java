@@ -14,14 +14,11 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
 
 /**
  * Stores and resolves {@link Share}s. Methods may block on the store.
@@ -32,9 +29,6 @@ import java.util.stream.Gatherers;
 public record Shares(LinkService links, OwnerDirectory owners) {
 
   private static final Outcome DONE = new DocumentStore.Done();
-
-  /** The number of links that are looked up concurrently. */
-  private static final int MAX_LOOKUPS = 64;
 
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public List<Share> all() {
@@ -107,15 +101,6 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return links.domains().current().all().stream()
         .filter(domain -> names.contains(domain.name()) && !domain.isPrivate())
         .toList();
-  }
-
-  /** Returns the links that clicks with these numbers count for, unless they are deleted. */
-  public Map<Long, Link> clickedLinks(List<Long> numbers) {
-    Map<Long, Link> found = new HashMap<>();
-    for (var batch : numbers.stream().gather(Gatherers.windowFixed(MAX_LOOKUPS)).toList()) {
-      links.findAll(batch).forEach((number, code) -> found.put(number, links.linkOf(code)));
-    }
-    return found;
   }
 
   /** Returns the number of codes with this tag in all domains. */

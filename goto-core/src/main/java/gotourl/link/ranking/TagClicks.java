@@ -23,7 +23,6 @@ import gotourl.link.Tags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -96,24 +95,31 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
   private final class Counts implements ClickStore.LinkCounter {
 
     private final Map<TagName, Long> byTag = new HashMap<>();
+    private final Map<Long, Long> unread = new HashMap<>();
 
     @Override
     public void add(long link, long clicks) {
-      List<TagName> tags = find(link).map(this::tags).orElse(Tags.NONE).names();
-      if (tags.isEmpty()) {
-        add(NO_TAG, clicks);
+      unread.merge(link, clicks, Long::sum);
+      if (unread.size() == LinkService.MAX_LOOKUPS) {
+        readLinks();
       }
-      tags.forEach(tag -> add(tag, clicks));
+    }
+
+    private void readLinks() {
+      List<Long> numbers = unread.keySet().stream().filter(each -> !Orphan.isOrphan(each)).toList();
+      Map<Long, Link> found = totals.links().findAll(numbers);
+      unread.forEach((number, clicks) -> {
+        Link link = found.get(number);
+        List<TagName> tags = link == null ? List.of() : tags(link).names();
+        (tags.isEmpty() ? List.of(NO_TAG) : tags).forEach(tag -> add(tag, clicks));
+      });
+      unread.clear();
     }
 
     void add(TagName tag, long clicks) {
       if (clicks > 0) {
         byTag.merge(tag, clicks, Long::sum);
       }
-    }
-
-    private Optional<Link> find(long number) {
-      return Orphan.isOrphan(number) ? Optional.empty() : totals.links().find(number);
     }
 
     /** A previous code counts for its link's tags. The tags of a hidden link are not shown. */
@@ -123,6 +129,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     }
 
     Breakdown breakdown(int top) {
+      readLinks();
       List<Value> values =
           byTag.entrySet().stream()
               .sorted(

@@ -4,11 +4,13 @@ import static gotourl.click.ClickStore.MAX_CLUSTER_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.Click;
+import gotourl.click.ClickStore;
 import gotourl.click.LinkGroup;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestServer;
+import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore;
@@ -18,6 +20,8 @@ import gotourl.support.MemoryStore;
 import gotourl.support.TagCounts;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,7 @@ class LargeSharesTest {
   private static final String SALE = "'tag': 'sale'";
 
   private final AtomicInteger listed = new AtomicInteger();
+  private final AtomicInteger lookups = new AtomicInteger();
   private final TestAccounts accounts;
   private final TestServer server;
   private final Caller admin;
@@ -40,6 +45,12 @@ class LargeSharesTest {
     @Override
     public boolean isShared() {
       return true;
+    }
+
+    @Override
+    public synchronized CompletionStage<Optional<Link>> find(long number) {
+      lookups.incrementAndGet();
+      return super.find(number);
     }
 
     @Override
@@ -100,6 +111,28 @@ class LargeSharesTest {
 
     assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
     assertThat(listed).hasValue(0);
+  }
+
+  @Test
+  void aShareLooksUpEachClickedLinkOnce() throws IOException {
+    addLinks();
+    lookups.set(0);
+    ok(view(SALE));
+    assertThat(lookups).hasValue(MAX_CLUSTER_LINKS);
+  }
+
+  @Test
+  void theTopLinksNeedOneBatchAndTheirOtherCodes() throws IOException {
+    addLinks();
+    ok(admin.patch("links/link2500", "{'shortCode': 'renamed'}"));
+    Link renamed =
+        server.store().find(server.key("renamed")).toCompletableFuture().join().orElseThrow();
+    Click click = Click.at(renamed.number(), Instant.parse("2026-12-02T12:00:00Z")).build();
+    server.clicks().add(click, click);
+    lookups.set(0);
+    assertThat(ok(admin.get("stats?from=2026-12-01&to=2026-12-31&by=link&top=1")).response().body())
+        .contains("renamed", "\"clicks\":3}");
+    assertThat(lookups).hasValue(ClickStore.MAX_CLUSTER_VALUES + 1);
   }
 
   @Test
