@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
-import { NO_FILTERS, notInCluster } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -191,19 +190,15 @@ browserTest('a tab is requested when it is selected, and keeps the focus', async
   await page.locator(':focus').and(tab(page, 'Channels')).waitFor();
 });
 
-browserTest(
-  'a click counts for each tag of its link, and a tag row selects those links',
-  async ({ page }) => {
-    await open(page, 'domain=DEFAULT');
-    await tab(page, 'Tags').click();
-    await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
-    await row(page, 'Tags', 'print').click();
-    await figure(page, 'Clicks', '6');
-    await page.getByRole('button', { name: 'Remove filter Tag: print' }).click();
-    await figure(page, 'Clicks', '20');
-  },
-  { skip: notInCluster('a cluster cannot combine tags and domains') },
-);
+browserTest('a click counts for each tag of its link, and a tag row selects those links', async ({ page }) => {
+  await open(page, 'domain=DEFAULT');
+  await tab(page, 'Tags').click();
+  await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
+  await row(page, 'Tags', 'print').click();
+  await figure(page, 'Clicks', '6');
+  await page.getByRole('button', { name: 'Remove filter Tag: print' }).click();
+  await figure(page, 'Clicks', '20');
+});
 
 browserTest('unmatched visits list the unknown paths, and offer to create each on its own domain', async ({ page }) => {
   await open(page, 'orphans=true');
@@ -214,17 +209,13 @@ browserTest('unmatched visits list the unknown paths, and offer to create each o
   );
 });
 
-browserTest(
-  'an unknown path filters the unmatched visits of all domains',
-  async ({ page }) => {
-    await open(page, 'orphans=true');
-    await row(page, 'Unknown paths', '/typo 2').click();
-    await figure(page, 'Clicks', '3');
-    await page.getByText('Click log').click();
-    await page.locator('ol.clicks').getByText('shop.example/typo').waitFor();
-  },
-  { skip: notInCluster(NO_FILTERS) },
-);
+browserTest('an unknown path filters the unmatched visits of all domains', async ({ page }) => {
+  await open(page, 'orphans=true');
+  await row(page, 'Unknown paths', '/typo 2').click();
+  await figure(page, 'Clicks', '3');
+  await page.getByText('Click log').click();
+  await page.locator('ol.clicks').getByText('shop.example/typo').waitFor();
+});
 
 browserTest('a rule keeps its clicks when it moves, and an edited rule keeps its URL', async ({ page, server }) => {
   await page.goto('/-/#/link?code=rules');
@@ -306,14 +297,13 @@ browserTest('an estimated number of visitors is marked', async ({ page }) => {
   await page.getByTitle('Visitor counts marked ≈ are estimates.').waitFor();
 });
 
-browserTest('in a cluster, the lists of several links explain why they do not filter', async ({ page }) => {
-  await override(page, /v1\/session$/, { cluster: true });
+browserTest('in a cluster, the lists of too many links explain why they do not filter', async ({ page }) => {
+  await override(page, /stats\?.*tag=shop/, { tooManyLinks: true });
   await open(page, 'tag=shop');
-  await page.reload();
   await tab(page, 'Channels').click();
   await hasRows(page, 'Channels', ['Organic social 2', 'Email 1', 'QR code 1']);
   await row(page, 'Channels', 'Organic social').click();
-  await page.getByRole('dialog').getByText('work for one link at a time').waitFor();
+  await page.getByRole('dialog').getByText('work for up to 1,000 links').waitFor();
   await page.getByRole('button', { name: 'OK', exact: true }).click();
   await eventually(
     () => page.getByRole('link', { name: 'Choose a link' }).getAttribute('href'),
@@ -325,15 +315,6 @@ browserTest('in a cluster, the lists of several links explain why they do not fi
   await page.goto('/-/#/links');
   await open(page, 'tag=shop');
   await hasRows(page, 'Sources', ['Facebook 2', 'QR code 1', 'partner 1']);
-});
-
-browserTest('in a cluster, unmatched visits are filtered after choosing a domain', async ({ page }) => {
-  await override(page, /v1\/session$/, { cluster: true });
-  await open(page, 'orphans=true');
-  await page.reload();
-  await page.getByRole('link', { name: 'shop.example', exact: true }).click();
-  await page.getByText('Click log', { exact: true }).click();
-  await page.locator('ol.clicks').getByText('shop.example/typo').waitFor();
 });
 
 browserTest('a query that a cluster does not support offers to clear the filters', async ({ page }) => {

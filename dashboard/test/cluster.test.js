@@ -86,29 +86,18 @@ describe('two servers behind a load balancer', { skip: !IS_CLUSTER && 'needs the
     }
   });
 
-  browserTest('statistics add up both servers, and lead to a link that can be filtered', async ({ page }) => {
+  browserTest('statistics add up both servers, and can be filtered and listed', async ({ page }) => {
     await page.goto('/-/#/statistics');
     await hasClicks(page, '4');
-    await page.getByRole('link', { name: 'Choose a link' }).click();
-    await eventually(() => codes(page), ['menu', 'old', 'docs', 'sale']);
-    await page.locator('.link-rows').getByRole('link', { name: 'menu', exact: true }).click();
-    await hasClicks(page, '3');
     await page
       .getByRole('region', { name: 'Sources', exact: true })
       .getByRole('button', { name: 'news.example' })
       .click();
+    await hasClicks(page, '3');
+    await page.goto('/-/#/statistics?tag=food&domain=DEFAULT&source=news.example');
     await hasClicks(page, '2');
-  });
-
-  browserTest('statistics that a cluster cannot answer offer the next step', async ({ page }) => {
-    await page.goto('/-/#/statistics?tag=food&domain=DEFAULT');
-    await page.getByText('A cluster cannot combine tags and domains.').waitFor();
-    await page.goto('/-/#/statistics?tag=food&source=blog.example');
-    await page.getByRole('button', { name: 'Clear filters' }).first().waitFor();
-    await page.getByRole('link', { name: 'Choose a link' }).click();
-    await eventually(() => codes(page), ['menu']);
-    await page.locator('.link-rows').getByRole('link', { name: 'menu', exact: true }).click();
-    await hasClicks(page, '1');
+    await page.getByText('Click log', { exact: true }).click();
+    await eventually(() => page.locator('ol.clicks li').count(), 2);
   });
 
   browserTest('the list is sorted by clicks and imported visits', async ({ page }) => {
@@ -128,5 +117,20 @@ describe('two servers behind a load balancer', { skip: !IS_CLUSTER && 'needs the
     await page.getByText('1 imported link moved to the trash').waitFor();
     await page.goto('/-/#/links?state=binned');
     await eventually(() => codes(page), ['regret']);
+  });
+
+  browserTest('the statistics of too many links lead to a selection that can be filtered', async ({ page, server }) => {
+    const links = Array.from({ length: 1000 }, (_, i) => ({ shortCode: `more${i}`, longUrl: 'https://example.org/' }));
+    await server.import('json', links);
+    const isLarge = async () => (await server.call('GET', 'stats')).tooManyLinks;
+    await eventually(async () => [await isLarge(), await isLarge()], [true, true]);
+    await page.goto('/-/#/statistics');
+    await hasClicks(page, '4');
+    await page.getByText('work for up to 1,000 links').waitFor();
+    await page.goto('/-/#/statistics?source=blog.example');
+    await page.getByText('Not available in a cluster').waitFor();
+    await page.getByRole('link', { name: 'Choose a link' }).click();
+    await page.locator('.link-rows').getByRole('link', { name: 'menu', exact: true }).click();
+    await hasClicks(page, '1');
   });
 });

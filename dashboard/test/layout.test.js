@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
-import { IS_CLUSTER } from './support/cluster.js';
 import { overflows } from './support/overflows.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -169,7 +168,7 @@ const VIEWS = [
   [`link?code=${WORD}`, '.state a'],
   [
     `statistics?tag=${WORD}&utmCampaign=${WORD}&bots=include&from=2020-01-01`,
-    IS_CLUSTER ? '.next-steps' : '.world-map svg',
+    '.world-map svg',
     (page) => click(page, '[popovertarget=statistics-menu]'),
     escape,
     (page) => click(page, '.toolbar-actions > button'),

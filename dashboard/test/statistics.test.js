@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
-import { NO_FILTERS, notInCluster } from './support/cluster.js';
+import { notInCluster } from './support/cluster.js';
 import { pick } from './support/statistics.js';
 
 const PHONE = {
@@ -189,7 +189,6 @@ browserTest(
     await eventually(() => page.getByLabel('Period').inputValue(), '7d');
     assert.equal(await chip.count(), 0);
   },
-  { skip: notInCluster(NO_FILTERS) },
 );
 
 browserTest(
@@ -250,25 +249,21 @@ browserTest('all time starts with the first click, also if that was imported', a
   }
 });
 
-browserTest(
-  "the top bar keeps the list's tag, and the filters stay in view",
-  async ({ page }) => {
-    await page.goto('/-/#/links?tag=food');
-    await page.getByRole('banner').locator('[href*="tag=food"]').click();
-    await list(page, 'Devices').getByRole('button', { name: 'Mobile' }).click();
-    await figure(page, 'Clicks', '2');
-    await eventually(() => page.getByLabel('Clicks on').inputValue(), 'Tag: food');
-    for (const width of [1280, 390]) {
-      await page.setViewportSize({ width, height: 600 });
-      await page.locator('#single-clicks').scrollIntoViewIfNeeded();
-      await eventually(
-        () => page.locator('.chip').evaluate((chip) => scrollY > 300 && chip.getBoundingClientRect().top >= 0),
-        true,
-      );
-    }
-  },
-  { skip: notInCluster(NO_FILTERS) },
-);
+browserTest("the top bar keeps the list's tag, and the filters stay in view", async ({ page }) => {
+  await page.goto('/-/#/links?tag=food');
+  await page.getByRole('banner').locator('[href*="tag=food"]').click();
+  await list(page, 'Devices').getByRole('button', { name: 'Mobile' }).click();
+  await figure(page, 'Clicks', '2');
+  await eventually(() => page.getByLabel('Clicks on').inputValue(), 'Tag: food');
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 600 });
+    await page.locator('#single-clicks').scrollIntoViewIfNeeded();
+    await eventually(
+      () => page.locator('.chip').evaluate((chip) => scrollY > 300 && chip.getBoundingClientRect().top >= 0),
+      true,
+    );
+  }
+});
 
 browserTest('a range has two days, and says if they are in the wrong order', async ({ page }) => {
   await open(page, 'code=menu&from=2026-01-05&to=2026-01-20');

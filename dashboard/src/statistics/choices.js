@@ -4,6 +4,7 @@ import { get } from '../api/client.js';
 import { allDomains, domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { isInCluster, may } from '../api/session.js';
+import { campaignLimit } from './limits.js';
 import { daysAgo, FIRST_DAY } from './period.js';
 
 /** @type {Remote<Api.Tag[]>} */
@@ -17,9 +18,8 @@ export const allTags = new Remote(async () => (await get('tags', { limit: 1000 }
 export const allCampaigns = new Remote(async () => {
   const since = (/** @type {string} */ from) => get('stats', { from, interval: 'year', by: 'utmCampaign', top: 1000 });
   const lists = await Promise.all([daysAgo(6), isInCluster() ? daysAgo(364) : FIRST_DAY].map(since));
-  return [...new Set(lists.flatMap(({ by }) => by.utmCampaign?.values ?? []).map(({ value }) => value))].filter(
-    Boolean,
-  );
+  const usable = lists.filter((list) => !campaignLimit(list)).flatMap(({ by }) => by.utmCampaign?.values ?? []);
+  return [...new Set(usable.map(({ value }) => value))].filter(Boolean);
 });
 
 /** @type {Remote<boolean>} */

@@ -1,5 +1,4 @@
-// A cluster sums up the clicks of several links, and can filter those sums only by campaign. These views explain that,
-// and lead to a selection that it can filter.
+// A cluster reads the individual clicks of up to 1,000 links. These views explain that, and lead to a smaller selection.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { allDomains, hostName } from '../api/domains.js';
@@ -9,8 +8,7 @@ import { empty } from '../ui/states.js';
 import { t } from '../texts.js';
 import { clearFiltersButton } from './filters.js';
 import { keepFilters } from './following.js';
-import { clickLimit } from './limits.js';
-import { campaignOf, filtersOf } from './query.js';
+import { campaignOf } from './query.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -32,16 +30,14 @@ function nextSteps({ orphans, domain, tag }, query) {
 
 /** Replaces the statistics if the server cannot answer the query. */
 export function unsupported(/** @type {Choice} */ choice, /** @type {URLSearchParams} */ query) {
-  const hint =
-    filtersOf(query).length > 0 ? clickLimit(choice) || t.statistics.cluster.oneLink : t.statistics.cluster.oneGroup;
   return empty(
     t.statistics.cluster.unsupported,
-    html`<p>${hint}</p>
+    html`<p>${t.statistics.cluster.tooManyLinks}</p>
     <div class="next-steps">${nextSteps(choice, query)}${clearFiltersButton(query)}</div>`,
   );
 }
 
 /** Replaces the click log. */
 export const howToFilter = (/** @type {Choice} */ choice, /** @type {URLSearchParams} */ query) =>
-  html`<div class="notice how-to-filter">${icon('info')}<p>${clickLimit(choice)}
+  html`<div class="notice how-to-filter">${icon('info')}<p>${t.statistics.cluster.tooManyLinks}
     ${campaignOf(query) ? t.statistics.cluster.campaignDetails : nothing}</p><div class="next-steps">${nextSteps(choice, query)}</div></div>`;

@@ -147,7 +147,7 @@ function chart() {
 function cells(/** @type {Entry} */ { report, colour }) {
   const { statistics, failure } = report;
   if (failure instanceof Problem && [404, 501].includes(failure.status)) {
-    return html`<td colspan="4" class="soft">${failure.status === 404 ? words.missing : t.statistics.cluster.oneLink}</td>`;
+    return html`<td colspan="4" class="soft">${failure.status === 404 ? words.missing : t.statistics.cluster.tooManyLinks}</td>`;
   }
   if (failure) {
     return html`<td colspan="4">${/** @type {Error} */ (failure).message}

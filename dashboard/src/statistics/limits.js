@@ -6,7 +6,6 @@ import { isPrivateDomain, isPrivateLink } from '../api/domains.js';
 import { mayChange, mayChangeAll } from '../api/ownership.js';
 import { currentUser, isInCluster, isLimitedToDomains, may } from '../api/session.js';
 import { t } from '../texts.js';
-import { canListClicks } from './query.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -20,13 +19,21 @@ const isLimitedToTags = () => !!currentUser()?.tags.length;
 export const writeLimit = () => (may('write') ? '' : words.readOnly);
 
 /** Limits filters, the click log and click downloads. */
-export const clickLimit = (/** @type {Choice} */ choice) =>
-  canListClicks(choice) ? '' : choice.orphans ? t.statistics.cluster.oneDomain : t.statistics.cluster.oneLink;
+export const clickLimit = (/** @type {Api.Statistics} */ { tooManyLinks }) =>
+  tooManyLinks ? t.statistics.cluster.tooManyLinks : '';
 
-/** @param {Choice} choice @param {string} dimension @param {string} value empty for the clicks without a value */
-export function filterLimit(choice, dimension, value) {
-  const isCampaign = dimension === 'utmCampaign' && value && !choice.tag && !choice.domain && !choice.orphans;
-  return isCampaign && !isLimitedToDomains() ? '' : clickLimit(choice);
+/** A cluster has a campaign's totals only for all links of the server. */
+export const campaignLimit = (/** @type {Api.Statistics} */ ofAllLinks) =>
+  isLimitedToDomains() || isLimitedToTags() ? clickLimit(ofAllLinks) : '';
+
+/**
+ * @param {{choice: Choice, statistics: Api.Statistics}} context
+ * @param {string} dimension
+ * @param {string} value empty for the clicks without a value
+ */
+export function filterLimit({ choice, statistics }, dimension, value) {
+  const isCampaign = dimension === 'utmCampaign' && value && !choice.tag && !choice.domain;
+  return isCampaign ? campaignLimit(statistics) : clickLimit(statistics);
 }
 
 export const orphansLimit = () => (currentUser()?.seesOnlyOwnLinks || isLimitedToTags() ? words.orphans : '');

@@ -26,7 +26,7 @@ import { countOf, follow, unfollow } from './live.js';
 import { noClicks } from './no-clicks.js';
 import { overview } from './overview.js';
 import { ALL_TIME, FIRST_DAY, hasPeriod } from './period.js';
-import { campaignOf, canListClicks, filtersOf, intervalOf, isRunning, selection } from './query.js';
+import { campaignOf, filtersOf, intervalOf, isRunning, selection } from './query.js';
 import { Report } from './report.js';
 import { shareButton } from './share-dialog.js';
 import { subjectOf, subjectText } from './subject.js';
@@ -203,7 +203,7 @@ function content(/** @type {Rules} */ rules) {
   // The server has no all-time total for a filter.
   const hasTotal = recorded && filtersOf(query).length === 0;
   const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, total !== null) : nothing;
-  const canFilter = canListClicks(choice);
+  const canFilter = !statistics.tooManyLinks;
   return html`<div class="numbers" aria-busy=${report.isLoading}>
     ${incompleteNotice(statistics)}
     ${
@@ -221,7 +221,7 @@ function content(/** @type {Rules} */ rules) {
 function menuItems() {
   const { code, domain = null } = choice;
   const downloads = report.statistics?.clicks
-    ? downloadItems(report.statistics, selection(choice, query), clickLimit(choice))
+    ? downloadItems(report.statistics, selection(choice, query), clickLimit(report.statistics))
     : [];
   return [
     downloads.length > 0 && SEPARATOR,

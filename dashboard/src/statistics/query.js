@@ -1,7 +1,6 @@
 // Builds the API query for statistics from the URL: which links, which period and which filters.
 
 import { EMPTY } from '../api/client.js';
-import { isInCluster } from '../api/session.js';
 import { zone } from '../api/zone.js';
 import { periodOf, defaultInterval } from './period.js';
 
@@ -47,13 +46,6 @@ const FILTERS = /** @type {const} */ (['rule', 'target', 'path', ...GENERAL_FILT
 
 /** The filter value in the URL that selects "unknown". The API expects an empty value, but the router drops those. */
 export const UNKNOWN = ',';
-
-/**
- * Returns whether individual clicks can be listed or filtered. A cluster supports this only for a single link, or for
- * the visits to one domain that matched no link.
- */
-export const canListClicks = (/** @type {Choice} */ { code, orphans, domain }) =>
-  !isInCluster() || !!code || !!(orphans && domain);
 
 /** @returns {[Dimension, string][]} the filters in the URL */
 export const filtersOf = (/** @type {URLSearchParams} */ query) =>

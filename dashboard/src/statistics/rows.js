@@ -89,7 +89,7 @@ export function rowsOf(context, dimension, entry) {
   return [
     {
       ...plain,
-      ...(!isPublic && { filter: { [dimension]: value || UNKNOWN }, limit: filterLimit(choice, dimension, value) }),
+      ...(!isPublic && { filter: { [dimension]: value || UNKNOWN }, limit: filterLimit(context, dimension, value) }),
       ...(dimension === 'path' && pathDetails(entry)),
     },
   ];

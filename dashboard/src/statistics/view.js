@@ -15,7 +15,6 @@ import { attempt } from '../ui/limits.js';
 import { orphansLimit } from './limits.js';
 import { statisticsPanel } from './panel.js';
 import { createPicker } from './picker.js';
-import { canListClicks } from './query.js';
 import { referenceOf, subjectOf, subjectText } from './subject.js';
 import { showAllTime } from './toolbar.js';
 
@@ -38,10 +37,9 @@ function choiceOf(/** @type {URLSearchParams} */ parameters) {
 /** Replaces the subject, and keeps the filters that apply to the new one. */
 function choose(/** @type {import('./subject.js').Subject} */ subject) {
   const selected = subject.orphans ? { orphans: 'true' } : parametersOf(subject);
-  const kept = canListClicks(choiceOf(new URLSearchParams(selected))) ? following(query) : {};
   const noSubject = { code: null, domain: null, tag: null, utmCampaign: null, orphans: null };
   const show = subject.utmCampaign ? showAllTime : apply;
-  show({ ...withoutFilters(query), ...kept, ...noSubject, ...selected });
+  show({ ...withoutFilters(query), ...following(query), ...noSubject, ...selected });
 }
 
 const picker = createPicker({

@@ -16,9 +16,6 @@ export const SERVERS = IS_CLUSTER ? 2 : 1;
 /** Returns the value of a test's `skip` option for a feature that a cluster does not have. */
 export const notInCluster = (/** @type {string} */ reason) => IS_CLUSTER && reason;
 
-/** The reason for skipping tests that filter the statistics of several links. */
-export const NO_FILTERS = 'a cluster filters only the clicks of one link';
-
 const JAVA = process.env['JAVA_HOME'] ? join(process.env['JAVA_HOME'], 'bin', 'java') : 'java';
 
 /**

@@ -199,16 +199,11 @@ export const statistics = {
 
     cluster: {
       unsupported: 'Im Cluster nicht verfügbar',
-      oneLink:
-        'Im Cluster gibt es Filter und einzelne Klicks nur für jeweils einen Link. Alle Links lassen sich außerdem nach einer Kampagne filtern.',
-      oneDomain:
-        'Im Cluster gibt es Filter und einzelne Klicks nur für jeweils eine Domain. Wählen Sie eine Domain aus.',
-      oneGroup:
-        'Ein Cluster kann Tags und Domains nicht kombinieren. Wählen Sie oben einen Tag oder eine Domain aus, oder einen einzelnen Link.',
+      tooManyLinks:
+        'Im Cluster gibt es Filter, einzelne Klicks und manche Berichte für bis zu 1.000 Links. Wählen Sie einen kleineren Tag, eine kleinere Domain oder einen einzelnen Link aus.',
       campaignDetails:
         'Klicks aus der Zeit vor dem Upgrade des Clusters auf Version 0.5.0 zählen in Summe und Diagramm, aber ohne Besucher und ohne Aufschlüsselung. Dasselbe gilt bei mehr als 256 Kampagnen pro Tag.',
       incomplete: 'Die Zahlen einer Kampagne können zu niedrig sein, weil es an einem Tag mehr als 256 Kampagnen gab.',
-      noTags: 'Ein Cluster zählt Klicks nach Tag nur ohne Domain oder Kampagne und für bis zu 500 Tags.',
       chooseLink: 'Link auswählen',
     },
 

@@ -206,14 +206,11 @@ export const statistics = {
 
     cluster: {
       unsupported: 'Not available in a cluster',
-      oneLink:
-        'In a cluster, filters and the click log work for one link at a time. All links can also be filtered by one campaign.',
-      oneDomain: 'In a cluster, filters and the click log work for one domain at a time. Choose a domain.',
-      oneGroup: 'A cluster cannot combine tags and domains. Select one tag or one domain above, or choose a link.',
+      tooManyLinks:
+        'In a cluster, filters, the click log and some reports work for up to 1,000 links. Select a smaller tag or domain, or a single link.',
       campaignDetails:
         'Clicks from before the cluster’s upgrade to version 0.5.0 are in the total and the chart, but have no visitors and are listed as Other. The same applies above 256 campaigns a day.',
       incomplete: 'A campaign’s counts may be too low, because a day had more than 256 campaigns.',
-      noTags: 'A cluster counts clicks by tag only without a domain or a campaign, and for up to 500 tags.',
       chooseLink: 'Choose a link',
     },
 

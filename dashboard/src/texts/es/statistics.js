@@ -191,17 +191,11 @@ export const statistics = {
     noOrphans: 'No hay visitas sin enlace en este periodo',
     cluster: {
       unsupported: 'No disponible en un clúster',
-      oneLink:
-        'En un clúster, los filtros y el registro de clics funcionan con un solo enlace a la vez. Todos los enlaces también se pueden filtrar por una campaña.',
-      oneDomain:
-        'En un clúster, los filtros y el registro de clics funcionan con un solo dominio a la vez. Elige un dominio.',
-      oneGroup:
-        'Un clúster no puede combinar etiquetas y dominios. Selecciona arriba una etiqueta o un dominio, o elige un enlace.',
+      tooManyLinks:
+        'En un clúster, los filtros, el registro de clics y algunos informes admiten hasta 1000 enlaces. Selecciona una etiqueta o un dominio con menos enlaces, o un solo enlace.',
       campaignDetails:
         'Los clics anteriores a la actualización del clúster a la versión 0.5.0 figuran en el total y en el gráfico, pero no tienen visitantes y aparecen como Otros. Lo mismo ocurre con más de 256 campañas al día.',
       incomplete: 'Las cifras de una campaña pueden ser demasiado bajas, porque un día tuvo más de 256 campañas.',
-      noTags:
-        'Un clúster solo cuenta los clics por etiqueta sin dominio ni campaña, y para un máximo de 500 etiquetas.',
       chooseLink: 'Elegir un enlace',
     },
     limits: {

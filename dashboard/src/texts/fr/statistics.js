@@ -191,17 +191,12 @@ export const statistics = {
     noOrphans: 'Aucune visite sans lien sur cette période',
     cluster: {
       unsupported: 'Non disponible dans un cluster',
-      oneLink:
-        'Dans un cluster, les filtres et le journal des clics portent sur un seul lien à la fois. L’ensemble des liens peut aussi être filtré par une campagne.',
-      oneDomain:
-        'Dans un cluster, les filtres et le journal des clics portent sur un seul domaine à la fois. Choisissez un domaine.',
-      oneGroup:
-        'Un cluster ne peut pas combiner tags et domaines. Sélectionnez un tag ou un domaine ci-dessus, ou choisissez un lien.',
+      tooManyLinks:
+        'Dans un cluster, les filtres, le journal des clics et certains rapports sont limités à 1 000 liens. Sélectionnez un tag ou un domaine plus petit, ou un seul lien.',
       campaignDetails:
         'Les clics antérieurs au passage du cluster à la version 0.5.0 figurent dans le total et le graphique, mais n’ont pas de visiteurs et sont classés dans Autres. Il en va de même au-delà de 256 campagnes par jour.',
       incomplete:
         'Les chiffres d’une campagne sont peut-être sous-estimés, car une journée a compté plus de 256 campagnes.',
-      noTags: 'Un cluster ne compte les clics par tag que sans domaine ni campagne, et pour 500 tags au plus.',
       chooseLink: 'Choisir un lien',
     },
     limits: {

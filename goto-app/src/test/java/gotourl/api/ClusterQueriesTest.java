@@ -11,6 +11,7 @@ import gotourl.support.FakeOutbound;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,10 +78,28 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void queriesThatWouldScanAllClicksAreRefusedWithTheReason() {
-    refuses("cannot be filtered by their details", "stats", "country", "DE");
-    refuses("not for combinations of them", "stats", "tag", "news", "domain", "DEFAULT");
-    refuses("Individual clicks cannot be listed", "clicks");
+  void queriesWithoutAnAggregateCoverUpToAThousandLinks() {
+    List<String[]> queries =
+        List.of(
+            new String[] {"country", "DE"},
+            new String[] {"domain", "DEFAULT", "utmCampaign", "fall"},
+            new String[] {"domain", "DEFAULT", "by", "tag"});
+    for (int i = 1; i < 1_000; i++) {
+      api.link("more" + i, "https://example.org/");
+    }
+    queries.forEach(query -> answers("stats", query));
+    answers("clicks");
+    assertThat(body(exchange("stats"))).doesNotContain("tooManyLinks");
+
+    api.link("one-too-many", "https://example.org/");
+    queries.forEach(query -> refuses("at most 1,000 links", "stats", query));
+    refuses("at most 1,000 links", "clicks");
+    assertThat(body(exchange("stats", "utmCampaign", "fall"))).contains("\"tooManyLinks\":true");
+    answers("stats", "tag", "news", "domain", "DEFAULT");
+    answers("stats", "tag", "news", "country", "DE");
+    answers("stats", "orphans", "true", "country", "DE");
+    answers("clicks", "tag", "news");
+    answers("clicks", "orphans", "true");
   }
 
   @Test
@@ -102,12 +121,11 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void tagsAreBrokenDownExceptWithinADomain() {
+  void tagsAreBrokenDown() {
     answers("stats", "by", "tag");
     answers("stats", "by", "tag", "tag", "news");
     answers("stats", "by", "tag", "code", "docs", "country", "DE");
     answers("stats", "by", "tag", "orphans", "true");
-    refuses("of one domain down by tag", "stats", "by", "tag", "domain", "DEFAULT");
   }
 
   @Test

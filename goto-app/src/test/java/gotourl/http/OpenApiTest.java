@@ -484,6 +484,11 @@ class OpenApiTest {
     TestServer.storeIn(() ->
         new ClusterLikeStore() {
           @Override
+          public synchronized long minCount(LinkFilter filter) {
+            return 1_001;
+          }
+
+          @Override
           public synchronized PendingPage list(ListRequest listing) {
             if (listing.filter().has(LinkFilter.OtherCode.class)) {
               return PendingPage.of(new Page(List.of(), Optional.of(listing.from())));

@@ -72,6 +72,11 @@ public interface ClickStore {
     return false;
   }
 
+  /** Returns whether only aggregates cover these links, which cannot answer every query. */
+  default boolean isAggregate(Links links) {
+    return hasGroups() && !(links instanceof LinkNumbers);
+  }
+
   /** Returns each link's non-bot clicks per day. The last element is for {@code today}. */
   int[][] daily(long[] links, LocalDate today, int days, ZoneId zone);
 

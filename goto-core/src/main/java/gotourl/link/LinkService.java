@@ -242,6 +242,11 @@ public final class LinkService {
     return access.filter().isEmpty() ? page : page.derive((found, _) -> access.visible(found));
   }
 
+  /** See {@link LinkStore#minCount}. Aliases and previous codes do not count. */
+  public long minCount(LinkFilter filter) {
+    return store.minCount(filter.and(access.filter()).and(LinkFilter.PRIMARY_CODES));
+  }
+
   /** Returns whether a count from {@link #list} can include aliases that no page shows. */
   public boolean countsHiddenAliases() {
     return !access.filter().isEmpty();

@@ -100,6 +100,11 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    */
   CompletionStage<OptionalLong> findHeir(long deletedCode);
 
+  /** Returns the number of matching links if counters in memory have it, and otherwise 0. */
+  default long minCount(LinkFilter filter) {
+    return 0;
+  }
+
   /**
    * Finds the record that clicks with this number belong to. For a previous code that was deleted,
    * that is the record of its link.

@@ -10,6 +10,7 @@ import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkSettings;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -445,6 +446,11 @@ public class MemoryStore implements TestStore {
       claimed[sequence] = next;
     }
     return CompletableFuture.completedFuture(new Range(claimed[sequence], claimed[sequence]));
+  }
+
+  @Override
+  public synchronized long minCount(LinkFilter filter) {
+    return byNumber.values().stream().filter(filter::passes).count();
   }
 
   @Override

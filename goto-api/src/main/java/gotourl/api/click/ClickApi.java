@@ -86,7 +86,9 @@ public final class ClickApi {
               take a list ignore case. On a single server, a query for all links without filters \
               is fastest, if its range is in dates or quarter hours. A query with millions of \
               distinct values or visitors can fail with 422, and needs a shorter range. A query \
-              stops when its client disconnects.\
+              stops when its client disconnects. In a cluster, filters and a tag within a domain \
+              support up to 1,000 links, and leave out deleted links. One campaign on all links \
+              has no such limit.\
               """)
           .needs(READ)
           .query(ClickParameter.OF_STATISTICS)
@@ -124,7 +126,8 @@ public final class ClickApi {
       route("GET", "/clicks", "listClicks", "List or download individual clicks")
           .describe(
               "JSON pages are sorted newest first. If the Accept header requests a file "
-                  + "format, the response has all matching clicks, grouped by link.")
+                  + "format, the response has all matching clicks, grouped by link. A cluster "
+                  + "supports up to 1,000 links.")
           .needs(READ)
           .query(ClickParameter.OF_LIST)
           .returns(200, pageOrFile, CONTENT_DISPOSITION)

@@ -14,6 +14,7 @@ import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.LinkNumbers;
+import gotourl.click.Orphan;
 import gotourl.link.CodeKind;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -95,9 +96,31 @@ record ClickScope(CallerAccess access, LinkClicks totals, LinkLabels labels) {
       return access.clicks().orphans(domain(choice));
     }
     Optional<Links> total = access.clicks().withoutSearch(choice.tag(), domain(choice));
-    if (total.isPresent()) {
-      return total.get();
+    return total.isPresent() ? total.get() : search(call, choice, memory, search);
+  }
+
+  /** Works like {@link #links}, but never returns one of a cluster's aggregates. */
+  Links withDetails(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
+    Links links = links(call, choice, memory);
+    if (!totals.clicks().isAggregate(links)) {
+      return links;
     }
+    return choice.orphans()
+        ? Orphan.ofDomains(access.clicks().orphanDomains().toArray())
+        : search(call, choice, memory, LinkSelection::clicked);
+  }
+
+  /** Returns whether a cluster's counters show that {@link #withDetails} would fail. */
+  boolean isTooLarge(Selection choice) {
+    return !choice.orphans() && LinkSelection.isTooLarge(access.links(), filter(choice));
+  }
+
+  private Links search(
+      ApiRequest call,
+      Selection choice,
+      Reservation memory,
+      BiFunction<LinkSelection, LinkFilter, Outcome> search)
+      throws ApiException {
     boolean isCluster = totals.clicks().hasGroups();
     LinkSelection selection =
         new LinkSelection(

@@ -20,6 +20,7 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
@@ -82,8 +83,16 @@ final class ClicksResource {
     ClickFilter filter = query.filter();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation(call)) {
-      ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
-      return statistics(call, scope(call), chosen, options, null);
+      ClickScope scope = scope(call);
+      Links links = scope.links(call, choice, memory);
+      if (clicks.isAggregate(links)) {
+        try {
+          return statistics(call, scope, filter.on(links), options, null, scope.isTooLarge(choice));
+        } catch (UnsupportedQueryException needsDetails) {
+          links = scope.withDetails(call, choice, memory);
+        }
+      }
+      return statistics(call, scope, filter.on(links), options, null, false);
     }
   }
 
@@ -145,7 +154,7 @@ final class ClicksResource {
     try (Reservation memory = queries.reservation(call)) {
       Links chosen =
           new SharedLinks(call, scope, shares, queries, both).select(share, choice, filter, memory);
-      return statistics(call, scope, filter.on(chosen), options, subject);
+      return statistics(call, scope, filter.on(chosen), options, subject, false);
     }
   }
 
@@ -154,7 +163,8 @@ final class ClicksResource {
       ClickScope scope,
       ClickFilter chosen,
       StatisticsOptions options,
-      StatisticsResponse.@Nullable Subject subject)
+      StatisticsResponse.@Nullable Subject subject,
+      boolean isLarge)
       throws ApiException {
     byte[] json =
         queries.query(
@@ -162,7 +172,7 @@ final class ClicksResource {
             budget ->
                 StatisticsResponse.compute(
                         clicks, scope.tags(), chosen, options, subject != null, budget)
-                    .json(scope.labels(), subject));
+                    .json(scope.labels(), subject, isLarge));
     return ApiResponse.json(200, json).uncached();
   }
 
@@ -187,7 +197,7 @@ final class ClicksResource {
     int limit = query.limit();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation(call)) {
-      ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
+      ClickFilter chosen = filter.on(scope(call).withDetails(call, choice, memory));
       byte[] json =
           queries.query(
               call,
@@ -207,7 +217,7 @@ final class ClicksResource {
     Selection choice = choice(query, call, faults);
     ClickFilter filter = query.listFilter();
     faults.throwIfAny();
-    ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
+    ClickFilter chosen = filter.on(scope(call).withDetails(call, choice, memory));
     clicks.checkExport(chosen);
     return chosen;
   }

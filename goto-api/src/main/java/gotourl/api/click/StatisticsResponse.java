@@ -11,7 +11,6 @@ import gotourl.api.click.Trend.Totals;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
-import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
@@ -51,7 +50,8 @@ record StatisticsResponse(
       List<String> hosts,
       Presentation presentation) {}
 
-  private record View(StatisticsResponse result, LinkLabels labels, @Nullable Subject subject) {}
+  private record View(
+      StatisticsResponse result, LinkLabels labels, @Nullable Subject subject, boolean isLarge) {}
 
   private record Period(ZonedDateTime start, Statistics.Count count) {}
 
@@ -159,6 +159,8 @@ record StatisticsResponse(
           .optional("incomplete", FLAG, view -> view.result.isIncomplete() ? true : null)
           .doc(
               "True if a campaign's counts in either range may be too low, because a cluster had more than 256 campaigns on one day.")
+          .optional("tooManyLinks", FLAG, view -> view.isLarge ? true : null)
+          .doc("True if a cluster cannot filter or list these clicks, because of over 1,000 links.")
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -210,6 +212,11 @@ record StatisticsResponse(
       StatisticsOptions query,
       boolean isShared,
       QueryBudget budget) {
+    // This comes first, because an aggregate may refuse it.
+    Optional<Breakdown> byTag =
+        query.byTag()
+            ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
+            : Optional.empty();
     // Fetch extra rows, because the counts for a link's current and previous codes are merged
     // later.
     int top = query.by().contains(Dimension.LINK) ? StatisticsQuery.MAX_TOP : query.top();
@@ -220,17 +227,15 @@ record StatisticsResponse(
     return new StatisticsResponse(
         query,
         counts.of(time),
-        query.byTag()
-            ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
-            : Optional.empty(),
+        byTag,
         new Totals(time.previous(), counts.of(time.previous())),
         trend,
-        clicks.hasGroups() && !(filter.links() instanceof LinkNumbers));
+        clicks.isAggregate(filter.links()));
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
-  byte[] json(LinkLabels labels, @Nullable Subject subject) {
-    return RESPONSE.toBytes(new View(this, labels, subject));
+  byte[] json(LinkLabels labels, @Nullable Subject subject, boolean isLarge) {
+    return RESPONSE.toBytes(new View(this, labels, subject, isLarge));
   }
 
   private boolean isIncomplete() {

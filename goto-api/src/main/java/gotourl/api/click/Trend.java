@@ -3,7 +3,6 @@ package gotourl.api.click;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
-import gotourl.click.LinkNumbers;
 import gotourl.click.Statistics;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +87,7 @@ record Trend(Totals current, Totals previous) {
     if (!now.isBefore(end)) {
       return time.length().equals(time.previous().length()) ? Stream.empty() : Stream.of(end);
     }
-    if (isShared || (clicks.hasGroups() && !(filter.links() instanceof LinkNumbers))) {
+    if (isShared || clicks.isAggregate(filter.links())) {
       return Stream.of(now.truncatedTo(ChronoUnit.HOURS));
     }
     Instant quarter =

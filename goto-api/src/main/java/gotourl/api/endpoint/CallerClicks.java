@@ -5,7 +5,6 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
-import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
@@ -33,25 +32,12 @@ public record CallerClicks(CallerAccess access, CallerLimits limits, ClickStore 
     return limits.seesAllLinks() ? Optional.of(Links.All.ALL) : Optional.empty();
   }
 
-  /**
-   * Selects the caller's clicks with a tag and in a domain, if that needs no search for links.
-   *
-   * @throws UnsupportedQueryException if a cluster can neither total nor search them
-   */
+  /** Selects the caller's clicks with a tag and in a domain, if that needs no search for links. */
   public Optional<Links> withoutSearch(Optional<TagName> tag, Optional<NamedDomain> domain) {
     if (!clicks.hasGroups()) {
       return tag.isEmpty() && domain.isEmpty() ? ofAllLinks() : Optional.empty();
     }
-    Optional<Links> aggregate = aggregate(tag, domain);
-    // Without an aggregate, a cluster searches only the links of a member or a limited user.
-    if (aggregate.isPresent()
-        || limits.seesOnlyOwnLinks()
-        || (limits.isLimitedUser() && (tag.isPresent() || domains(domain).count() != 1))) {
-      return aggregate;
-    }
-    throw new UnsupportedQueryException(
-        "A cluster counts clicks per domain and per tag, but not for combinations of "
-            + "them. Select one domain, one tag or one link.");
+    return aggregate(tag, domain);
   }
 
   /**

@@ -9,6 +9,7 @@ import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -553,6 +554,11 @@ public final class CassandraStore implements LinkStore {
     return request.from().order() == Order.CREATED
         ? lists.page(pending -> createdLists.list(request, pending))
         : lists.page(pending -> lists.list(request, pending));
+  }
+
+  @Override
+  public long minCount(LinkFilter filter) {
+    return totals.counted(filter).orElse(0L);
   }
 
   @Override

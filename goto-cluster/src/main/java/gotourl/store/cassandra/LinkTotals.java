@@ -34,6 +34,11 @@ record LinkTotals(
       Optional<Integer> number = filter.countedTag().flatMap(tags.now()::number);
       return new Total(number.map(Labels::tag).map(counters::count).orElse(0L), true);
     }
+    return counted(filter).map(sum -> new Total(sum, true)).orElseGet(() -> scan(filter, pending));
+  }
+
+  /** Counts without a query. Returns empty if the counters cannot tell. */
+  Optional<Long> counted(LinkFilter filter) {
     Set<TagName> named = new HashSet<>();
     List<Condition> others = new ArrayList<>();
     for (Condition condition : filter.conditions()) {
@@ -49,9 +54,7 @@ record LinkTotals(
           case 1 -> tags.now().number(named.iterator().next());
           default -> Optional.empty();
         };
-    return tag.flatMap(number ->
-            sums(LinkCategory.prefix(number), others).map(sums -> new Total(sums.of(number), true)))
-        .orElseGet(() -> scan(filter, pending));
+    return tag.flatMap(each -> sums(LinkCategory.prefix(each), others).map(sums -> sums.of(each)));
   }
 
   /** Counts the links that pass a filter by tag. Returns empty if the counters cannot tell. */

@@ -122,6 +122,7 @@ class DataUpgradeTest {
           assertThat(Listings.page(store, ListRequest.count(each)).total())
               .as("%s", each)
               .contains(new Total(links.stream().filter(each::passes).count(), true));
+          assertThat(store.minCount(each)).isEqualTo(links.stream().filter(each::passes).count());
         }
         assertThat(store.tags().counted(filter).orElseThrow())
             .extracting(TagStore.Tag::links)

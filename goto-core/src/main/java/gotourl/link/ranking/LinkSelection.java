@@ -88,11 +88,16 @@ public final class LinkSelection {
    * @throws UnsupportedQueryException if there are too many
    */
   public Outcome few(LinkFilter filter) {
-    return ifFew(filter)
+    return (isTooLarge(accessible, filter) ? Optional.<Outcome>empty() : ifFew(filter))
         .orElseThrow(() ->
             new UnsupportedQueryException(
-                "A cluster can add up the clicks of at most %d of your links and aliases. Select a tag, a domain or a single link."
-                    .formatted(ClickStore.MAX_CLUSTER_LINKS)));
+                "In a cluster, this query can cover at most 1,000 links and aliases. Select a"
+                    + " smaller tag or domain, or a single link."));
+  }
+
+  /** Returns whether the counters alone show that {@link #few} would fail. */
+  public static boolean isTooLarge(LinkService links, LinkFilter filter) {
+    return links.minCount(filter) > ClickStore.MAX_CLUSTER_LINKS;
   }
 
   /** Works like {@link #few}, but returns empty if there are too many links. */

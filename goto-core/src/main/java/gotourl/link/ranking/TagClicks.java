@@ -55,7 +55,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     if (links instanceof Links.Orphans) {
       counts = new Counts();
       counts.add(NO_TAG, count(filter, periods, budget));
-    } else if (clicks.hasGroups() && (links instanceof Links.All || links instanceof LinkGroup)) {
+    } else if (clicks.isAggregate(links)) {
       counts = new Counts();
       for (TagName tag : groups(links)) {
         counts.add(tag, count(filter.on(LinkGroup.ofTag(tag.folded())), periods, budget));

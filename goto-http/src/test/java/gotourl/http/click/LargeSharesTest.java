@@ -136,6 +136,14 @@ class LargeSharesTest {
   }
 
   @Test
+  void theCountersRefuseALargeClickLog() throws IOException {
+    addLinks();
+    listed.set(0);
+    assertThat(admin.get("clicks?tag=sale").status()).isEqualTo(501);
+    assertThat(listed).hasValue(0);
+  }
+
+  @Test
   void aLargeCampaignStopsJustAboveTheLimit() throws IOException {
     addLinks();
 

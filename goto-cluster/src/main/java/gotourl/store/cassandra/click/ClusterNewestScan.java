@@ -70,7 +70,7 @@ final class ClusterNewestScan {
 
   /** Returns the clicks that follow the cursor, newest first. */
   List<ListedClick> newest(LinkNumbers links) {
-    links.stream().forEach(this::read);
+    (links.size() == 1 ? links : store.clicked(links)).stream().forEach(this::read);
     return newest.stream().sorted(ORDER.reversed()).map(Candidate::listed).toList();
   }
 
