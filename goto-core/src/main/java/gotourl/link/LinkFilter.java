@@ -166,6 +166,14 @@ public record LinkFilter(List<Condition> conditions) {
     }
   }
 
+  /** Matches links that are neither {@link MarkedPrivate} nor in the trash. */
+  public record Shareable() implements Condition {
+    @Override
+    public boolean isMetBy(Link link) {
+      return !link.settings().isPrivate() && !link.settings().trashed();
+    }
+  }
+
   /** Matches the links that are archived, or all others if {@code value} is false. */
   public record Archived(boolean value) implements Condition {
     @Override

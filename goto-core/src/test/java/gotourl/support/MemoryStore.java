@@ -450,6 +450,9 @@ public class MemoryStore implements TestStore {
 
   @Override
   public synchronized long minCount(LinkFilter filter) {
+    if (filter.has(LinkFilter.Shareable.class)) {
+      return 0; // A cluster has no such counter.
+    }
     return byNumber.values().stream().filter(filter::passes).count();
   }
 

@@ -43,9 +43,6 @@ import java.util.stream.Collectors;
 record SharedLinks(
     ApiRequest call, ClickScope scope, Shares shares, QueryPool queries, Periods periods) {
 
-  /** Limits a search for private links. A cluster returns an empty page after five seconds. */
-  private static final int MAX_EMPTY_PAGES = 4;
-
   /**
    * The links that an aggregate names.
    *
@@ -78,18 +75,21 @@ record SharedLinks(
     boolean isCampaign = share.subject() instanceof Share.OfCampaign;
     Optional<Links> aggregate = scope.access().clicks().aggregate(choice.tag(), Optional.empty());
     LinkFilter links = scope.filter(choice);
+    LinkFilter shown = links.and(LinkFilter.of(new LinkFilter.Shareable()));
+    if (!domains(true).domains().isEmpty()) {
+      shown = shown.and(LinkFilter.of(domains(false)));
+    }
     LinkSelection selection =
         new LinkSelection(
-                scope.access().links(),
-                scope.totals(),
-                StepCancellation.ofSearches(call),
-                memory::tryAdd)
-            .only(shares::isShown);
+            scope.access().links(),
+            scope.totals(),
+            StepCancellation.ofSearches(call),
+            memory::tryAdd);
     if (!scope.totals().clicks().hasGroups()) {
-      return ClickScope.selected(selection.clicked(links), memory);
+      return ClickScope.selected(selection.clicked(shown), memory);
     }
     if (aggregate.isEmpty() || (isCampaign && !share.domains().isEmpty())) {
-      return requireFew(selection.ifFew(links), memory);
+      return requireFew(selection.ifFew(shown), memory);
     }
     Named named = named(filter.on(aggregate.get()));
     if (choice.tag().isEmpty()) {
@@ -115,14 +115,14 @@ record SharedLinks(
             .tag()
             .filter(tag -> shares.linksWith(tag) > ClickStore.MAX_CLUSTER_LINKS)
             .isPresent();
-    if (isLargeTag && isPublic(named, links)) {
+    if (isLargeTag ? isPublic(named, links) : (choice.tag().isPresent() && showsAll(named, links))) {
       return aggregate.get();
     }
-    Optional<Outcome> few = selection.ifFew(links);
+    Optional<Outcome> few = selection.ifFew(shown);
     boolean usesAggregate =
         few.isEmpty()
             ? !isLargeTag && isPublic(named, links)
-            : few.get() instanceof Selected && !selection.hasExcluded() && !named.hasPrivate;
+            : few.get() instanceof Selected && choice.tag().isEmpty() && showsAll(named, links);
     return usesAggregate ? aggregate.get() : requireFew(few, memory);
   }
 
@@ -137,26 +137,33 @@ record SharedLinks(
 
   /** Returns whether none of the named or selected links is private. */
   private boolean isPublic(Named named, LinkFilter links) throws ApiException {
-    Set<Integer> privateDomains =
-        scope.access().domains().stream()
-            .filter(NamedDomain::isPrivate)
-            .map(NamedDomain::number)
-            .collect(Collectors.toSet());
     return !named.hasPrivate
         && hasNone(links, new LinkFilter.MarkedPrivate())
-        && hasNone(links, new LinkFilter.OfDomain(privateDomains));
+        && hasNone(links, domains(true));
   }
 
-  /** Returns whether no link meets the condition. A search that takes too long proves nothing. */
+  /** Returns whether nothing is left out. This reads links until it finds a hidden one. */
+  private boolean showsAll(Named named, LinkFilter links) throws ApiException {
+    return !named.hasPrivate && hasNone(links, link -> !shares.isShown(link));
+  }
+
+  private LinkFilter.OfDomain domains(boolean arePrivate) {
+    return new LinkFilter.OfDomain(
+        scope.access().domains().stream()
+            .filter(domain -> domain.isPrivate() == arePrivate)
+            .map(NamedDomain::number)
+            .collect(Collectors.toSet()));
+  }
+
   private boolean hasNone(LinkFilter links, LinkFilter.Condition condition) throws ApiException {
     LinkWalk walk = scope.access().links().walk(links.and(LinkFilter.of(condition)));
     walk = walk.newestFirst().pageSize(1).watchedBy(StepCancellation.ofSearches(call));
-    while (walk.hasNext() && walk.pages() < MAX_EMPTY_PAGES) {
+    while (walk.hasNext()) {
       if (!StoreFailures.orThrow(walk.next()).links().isEmpty()) {
         return false;
       }
     }
-    return !walk.hasNext();
+    return true;
   }
 
   private Named named(ClickFilter filter) throws ApiException {

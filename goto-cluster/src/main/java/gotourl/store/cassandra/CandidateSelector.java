@@ -222,20 +222,24 @@ final class CandidateSelector {
 
   /** Returns sets of labels. Every link that passes the filter has a label from each set. */
   private List<Set<String>> labels(LinkFilter filter) {
-    if (!filter.has(LinkFilter.MarkedPrivate.class) || !sequences.isIndexed()) {
+    boolean isPrivate = filter.has(LinkFilter.MarkedPrivate.class);
+    if (!(isPrivate || filter.has(LinkFilter.Shareable.class)) || !sequences.isIndexed()) {
       return filter.conditions().stream().flatMap(each -> labels(each).stream()).toList();
     }
+    Function<String, String> label = isPrivate ? Labels::privateIn : Labels::shareableIn;
     var narrow =
-        filter.conditions().stream().flatMap(each -> privateLabels(each).stream()).toList();
-    return narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), Labels::privateIn) : narrow;
+        filter.conditions().stream()
+            .flatMap(each -> groups(each, isPrivate).stream())
+            .flatMap(some -> anyOf(some, label).stream())
+            .toList();
+    return narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), label) : narrow;
   }
 
-  private List<Set<String>> privateLabels(Condition condition) {
+  /** Returns the labels of tags and domains. Only private links have one for the default domain. */
+  private List<Set<String>> groups(Condition condition, boolean isPrivate) {
     return switch (condition) {
-      case Tagged tagged ->
-          tagged(tagged).stream().flatMap(some -> anyOf(some, Labels::privateIn).stream()).toList();
-      case OfDomain(Set<Integer> domains) ->
-          anyOf(domains, number -> Labels.privateIn(Labels.domain(number)));
+      case OfDomain(Set<Integer> domains) when isPrivate -> anyOf(domains, Labels::domain);
+      case Tagged _, OfDomain _ -> labels(condition);
       default -> List.of();
     };
   }

@@ -83,6 +83,11 @@ final class Labels {
     return "private:" + label;
   }
 
+  /** Returns the label of the shareable links in a tag, an added domain or {@link #ALL}. */
+  static String shareableIn(String label) {
+    return "s:" + label;
+  }
+
   static String author(int number) {
     return "author:" + number;
   }
@@ -169,6 +174,9 @@ final class Labels {
     if (link.settings().isPrivate()) {
       Stream.concat(Set.copyOf(labels).stream(), Stream.of(ALL, domain(key.domain())))
           .forEach(group -> labels.add(privateIn(group)));
+    } else if (!link.settings().trashed()) {
+      Stream.concat(Set.copyOf(labels).stream(), Stream.of(ALL))
+          .forEach(group -> labels.add(shareableIn(group)));
     }
     if (link.author() != LinkContent.NO_AUTHOR) {
       labels.add(author(link.author()));

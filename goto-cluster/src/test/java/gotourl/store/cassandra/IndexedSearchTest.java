@@ -230,6 +230,7 @@ class IndexedSearchTest {
             new LinkFilter.OfDomain(store.domain().number()),
             new LinkFilter.Tagged(Set.of(TagCounts.name("sale")), false))) {
       assertThat(codes(store, selection, new LinkFilter.MarkedPrivate())).isEqualTo(codes);
+      assertThat(codes(store, selection, new LinkFilter.Shareable())).isEqualTo("open");
     }
   }
 

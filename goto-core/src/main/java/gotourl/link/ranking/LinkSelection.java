@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 
 /**
  * Collects the link numbers of all links that match a filter, for use in one click query. Its
@@ -25,9 +24,6 @@ public final class LinkSelection {
 
   /** Two pages of this size show that a cluster has too many links. */
   private static final int CLUSTER_PAGE_SIZE = ClickStore.MAX_CLUSTER_LINKS / 2 + 1;
-
-  /** Ends a cluster's search if it selects hardly any of the 10,000 links that it has read. */
-  private static final int MAX_CLUSTER_PAGES = 20;
 
   public sealed interface Outcome {}
 
@@ -44,8 +40,6 @@ public final class LinkSelection {
   private final IntPredicate memory;
   private final LinkNumbers.Builder numbers = new LinkNumbers.Builder();
   private long reserved;
-  private Predicate<Link> isIncluded = _ -> true;
-  private boolean hasExcluded;
   private long size;
 
   /**
@@ -66,17 +60,6 @@ public final class LinkSelection {
     this.memory = memory;
   }
 
-  /** Leaves out the links that fail this test, together with their previous codes. */
-  public LinkSelection only(Predicate<Link> test) {
-    isIncluded = test;
-    return this;
-  }
-
-  /** Returns whether {@link #only} has left out any link that matches the filter. */
-  public boolean hasExcluded() {
-    return hasExcluded;
-  }
-
   /** Selects all links that match the filter. */
   public Outcome all(LinkFilter filter) {
     return select(List.of(filter));
@@ -88,7 +71,7 @@ public final class LinkSelection {
    * @throws UnsupportedQueryException if there are too many
    */
   public Outcome few(LinkFilter filter) {
-    return (isTooLarge(accessible, filter) ? Optional.<Outcome>empty() : ifFew(filter))
+    return ifFew(filter)
         .orElseThrow(() ->
             new UnsupportedQueryException(
                 "In a cluster, this query can cover at most 1,000 links and aliases. Select a"
@@ -102,10 +85,13 @@ public final class LinkSelection {
 
   /** Works like {@link #few}, but returns empty if there are too many links. */
   public Optional<Outcome> ifFew(LinkFilter filter) {
+    if (isTooLarge(accessible, filter)) {
+      return Optional.empty();
+    }
     LinkWalk walk = accessible.walk(filter).pageSize(CLUSTER_PAGE_SIZE).watchedBy(searches);
     while (walk.hasNext()) {
       Optional<Outcome> failure = addPage(walk);
-      if (size > ClickStore.MAX_CLUSTER_LINKS || walk.pages() > MAX_CLUSTER_PAGES) {
+      if (size > ClickStore.MAX_CLUSTER_LINKS) {
         return Optional.empty();
       }
       if (failure.isPresent()) {
@@ -158,11 +144,7 @@ public final class LinkSelection {
 
   /** Adds a link with all its codes. */
   private void add(Link link) {
-    if (isIncluded.test(link)) {
-      totals.numbers(link).stream().forEach(this::add);
-    } else {
-      hasExcluded = true;
-    }
+    totals.numbers(link).stream().forEach(this::add);
   }
 
   private void add(long number) {

@@ -13,6 +13,7 @@ import gotourl.http.fixture.TestServer;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
@@ -20,6 +21,7 @@ import gotourl.support.MemoryStore;
 import gotourl.support.TagCounts;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,6 +39,7 @@ class LargeSharesTest {
 
   private final AtomicInteger listed = new AtomicInteger();
   private final AtomicInteger lookups = new AtomicInteger();
+  private final AtomicInteger emptyPages = new AtomicInteger();
   private final TestAccounts accounts;
   private final TestServer server;
   private final Caller admin;
@@ -55,6 +58,9 @@ class LargeSharesTest {
 
     @Override
     public synchronized PendingPage list(ListRequest request) {
+      if (emptyPages.getAndDecrement() > 0) {
+        return PendingPage.of(new Page(List.of(), Optional.of(request.from())));
+      }
       PendingPage page = super.list(request);
       listed.addAndGet(((Page) page.join()).links().size());
       return page;
@@ -160,6 +166,27 @@ class LargeSharesTest {
     assertThat(view(SALE).status()).isEqualTo(501);
     assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
     assertThat(view("'utmCampaign': 'fall'").status()).isEqualTo(501);
+  }
+
+  @Test
+  void fewPublicLinksAreFoundAmongManyPrivateOnes() throws IOException {
+    LinkContent hidden =
+        LinkContent.to("https://a.test/")
+            .withMetadata(new LinkMetadata("", "", TagCounts.tags("sale")))
+            .withSettings(LinkSettings.NONE.withIsPrivate(true));
+    for (int i = 0; i < 11 * MAX_CLUSTER_LINKS; i++) {
+      var _ = server.store().add(server.key("hidden" + i), hidden);
+    }
+    addTagged("'shortCode': 'open'");
+    ok(view(SALE));
+    assertThat(listed).hasValue(2);
+  }
+
+  @Test
+  void aLongSearchForPrivateLinksIsCompleted() throws IOException {
+    addLinks();
+    emptyPages.set(10);
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
   }
 
   @Test
