@@ -4,7 +4,9 @@ import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.StopSignal;
 import gotourl.journal.TrustedClock;
+import gotourl.link.DomainWithholding;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWriter;
 import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
 import gotourl.text.Plural;
@@ -32,6 +34,7 @@ final class CleanupScheduler implements AutoCloseable {
   static final Duration INITIAL_DELAY = Duration.ofMinutes(5);
 
   private final TrashCleanup cleanUp;
+  private final DomainWithholding withholding;
   private final boolean cleansTrash;
   private final @Nullable AuditLog audit;
   private final InstantSource clock;
@@ -51,13 +54,14 @@ final class CleanupScheduler implements AutoCloseable {
       InstantSource clock,
       BooleanSupplier tryAcquireTurn) {
     this.cleanUp = new TrashCleanup(store, writes, options, clock, closing::sleep);
+    this.withholding = new DomainWithholding(new LinkWriter(store, writes));
     this.cleansTrash = options.isOn();
     this.audit = audit;
     this.clock = clock;
     this.tryAcquireTurn = tryAcquireTurn;
   }
 
-  /** Starts the background thread, unless cleanup is turned off. */
+  /** Starts the background thread, unless it would have nothing to do. */
   static CleanupScheduler start(
       LinkStore store,
       LinkWrites writes,
@@ -67,7 +71,7 @@ final class CleanupScheduler implements AutoCloseable {
       BooleanSupplier tryAcquireTurn) {
     CleanupScheduler scheduler =
         new CleanupScheduler(store, writes, options, audit, clock, tryAcquireTurn);
-    if (options.isOn() || audit != null) {
+    if (options.isOn() || audit != null || scheduler.withholding.hasUnfinishedPasses()) {
       scheduler.loop.start(
           Thread.ofPlatform().daemon().name("goto-clean-up").unstarted(scheduler::run));
     }
@@ -93,6 +97,7 @@ final class CleanupScheduler implements AutoCloseable {
         return;
       }
       cleanAuditLog();
+      withholding.resume(closing::isStopped);
       if (!cleansTrash) {
         return;
       }

@@ -28,6 +28,9 @@ public interface DocumentStore {
   String WEBHOOK_PREFIX = "webhook/";
   String SIGNATURE_PREFIX = "yourls-signature/";
 
+  /** The markers of {@link DomainWithholding}. They use the reserved room, and are not exported. */
+  String WITHHOLDING_PREFIX = "withholding/";
+
   /** Returns the bodies by name. Reads only memory and never blocks. */
   NavigableMap<String, String> all();
 
@@ -68,7 +71,9 @@ public interface DocumentStore {
   }
 
   private static boolean isReserved(String name) {
-    return name.startsWith(WEBHOOK_PREFIX) || name.startsWith(SIGNATURE_PREFIX);
+    return name.startsWith(WEBHOOK_PREFIX)
+        || name.startsWith(SIGNATURE_PREFIX)
+        || name.startsWith(WITHHOLDING_PREFIX);
   }
 
   /** Returns the length, after a put, of all documents that count towards the same limit. */

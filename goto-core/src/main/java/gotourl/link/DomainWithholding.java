@@ -1,5 +1,7 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Replaced;
@@ -7,18 +9,29 @@ import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.domain.NamedDomain;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /**
  * Saves the existing links of a domain again after it has become private or public, so that older
  * releases see them as {@link DomainRules#toSave} requires. This release does not depend on it.
- * Links that are up to date are skipped, so repeating an interrupted pass completes it.
  *
- * @param links an unrestricted service
+ * <p>A request updates only the first links, and a background thread does the rest. A document
+ * marks each unfinished pass. Links that are up to date are skipped, so repeating an interrupted
+ * pass completes it. All methods that save block.
  */
-public record DomainWithholding(LinkService links) {
+public record DomainWithholding(LinkWriter writer) {
+
+  private static final Logger LOG = System.getLogger("gotourl.link");
+
+  /** The number of batches that a request waits for. */
+  private static final int REQUEST_BATCHES = 2;
+
   /** The number of links per batch, small enough to leave room in the save queue. */
   private static final int BATCH_SIZE = 250;
 
@@ -26,21 +39,100 @@ public record DomainWithholding(LinkService links) {
   private static final int MAX_ATTEMPTS = 8;
 
   /** The reason why a pass stopped early. */
-  public record Failure(String message, Duration retryAfter) {}
-
-  /**
-   * Returns whether a change to a domain needs a pass. A change without effect to a private domain
-   * does, because it may repeat an interrupted request.
-   */
-  public static boolean isNeeded(NamedDomain before, NamedDomain after) {
-    return before.isPrivate() != after.isPrivate() || (after.isPrivate() && before.equals(after));
+  public record Failure(String message, Duration retryAfter) {
+    static Optional<Failure> of(DocumentStore.Outcome outcome) {
+      return switch (outcome) {
+        case DocumentStore.Done _ -> Optional.empty();
+        case DocumentStore.NoRoom _ ->
+            Optional.of(new Failure("too many domains are being updated", Duration.ofMinutes(1)));
+        case Unsaved unsaved -> Optional.of(new Failure(unsaved.message(), unsaved.retryAfter()));
+      };
+    }
   }
 
-  /** Updates all links of a domain, including those in the trash. Blocks. */
+  /**
+   * Returns whether a change to a domain needs a pass. A change without effect may repeat an
+   * interrupted request, which has left no marker if an earlier release served it.
+   */
+  public boolean isNeeded(NamedDomain before, NamedDomain after) {
+    return before.isPrivate() != after.isPrivate()
+        || (before.equals(after) && (after.isPrivate() || !names(prefix(after.number())).isEmpty()));
+  }
+
+  /** Marks a domain before it changes, so that its pass also runs after a crash. */
+  public DocumentStore.Outcome prepare(int domain) {
+    return await(documents().put(prefix(domain), "{}"));
+  }
+
+  /** Starts a pass over all links of a domain, including the trash, and ends earlier passes. */
   public Optional<Failure> update(int domain) {
+    List<String> earlier = names(prefix(domain));
+    // A pass that began before the change must not be able to delete this marker.
+    String marker = prefix(domain) + UUID.randomUUID();
+    LinkWalk walk = walk(domain);
+    Optional<Failure> failure =
+        Failure.of(await(documents().put(marker, "{}")))
+            .or(() -> delete(earlier))
+            .or(() -> advance(walk, marker, () -> walk.pages() == REQUEST_BATCHES));
+    if (failure.isEmpty() && walk.hasNext()) {
+      // The thread ends at the latest when the store closes.
+      Thread.ofVirtual().name("goto-clean-up-domain").start(() -> finish(walk, marker, () -> false));
+    }
+    return failure;
+  }
+
+  public boolean hasUnfinishedPasses() {
+    return !documents().withPrefix(DocumentStore.WITHHOLDING_PREFIX).isEmpty();
+  }
+
+  /** Completes the unfinished passes of all servers. */
+  public void resume(BooleanSupplier isStopped) {
+    for (String marker : names(DocumentStore.WITHHOLDING_PREFIX)) {
+      finish(walk(Integer.parseInt(marker.split("/", -1)[1])), marker, isStopped);
+    }
+  }
+
+  private void finish(LinkWalk walk, String marker, BooleanSupplier isStopped) {
+    String stopped = "the hourly cleanup will finish saving a domain's privacy in its links";
+    try {
+      Optional<Failure> failure =
+          advance(walk, marker, () -> isStopped.getAsBoolean() || !documents().all().containsKey(marker));
+      if (failure.isPresent()) {
+        LOG.log(Level.WARNING, stopped + ": " + failure.get().message());
+      } else if (!walk.hasNext()) {
+        LOG.log(Level.INFO, "saved a domain's privacy in all its links");
+      }
+    } catch (RuntimeException e) {
+      LOG.log(Level.WARNING, stopped, e);
+    }
+  }
+
+  private DocumentStore documents() {
+    return writer.store().documents();
+  }
+
+  private static String prefix(int domain) {
+    return DocumentStore.WITHHOLDING_PREFIX + domain + "/";
+  }
+
+  private List<String> names(String prefix) {
+    return List.copyOf(documents().withPrefix(prefix).keySet());
+  }
+
+  private Optional<Failure> delete(List<String> markers) {
+    return markers.stream()
+        .flatMap(marker -> Failure.of(await(documents().delete(marker))).stream())
+        .findFirst();
+  }
+
+  private LinkWalk walk(int domain) {
     LinkFilter filter = LinkFilter.of(new LinkFilter.OfDomain(domain));
-    LinkWalk walk = links.walk(filter).withOtherCodes().pageSize(BATCH_SIZE);
-    while (walk.hasNext()) {
+    return new LinkWalk(writer.store()::list, filter).withOtherCodes().pageSize(BATCH_SIZE);
+  }
+
+  /** Continues a pass, and deletes its marker after the last link. */
+  private Optional<Failure> advance(LinkWalk walk, String marker, BooleanSupplier isOver) {
+    while (walk.hasNext() && !isOver.getAsBoolean()) {
       switch (walk.next()) {
         case Unlisted unlisted -> {
           return Optional.of(new Failure(unlisted.reason().message(), unlisted.retryAfter()));
@@ -53,7 +145,7 @@ public record DomainWithholding(LinkService links) {
         }
       }
     }
-    return Optional.empty();
+    return walk.hasNext() ? Optional.empty() : delete(List.of(marker));
   }
 
   private Optional<Failure> update(List<Link> batch) {
@@ -66,11 +158,11 @@ public record DomainWithholding(LinkService links) {
   private Optional<Unsaved> update(Link listed) {
     Link link = listed;
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      var wanted = DomainRules.toSave(links.domains().current(), link.key(), link.content());
+      var wanted = DomainRules.toSave(writer.store().domains().current(), link.key(), link.content());
       if (wanted.settings().equals(link.settings())) {
         return Optional.empty();
       }
-      Replaced outcome = links.changes().saveAgain(link);
+      Replaced outcome = writer.replace(link, link.content());
       if (!(outcome instanceof Stale(Link now))) {
         return outcome instanceof Unsaved unsaved ? Optional.of(unsaved) : Optional.empty();
       }

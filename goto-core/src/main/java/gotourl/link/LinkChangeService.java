@@ -151,9 +151,9 @@ public final class LinkChangeService {
     return new DisableHostLinks(store, writer.writes(), System::nanoTime);
   }
 
-  /** Saves the link's content again, as {@link DomainRules#toSave} now requires. */
-  public LinkStore.Replaced saveAgain(Link link) {
-    return writer.replace(link, link.content());
+  /** Returns the updater for a domain's links. It ignores the caller's restrictions. */
+  public DomainWithholding withholding() {
+    return new DomainWithholding(writer);
   }
 
   /**

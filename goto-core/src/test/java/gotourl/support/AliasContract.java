@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Aliases;
-import gotourl.link.DomainWithholding;
 import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService.Edited;
@@ -95,7 +94,7 @@ public abstract class AliasContract extends LinkStoreContract {
         store
             .domains()
             .update(domain.number(), old -> old.withOptions(DomainOptions.NONE.withPrivate(true))));
-    assertThat(new DomainWithholding(service).update(domain.number())).isEmpty();
+    assertThat(service.changes().withholding().update(domain.number())).isEmpty();
     await(store.add(after, content));
     assertThat(await(store.find(after)).orElseThrow().settings().mustBeWithheld()).isTrue();
     await(store.move(after, 1, renamed, content, true));

@@ -14,7 +14,6 @@ import gotourl.api.message.StoreFailures;
 import gotourl.link.DomainWarnings;
 import gotourl.link.DomainWithholding;
 import gotourl.link.Domains;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
@@ -148,11 +147,15 @@ final class DomainsResource {
       faults.throwIfAny();
     }
     DomainWarnings warnings = new DomainWarnings(call.access().links());
+    DomainWithholding withholding = call.access().links().changes().withholding();
+    if (input.applyTo(before).isPrivate() != before.isPrivate()) {
+      StoreFailures.requireDone(withholding.prepare(before.number()));
+    }
     return switch (await(domains.update(before.number(), input::applyTo))) {
       case Domains.Saved(NamedDomain domain) ->
           warn(
-              DomainWithholding.isNeeded(before, domain)
-                  ? afterWithholding(domain, call.access().links())
+              withholding.isNeeded(before, domain)
+                  ? afterWithholding(domain, withholding)
                   : shown(200, domain),
               warnings.ofChanging(domain));
       case Domains.Missing _ -> noSuchDomain();
@@ -166,8 +169,8 @@ final class DomainsResource {
     };
   }
 
-  private ApiResponse afterWithholding(NamedDomain domain, LinkService links) {
-    return new DomainWithholding(links)
+  private ApiResponse afterWithholding(NamedDomain domain, DomainWithholding withholding) {
+    return withholding
         .update(domain.number())
         .map(failure ->
             StoreFailures.outcomeUnknown(

@@ -285,7 +285,8 @@ public final class ExportWriter {
   /** Writes the UTM templates, and also the shares if the export is sensitive. */
   void documents(DocumentStore documents) throws IOException {
     for (Map.Entry<String, String> document : documents.all().entrySet()) {
-      if (isSensitive || !Documents.isSensitive(document.getKey())) {
+      if ((isSensitive || !Documents.isSensitive(document.getKey()))
+          && !document.getKey().startsWith(DocumentStore.WITHHOLDING_PREFIX)) {
         row(
             DOCUMENT,
             () -> {
