@@ -65,7 +65,7 @@ final class TagsCommand extends RemoteCommandGroup {
                     _ -> results.lines(new Columns().addAll(page.list("tags"), "name", "links"))));
     if (last.object().containsKey("linksExact")) {
       results.note(
-          "counts can be wrong and tags can be missing, because there are too many links to read");
+          "the counts still include some aliases and previous codes, because there are too many to read");
     }
   }
 

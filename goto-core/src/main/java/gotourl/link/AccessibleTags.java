@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -18,13 +19,10 @@ public final class AccessibleTags {
   /** Small pages keep the memory of concurrent requests low without a reservation. */
   private static final int MAX_PAGE_BYTES = 256 << 10;
 
-  /** Limits a search whose end only leaves some aliases and previous codes counted. */
-  private static final Duration CODES_TIME_LIMIT = Duration.ofSeconds(5);
+  /** The limits of the search for aliases and previous codes. */
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
 
-  /** Limits a search whose end can leave out tags. */
-  private static final Duration LINKS_TIME_LIMIT = Duration.ofMinutes(1);
-
-  private static final int MAX_PAGES_PER_SECOND = 200;
+  private static final int MAX_PAGES = 1_000;
 
   private static final LinkFilter NOT_IN_TRASH = LinkFilter.of(new LinkFilter.NotInTrash());
 
@@ -35,8 +33,8 @@ public final class AccessibleTags {
   /**
    * The tags that the links outside the trash have, sorted by name.
    *
-   * @param isExact false if the search reached its limit, so that counts can be wrong and tags can
-   *     be missing
+   * @param isExact false if the search reached its limit, so that some aliases and previous codes
+   *     are still counted
    */
   public record Counted(List<Tag> tags, boolean isExact) implements Outcome {}
 
@@ -59,7 +57,7 @@ public final class AccessibleTags {
         accessible.walk(
             stored.isPresent() ? NOT_IN_TRASH.and(LinkFilter.OTHER_CODES) : NOT_IN_TRASH);
     Optional<Unlisted> failure =
-        add(groupsCodes ? walk : walk.withOtherCodes(), LINKS_TIME_LIMIT, counts, searches);
+        add(groupsCodes ? walk : walk.withOtherCodes(), () -> false, counts, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -67,7 +65,7 @@ public final class AccessibleTags {
                 .sorted(TagName.ORDER)
                 .map(tag -> new Tag(tag, counts.getOrDefault(tag, 0L)))
                 .toList(),
-            !walk.hasNext());
+            true);
   }
 
   /** Returns all stored tags, with counts that exclude aliases and previous codes. */
@@ -78,7 +76,9 @@ public final class AccessibleTags {
     }
     Map<TagName, Long> others = new HashMap<>();
     LinkWalk walk = links.walkUnrestricted(NOT_IN_TRASH.and(LinkFilter.OTHER_CODES));
-    Optional<Unlisted> failure = add(walk.withOtherCodes(), CODES_TIME_LIMIT, others, searches);
+    long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+    BooleanSupplier isOver = () -> walk.pages() == MAX_PAGES || System.nanoTime() - deadline > 0;
+    Optional<Unlisted> failure = add(walk.withOtherCodes(), isOver, others, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -92,13 +92,11 @@ public final class AccessibleTags {
 
   /** Counts the tags of a walk until it ends or reaches a limit, and returns any failure. */
   private static Optional<Unlisted> add(
-      LinkWalk walk, Duration limit, Map<TagName, Long> counts, Consumer<PendingPage> searches) {
-    long deadline = System.nanoTime() + limit.toNanos();
-    long maxPages = MAX_PAGES_PER_SECOND * limit.toSeconds();
+      LinkWalk walk, BooleanSupplier isOver, Map<TagName, Long> counts, Consumer<PendingPage> searches) {
     return walk.pageBytes(MAX_PAGE_BYTES)
         .watchedBy(searches)
         .forEach(
-            () -> walk.pages() == maxPages || System.nanoTime() - deadline > 0,
+            isOver,
             link ->
                 link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum)));
   }

@@ -57,11 +57,7 @@ public record CallerTags(CallerAccess access, CallerLimits limits) {
     if (limits.seesAllLinks()) {
       return access.links().tags().all();
     }
-    Counted counted = orThrow(AccessibleTags.count(access.links(), false, searches));
-    if (!counted.isExact()) {
-      throw StoreFailures.failure(TOO_SLOW);
-    }
-    return counted.tags();
+    return orThrow(AccessibleTags.count(access.links(), false, searches)).tags();
   }
 
   private static Counted orThrow(AccessibleTags.Outcome outcome) throws ApiException {

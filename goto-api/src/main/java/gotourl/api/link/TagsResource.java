@@ -175,7 +175,7 @@ final class TagsResource {
             .field(ApiTypes.NEXT, TagPage::next)
             .optional("linksExact", JsonType.FLAG, page -> page.isExact ? null : false)
             .doc(
-                "Present and false if there were too many links to read, so that counts can be wrong and tags can be missing.")
+                "Present and false if groupCodes found too many aliases and previous codes to read, so that the counts still include some of them.")
             .named("TagPage");
     static final JsonObject<RequestValues> CHANGE =
         JsonObject.request(AS_SENT, NAME).named("TagChange");
