@@ -86,38 +86,15 @@ class ClusterGrowthTest {
           "resetUserTwoFactor",
           "createVisitToken");
 
-  /**
-   * The cases that still grow. They need not fail, because a time limit can end a scan early on a
-   * slow machine.
-   */
-  private static final Set<String> KNOWN_TO_GROW =
-      Set.of(
-          "ADMIN DELETE links/{shortCode}/broken/dismissal",
-          "ADMIN GET links/{shortCode}",
-          "ADMIN GET links/{shortCode}/history",
-          "ADMIN GET links?order=clicks&groupCodes=true",
-          "ADMIN GET lookup?text=c1234x",
-          "ADMIN GET stats/live?code=c0",
-          "ADMIN GET stats?by=link,tag",
-          "ADMIN GET stats?code=c0&browser=firefox",
-          "ADMIN GET stats?code=c0&by=browser",
-          "ADMIN PATCH domains/staff.example {'private':false}",
-          "ADMIN PATCH domains/staff.example {'private':true}",
-          "ADMIN POST replacements/preview {'mode':'host','find':'example.org','replace':'example.net'}",
-          "ADMIN POST simulations {'urls':['http://localhost/c0']}",
-          "LIMITED DELETE links/{shortCode}/broken/dismissal",
-          "LIMITED GET links/{shortCode}",
-          "LIMITED GET links/{shortCode}/history",
-          "LIMITED GET links?order=clicks&groupCodes=true",
-          "LIMITED GET lookup?text=c1234x",
-          "LIMITED GET stats/live?code=c0",
-          "LIMITED GET stats?code=c0&browser=firefox",
-          "LIMITED GET stats?code=c0&by=browser",
-          "LIMITED POST replacements/preview {'mode':'host','find':'example.org','replace':'example.net'}",
-          "SHARE GET shared-stats?by=browser#shortCode",
-          "SHARE GET shared-stats?by=link#domain",
-          "SHARE GET shared-stats?by=link#tag",
-          "SHARE GET shared-stats?by=link#utmCampaign");
+  /** The paths whose results need more reads with more data, and what limits each of them. */
+  private static final Map<String, String> EXEMPT_PATHS =
+      Map.of(
+          "lookup?text=c1234x",
+          "no index finds typos, so it compares the newest 20,000 codes, for at most 1.5 seconds",
+          "replacements/preview",
+          "checks each link that it counts, and returns a cursor after 2 seconds",
+          "stats?code=c0&browser=firefox",
+          "summaries do not combine details, so it reads the link's clicks in the range");
 
   private static final Map<String, String> SHARES =
       Map.of("shortCode", "c0", "tag", "sale", "domain", "DEFAULT", "utmCampaign", "spring");
@@ -137,7 +114,7 @@ class ClusterGrowthTest {
     }
   }
 
-  private record Result(String operation, int status, Cost cost) {
+  private record Result(Request request, int status, Cost cost) {
     /** Leaves room for retries, and for rows that are spread differently over partitions. */
     boolean exceeds(Result small) {
       return cost.statements() > 1.25 * small.cost.statements() + 50
@@ -179,20 +156,21 @@ class ClusterGrowthTest {
     requests().forEach(request -> unanswered.add(request.operation.id()));
     large.forEach((name, after) -> {
       Result before = Objects.requireNonNull(small.get(name));
-      boolean grows = after.exceeds(before) || after.status != before.status;
+      boolean grows = after.exceeds(before);
       String line = "%s %s: %s, then %s".formatted(grows ? "GROWS" : "flat", name, before, after);
       System.out.println(line);
-      if (grows && !KNOWN_TO_GROW.contains(name)) {
+      if (after.status != before.status
+          || (grows && !EXEMPT_PATHS.containsKey(after.request.path))) {
         failures.add(line);
       }
       if (after.status < 300) {
-        unanswered.remove(after.operation);
+        unanswered.remove(after.request.operation.id());
       }
     });
     unanswered.removeAll(REFUSED);
     unanswered.forEach(id -> failures.add(id + " needs a valid request in growth-requests.txt"));
     assertThat(failures).withFailMessage(() -> String.join("\n", failures)).isEmpty();
-    assertThat(large.keySet()).containsAll(KNOWN_TO_GROW);
+    assertThat(requests()).extracting(Request::path).containsAll(EXEMPT_PATHS.keySet());
     Cost page = Objects.requireNonNull(large.get("ADMIN GET links")).cost;
     assertThat(Math.min(page.statements(), page.rows())).as("the cost of a page").isPositive();
   }
@@ -203,7 +181,7 @@ class ClusterGrowthTest {
         directory, "cassandra://%s/%s?timeout=60s".formatted(nodes, address.keyspace()));
   }
 
-  /** Adds links, as many clicks on c0, and clicks on more links than a day's aggregate names. */
+  /** Adds links, as many clicks on c0, and clicks on more than the 1,000 top links of a report. */
   private void addData(AssembledServer server, int first) throws IOException {
     IntFunction<String> link =
         i ->
@@ -211,17 +189,30 @@ class ClusterGrowthTest {
                     + "'tags':['sale','all%2$d','all%3$d']}")
                 .formatted(i, LINKS, 2 * LINKS);
     upload(server, "import", rows(first, 1, link));
-    upload(server, "import", rows(first, 1, i -> click(0, i)) + rows(first, 8, i -> click(i, i)));
+    upload(server, "import", rows(first, 1, i -> click(0, i)) + rows(first, 2, i -> click(i, i / 2)));
     upload(server, "changes", rows(first + 1, 10, "{'shortCode':'c%d','remove':'bin'}"::formatted));
     String alias = "{'shortCode':'c%1$d','aliases':['alias%1$d']}";
     upload(server, "changes", rows(first + 2, 20, alias::formatted));
-    // This domain is smaller, because making it private saves each of its links again.
+    // This exceeds the 500 links that a change of privacy waits for.
     String staff = "{'domain':'staff.example','shortCode':'s%d','longUrl':'https://example.org/'}";
-    upload(server, "links", rows(first, 20, staff::formatted));
-    // This also stores the summaries of ended days, which only the first report has to compute.
+    upload(server, "links", rows(first, 4, staff::formatted));
     Eventually.untilAsserted(() ->
         assertThat(server.api("GET", "stats?code=c0&by=browser", "").text())
             .contains("\"clicks\":" + (first + LINKS + 1)));
+    cacheEndedDays(server);
+  }
+
+  /** Stores the counts and summaries of ended days, which only the first reader has to compute. */
+  private static void cacheEndedDays(AssembledServer server) throws IOException {
+    // The import's tombstones would otherwise hide new entries of these caches for a minute.
+    var cql = server.session().cql();
+    var months = cql.execute("SELECT JSON link, month FROM click_months").all();
+    cql.execute("TRUNCATE click_days");
+    cql.execute("TRUNCATE click_months");
+    months.forEach(row -> cql.execute("INSERT INTO click_months JSON ? DEFAULT UNSET", row.getString(0)));
+    for (String path : List.of("links/c0", "links?order=clicks", "stats?code=c0&by=browser")) {
+      assertThat(server.api("GET", path, "").status()).as(path).isEqualTo(200);
+    }
   }
 
   /** Returns a click on one of the same four ended days at both sizes. */
@@ -296,7 +287,7 @@ class ClusterGrowthTest {
       Reply reply =
           server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
       results.put(
-          request.name(caller), new Result(request.operation.id(), reply.status(), costs.take()));
+          request.name(caller), new Result(request, reply.status(), costs.take()));
       if (caller != Caller.SHARE && !request.operation.id().equals("endSession")) {
         assertThat(reply.status()).as(request.name(caller)).isNotEqualTo(401);
       }
