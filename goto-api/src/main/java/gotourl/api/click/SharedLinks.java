@@ -110,18 +110,16 @@ record SharedLinks(
       }
     }
     // A large share keeps counting the trash instead of failing, but does not name its links.
-    boolean isLargeTag =
-        choice
-            .tag()
-            .filter(tag -> shares.linksWith(tag) > ClickStore.MAX_CLUSTER_LINKS)
-            .isPresent();
-    if (isLargeTag ? isPublic(named, links) : (choice.tag().isPresent() && showsAll(named, links))) {
+    boolean isLarge = choice.tag()
+        .map(tag -> shares.linksWith(tag) > ClickStore.MAX_CLUSTER_LINKS)
+        .orElseGet(() -> LinkSelection.isTooLarge(scope.access().links(), links.and(LinkFilter.of(new LinkFilter.NotInTrash()))));
+    if (isLarge ? isPublic(named, links) : (choice.tag().isPresent() && showsAll(named, links))) {
       return aggregate.get();
     }
     Optional<Outcome> few = selection.ifFew(shown);
     boolean usesAggregate =
         few.isEmpty()
-            ? !isLargeTag && isPublic(named, links)
+            ? !isLarge && isPublic(named, links)
             : few.get() instanceof Selected && choice.tag().isEmpty() && showsAll(named, links);
     return usesAggregate ? aggregate.get() : requireFew(few, memory);
   }

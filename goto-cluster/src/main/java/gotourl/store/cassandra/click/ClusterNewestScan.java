@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 
+import gotourl.click.ClickStore.Total;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore.ClickCursor;
@@ -70,8 +71,15 @@ final class ClusterNewestScan {
 
   /** Returns the clicks that follow the cursor, newest first. */
   List<ListedClick> newest(LinkNumbers links) {
-    (links.size() == 1 ? links : store.clicked(links)).stream().forEach(this::read);
+    store.totals(links).entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.comparing(Total::last).reversed()))
+        .takeWhile(each -> !isFullAfter(ClickTimes.quarter(each.getValue().last())))
+        .forEachOrdered(each -> read(each.getKey()));
     return newest.stream().sorted(ORDER.reversed()).map(Candidate::listed).toList();
+  }
+
+  private boolean isFullAfter(long quarter) {
+    return newest.size() == limit && newest.element().click.quarterHour() > quarter;
   }
 
   private void read(long link) {
@@ -85,7 +93,7 @@ final class ClusterNewestScan {
       if (block.key().quarter() != quarter) {
         quarter = block.key().quarter();
         seconds.clear();
-        if (newest.size() == limit && newest.element().click.quarterHour() > quarter) {
+        if (isFullAfter(quarter)) {
           return;
         }
       }

@@ -19,9 +19,6 @@ import java.util.function.Consumer;
  */
 record MatchingLinks(LinkClicks totals, LinkFilter filter, Consumer<PendingPage> searches) {
 
-  /** The maximum number of links to read concurrently. */
-  static final int MAX_READS = 64;
-
   /** The store could not list the links. */
   static final class SearchFailedException extends Exception {
     final Unlisted why;
@@ -47,7 +44,7 @@ record MatchingLinks(LinkClicks totals, LinkFilter filter, Consumer<PendingPage>
   }
 
   /**
-   * Returns the links with up to {@link #MAX_READS} numbers, in the same order. The number of a
+   * Returns the links with these numbers, in the same order. The number of a
    * previous code stands for its link.
    */
   List<Link> find(List<Long> numbers) {

@@ -53,6 +53,9 @@ final class RankCandidates {
 
   /** Adds all matching links if there are few enough, and returns whether it did. */
   boolean tryAddAll() throws SearchFailedException {
+    if (totals.links().minCount(matching.filter()) > MAX_EXACT) {
+      return false;
+    }
     Search all = search(LinkFilter.ALL, MAX_EXACT, nanos.getAsLong());
     // The newest of many links say little about the top, and differ from one request to the next.
     if (all.links.size() <= MAX_EXACT) {
@@ -63,10 +66,7 @@ final class RankCandidates {
 
   /** Adds the matching links that have or had one of these numbers. */
   void add(LinkNumbers numbers) {
-    numbers.stream()
-        .boxed()
-        .gather(Gatherers.windowFixed(MatchingLinks.MAX_READS))
-        .flatMap(batch -> matching.find(batch).stream())
+    matching.find(numbers.stream().boxed().toList())
         .forEach(link -> add(RankCandidate.of(link, totals)));
   }
 

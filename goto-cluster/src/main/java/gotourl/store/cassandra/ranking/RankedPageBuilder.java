@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.ranking;
 
+import gotourl.link.LinkService;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Cursor;
@@ -75,7 +76,7 @@ final class RankedPageBuilder {
   private void addRanked() {
     List<Rank> rest = ranked.after(from.rank());
     while (!rest.isEmpty() && !found.isFull()) {
-      int size = Math.min(rest.size(), Math.min(found.remaining(), MatchingLinks.MAX_READS));
+      int size = Math.min(rest.size(), Math.min(found.remaining(), LinkService.MAX_LOOKUPS));
       addRanked(rest.subList(0, size));
       rest = rest.subList(size, rest.size());
     }
