@@ -82,7 +82,9 @@ record SettingsAudit(AuditLog audit, Path data) {
       }
     }
     return changes.isEmpty()
-        || audit.by(AuditParty.server(HostName.read()), "").tryRecord(action, null, changes, Map.of());
+        || audit
+            .by(AuditParty.server(HostName.read()), "")
+            .tryRecord(action, null, changes, Map.of());
   }
 
   private static String format(SortedMap<String, String> values) {

@@ -189,7 +189,8 @@ class ClusterGrowthTest {
                     + "'tags':['sale','all%2$d','all%3$d']}")
                 .formatted(i, LINKS, 2 * LINKS);
     upload(server, "import", rows(first, 1, link));
-    upload(server, "import", rows(first, 1, i -> click(0, i)) + rows(first, 2, i -> click(i, i / 2)));
+    upload(
+        server, "import", rows(first, 1, i -> click(0, i)) + rows(first, 2, i -> click(i, i / 2)));
     upload(server, "changes", rows(first + 1, 10, "{'shortCode':'c%d','remove':'bin'}"::formatted));
     String alias = "{'shortCode':'c%1$d','aliases':['alias%1$d']}";
     upload(server, "changes", rows(first + 2, 20, alias::formatted));
@@ -209,7 +210,8 @@ class ClusterGrowthTest {
     var months = cql.execute("SELECT JSON link, month FROM click_months").all();
     cql.execute("TRUNCATE click_days");
     cql.execute("TRUNCATE click_months");
-    months.forEach(row -> cql.execute("INSERT INTO click_months JSON ? DEFAULT UNSET", row.getString(0)));
+    months.forEach(
+        row -> cql.execute("INSERT INTO click_months JSON ? DEFAULT UNSET", row.getString(0)));
     for (String path : List.of("links/c0", "links?order=clicks", "stats?code=c0&by=browser")) {
       assertThat(server.api("GET", path, "").status()).as(path).isEqualTo(200);
     }
@@ -286,8 +288,7 @@ class ClusterGrowthTest {
       var _ = costs.take();
       Reply reply =
           server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
-      results.put(
-          request.name(caller), new Result(request, reply.status(), costs.take()));
+      results.put(request.name(caller), new Result(request, reply.status(), costs.take()));
       if (caller != Caller.SHARE && !request.operation.id().equals("endSession")) {
         assertThat(reply.status()).as(request.name(caller)).isNotEqualTo(401);
       }

@@ -92,7 +92,10 @@ public final class AccessibleTags {
 
   /** Counts the tags of a walk until it ends or reaches a limit, and returns any failure. */
   private static Optional<Unlisted> add(
-      LinkWalk walk, BooleanSupplier isOver, Map<TagName, Long> counts, Consumer<PendingPage> searches) {
+      LinkWalk walk,
+      BooleanSupplier isOver,
+      Map<TagName, Long> counts,
+      Consumer<PendingPage> searches) {
     return walk.pageBytes(MAX_PAGE_BYTES)
         .watchedBy(searches)
         .forEach(

@@ -56,7 +56,8 @@ public record DomainWithholding(LinkWriter writer) {
    */
   public boolean isNeeded(NamedDomain before, NamedDomain after) {
     return before.isPrivate() != after.isPrivate()
-        || (before.equals(after) && (after.isPrivate() || !names(prefix(after.number())).isEmpty()));
+        || (before.equals(after)
+            && (after.isPrivate() || !names(prefix(after.number())).isEmpty()));
   }
 
   /** Marks a domain before it changes, so that its pass also runs after a crash. */
@@ -76,7 +77,9 @@ public record DomainWithholding(LinkWriter writer) {
             .or(() -> advance(walk, marker, () -> walk.pages() == REQUEST_BATCHES));
     if (failure.isEmpty() && walk.hasNext()) {
       // The thread ends at the latest when the store closes.
-      Thread.ofVirtual().name("goto-clean-up-domain").start(() -> finish(walk, marker, () -> false));
+      Thread.ofVirtual()
+          .name("goto-clean-up-domain")
+          .start(() -> finish(walk, marker, () -> false));
     }
     return failure;
   }
@@ -96,7 +99,10 @@ public record DomainWithholding(LinkWriter writer) {
     String stopped = "the hourly cleanup will finish saving a domain's privacy in its links";
     try {
       Optional<Failure> failure =
-          advance(walk, marker, () -> isStopped.getAsBoolean() || !documents().all().containsKey(marker));
+          advance(
+              walk,
+              marker,
+              () -> isStopped.getAsBoolean() || !documents().all().containsKey(marker));
       if (failure.isPresent()) {
         LOG.log(Level.WARNING, stopped + ": " + failure.get().message());
       } else if (!walk.hasNext()) {
@@ -158,7 +164,8 @@ public record DomainWithholding(LinkWriter writer) {
   private Optional<Unsaved> update(Link listed) {
     Link link = listed;
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      var wanted = DomainRules.toSave(writer.store().domains().current(), link.key(), link.content());
+      var wanted =
+          DomainRules.toSave(writer.store().domains().current(), link.key(), link.content());
       if (wanted.settings().equals(link.settings())) {
         return Optional.empty();
       }

@@ -110,9 +110,13 @@ record SharedLinks(
       }
     }
     // A large share keeps counting the trash instead of failing, but does not name its links.
-    boolean isLarge = choice.tag()
-        .map(tag -> shares.linksWith(tag) > ClickStore.MAX_CLUSTER_LINKS)
-        .orElseGet(() -> LinkSelection.isTooLarge(scope.access().links(), links.and(LinkFilter.of(new LinkFilter.NotInTrash()))));
+    boolean isLarge =
+        choice
+            .tag()
+            .map(tag -> shares.linksWith(tag) > ClickStore.MAX_CLUSTER_LINKS)
+            .orElseGet(() ->
+                LinkSelection.isTooLarge(
+                    scope.access().links(), links.and(LinkFilter.of(new LinkFilter.NotInTrash()))));
     if (isLarge ? isPublic(named, links) : (choice.tag().isPresent() && showsAll(named, links))) {
       return aggregate.get();
     }

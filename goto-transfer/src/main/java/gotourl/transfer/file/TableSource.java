@@ -81,7 +81,8 @@ final class TableSource implements Source {
     this.options = options;
     this.pending = new RedirectRows(options.site(), Precedence.LONGEST_MATCH);
     this.numbered = NumberedColumns.of(options.table());
-    this.reader = new TableRowReader(options, pending, ignored, new TargetChoice(this::warnAtHeader));
+    this.reader =
+        new TableRowReader(options, pending, ignored, new TargetChoice(this::warnAtHeader));
     this.dates = options.table().dates();
   }
 

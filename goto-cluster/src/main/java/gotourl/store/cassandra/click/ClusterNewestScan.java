@@ -3,11 +3,11 @@ package gotourl.store.cassandra.click;
 import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 
-import gotourl.click.ClickStore.Total;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
+import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;

@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
@@ -307,12 +309,17 @@ public final class DaySum {
 
   /** Decodes the output of {@link #values} and {@link #details}. Expired details are empty. */
   public static DaySum read(byte[] values, byte[] details) {
+    return read(values, details, EnumSet.allOf(Dimension.class));
+  }
+
+  /** Decodes an aggregate for a report, which must use only the wanted dimensions. */
+  static DaySum read(byte[] values, byte[] details, Set<Dimension> wanted) {
     ByteBuffer in = ByteBuffer.wrap(values);
     byte version = in.get();
     DaySum sum = new DaySum();
     switch (version) {
       case 0 -> sum.readVersion0(in, ByteBuffer.wrap(details));
-      case VERSION -> sum.read(in, ByteBuffer.wrap(details));
+      case VERSION -> sum.read(in, ByteBuffer.wrap(details), wanted);
       default ->
           throw new IllegalStateException(
               "click aggregates use unsupported version "
@@ -322,24 +329,32 @@ public final class DaySum {
     return sum;
   }
 
-  private void read(ByteBuffer values, ByteBuffer details) {
+  private void read(ByteBuffer values, ByteBuffer details, Set<Dimension> wanted) {
     clicks.read(values);
     firstOnLink.read(values);
     firstToday.read(values);
-    origins.read(values, VERSION, Origins.WIDTH);
-    KEPT.forEach(dimension -> table(dimension).read(values, VERSION, 1));
+    readIf(wanted.stream().anyMatch(Dimension::isDerived), origins, values, Origins.WIDTH);
+    KEPT.forEach(each -> readIf(wanted.contains(each), table(each), values, 1));
     while (values.hasRemaining()) {
       clickedSinceDeletion.put(Varint.readZigzag(values), Varint.read(values));
     }
     if (details.hasRemaining()) {
       withoutVisitor.read(details);
       visitors = VisitorSample.read(details);
-      EXPIRING.forEach(dimension -> table(dimension).read(details, VERSION, 1));
-      if (details.hasRemaining()) {
+      EXPIRING.forEach(each -> readIf(wanted.contains(each), table(each), details, 1));
+      if (details.hasRemaining() && wanted.containsAll(EXPIRING)) {
         EXPIRING.forEach(dimension -> table(dimension).readLinks(details));
       }
     } else {
       expireDetails();
+    }
+  }
+
+  private static void readIf(boolean isWanted, FrequentValues table, ByteBuffer in, int width) {
+    if (isWanted) {
+      table.read(in, VERSION, width);
+    } else {
+      FrequentValues.skip(in, width);
     }
   }
 

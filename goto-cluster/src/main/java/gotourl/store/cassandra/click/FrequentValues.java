@@ -225,6 +225,18 @@ final class FrequentValues {
     }
   }
 
+  /** Skips an encoded table that has weights. */
+  static void skip(ByteBuffer in, int width) {
+    for (long left = Varint.read(in); left > 0; left--) {
+      for (int i = 0; i < width; i++) {
+        int length = (int) Varint.read(in);
+        in.position(in.position() + length);
+      }
+      HourCounts.skip(in);
+      var _ = Varint.read(in);
+    }
+  }
+
   /** Reads an encoded table whose values consist of {@code width} strings. */
   void read(ByteBuffer in, int version, int width) {
     for (long left = Varint.read(in); left > 0; left--) {

@@ -80,6 +80,12 @@ final class HourCounts {
     }
   }
 
+  static void skip(ByteBuffer in) {
+    for (int left = 2 * in.get(); left > 0; ) {
+      left -= in.get() >= 0 ? 1 : 0; // A slot, like the last byte of a varint, is below 128.
+    }
+  }
+
   /** Adds the counts that {@link #write} has encoded. */
   void read(ByteBuffer in) {
     for (int left = in.get(); left > 0; left--) {

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
@@ -8,9 +9,14 @@ import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.clicks.Breakdowns;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Answers several queries with one filter from aggregates, which it reads and decodes once.
@@ -31,9 +37,17 @@ record SumQueries(
       List<SumScan> pass = scans;
       while (!pass.isEmpty()) {
         if (campaign.isPresent()) {
-          read(group, pass, (scan, day, sum) -> scan.expectCampaign(campaign.get(), day, sum));
+          read(
+              group,
+              pass,
+              _ -> Set.of(Dimension.UTM_CAMPAIGN),
+              (scan, day, sum) -> scan.expectCampaign(campaign.get(), day, sum));
         }
-        read(campaign.map(LinkGroup::ofCampaign).orElse(group), pass, SumScan::add);
+        read(
+            campaign.map(LinkGroup::ofCampaign).orElse(group),
+            pass,
+            SumScan::dimensions,
+            SumScan::add);
         pass = pass.stream().flatMap(scan -> scan.endPass().stream()).toList();
       }
       return scans.stream().map(SumScan::result).toList();
@@ -47,7 +61,11 @@ record SumQueries(
   }
 
   /** Passes each scan the aggregates of its days in order, and skips days that no scan covers. */
-  private void read(LinkGroup group, List<SumScan> scans, Receiver receiver) {
+  private void read(
+      LinkGroup group,
+      List<SumScan> scans,
+      Function<SumScan, Collection<Dimension>> wanted,
+      Receiver receiver) {
     List<BitSet> covered = scans.stream().map(scan -> scan.days(lastDay)).toList();
     BitSet all = new BitSet();
     covered.forEach(all::or);
@@ -55,18 +73,21 @@ record SumQueries(
       for (Sum row : store.sums(group.label(), from, all.nextClearBit(from))) {
         budget.checkCancelled();
         int day = Math.toIntExact(row.key().day());
-        DaySum sum = decode(row);
-        for (int i = 0; i < scans.size(); i++) {
-          if (covered.get(i).get(day)) {
-            receiver.accept(scans.get(i), day, sum);
-          }
-        }
+        List<SumScan> covering =
+            IntStream.range(0, scans.size())
+                .filter(i -> covered.get(i).get(day))
+                .mapToObj(scans::get)
+                .toList();
+        Set<Dimension> dimensions = EnumSet.noneOf(Dimension.class);
+        covering.forEach(scan -> dimensions.addAll(wanted.apply(scan)));
+        DaySum sum = decode(row, dimensions);
+        covering.forEach(scan -> receiver.accept(scan, day, sum));
       }
     }
   }
 
-  private DaySum decode(Sum row) {
-    DaySum sum = DaySum.read(row.values(), row.details());
+  private DaySum decode(Sum row, Set<Dimension> wanted) {
+    DaySum sum = DaySum.read(row.values(), row.details(), wanted);
     Instant start = ClickTimes.start(ClickTimes.firstQuarter(row.key().day()));
     if (row.details().length == 0 && areDetailsExpired.test(start)) {
       sum.expireDetails();

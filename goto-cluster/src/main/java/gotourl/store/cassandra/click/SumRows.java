@@ -1,5 +1,7 @@
 package gotourl.store.cassandra.click;
 
+import java.util.stream.Gatherers;
+import java.util.TreeSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.store.cassandra.click.SumStore.Sum;
@@ -34,6 +36,8 @@ final class SumRows {
   static final UUID FOLDED = new UUID(0, 0);
 
   private static final long TIMESTAMPS_PER_POSITION = 1 << 16;
+
+  private static final int MONTHS_PER_QUERY = 12;
 
   private static final String MONTH = " WHERE label = :label AND month = :month";
   private static final String KEY = MONTH + " AND day = :day AND journal = :journal";
@@ -73,6 +77,7 @@ final class SumRows {
   private final PreparedQuery readOne;
   private final PreparedQuery readDays;
   private final PreparedQuery readAll;
+  private final PreparedQuery readMonths;
 
   SumRows(CassandraSession session, ClickRetention retention) {
     this.session = session;
@@ -94,6 +99,7 @@ final class SumRows {
     readOne = session.prepare(read + KEY);
     readDays = session.prepare(read + MONTH + " AND day >= :first AND day < :until");
     readAll = session.prepare(read);
+    readMonths = session.prepare("SELECT DISTINCT label, month FROM click_sums WHERE label = ? AND month IN ?");
   }
 
   /** Returns whether an aggregate has the encoding of schema version 1. */
@@ -180,8 +186,7 @@ final class SumRows {
   Iterable<Stored> read(String group, long from, long until) {
     return paged(
         from < until
-            ? IntStream.rangeClosed(ClickTimes.month(from), ClickTimes.month(until - 1))
-                .mapToObj(month ->
+            ? months(group, ClickTimes.month(from), ClickTimes.month(until - 1)).stream().map(month ->
                     readDays
                         .bind()
                         .setString("label", group)
@@ -190,6 +195,20 @@ final class SumRows {
                         .setInt("until", Math.toIntExact(until)))
                 .toList()
             : List.of());
+  }
+
+  /** Returns the months that may have rows. A report for all time asks for hundreds of empty ones. */
+  private Collection<Integer> months(String group, int first, int last) {
+    List<Integer> all = IntStream.rangeClosed(first, last).boxed().toList();
+    if (all.size() <= MONTHS_PER_QUERY) {
+      return all;
+    }
+    Set<Integer> found = new TreeSet<>();
+    new StatementWindow(session).run(
+        all.stream().gather(Gatherers.windowFixed(MONTHS_PER_QUERY)).toList(),
+        some -> readMonths.bind(group, some),
+        (_, rows) -> rows.forEach(row -> found.add(row.getInt("month"))));
+    return found;
   }
 
   /** Lazily reads the whole table, which involves every node. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,11 @@ final class SumScan {
       counts.markIncomplete();
     }
     missing.computeIfAbsent(day, _ -> new HourCounts()).add(ofAllLinks.ofCampaign(name));
+  }
+
+  /** Returns the dimensions that {@link #add} reads. */
+  Collection<Dimension> dimensions() {
+    return values.pending();
   }
 
   /** Adds an aggregate. The days must come in order. */

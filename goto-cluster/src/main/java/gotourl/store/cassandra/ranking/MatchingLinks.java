@@ -44,8 +44,8 @@ record MatchingLinks(LinkClicks totals, LinkFilter filter, Consumer<PendingPage>
   }
 
   /**
-   * Returns the links with these numbers, in the same order. The number of a
-   * previous code stands for its link.
+   * Returns the links with these numbers, in the same order. The number of a previous code stands
+   * for its link.
    */
   List<Link> find(List<Long> numbers) {
     return totals.links().findAll(numbers).values().stream()

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Gatherers;
 
 /** Collects the links that a {@link ClusterRanking} sorts by their counts. Not thread-safe. */
 final class RankCandidates {
@@ -66,7 +65,8 @@ final class RankCandidates {
 
   /** Adds the matching links that have or had one of these numbers. */
   void add(LinkNumbers numbers) {
-    matching.find(numbers.stream().boxed().toList())
+    matching
+        .find(numbers.stream().boxed().toList())
         .forEach(link -> add(RankCandidate.of(link, totals)));
   }
 

@@ -1,12 +1,12 @@
 package gotourl.store.cassandra.ranking;
 
-import gotourl.link.LinkService;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.WithNumber;
+import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.ranking.EarlierVisits;
