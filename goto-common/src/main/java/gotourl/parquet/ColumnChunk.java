@@ -198,6 +198,14 @@ public final class ColumnChunk {
     return width == NULLS;
   }
 
+  /** Returns whether a column of required booleans has a true value. */
+  public boolean hasTrue() {
+    ByteBuffer bits = pages.getLast().content(file);
+    int rest = bits.limit() - 1;
+    // All bytes are 0 if the first is, and each equals the next.
+    return rest >= 0 && (bits.get(0) != 0 || !bits.slice(0, rest).equals(bits.slice(1, rest)));
+  }
+
   /**
    * Reads dictionary indexes, or the values themselves if there is no dictionary. Null values are
    * read as 0. The sort column is read with {@link #runs} instead.

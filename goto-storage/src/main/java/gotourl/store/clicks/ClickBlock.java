@@ -127,6 +127,11 @@ interface ClickBlock {
   /** Returns whether the block has a column. The values of a missing column are read as 0. */
   boolean has(ClickColumn column);
 
+  /** Returns false if it is certain that no click is a scan of a QR code. */
+  default boolean mayHaveQrScans() {
+    return true;
+  }
+
   /** Returns a number that is greater than every value of {@link ClickColumn#TARGET}. */
   int targets();
 

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A dimension that is derived from stored columns. Each step runs once per dictionary entry, not
- * once per row. The values are an empty string, followed by each step's result for each entry.
+ * once per row. The values are each step's result for each entry, last step first.
  */
 final class DerivedColumn implements DimensionColumn {
 
@@ -47,16 +47,16 @@ final class DerivedColumn implements DimensionColumn {
   private final int size;
 
   DerivedColumn(ClickBlock block, List<Step> steps) {
-    int offset = 1;
-    for (Step step : steps) {
+    int offset = 0;
+    for (Step step : steps.reversed()) {
       DimensionColumn column = DimensionColumn.of(block, step.from());
       Input input = new Input(column, step.result(), offset);
       if (column.values().stream().map(step.result()).anyMatch(value -> !value.isEmpty())) {
-        inputs.addFirst(input);
+        inputs.add(input);
         offset += column.values().size();
       }
     }
-    this.size = offset;
+    this.size = Math.max(1, offset);
   }
 
   @Override
@@ -64,7 +64,7 @@ final class DerivedColumn implements DimensionColumn {
     return new AbstractList<>() {
       @Override
       public String get(int index) {
-        for (Input input : inputs) {
+        for (Input input : inputs.reversed()) {
           if (index >= input.offset) {
             return input.value(index - input.offset);
           }
@@ -81,8 +81,12 @@ final class DerivedColumn implements DimensionColumn {
 
   @Override
   public void read(int from, int count, Batch batch) {
-    Arrays.fill(batch.numbers, 0, count, 0);
-    for (Input input : inputs) { // Earlier steps come last, so their results take precedence.
+    if (inputs.isEmpty()) {
+      Arrays.fill(batch.numbers, 0, count, 0);
+      return;
+    }
+    inputs.getFirst().column.read(from, count, batch);
+    for (Input input : inputs.subList(1, inputs.size())) { // Earlier steps take precedence.
       input.column.read(from, count, entries);
       input.results.apply(entries.numbers, count);
       overlay(entries.numbers, batch.numbers, count);

@@ -25,7 +25,7 @@ interface DimensionColumn {
     List<String> values =
         switch (column) {
           case TARGET -> IntStream.range(0, block.targets()).mapToObj(Integer::toString).toList();
-          case QR -> List.of("false", "true");
+          case QR -> block.mayHaveQrScans() ? List.of("false", "true") : List.of("false");
           default -> block.textsOrEmpty(column);
         };
     return new DimensionColumn() {

@@ -9,29 +9,21 @@ import java.util.List;
 /**
  * A view of the rows of a stored block that have the links and values that a filter asks for. Scans
  * of the view read only those rows of each column. Not thread-safe.
+ *
+ * @param matches the rows of {@code block}, in ascending order
  */
-final class MatchingClicks implements ClickBlock {
-
-  private final StoredClicks block;
-
-  /** The rows of {@link #block}, in ascending order. */
-  private final IntBuffer rows;
-
-  MatchingClicks(StoredClicks block, IntBuffer rows) {
-    this.block = block;
-    this.rows = rows;
-  }
+record MatchingClicks(StoredClicks block, IntBuffer matches) implements ClickBlock {
 
   /** Returns the stored rows that a range of this view stands for. */
   private int[] storedRows(int from, int count, Batch batch) {
     int[] stored = batch.spare().numbers;
-    rows.get(from, stored, 0, count);
+    matches.get(from, stored, 0, count);
     return stored;
   }
 
   @Override
   public int rows() {
-    return rows.limit();
+    return matches.limit();
   }
 
   @Override
@@ -65,14 +57,14 @@ final class MatchingClicks implements ClickBlock {
     return new LinkCursor() {
       @Override
       public long at(int row) {
-        return stored.at(rows.get(row));
+        return stored.at(matches.get(row));
       }
 
       @Override
       public int end(int row) {
-        int storedEnd = stored.end(rows.get(row));
+        int storedEnd = stored.end(matches.get(row));
         int end = row + 1;
-        while (end < rows() && rows.get(end) < storedEnd) {
+        while (end < rows() && matches.get(end) < storedEnd) {
           end++;
         }
         return end;
@@ -97,7 +89,7 @@ final class MatchingClicks implements ClickBlock {
 
   @Override
   public long second(int row, Batch batch) {
-    return block.second(rows.get(row), batch);
+    return block.second(matches.get(row), batch);
   }
 
   @Override

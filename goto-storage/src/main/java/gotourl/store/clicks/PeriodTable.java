@@ -14,7 +14,7 @@ import java.util.function.IntToLongFunction;
  */
 final class PeriodTable {
 
-  private static final int MIN_SLOTS_PER_RUN = 16;
+  private static final int MIN_SLOTS_PER_RUN = 64;
 
   /** The entry after each run. */
   private final int[] ends;

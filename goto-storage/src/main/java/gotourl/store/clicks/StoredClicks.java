@@ -417,6 +417,11 @@ final class StoredClicks implements ClickBlock {
   }
 
   @Override
+  public boolean mayHaveQrScans() {
+    return has(ClickColumn.QR) && column(ClickColumn.QR).hasTrue();
+  }
+
+  @Override
   public int targets() {
     return column(ClickColumn.TARGET).size();
   }

@@ -26,8 +26,8 @@ import java.util.stream.LongStream;
  *
  * <p>Monthly files mark these first clicks, both overall and per link, so it is usually enough to
  * add up the marks. For days with unmerged clicks, and for filters that the marks do not cover,
- * visitors are deduplicated by ID. Once the visitor IDs have expired, queries with such filters
- * fall back to adding up the visitor counts of the individual links.
+ * visitors are deduplicated by ID, if possible only the {@link RepeatVisitors}. Once the IDs have
+ * expired, queries with such filters fall back to adding up the visitor counts of the links.
  */
 final class TotalsScan {
 
@@ -46,7 +46,8 @@ final class TotalsScan {
   /** The results for each first day, which a range and its prefixes usually share. */
   private final Map<FirstDay, ReturningVisitors> returning = new HashMap<>();
 
-  private final Batch values = new Batch();
+  private final Batch bots = new Batch();
+  private final Batch visitors = new Batch();
   private final Batch marks = new Batch();
   private final long[] visits = new long[ClickBlock.BATCH_ROWS];
 
@@ -107,21 +108,10 @@ final class TotalsScan {
 
   /** Returns the days of a month that overlap the periods. */
   private Periods days(YearMonth month) {
-    long[] starts = periods.starts();
-    LocalDate first = later(month.atDay(1), day(Math.max(0, starts[0])));
-    LocalDate last = earlier(month.atEndOfMonth(), day(starts[starts.length - 1] - 1));
+    long first = Math.max(month.atDay(1).toEpochDay(), Math.max(0, periods.from()) / ScanPlan.DAY);
+    long last = Math.min(month.atEndOfMonth().toEpochDay(), day(periods.until() - 1).toEpochDay());
     return new Periods(
-        LongStream.rangeClosed(first.toEpochDay(), last.toEpochDay() + 1)
-            .map(day -> LocalDate.ofEpochDay(day).atStartOfDay(ZoneOffset.UTC).toEpochSecond())
-            .toArray());
-  }
-
-  private static LocalDate later(LocalDate one, LocalDate other) {
-    return one.isAfter(other) ? one : other;
-  }
-
-  private static LocalDate earlier(LocalDate one, LocalDate other) {
-    return one.isBefore(other) ? one : other;
+        LongStream.rangeClosed(first, last + 1).map(day -> day * ScanPlan.DAY).toArray());
   }
 
   void countMonths() {
@@ -157,7 +147,19 @@ final class TotalsScan {
       }
       isFirstPass = false;
     } while (scan.deduplicates && first.endPass());
-    scan.addClicks();
+  }
+
+  private RepeatVisitors findRepeats(Periods days) {
+    // Selected links may have few of a block's rows, or include orphans, which are marked apart.
+    boolean isUsable = !filter.values().isEmpty() && !(filter.links() instanceof LinkNumbers);
+    RepeatVisitors found = new RepeatVisitors(isUsable ? budget.bytes() / 64 : 0);
+    for (ClickBlock block : plan.blocks()) {
+      budget.checkCancelled();
+      if (ClickScan.overlaps(block, days) && block.has(ClickColumn.VISITOR)) {
+        found.add(block, isMarked(block), visitors, marks);
+      }
+    }
+    return found;
   }
 
   /** Returns the days on which the stored marks do not suffice. */
@@ -203,16 +205,24 @@ final class TotalsScan {
   }
 
   private boolean isMarked(ClickBlock block) {
-    return block instanceof StoredClicks stored && marked.getOrDefault(stored, false);
+    ClickBlock whole = block instanceof MatchingClicks matching ? matching.block() : block;
+    return whole instanceof StoredClicks stored && marked.getOrDefault(stored, false);
   }
 
   /**
-   * Counts the rows of one month. Its days are cut into cells at the borders of slices, so that one
-   * lookup of a row's time gives both its day and its slice.
+   * Counts the rows of one month. It is cut into cells at the borders of slices, and of days if it
+   * needs deduplication, so that one lookup of a row's time gives both its day and its slice.
    */
   private final class MonthScan {
 
+    // The kind of a click is a combination of these bits.
+    private static final int BOT = 1;
+    private static final int FIRST = 2;
+    private static final int HAS_ID = 4;
+    private static final int KINDS = 8;
+
     private final FirstVisits first;
+    private final RepeatVisitors repeats;
     private final boolean deduplicates;
     private final Periods cells;
 
@@ -222,17 +232,21 @@ final class TotalsScan {
     /** The {@link FirstVisits#time} of each cell, or -1 if the marks suffice on its day. */
     private final long[] timeOf;
 
-    /** The clicks of people and of bots, in a pair for each cell. */
-    private final long[] clicks;
+    /** The clicks of the current block, by cell and kind. */
+    private final int[] clicks;
 
     MonthScan(Periods days, BitSet deduplicatedDays, FirstVisits first) {
       this.first = first;
+      repeats = findRepeats(days);
       deduplicates = !deduplicatedDays.isEmpty();
-      LongStream cuts = Arrays.stream(periods.starts()).filter(start -> days.of(start) >= 0);
-      cells = new Periods(LongStream.concat(Arrays.stream(days.starts()), cuts).sorted().toArray());
+      long from = days.from();
+      long until = days.until();
+      LongStream cuts = Arrays.stream(periods.starts()).filter(cut -> cut > from && cut < until);
+      LongStream borders = deduplicates ? Arrays.stream(days.starts()) : LongStream.of(from, until);
+      cells = new Periods(LongStream.concat(borders, cuts).sorted().toArray());
       sliceOf = new int[cells.count()];
       timeOf = new long[cells.count()];
-      clicks = new long[2 * cells.count()];
+      clicks = new int[KINDS * cells.count()];
       for (int cell = 0; cell < cells.count(); cell++) {
         long start = cells.starts()[cell];
         int day = days.of(start);
@@ -248,79 +262,75 @@ final class TotalsScan {
     void scan(ClickBlock block, boolean isFirstPass) {
       ClickScan.scan(
           block,
-          isFirstPass ? filter.by(Audience.ALL) : filter,
+          filter.by(Audience.ALL),
           cells,
           (from, rows, count, cellOf) -> {
             int length = rows[count - 1] + 1;
-            int left = count;
-            if (isFirstPass) {
-              block.read(ClickColumn.BOT, from, length, values);
-              left = countClicks(rows, left, cellOf, values.numbers);
+            block.read(ClickColumn.BOT, from, length, bots);
+            block.read(ClickColumn.VISITOR, from, length, visitors);
+            block.readMarks(mark, filter.audience(), from, length, marks);
+            if (deduplicates) {
+              offerVisitors(rows, count, cellOf);
             }
-            block.read(ClickColumn.VISITOR, from, length, values);
-            left = deduplicates ? offerVisitors(rows, left, cellOf, values.numbers) : left;
-            if (isFirstPass && left > 0) {
-              block.readMarks(mark, filter.audience(), from, length, marks);
-              addMarks(rows, left, cellOf, !block.has(ClickColumn.VISITOR));
+            if (isFirstPass) {
+              countClicks(rows, count, cellOf);
             }
           });
+      addClicks(!block.has(ClickColumn.VISITOR));
     }
 
-    /** Counts the rows, keeps the ones in the filter's audience, and returns their number. */
-    private int countClicks(int[] rows, int count, int[] cellOf, int[] isBot) {
+    /** Offers the rows that need deduplication, and clears their marks. */
+    private void offerVisitors(int[] rows, int count, int[] cellOf) {
       int wanted = (filter.audience().has(false) ? 1 : 0) | (filter.audience().has(true) ? 2 : 0);
-      int kept = 0;
+      int[] visitorOf = visitors.numbers;
+      int offered = 0;
       for (int i = 0; i < count; i++) {
         int row = rows[i];
-        int bot = isBot[row];
-        clicks[2 * cellOf[row] + bot]++;
-        rows[kept] = row;
-        kept += wanted >> bot & 1;
-      }
-      return kept;
-    }
-
-    /** Offers the rows that need deduplication, keeps the others, and returns their number. */
-    private int offerVisitors(int[] rows, int count, int[] cellOf, int[] visitorOf) {
-      int kept = 0;
-      for (int i = 0; i < count; i++) {
-        int row = rows[i];
-        long time = timeOf[cellOf[row]];
-        if (time >= 0 && visitorOf[row] != 0) {
-          visits[i - kept] = FirstVisits.entry(time, visitorOf[row]);
-        } else {
-          rows[kept++] = row;
+        int visitor = visitorOf[row];
+        if (repeats.mayContain(visitor) && visitor != 0 && timeOf[cellOf[row]] >= 0) {
+          visits[offered] = FirstVisits.entry(timeOf[cellOf[row]], visitor);
+          offered += wanted >> bots.numbers[row] & 1;
+          marks.numbers[row] = 0;
         }
       }
-      first.offerAll(visits, count - kept);
-      return kept;
+      first.offerAll(visits, offered);
     }
 
-    /** Adds up the marks of rows whose visitor IDs are in {@link #values}. */
-    private void addMarks(int[] rows, int count, int[] cellOf, boolean isExpired) {
-      long[] visitors = counts.visitors;
-      int[] visitorOf = values.numbers;
-      int[] markOf = marks.numbers;
+    /** Counts the rows, overwriting {@code cellOf} in a loop that the JIT can vectorize. */
+    private void countClicks(int[] rows, int count, int[] cellOf) {
+      int[] visitorOf = visitors.numbers;
+      int[] isBot = bots.numbers;
+      int[] isFirst = marks.numbers;
+      int length = rows[count - 1] + 1;
+      for (int row = 0; row < length; row++) {
+        int hasId = (visitorOf[row] | -visitorOf[row]) >>> (Integer.SIZE - 1);
+        cellOf[row] = cellOf[row] * KINDS + hasId * HAS_ID + isFirst[row] * FIRST + isBot[row];
+      }
       for (int i = 0; i < count; i++) {
-        int row = rows[i];
-        int slice = sliceOf[cellOf[row]];
-        if (slice >= 0) {
-          visitors[slice] += markOf[row];
-          if (visitorOf[row] == 0) {
-            counts.withoutVisitor[slice] += isExpired ? 0 : 1;
-            counts.isEstimated[slice] |= !hasMarks && (isExpired || markOf[row] == 1);
-          }
-        }
+        clicks[cellOf[rows[i]]]++;
       }
     }
 
-    void addClicks() {
+    /** Moves the counts of a block to the slices. */
+    private void addClicks(boolean isExpired) {
       for (int i = 0; i < clicks.length; i++) {
-        int slice = sliceOf[i / 2];
-        boolean isBot = i % 2 == 1;
-        if (slice >= 0) {
-          counts.clicks[slice] += filter.audience().has(isBot) ? clicks[i] : 0;
-          counts.bots[slice] += isBot ? clicks[i] : 0;
+        if (clicks[i] > 0 && sliceOf[i / KINDS] >= 0) {
+          add(sliceOf[i / KINDS], i % KINDS, clicks[i], isExpired);
+        }
+      }
+      Arrays.fill(clicks, 0);
+    }
+
+    private void add(int slice, int kind, int count, boolean isExpired) {
+      boolean isBot = (kind & BOT) != 0;
+      boolean isFirst = (kind & FIRST) != 0;
+      counts.bots[slice] += isBot ? count : 0;
+      if (filter.audience().has(isBot)) {
+        counts.clicks[slice] += count;
+        counts.visitors[slice] += isFirst ? count : 0;
+        if ((kind & HAS_ID) == 0) {
+          counts.withoutVisitor[slice] += isExpired ? 0 : count;
+          counts.isEstimated[slice] |= !hasMarks && (isExpired || isFirst);
         }
       }
     }

@@ -60,11 +60,17 @@ final class ValueFilter {
     return count;
   }
 
+  /** Collects matches as bits first, so that no row has to wait for the result of the previous. */
   private static int find(byte[] passes, int[] values, int count, int[] rows) {
     int found = 0;
-    for (int row = 0; row < count; row++) {
-      rows[found] = row;
-      found += passes[values[row]];
+    for (int from = 0; from < count; from += Long.SIZE) {
+      long bits = 0;
+      for (int row = Math.min(count, from + Long.SIZE) - 1; row >= from; row--) {
+        bits = 2 * bits + passes[values[row]];
+      }
+      for (; bits != 0; bits &= bits - 1) {
+        rows[found++] = from + Long.numberOfTrailingZeros(bits);
+      }
     }
     return found;
   }

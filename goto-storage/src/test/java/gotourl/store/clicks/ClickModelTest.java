@@ -152,6 +152,43 @@ class ClickModelTest {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {8 << 10, 8 << 20})
+  void filtersCountOneTimeAndRepeatVisitorsOnce(int bytes) throws IOException {
+    Random random = new Random(Seed.next("ClickModelTest repeats"));
+    QueryBudget budget = new QueryBudget(bytes, () -> false);
+    Periods hours = Periods.of(Interval.HOUR, ZONES.getLast(), FIRST.plusSeconds(7_200), NOW);
+    open();
+    for (int i = 0; i < 3_000; i++) {
+      long link = i % 5 == 0 ? Orphan.UNKNOWN.number(0) : 1 + random.nextInt(3);
+      record(
+          Click.at(link, FIRST.plusSeconds(random.nextInt(3 * 24 * 60 * 60)))
+              .referrer(i % 3 == 0 ? "a.example" : "")
+              .isQr(i == 1) // Only one of the two months has a scan.
+              .isBot(random.nextBoolean())
+              .visitor(random.nextInt(2_000) * 0x9E37_79B9)
+              .build());
+      clicks.intake().recordOnce();
+      if (i == 2_500) {
+        clicks.merge();
+      } else if (i == 2_750) {
+        clicks.intake().sealAll();
+        assertThat(clicks.maintainer().workOnce()).isTrue();
+      }
+    }
+    Links mixed = LinkNumbers.of(Orphan.UNKNOWN.number(0), 1);
+    for (Links links : List.of(Links.All.ALL, Links.Orphans.ORPHANS, mixed)) {
+      for (Audience audience : Audience.values()) {
+        ClickFilter filter =
+            ClickFilter.of(links).by(audience).with(Map.of(Dimension.SOURCE, Set.of("")));
+        List<StatisticsQuery> queries = List.of(new StatisticsQuery(filter, hours, Set.of(), 1));
+        assertThat(clicks.statistics(queries, budget))
+            .isEqualTo(expected.statistics(queries, budget));
+      }
+    }
+    clicks.close();
+  }
+
+  @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("slow")
   void queriesGiveTheSameResultsTogetherAsSeparately(boolean isExpired) throws IOException {
