@@ -173,6 +173,9 @@ final class ClickBench {
         time(
             "everything by day, %s of rank %d".formatted(dimension.apiName(), rank),
             () -> clicks.statistics(query(one, always)));
+        time(
+            "a year with trend, %s of rank %d".formatted(dimension.apiName(), rank),
+            () -> clicks.statistics(withTrend(one, days), QueryBudget.DEFAULT));
       }
     }
     time(
@@ -191,6 +194,19 @@ final class ClickBench {
     time(
         "30 days of 100 links", () -> clicks.daily(page, NOW.atZone(ZONE).toLocalDate(), 30, ZONE));
     time("last click of 100 links", () -> clicks.totals(LinkNumbers.of(page)));
+  }
+
+  /** Returns a report, its preceding range, and the parts of both that a trend compares. */
+  private static List<StatisticsQuery> withTrend(ClickFilter filter, Periods periods) {
+    Instant from = periods.start(0);
+    Duration length = Duration.ofSeconds(periods.until() - periods.from());
+    Duration elapsed = length.minusHours(10);
+    Instant earlier = from.minus(length);
+    return List.of(
+        query(filter, periods),
+        query(filter, Periods.one(earlier, from)),
+        query(filter, Periods.one(from, from.plus(elapsed))),
+        query(filter, Periods.one(earlier, earlier.plus(elapsed))));
   }
 
   private static StatisticsQuery query(ClickFilter all, Rank link, Periods periods) {
