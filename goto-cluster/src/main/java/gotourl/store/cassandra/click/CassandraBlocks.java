@@ -295,8 +295,8 @@ final class CassandraBlocks implements BlockStore {
   public void delete(LinkNumbers links, Instant time) {
     List<LinkMonth> listed = months.of(links).stream().map(Listed::month).toList();
     Set<LinkMonth> all = new LinkedHashSet<>(listed);
-    long today = ClickTimes.day(ClickTimes.quarter(time));
-    LongStream.rangeClosed(ClickTimes.firstDay(ClickTimes.month(time) - 1), today)
+    long tomorrow = ClickTimes.day(ClickTimes.quarter(time)) + 1;
+    LongStream.rangeClosed(ClickTimes.firstDay(ClickTimes.month(time) - 1), tomorrow)
         .forEach(day -> links.stream().forEach(link -> all.add(splits.partition(link, day))));
     payloads.delete(links, listed, time);
     batches.run(

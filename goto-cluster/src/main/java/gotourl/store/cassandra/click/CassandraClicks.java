@@ -18,7 +18,7 @@ public final class CassandraClicks {
   private final CassandraSalts salts;
   private final SumCleanup cleanup;
   private final MonthSplits splits;
-  private final Supplier<OldestServer> oldest;
+  private final Uploaders uploaders;
 
   private CassandraClicks(
       CassandraSession session, ClickRetention retention, Supplier<OldestServer> oldest) {
@@ -26,13 +26,13 @@ public final class CassandraClicks {
     SumDirectory directory = new SumDirectory(session);
     DeletionLog log = new DeletionLog(session);
     this.session = session;
+    this.uploaders = new Uploaders(rows, retention.clock(), oldest);
     this.splits = new MonthSplits(session, retention.clock());
-    this.blocks = new CassandraBlocks(session, retention, log, splits, oldest);
+    this.blocks = new CassandraBlocks(session, retention, log, splits, uploaders::oldest);
     this.sums = new CassandraSums(rows, directory, log);
     this.salts =
         new CassandraSalts(session, retention.clock(), () -> oldest.get() != OldestServer.SCHEMA_1);
     this.cleanup = new SumCleanup(rows, directory, log, retention.trusted());
-    this.oldest = oldest;
   }
 
   /**
@@ -74,13 +74,11 @@ public final class CassandraClicks {
   }
 
   void cleanUp(Instant nodeTime) {
-    if (oldest.get() == OldestServer.CURRENT) {
-      // Each server that has uploaded clicks today has its own aggregate.
-      long today = ClickTimes.day(ClickTimes.quarter(nodeTime));
-      Iterable<SumStore.Sum> ofServers = sums.sums(GroupSums.LINKS.label(), today, today + 1);
-      splits.plan(nodeTime, StreamSupport.stream(ofServers.spliterator(), false).count());
+    OldestServer oldest = uploaders.oldest();
+    if (oldest == OldestServer.CURRENT) {
+      splits.plan(nodeTime, uploaders.count(nodeTime));
     }
-    if (oldest.get() != OldestServer.SCHEMA_1) {
+    if (oldest != OldestServer.SCHEMA_1) {
       cleanup.notAheadOf(nodeTime).run();
     }
   }

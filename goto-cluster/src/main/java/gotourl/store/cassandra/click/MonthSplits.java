@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * The days within a month on which all links begin a new partition of blocks. Every server adds
- * rows to a busy link's partition, so a large cluster splits a month more often. A small one never
+ * rows to a busy link's partition, so a large cluster splits a month more often. A small one rarely
  * does, and reads a link's month at once. Thread-safe.
  *
  * <p>A split is stored before its day, so that a repeated upload goes to the same partition.

@@ -1,5 +1,7 @@
 package gotourl.store.cassandra.click;
 
+import com.datastax.oss.driver.api.core.cql.ResultSet;
+import gotourl.click.LinkGroup;
 import java.util.stream.Gatherers;
 import java.util.TreeSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -77,6 +79,7 @@ final class SumRows {
   private final PreparedQuery readOne;
   private final PreparedQuery readDays;
   private final PreparedQuery readAll;
+  private final PreparedQuery readWriters;
   private final PreparedQuery readMonths;
 
   SumRows(CassandraSession session, ClickRetention retention) {
@@ -85,8 +88,9 @@ final class SumRows {
     this.retention = retention;
     insert =
         session.prepare(
-            "INSERT INTO click_sums (label, month, day, journal, end, sums)"
-                + " VALUES (:label, :month, :day, :journal, :end, :sums) USING TIMESTAMP :written");
+            "INSERT INTO click_sums (label, month, day, journal, end, sums, y_current)"
+                + " VALUES (:label, :month, :day, :journal, :end, :sums, :current)"
+ + " USING TIMESTAMP :written");
     String table = " click_sums USING TIMESTAMP :written";
     setDetails = session.prepare("UPDATE" + table + " AND TTL :life SET details = :details" + KEY);
     setFolded = session.prepare("UPDATE" + table + " SET folded = :folded" + KEY);
@@ -99,6 +103,7 @@ final class SumRows {
     readOne = session.prepare(read + KEY);
     readDays = session.prepare(read + MONTH + " AND day >= :first AND day < :until");
     readAll = session.prepare(read);
+    readWriters = session.prepare("SELECT journal, y_current FROM click_sums" + MONTH + " AND day = :day");
     readMonths = session.prepare("SELECT DISTINCT label, month FROM click_sums WHERE label = ? AND month IN ?");
   }
 
@@ -122,7 +127,7 @@ final class SumRows {
         sums,
         sum ->
             insertions(
-                sum, Math.multiplyExact(sum.end(), TIMESTAMPS_PER_POSITION), ttl(sum.key().day())));
+                sum, Math.multiplyExact(sum.end(), TIMESTAMPS_PER_POSITION), ttl(sum.key().day()), true));
   }
 
   private int ttl(long day) {
@@ -131,12 +136,15 @@ final class SumRows {
         : retention.remainingTtl(ClickTimes.start(ClickTimes.firstQuarter(day)));
   }
 
-  private List<BoundStatement> insertions(Sum sum, long written, int ttl) {
+  private List<BoundStatement> insertions(Sum sum, long written, int ttl, boolean isUpload) {
     BoundStatement values =
         bind(insert, sum.key())
             .setLong("written", written)
             .setLong("end", sum.end())
             .setByteBuffer("sums", ByteBuffer.wrap(sum.values()));
+    if (isUpload) {
+ values = values.setBoolean("current", true);
+}
     if (ttl == ClickRetention.EXPIRED) {
       return List.of(values);
     }
@@ -156,7 +164,7 @@ final class SumRows {
     SumKey key = row.sum.key();
     boolean isFolded = row.journal().equals(FOLDED);
     long written = isFolded ? Math.max(ClickTimes.micros(now), row.written + 1) : row.written + 1;
-    List<BoundStatement> writes = new ArrayList<>(insertions(row.sum, written, row.ttl));
+    List<BoundStatement> writes = new ArrayList<>(insertions(row.sum, written, row.ttl, false));
     writes.add(
         isFolded
             ? bind(setFolded, key)
@@ -195,6 +203,19 @@ final class SumRows {
                         .setInt("until", Math.toIntExact(until)))
                 .toList()
             : List.of());
+  }
+
+  /**
+   * The journals that have uploaded a day's clicks and are not folded, usually one per server.
+   *
+   * @param outdated the number of those that a server of an earlier version has written
+   */
+  record Writers(long all, long outdated) {}
+
+  Writers writers(LinkGroup group, long day) {
+    BoundStatement read = readWriters.bind(group.label(), ClickTimes.month(day), (int) day);
+    List<Row> rows = session.readPages(read, ResultSet::all).stream().filter(row -> !FOLDED.equals(row.getUuid("journal"))).toList();
+    return new Writers(rows.size(), rows.stream().filter(row -> row.isNull("y_current")).count());
   }
 
   /** Returns the months that may have rows. A report for all time asks for hundreds of empty ones. */
