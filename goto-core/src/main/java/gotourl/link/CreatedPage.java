@@ -45,8 +45,7 @@ public final class CreatedPage {
     if (!covers(link.created().toEpochMilli(), link.number()) || !request.filter().passes(link)) {
       return;
     }
-    links.add(link);
-    bytes += link.footprint();
+    bytes += links.add(link) ? link.footprint() : 0;
     while (links.size() > request.limit()
         || (links.size() > 1 && bytes - links.last().footprint() >= request.maxBytes())) {
       Link displaced = links.removeLast();

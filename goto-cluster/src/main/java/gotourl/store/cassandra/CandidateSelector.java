@@ -193,15 +193,12 @@ final class CandidateSelector {
   }
 
   /**
-   * Returns the filter's sets of labels, starting with the one that is best to scan. That is
-   * usually the smallest set. A user's groups make a large set that few links may have, so a filter
-   * by owner is decided by a sample of the newest links. So is one by domain, which can be tiny.
+   * Returns the filter's sets of labels, starting with the rarest among the newest links.
    */
   private List<Set<String>> cheapestFirst(LinkFilter filter, long top) {
     List<Set<String>> required = labels(filter);
     Comparator<Set<String>> order = Comparator.comparingInt(Set::size);
-    boolean needsSample = filter.owners().isPresent() || filter.has(OfDomain.class);
-    if (needsSample && required.size() > 1 && !required.contains(Set.<String>of())) {
+    if (required.size() > 1 && !required.contains(Set.<String>of())) {
       order = Comparator.comparingDouble(window(List.of(), top)::share).thenComparing(order);
     }
     return required.stream().sorted(order).toList();

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 
 /**
  * Lists links by creation time. Following the {@link CreationIndex} is fast if many links pass the
- * filter, and sorting all its candidates is fast if few do. The two take turns until one has the
- * page. Until the {@link DataUpgrade} is complete, only sorting works, and it has to read the
- * links.
+ * filter, and sorting all its candidates is fast if few do. The two take turns filling one page. Links are usually added in the order of their creation, so
+ * the first candidates fill it, and the index only confirms that no other link belongs on it. Until the
+ * {@link DataUpgrade} is complete, only sorting works, and it has to read the links.
  */
 record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexed) {
 
@@ -42,6 +42,11 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
   /** The same for a search, which has to read every link that it meets in the index. */
   private static final int SEARCH_STEPS = 16;
 
+  /** The rows per read of a bucket of the index. The minimum from each shard fills a usual page. */
+  private static final int MIN_ROWS = 8;
+
+  private static final int MAX_ROWS = 512;
+
   /** Lists one page with blocking queries, and stops early if {@code pending} is cancelled. */
   Listed list(ListRequest request, PendingPage pending) {
     long begin = System.nanoTime();
@@ -54,17 +59,17 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     }
     int steps = filter.has(TextFilter.class) ? SEARCH_STEPS : SORT_STEPS;
     CandidateScan scan = follows && lists.scansAll(filter) ? null : lists.candidates(filter);
-    CreatedPage sorted = new CreatedPage(request);
-    IndexWalk walk = new IndexWalk(request);
+    CreatedPage page = new CreatedPage(request);
+    IndexWalk walk = new IndexWalk(request, page);
     while (hasTime.getAsBoolean()) {
-      for (int i = 0; scan != null && i < steps && hasTime.getAsBoolean(); i++) {
-        read(scan.next(), filter, sorted).forEach(sorted::offer);
+      for (int i = 0; scan != null && i < steps && hasTime.getAsBoolean() && !(follows && walk.isConfirming()); i++) {
+        read(scan.next(), filter, page).forEach(page::offer);
         if (scan.isAtEnd()) {
-          return sorted.page().withExactSearch(scan.isExact());
+          return page.page().withExactSearch(scan.isExact());
         }
       }
-      if (follows && !walk.step()) {
-        return walk.page.page();
+      if (follows && !walk.step(scan == null ? Long.MAX_VALUE : scan.position())) {
+        return page.page().withExactSearch(scan == null || scan.isExact());
       }
     }
     return size.getAsLong() > MAX_UNINDEXED
@@ -92,10 +97,12 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     private final CreatedPage page;
     private Cursor position;
     private Instant oldest = Instant.MIN;
+    private int rows = MIN_ROWS;
+    private boolean hasLookedUp;
 
-    IndexWalk(ListRequest request) {
+    IndexWalk(ListRequest request, CreatedPage page) {
       filter = request.filter();
-      page = new CreatedPage(request);
+      this.page = page;
       position = request.from();
       for (LinkFilter.Condition condition : filter.conditions()) {
         if (condition instanceof LinkFilter.CreatedBetween(Instant from, Instant until)) {
@@ -111,26 +118,35 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
       return Instant.ofEpochMilli(position.createdMillis());
     }
 
-    /** Reads the next batch. Returns false once the page is complete. */
-    boolean step() {
-      CreationIndex.Batch batch = lists.directory().creations().after(position).orElse(null);
+    /** Returns whether the page is full, and the last step has met only links that were sorted. */
+    boolean isConfirming() {
+      return !hasLookedUp && page.page().next().isPresent();
+    }
+
+    /**
+     * Reads the next batch. Returns false once the page is complete.
+     *
+     * @param sortedFrom the link number from which all candidates have been offered to the page
+     */
+    boolean step(long sortedFrom) {
+      rows = isConfirming() ? Math.min(2 * rows, MAX_ROWS) : MIN_ROWS;
+      CreationIndex.Batch batch = lists.directory().creations().after(position, rows).orElse(null);
       if (batch == null) {
         return false;
       }
+      List<Long> unsorted = batch.links().stream()
+          .filter(each -> each.number() < sortedFrom && page.covers(each.createdMillis(), each.number()))
+          .map(Cursor::number)
+          .toList();
       List<Entry> entries =
-          LinkLists.batches(batch.numbers()).stream()
+          LinkLists.batches(unsorted).stream()
               .flatMap(numbers -> lists.directory().findAll(numbers).stream())
               .filter(lists.selector().hasLabelsOf(filter))
               .toList();
-      read(entries, filter, page)
-          .filter(link -> isAfter(link, position) && !isAfter(link, batch.end()))
-          .forEach(page::offer);
+      read(entries, filter, page).forEach(page::offer);
+      hasLookedUp = !unsorted.isEmpty();
       position = batch.end();
-      return page.page().next().isEmpty() && !time().isBefore(oldest);
-    }
-
-    private static boolean isAfter(Link link, Cursor position) {
-      return position.precedes(link.created().toEpochMilli(), link.number());
+      return position.precedes(page.end().createdMillis(), page.end().number()) && !time().isBefore(oldest);
     }
   }
 }

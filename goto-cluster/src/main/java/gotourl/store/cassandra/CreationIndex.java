@@ -28,13 +28,10 @@ final class CreationIndex {
   /** The length of a period, which is about 25 days. It is part of the stored format. */
   private static final long PERIOD_MILLIS = 1L << 31;
 
-  /** The rows per read of a bucket. One read of each shard fills a usual page. */
-  private static final int BUCKET_ROWS = 8;
-
   private record Partition(long period, long bucket) {}
 
-  /** The numbers of all links from some position up to {@code end}, in no particular order. */
-  record Batch(List<Long> numbers, Cursor end) {}
+  /** The positions of all links from some position up to {@code end}, in no particular order. */
+  record Batch(List<Cursor> links, Cursor end) {}
 
   private final CassandraSession session;
   private final PreparedQuery insert;
@@ -56,7 +53,7 @@ final class CreationIndex {
             "INSERT INTO creation_order (period, bucket, created, number) VALUES (?, ?, ?, ?)");
     delete =
         session.prepare("DELETE FROM creation_order" + partition + "created = ? AND number = ?");
-    String after = "(created, number) < (?, ?) LIMIT " + BUCKET_ROWS;
+    String after = "(created, number) < (?, ?) LIMIT ?";
     read = session.prepare("SELECT created, number FROM creation_order" + partition + after);
     register =
         session.prepare("INSERT INTO creation_periods (scope, period, bucket) VALUES (0, ?, ?)");
@@ -96,34 +93,37 @@ final class CreationIndex {
   }
 
   /** Reads the next batch with blocking queries. Returns empty at the end of the index. */
-  Optional<Batch> after(Cursor from) {
+  Optional<Batch> after(Cursor from, int bucketRows) {
     return Optional.ofNullable(session.run(readPeriod.bind(period(from.createdMillis()))).one())
-        .map(row -> read(row.getLong("period"), from));
+        .map(row -> read(row.getLong("period"), from, bucketRows));
   }
 
   /** The batch ends with the period, or where the first bucket was cut off. */
-  private Batch read(long period, Cursor from) {
+  private Batch read(long period, Cursor from, int bucketRows) {
     Cursor end = new Cursor(Order.CREATED, Long.MAX_VALUE, period * PERIOD_MILLIS - 1);
     List<Row> found = new ArrayList<>();
     List<Row> buckets = CassandraSession.awaitRows(session.start(readBuckets.bind(period)));
     for (List<Row> some : LinkLists.batches(buckets)) {
       List<CompletionStage<AsyncResultSet>> reads =
           some.stream()
-              .map(row -> read.bind(period, row.getLong(0), from.createdMillis(), from.number()))
+              .map(row -> read.bind(period, row.getLong(0), from.createdMillis(), from.number(), bucketRows))
               .map(session::start)
               .toList();
       for (CompletionStage<AsyncResultSet> started : reads) {
         List<Row> rows = CassandraSession.awaitRows(started);
         found.addAll(rows);
-        if (rows.size() == BUCKET_ROWS && !follows(rows.getLast(), end)) {
-          Row last = rows.getLast();
-          end = new Cursor(Order.CREATED, last.getLong("number"), last.getLong("created"));
+        if (rows.size() == bucketRows && !follows(rows.getLast(), end)) {
+end = position(rows.getLast());
         }
       }
     }
     Cursor cut = end;
     found.removeIf(row -> follows(row, cut));
-    return new Batch(found.stream().map(row -> row.getLong("number")).distinct().toList(), end);
+    return new Batch(found.stream().map(CreationIndex::position).toList(), end);
+  }
+
+  private static Cursor position(Row row) {
+    return new Cursor(Order.CREATED, row.getLong("number"), row.getLong("created"));
   }
 
   private static boolean follows(Row row, Cursor position) {
