@@ -1,5 +1,7 @@
 package gotourl.server;
 
+import gotourl.store.cassandra.ranking.ReportWarmup;
+import java.time.Instant;
 import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
@@ -73,6 +75,9 @@ final class ClusterEngine implements StorageEngine {
 
   /** The membership of a server that has been started. A command has none. */
   private volatile @Nullable ClusterMembership membership;
+
+  /** The click store of a server that counts clicks. */
+  private volatile @Nullable ServerClicks reports;
 
   private ClusterEngine(
       Configuration configuration,
@@ -225,7 +230,9 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public ServerClicks clicks(Configuration configuration, VisitorFactory visitors) {
-    return ClusterClickSetup.start(configuration, visitors, clicks, store, guard);
+    ServerClicks started = ClusterClickSetup.start(configuration, visitors, clicks, store, guard);
+    reports = started;
+    return started;
   }
 
   @Override
@@ -272,6 +279,7 @@ final class ClusterEngine implements StorageEngine {
   private void cleanUpAggregates() {
     if (tryAcquire("clean-up-clicks")) {
       clicks.cleanUp();
+      Optional.ofNullable(reports).ifPresent(each -> ReportWarmup.run(each, Instant.now()));
     }
   }
 

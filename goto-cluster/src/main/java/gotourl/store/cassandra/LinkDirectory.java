@@ -1,5 +1,9 @@
 package gotourl.store.cassandra;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
+import java.util.function.Function;
+import java.time.Duration;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
@@ -44,6 +48,9 @@ final class LinkDirectory {
   private final PreparedQuery withLabel;
   private final PreparedQuery belowWithLabel;
   private final PreparedQuery anywhereWithLabel;
+
+  /** Saves one of two reads for the top links, which every report looks up by number. */
+  private final Cache<Long, LinkKey> keys = Caffeine.newBuilder().maximumSize(8_192).expireAfterAccess(Duration.ofMinutes(10)).build();
 
   /** An index row. The code in {@code key} is empty if only a deleted link's labels remain. */
   record Entry(long number, LinkKey key, Set<String> labels, long createdMillis) {
@@ -230,6 +237,14 @@ final class LinkDirectory {
     return number < 0
         ? Optional.empty()
         : findAll(List.of(number)).stream().findAny().map(Entry::key);
+  }
+
+  /** Finds the link with this number. {@code read} returns the link that now has a code. */
+  Optional<Link> find(long number, Function<LinkKey, Optional<Link>> read) {
+    Function<LinkKey, Optional<Link>> verified = key -> read.apply(key).filter(link -> link.number() == number);
+    Optional<Link> found = Optional.ofNullable(keys.getIfPresent(number)).flatMap(verified).or(() -> find(number).flatMap(verified));
+    found.ifPresentOrElse(link -> keys.put(number, link.key()), () -> keys.invalidate(number));
+    return found;
   }
 
   /** Reads the entries with these numbers concurrently. Skips deleted links. */

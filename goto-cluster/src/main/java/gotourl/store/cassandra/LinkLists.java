@@ -217,8 +217,7 @@ record LinkLists(
   }
 
   Optional<Link> find(long number) {
-    Optional<LinkKey> key = directory.find(number);
-    return key.flatMap(each -> links.read(each).found()).filter(link -> link.number() == number);
+    return directory.find(number, key -> links.read(key).found());
   }
 
   PendingPage history(LinkKey key) {

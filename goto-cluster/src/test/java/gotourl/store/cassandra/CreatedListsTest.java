@@ -3,6 +3,7 @@ package gotourl.store.cassandra;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Saved;
@@ -37,6 +38,26 @@ class CreatedListsTest {
     Instant created = i % 2 == 0 ? DAY : DAY.minus(Duration.ofDays(i - 20));
     var content = TagCounts.tagged("http://a/", "t" + i % 3);
     return new Link(i * 100L, 1, key("k" + i), content, created, created);
+  }
+
+  @Test
+  void theIndexCompletesAPageOfTheLastAddedLinks() throws Exception {
+    ClusterAddress address = CassandraKeyspaces.empty(false);
+    StatementLog log = new StatementLog();
+    try (var store = CassandraStore.open(log.open(address), TestStores.options(address, 1))) {
+      assertThat(store.replica().tryReserveNumbers(60_000)).isTrue();
+      var content = TagCounts.tagged("http://a/", "t");
+      for (int i = 0; i < 100; i++) {
+        Instant created = DAY.plusSeconds(i == 0 ? 98 : i);
+        Link link = new Link(i == 0 ? 0 : 59_900 + i, 1, key("k" + i), content, created, created);
+        assertThat(store.replica().copy(link, 0).toCompletableFuture().join()).isInstanceOf(Saved.class);
+      }
+      LinkFilter tagged = LinkFilter.of(new LinkFilter.Tagged(Set.of(TagCounts.name("t")), false));
+      var first = new ListRequest(Cursor.start(Order.CREATED), 4, tagged, ListRequest.MAX_BYTES, false);
+
+      assertThat(Listings.page(store, first).links()).extracting(link -> link.key().code()).containsExactly("k99", "k98", "k0", "k97");
+      assertThat(log.during(() -> Listings.page(store, first))).filteredOn(sent -> sent.table().equals("numbers")).hasSizeLessThan(60);
+    }
   }
 
   @Test

@@ -73,6 +73,9 @@ final class RankCandidates {
   /** Adds the links with the most imported visits, by lowering a threshold until enough pass it. */
   void addMostImported() throws SearchFailedException {
     long begin = nanos.getAsLong();
+    if (search(LinkFilter.of(new WithImportedVisits(1)), 0, begin).isComplete) {
+      return; // No link has any.
+    }
     for (long min : WithImportedVisits.THRESHOLDS.reversed()) {
       Search above = search(LinkFilter.of(new WithImportedVisits(min)), MAX_IMPORTED, begin);
       above.links.forEach(this::add);

@@ -2,6 +2,8 @@ package gotourl.store.cassandra.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.store.cassandra.ranking.ReportWarmup;
+import gotourl.click.LinkNumbers;
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
@@ -65,6 +67,17 @@ class ClusterReadsTest {
 
     assertThat(rowsRead).isEqualTo(BlockMerger.MIN_BLOCKS);
     assertThat(memory.size()).isEqualTo(BlockMerger.MIN_BLOCKS + 1);
+  }
+
+  @Test
+  void theFirstReportOfABusyLinkReadsNoBlocksAfterTheHourlyJob() throws IOException {
+    clickOnEachServer(18, Duration.ofSeconds(3));
+    now = now.plus(Duration.ofDays(2));
+    ReportWarmup.run(clicks, now);
+    rowsRead = 0;
+
+    assertThat(clicks.statistics(hours(ClickFilter.of(LinkNumbers.of(3)), -24, 48)).clicks()).isEqualTo(36);
+    assertThat(rowsRead).isZero();
   }
 
   private static StatisticsQuery hours(ClickFilter filter, int from, int until, Dimension... by) {
