@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
+import { notInCluster } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -190,15 +191,19 @@ browserTest('a tab is requested when it is selected, and keeps the focus', async
   await page.locator(':focus').and(tab(page, 'Channels')).waitFor();
 });
 
-browserTest('a click counts for each tag of its link, and a tag row selects those links', async ({ page }) => {
-  await open(page, 'domain=DEFAULT');
-  await tab(page, 'Tags').click();
-  await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
-  await row(page, 'Tags', 'print').click();
-  await figure(page, 'Clicks', '6');
-  await page.getByRole('button', { name: 'Remove filter Tag: print' }).click();
-  await figure(page, 'Clicks', '20');
-});
+browserTest(
+  'a click counts for each tag of its link, and a tag row selects those links',
+  async ({ page }) => {
+    await open(page, 'domain=DEFAULT');
+    await tab(page, 'Tags').click();
+    await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
+    await row(page, 'Tags', 'print').click();
+    await figure(page, 'Clicks', '6');
+    await page.getByRole('button', { name: 'Remove filter Tag: print' }).click();
+    await figure(page, 'Clicks', '20');
+  },
+  { skip: notInCluster('a cluster cannot break a domain down by tag') },
+);
 
 browserTest('unmatched visits list the unknown paths, and offer to create each on its own domain', async ({ page }) => {
   await open(page, 'orphans=true');

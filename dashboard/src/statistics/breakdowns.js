@@ -75,7 +75,7 @@ function explanation({ report, statistics, query, isPublic }, dimension) {
   const note = (/** @type {import('../ui/icons.js').IconName} */ picture, /** @type {string} */ title, hint = '') =>
     empty(title, hint && !isPublic ? html`<p>${hint}</p>` : nothing, picture);
   if (dimension === 'tag' && report.tagsUnavailable) {
-    const reason = isTranslated ? t.statistics.cluster.tooManyLinks : report.tagsUnavailable;
+    const reason = isTranslated ? t.statistics.cluster.noTags : report.tagsUnavailable;
     return note('tag', t.statistics.cluster.unsupported, reason);
   }
   if (!statistics.by[dimension] || hasValue(statistics, dimension) || query.has(dimension)) {

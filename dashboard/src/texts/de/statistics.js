@@ -204,6 +204,7 @@ export const statistics = {
       campaignDetails:
         'Klicks aus der Zeit vor dem Upgrade des Clusters auf Version 0.5.0 zählen in Summe und Diagramm, aber ohne Besucher und ohne Aufschlüsselung. Dasselbe gilt bei mehr als 256 Kampagnen pro Tag.',
       incomplete: 'Die Zahlen einer Kampagne können zu niedrig sein, weil es an einem Tag mehr als 256 Kampagnen gab.',
+      noTags: 'Ein Cluster zählt Klicks nach Tag nur ohne Domain oder Kampagne und für bis zu 500 Tags.',
       chooseLink: 'Link auswählen',
     },
 

@@ -211,6 +211,7 @@ export const statistics = {
       campaignDetails:
         'Clicks from before the cluster’s upgrade to version 0.5.0 are in the total and the chart, but have no visitors and are listed as Other. The same applies above 256 campaigns a day.',
       incomplete: 'A campaign’s counts may be too low, because a day had more than 256 campaigns.',
+      noTags: 'A cluster counts clicks by tag only without a domain or a campaign, and for up to 500 tags.',
       chooseLink: 'Choose a link',
     },
 

@@ -196,6 +196,8 @@ export const statistics = {
       campaignDetails:
         'Los clics anteriores a la actualización del clúster a la versión 0.5.0 figuran en el total y en el gráfico, pero no tienen visitantes y aparecen como Otros. Lo mismo ocurre con más de 256 campañas al día.',
       incomplete: 'Las cifras de una campaña pueden ser demasiado bajas, porque un día tuvo más de 256 campañas.',
+      noTags:
+        'Un clúster solo cuenta los clics por etiqueta sin dominio ni campaña, y para un máximo de 500 etiquetas.',
       chooseLink: 'Elegir un enlace',
     },
     limits: {

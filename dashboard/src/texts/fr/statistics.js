@@ -197,6 +197,7 @@ export const statistics = {
         'Les clics antérieurs au passage du cluster à la version 0.5.0 figurent dans le total et le graphique, mais n’ont pas de visiteurs et sont classés dans Autres. Il en va de même au-delà de 256 campagnes par jour.',
       incomplete:
         'Les chiffres d’une campagne sont peut-être sous-estimés, car une journée a compté plus de 256 campagnes.',
+      noTags: 'Un cluster ne compte les clics par tag que sans domaine ni campagne, et pour 500 tags au plus.',
       chooseLink: 'Choisir un lien',
     },
     limits: {

@@ -82,8 +82,7 @@ class ClusterQueriesTest {
     List<String[]> queries =
         List.of(
             new String[] {"country", "DE"},
-            new String[] {"domain", "DEFAULT", "utmCampaign", "fall"},
-            new String[] {"domain", "DEFAULT", "by", "tag"});
+            new String[] {"domain", "DEFAULT", "utmCampaign", "fall"});
     for (int i = 1; i < 1_000; i++) {
       api.link("more" + i, "https://example.org/");
     }
@@ -121,11 +120,13 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void tagsAreBrokenDown() {
+  void tagsAreBrokenDownExceptWithinADomain() {
     answers("stats", "by", "tag");
     answers("stats", "by", "tag", "tag", "news");
     answers("stats", "by", "tag", "code", "docs", "country", "DE");
     answers("stats", "by", "tag", "orphans", "true");
+    answers("stats", "by", "tag", "domain", "DEFAULT", "country", "DE");
+    refuses("of one domain down by tag", "stats", "by", "tag", "domain", "DEFAULT");
   }
 
   @Test

@@ -77,6 +77,11 @@ public interface ClickStore {
     return hasGroups() && !(links instanceof LinkNumbers);
   }
 
+  /** Returns whether the filter selects an aggregate, and details that the aggregate lacks. */
+  default boolean needsLinkNumbers(ClickFilter filter) {
+    return false;
+  }
+
   /** Returns each link's non-bot clicks per day. The last element is for {@code today}. */
   int[][] daily(long[] links, LocalDate today, int days, ZoneId zone);
 

@@ -20,7 +20,6 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
-import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
@@ -85,14 +84,11 @@ final class ClicksResource {
     try (Reservation memory = queries.reservation(call)) {
       ClickScope scope = scope(call);
       Links links = scope.links(call, choice, memory);
-      if (clicks.isAggregate(links)) {
-        try {
-          return statistics(call, scope, filter.on(links), options, null, scope.isTooLarge(choice));
-        } catch (UnsupportedQueryException needsDetails) {
-          links = scope.withDetails(call, choice, memory);
-        }
+      if (clicks.needsLinkNumbers(filter.on(links))) {
+        links = scope.withDetails(call, choice, memory);
       }
-      return statistics(call, scope, filter.on(links), options, null, false);
+      boolean isLarge = clicks.isAggregate(links) && scope.isTooLarge(choice);
+      return statistics(call, scope, filter.on(links), options, null, isLarge);
     }
   }
 

@@ -465,9 +465,16 @@ public final class ClusterClicks implements ServerClicks {
         : ServerClicks.super.statistics(queries, budget);
   }
 
+  @Override
+  public boolean needsLinkNumbers(ClickFilter filter) {
+    return isAggregate(filter.links())
+        && filter.selectsByDetails()
+        && CampaignGroups.selectedBy(filter).isEmpty();
+  }
+
   private List<Statistics> fromSums(List<StatisticsQuery> queries, QueryBudget budget) {
     ClickFilter filter = queries.getFirst().filter();
-    if (filter.selectsByDetails() && CampaignGroups.selectedBy(filter).isEmpty()) {
+    if (needsLinkNumbers(filter)) {
       throw new UnsupportedQueryException(
           "Clicks cannot be filtered by their details across many links, except all links by one campaign."
               + ONE_LINK);
