@@ -226,17 +226,17 @@ final class CandidateSelector {
     Function<String, String> label = isPrivate ? Labels::privateIn : Labels::shareableIn;
     var narrow =
         filter.conditions().stream()
-            .flatMap(each -> groups(each, isPrivate).stream())
+            .flatMap(each -> groups(each).stream())
             .flatMap(some -> anyOf(some, label).stream())
             .toList();
     return narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), label) : narrow;
   }
 
-  /** Returns the labels of tags and domains. Only private links have one for the default domain. */
-  private List<Set<String>> groups(Condition condition, boolean isPrivate) {
+  /** Returns the labels of tags and domains. */
+  private List<Set<String>> groups(Condition condition) {
     return switch (condition) {
-      case OfDomain(Set<Integer> domains) when isPrivate -> anyOf(domains, Labels::domain);
-      case Tagged _, OfDomain _ -> labels(condition);
+      case OfDomain(Set<Integer> domains) -> anyOf(domains, Labels::domain);
+      case Tagged tagged -> tagged(tagged);
       default -> List.of();
     };
   }

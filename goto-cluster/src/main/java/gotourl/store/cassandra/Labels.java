@@ -83,7 +83,7 @@ final class Labels {
     return "private:" + label;
   }
 
-  /** Returns the label of the shareable links in a tag, an added domain or {@link #ALL}. */
+  /** Returns the label of the shareable links in a tag, a domain or {@link #ALL}. */
   static String shareableIn(String label) {
     return "s:" + label;
   }
@@ -171,12 +171,11 @@ final class Labels {
     for (int tag : NumberedTagSet.numbers(link.metadata().tags())) {
       labels.add(tag(tag));
     }
+    var groups = Stream.concat(Set.copyOf(labels).stream(), Stream.of(ALL, domain(key.domain())));
     if (link.settings().isPrivate()) {
-      Stream.concat(Set.copyOf(labels).stream(), Stream.of(ALL, domain(key.domain())))
-          .forEach(group -> labels.add(privateIn(group)));
+      groups.map(Labels::privateIn).forEach(labels::add);
     } else if (!link.settings().trashed()) {
-      Stream.concat(Set.copyOf(labels).stream(), Stream.of(ALL))
-          .forEach(group -> labels.add(shareableIn(group)));
+      groups.map(Labels::shareableIn).forEach(labels::add);
     }
     if (link.author() != LinkContent.NO_AUTHOR) {
       labels.add(author(link.author()));

@@ -24,15 +24,15 @@ class LabelsTest {
   }
 
   @Test
-  void aPlainLinkHasFiveLabels() {
+  void aPlainLinkHasSixLabels() {
     assertThat(Labels.of(link("aB3xK9q", "https://www.example.com/?utm_source=a/b", "")))
-        .containsExactlyInAnyOrder("s:all", "code:ab", "code:ab3x", "w:exa", "w:exampl");
+        .containsExactlyInAnyOrder("s:all", "s:domain:0", "code:ab", "code:ab3x", "w:exa", "w:exampl");
   }
 
   @Test
   void aWordHasLabelsWithAndWithoutItsAccents() {
     assertThat(Labels.of(link("a", "mailto:a", "Résumé")))
-        .containsExactlyInAnyOrder("s:all", "w:rés", "w:résumé", "w:res", "w:resume");
+        .containsExactlyInAnyOrder("s:all", "s:domain:0", "w:rés", "w:résumé", "w:res", "w:resume");
   }
 
   @Test
@@ -41,7 +41,7 @@ class LabelsTest {
         IntStream.range(0, LinkMetadata.MAX_TITLE_LENGTH)
             .mapToObj(i -> Character.toString(0x20000 + i))
             .collect(Collectors.joining());
-    assertThat(Labels.of(link("a", "mailto:a", title))).hasSize(1 + 48);
+    assertThat(Labels.of(link("a", "mailto:a", title))).hasSize(2 + 48);
   }
 
   @Test
