@@ -9,6 +9,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkWriter;
 import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
+import gotourl.link.UnreachableException;
 import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -16,6 +17,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,9 @@ final class CleanupScheduler implements AutoCloseable {
   /** The delay between startup and the first cleanup, which lets the disk cache warm up. */
   static final Duration INITIAL_DELAY = Duration.ofMinutes(5);
 
+  /** How often to look for a pass of {@link DomainWithholding} that a request left unfinished. */
+  private static final Duration POLL = Duration.ofSeconds(5);
+
   private final TrashCleanup cleanUp;
   private final DomainWithholding withholding;
   private final boolean cleansTrash;
@@ -41,6 +46,7 @@ final class CleanupScheduler implements AutoCloseable {
   private final BooleanSupplier tryAcquireTurn;
   private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
+  private List<String> triedPasses = List.of();
 
   /**
    * Creates a scheduler. {@code tryAcquireTurn} returns whether this server should run the next
@@ -61,7 +67,7 @@ final class CleanupScheduler implements AutoCloseable {
     this.tryAcquireTurn = tryAcquireTurn;
   }
 
-  /** Starts the background thread, unless it would have nothing to do. */
+  /** Starts the background thread. */
   static CleanupScheduler start(
       LinkStore store,
       LinkWrites writes,
@@ -71,22 +77,36 @@ final class CleanupScheduler implements AutoCloseable {
       BooleanSupplier tryAcquireTurn) {
     CleanupScheduler scheduler =
         new CleanupScheduler(store, writes, options, audit, clock, tryAcquireTurn);
-    if (options.isOn() || audit != null || scheduler.withholding.hasUnfinishedPasses()) {
-      scheduler.loop.start(
-          Thread.ofPlatform().daemon().name("goto-clean-up").unstarted(scheduler::run));
-    }
+    scheduler.loop.start(
+        Thread.ofPlatform().daemon().name("goto-clean-up").unstarted(scheduler::run));
     return scheduler;
   }
 
   private void run() {
     try {
       Duration wait = INITIAL_DELAY;
-      while (closing.sleep(wait)) {
-        clean();
-        wait = INTERVAL;
+      while (closing.sleep(POLL)) {
+        continueOwnPasses();
+        wait = wait.minus(POLL);
+        if (!wait.isPositive() && !closing.isStopped()) {
+          clean();
+          wait = INTERVAL;
+        }
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException("the cleanup was interrupted", e);
+    }
+  }
+
+  private void continueOwnPasses() {
+    try {
+      List<String> own = withholding.ownMarkers();
+      if (!triedPasses.containsAll(own)) {
+        withholding.resume(own, closing::isStopped);
+        triedPasses = own;
+      }
+    } catch (UnreachableException e) {
+      LOG.log(Level.DEBUG, "cannot look for unfinished domain changes yet", e);
     }
   }
 
@@ -97,7 +117,7 @@ final class CleanupScheduler implements AutoCloseable {
         return;
       }
       cleanAuditLog();
-      withholding.resume(closing::isStopped);
+      withholding.resume(withholding.markers(), closing::isStopped);
       if (!cleansTrash) {
         return;
       }

@@ -15,23 +15,7 @@ class CleanupSchedulerTest {
   private static final String THREAD = "goto-clean-up";
 
   @Test
-  void closingStopsItsThread() {
-    try (CleanupScheduler cleanupScheduler =
-        CleanupScheduler.start(
-            store,
-            store,
-            new TrashCleanup.Options(Duration.ofDays(30), Duration.ZERO),
-            null,
-            InstantSource.system(),
-            () -> true)) {
-      assertThat(cleanupScheduler).isNotNull();
-      assertThat(threads()).contains(THREAD);
-    }
-    assertThat(threads()).doesNotContain(THREAD);
-  }
-
-  @Test
-  void startsNoThreadIfNothingCanBecomeDue() {
+  void itsThreadRunsUntilClosedEvenIfNothingExpires() {
     try (CleanupScheduler cleanupScheduler =
         CleanupScheduler.start(
             store,
@@ -41,8 +25,9 @@ class CleanupSchedulerTest {
             InstantSource.system(),
             () -> true)) {
       assertThat(cleanupScheduler).isNotNull();
-      assertThat(threads()).doesNotContain(THREAD);
+      assertThat(threads()).contains(THREAD);
     }
+    assertThat(threads()).doesNotContain(THREAD);
   }
 
   private static Iterable<String> threads() {

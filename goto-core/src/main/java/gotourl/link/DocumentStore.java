@@ -28,7 +28,7 @@ public interface DocumentStore {
   String WEBHOOK_PREFIX = "webhook/";
   String SIGNATURE_PREFIX = "yourls-signature/";
 
-  /** The markers of {@link DomainWithholding}. They use the reserved room, and are not exported. */
+  /** The markers of {@link DomainWithholding}. They use the reserved room, and are never copied. */
   String WITHHOLDING_PREFIX = "withholding/";
 
   /** Returns the bodies by name. Reads only memory and never blocks. */

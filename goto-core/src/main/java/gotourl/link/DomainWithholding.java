@@ -16,14 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /**
  * Saves the existing links of a domain again after it has become private or public, so that older
  * releases see them as {@link DomainRules#toSave} requires. This release does not depend on it.
  *
- * <p>A request updates only the first links, and a background thread does the rest. A document
- * marks each unfinished pass. Links that are up to date are skipped, so repeating an interrupted
- * pass completes it. All methods that save block.
+ * <p>A request updates only the first links, and the server's cleanup thread does the rest. A
+ * document named {@code withholding/DOMAIN/IS_PRIVATE/PASS} marks each unfinished pass. Links that
+ * are up to date are skipped, so repeating a pass completes it. All methods that save block.
  */
 public record DomainWithholding(LinkWriter writer) {
 
@@ -37,6 +38,9 @@ public record DomainWithholding(LinkWriter writer) {
 
   /** The limit on attempts per link. Only a write that began before the change causes a second. */
   private static final int MAX_ATTEMPTS = 8;
+
+  /** The suffix of the markers of the passes that this process has started. */
+  private static final String OWN = "@" + UUID.randomUUID();
 
   /** The reason why a pass stopped early. */
   public record Failure(String message, Duration retryAfter) {
@@ -61,55 +65,40 @@ public record DomainWithholding(LinkWriter writer) {
   }
 
   /** Marks a domain before it changes, so that its pass also runs after a crash. */
-  public DocumentStore.Outcome prepare(int domain) {
-    return await(documents().put(prefix(domain), "{}"));
+  public DocumentStore.Outcome prepare(int domain, boolean isPrivate) {
+    return await(documents().put(prefix(domain) + isPrivate + "/", "{}"));
   }
 
   /** Starts a pass over all links of a domain, including the trash, and ends earlier passes. */
   public Optional<Failure> update(int domain) {
     List<String> earlier = names(prefix(domain));
+    boolean isPrivate = writer.store().domains().current().isPrivate(domain);
     // A pass that began before the change must not be able to delete this marker.
-    String marker = prefix(domain) + UUID.randomUUID();
-    LinkWalk walk = walk(domain);
-    Optional<Failure> failure =
-        Failure.of(await(documents().put(marker, "{}")))
-            .or(() -> delete(earlier))
-            .or(() -> advance(walk, marker, () -> walk.pages() == REQUEST_BATCHES));
-    if (failure.isEmpty() && walk.hasNext()) {
-      // The thread ends at the latest when the store closes.
-      Thread.ofVirtual()
-          .name("goto-clean-up-domain")
-          .start(() -> finish(walk, marker, () -> false));
-    }
-    return failure;
+    String marker = prefix(domain) + isPrivate + "/" + UUID.randomUUID() + OWN;
+    return Failure.of(await(documents().put(marker, "{}")))
+        .or(() -> delete(earlier))
+        .or(() -> run(marker, batches -> batches == REQUEST_BATCHES));
   }
 
-  public boolean hasUnfinishedPasses() {
-    return !documents().withPrefix(DocumentStore.WITHHOLDING_PREFIX).isEmpty();
+  /** Returns the markers of the unfinished passes of all servers. */
+  public List<String> markers() {
+    return names(DocumentStore.WITHHOLDING_PREFIX);
   }
 
-  /** Completes the unfinished passes of all servers. */
-  public void resume(BooleanSupplier isStopped) {
-    for (String marker : names(DocumentStore.WITHHOLDING_PREFIX)) {
-      finish(walk(Integer.parseInt(marker.split("/", -1)[1])), marker, isStopped);
-    }
+  public List<String> ownMarkers() {
+    return markers().stream().filter(marker -> marker.endsWith(OWN)).toList();
   }
 
-  private void finish(LinkWalk walk, String marker, BooleanSupplier isStopped) {
+  /** Completes these passes, and logs their failures. */
+  public void resume(List<String> markers, BooleanSupplier isStopped) {
     String stopped = "the hourly cleanup will finish saving a domain's privacy in its links";
-    try {
-      Optional<Failure> failure =
-          advance(
-              walk,
-              marker,
-              () -> isStopped.getAsBoolean() || !documents().all().containsKey(marker));
-      if (failure.isPresent()) {
-        LOG.log(Level.WARNING, stopped + ": " + failure.get().message());
-      } else if (!walk.hasNext()) {
-        LOG.log(Level.INFO, "saved a domain's privacy in all its links");
+    for (String marker : markers) {
+      try {
+        run(marker, _ -> isStopped.getAsBoolean() || !documents().all().containsKey(marker))
+            .ifPresent(failure -> LOG.log(Level.WARNING, stopped + ": " + failure.message()));
+      } catch (RuntimeException e) {
+        LOG.log(Level.WARNING, stopped, e);
       }
-    } catch (RuntimeException e) {
-      LOG.log(Level.WARNING, stopped, e);
     }
   }
 
@@ -131,14 +120,28 @@ public record DomainWithholding(LinkWriter writer) {
         .findFirst();
   }
 
-  private LinkWalk walk(int domain) {
-    LinkFilter filter = LinkFilter.of(new LinkFilter.OfDomain(domain));
-    return new LinkWalk(writer.store()::list, filter).withOtherCodes().pageSize(BATCH_SIZE);
-  }
-
-  /** Continues a pass, and deletes its marker after the last link. */
-  private Optional<Failure> advance(LinkWalk walk, String marker, BooleanSupplier isOver) {
-    while (walk.hasNext() && !isOver.getAsBoolean()) {
+  /**
+   * Runs a pass, and deletes its marker after the last link. It stops if the domain's privacy
+   * differs from the marker's, because this server's view of either can be outdated.
+   */
+  private Optional<Failure> run(String marker, LongPredicate isOver) {
+    String[] parts = marker.split("/", -1);
+    int number = Integer.parseInt(parts[1]);
+    LinkFilter filter = LinkFilter.of(new LinkFilter.OfDomain(number));
+    var walk = new LinkWalk(writer.store()::list, filter).withOtherCodes().pageSize(BATCH_SIZE);
+    while (true) {
+      NamedDomain domain = writer.store().domains().current().of(number).orElse(null);
+      if (domain == null) {
+        return delete(List.of(marker));
+      }
+      if (domain.isPrivate() != Boolean.parseBoolean(parts[2])
+          || (walk.hasNext() && isOver.test(walk.pages()))) {
+        return Optional.empty();
+      }
+      if (!walk.hasNext()) {
+        LOG.log(Level.INFO, "saved the privacy of domain " + domain.name() + " in all its links");
+        return delete(List.of(marker));
+      }
       switch (walk.next()) {
         case Unlisted unlisted -> {
           return Optional.of(new Failure(unlisted.reason().message(), unlisted.retryAfter()));
@@ -151,7 +154,6 @@ public record DomainWithholding(LinkWriter writer) {
         }
       }
     }
-    return walk.hasNext() ? Optional.empty() : delete(List.of(marker));
   }
 
   private Optional<Failure> update(List<Link> batch) {

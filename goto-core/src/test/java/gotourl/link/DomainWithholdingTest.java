@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.NamedDomain;
-import gotourl.support.Eventually;
 import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,32 +30,30 @@ class DomainWithholdingTest {
 
   @Test
   void aRequestLeavesTheRestOfALargeDomainToTheBackground() {
-    Thread request = Thread.currentThread();
-    CompletableFuture<Boolean> released = new CompletableFuture<>();
-    LinkStore paused =
-        new ForwardingStore(store) {
-          @Override
-          public PendingPage list(ListRequest listing) {
-            if (!Thread.currentThread().equals(request)) {
-              released.join();
-            }
-            return super.list(listing);
-          }
-        };
     var _ = setPrivate(true);
 
-    assertThat(of(paused).update(DOMAIN)).isEmpty();
+    assertThat(withholding.update(DOMAIN)).isEmpty();
     assertThat(withheld()).isEqualTo(500);
 
-    released.complete(true);
-    Eventually.untilAsserted(() -> assertThat(withholding.hasUnfinishedPasses()).isFalse());
+    withholding.resume(withholding.ownMarkers(), () -> false);
+    assertThat(withholding.markers()).isEmpty();
     assertThat(withheld()).isEqualTo(LINKS);
+  }
+
+  @Test
+  void aServerThatHasNotSeenTheChangeKeepsItsMarker() {
+    var _ = withholding.prepare(DOMAIN, true);
+
+    withholding.resume(withholding.markers(), () -> false);
+
+    assertThat(withholding.markers()).hasSize(1);
+    assertThat(withholding.ownMarkers()).isEmpty();
   }
 
   @Test
   void interruptedChangesResumeInBothDirections() {
     var _ = setPrivate(true);
-    withholding.resume(() -> false);
+    withholding.resume(withholding.markers(), () -> false);
     assertThat(withheld()).isEqualTo(LINKS);
     LinkStore closing =
         new ForwardingStore(store) {
@@ -69,10 +65,10 @@ class DomainWithholdingTest {
 
     NamedDomain domain = setPrivate(false);
     assertThat(of(closing).update(DOMAIN)).isPresent();
-    withholding.resume(() -> true);
+    withholding.resume(withholding.markers(), () -> true);
     assertThat(withholding.isNeeded(domain, domain)).isTrue();
 
-    withholding.resume(() -> false);
+    withholding.resume(withholding.markers(), () -> false);
     assertThat(withheld()).isZero();
     assertThat(withholding.isNeeded(domain, domain)).isFalse();
   }
@@ -82,7 +78,7 @@ class DomainWithholdingTest {
   }
 
   private NamedDomain setPrivate(boolean isPrivate) {
-    assertThat(withholding.prepare(DOMAIN)).isEqualTo(new DocumentStore.Done());
+    assertThat(withholding.prepare(DOMAIN, isPrivate)).isEqualTo(new DocumentStore.Done());
     DomainOptions options = DomainOptions.NONE.withPrivate(isPrivate);
     var saved = await(store.domains().update(DOMAIN, old -> old.withOptions(options)));
     return ((Domains.Saved) saved).domain();

@@ -96,7 +96,8 @@ final class ServerStateImport {
   /** Imports a document, such as a share or a UTM template. An existing one is never replaced. */
   void document(RowPosition place, String name, String body) {
     String existing = store.documents().all().get(name);
-    if (body.equals(existing)) {
+    // Version 0.5.0 exports markers, whose domain numbers mean nothing here.
+    if (body.equals(existing) || name.startsWith(DocumentStore.WITHHOLDING_PREFIX)) {
       return;
     }
     String subject = "document " + QuotedText.of(name);

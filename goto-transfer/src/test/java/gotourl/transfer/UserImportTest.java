@@ -335,6 +335,14 @@ class UserImportTest {
         .contains("dora", "has this single sign-on identity");
   }
 
+  @Test
+  void aMarkerThatAnEarlierReleaseExportedIsSkipped() throws IOException {
+    source.shareCampaign(anna);
+
+    assertThat(target.run(source.export(true).replace("share/", "withholding/0/true/"))).isEmpty();
+    assertThat(target.store.documents().all()).isEmpty();
+  }
+
   private static final class Server {
     final MemoryStore store = new MemoryStore();
     final MemoryCredentials credentials = new MemoryCredentials();

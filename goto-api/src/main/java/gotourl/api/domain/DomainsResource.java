@@ -149,7 +149,7 @@ final class DomainsResource {
     DomainWarnings warnings = new DomainWarnings(call.access().links());
     DomainWithholding withholding = call.access().links().changes().withholding();
     if (input.applyTo(before).isPrivate() != before.isPrivate()) {
-      StoreFailures.requireDone(withholding.prepare(before.number()));
+      StoreFailures.requireDone(withholding.prepare(before.number(), !before.isPrivate()));
     }
     return switch (await(domains.update(before.number(), input::applyTo))) {
       case Domains.Saved(NamedDomain domain) ->
