@@ -199,7 +199,8 @@ public final class MemoryBlocks implements BlockStore {
 
   @Override
   public long firstUncachedDay() {
-    return hasSummaries ? DayCountCache.firstUncachedDay(clock.instant()) : 0;
+    CacheHorizon horizon = CacheHorizon.at(clock.instant(), OldestServer.CURRENT);
+    return hasSummaries ? ClickTimes.day(horizon.ofDays()) : 0;
   }
 
   @Override
