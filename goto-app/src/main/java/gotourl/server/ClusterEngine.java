@@ -1,7 +1,5 @@
 package gotourl.server;
 
-import gotourl.store.cassandra.ranking.ReportWarmup;
-import java.time.Instant;
 import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
@@ -26,6 +24,7 @@ import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.job.CassandraJobs;
 import gotourl.store.cassandra.job.ClusterJobs;
 import gotourl.store.cassandra.ranking.ClusterRanking;
+import gotourl.store.cassandra.ranking.ReportWarmup;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.Lease;
@@ -39,6 +38,7 @@ import gotourl.webhook.WebhookStore;
 import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -192,9 +192,7 @@ final class CandidateSelector {
         .orElse(firstOrNull(required));
   }
 
-  /**
-   * Returns the filter's sets of labels, starting with the rarest among the newest links.
-   */
+  /** Returns the filter's sets of labels, starting with the rarest among the newest links. */
   private List<Set<String>> cheapestFirst(LinkFilter filter, long top) {
     List<Set<String>> required = labels(filter);
     Comparator<Set<String>> order = Comparator.comparingInt(Set::size);

@@ -22,9 +22,10 @@ import java.util.stream.Stream;
 
 /**
  * Lists links by creation time. Following the {@link CreationIndex} is fast if many links pass the
- * filter, and sorting all its candidates is fast if few do. The two take turns filling one page. Links are usually added in the order of their creation, so
- * the first candidates fill it, and the index only confirms that no other link belongs on it. Until the
- * {@link DataUpgrade} is complete, only sorting works, and it has to read the links.
+ * filter, and sorting all its candidates is fast if few do. The two take turns filling one page.
+ * Links are usually added in the order of their creation, so the first candidates fill it, and the
+ * index only confirms that no other link belongs on it. Until the {@link DataUpgrade} is complete,
+ * only sorting works, and it has to read the links.
  */
 record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexed) {
 
@@ -62,7 +63,9 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     CreatedPage page = new CreatedPage(request);
     IndexWalk walk = new IndexWalk(request, page);
     while (hasTime.getAsBoolean()) {
-      for (int i = 0; scan != null && i < steps && hasTime.getAsBoolean() && !(follows && walk.isConfirming()); i++) {
+      for (int i = 0;
+          scan != null && i < steps && hasTime.getAsBoolean() && !(follows && walk.isConfirming());
+          i++) {
         read(scan.next(), filter, page).forEach(page::offer);
         if (scan.isAtEnd()) {
           return page.page().withExactSearch(scan.isExact());
@@ -134,10 +137,12 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
       if (batch == null) {
         return false;
       }
-      List<Long> unsorted = batch.links().stream()
-          .filter(each -> each.number() < sortedFrom && page.covers(each.createdMillis(), each.number()))
-          .map(Cursor::number)
-          .toList();
+      List<Long> unsorted =
+          batch.links().stream()
+              .filter(each ->
+                  each.number() < sortedFrom && page.covers(each.createdMillis(), each.number()))
+              .map(Cursor::number)
+              .toList();
       List<Entry> entries =
           LinkLists.batches(unsorted).stream()
               .flatMap(numbers -> lists.directory().findAll(numbers).stream())
@@ -146,7 +151,8 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
       read(entries, filter, page).forEach(page::offer);
       hasLookedUp = !unsorted.isEmpty();
       position = batch.end();
-      return position.precedes(page.end().createdMillis(), page.end().number()) && !time().isBefore(oldest);
+      return position.precedes(page.end().createdMillis(), page.end().number())
+          && !time().isBefore(oldest);
     }
   }
 }

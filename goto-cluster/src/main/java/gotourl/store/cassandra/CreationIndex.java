@@ -106,14 +106,16 @@ final class CreationIndex {
     for (List<Row> some : LinkLists.batches(buckets)) {
       List<CompletionStage<AsyncResultSet>> reads =
           some.stream()
-              .map(row -> read.bind(period, row.getLong(0), from.createdMillis(), from.number(), bucketRows))
+              .map(row ->
+                  read.bind(
+                      period, row.getLong(0), from.createdMillis(), from.number(), bucketRows))
               .map(session::start)
               .toList();
       for (CompletionStage<AsyncResultSet> started : reads) {
         List<Row> rows = CassandraSession.awaitRows(started);
         found.addAll(rows);
         if (rows.size() == bucketRows && !follows(rows.getLast(), end)) {
-end = position(rows.getLast());
+          end = position(rows.getLast());
         }
       }
     }

@@ -1,12 +1,10 @@
 package gotourl.store.cassandra;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.Cache;
-import java.util.function.Function;
-import java.time.Duration;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.Link;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.code.DomainKey;
@@ -14,6 +12,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkHints.Hint;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,8 @@ final class LinkDirectory {
   private final PreparedQuery anywhereWithLabel;
 
   /** Saves one of two reads for the top links, which every report looks up by number. */
-  private final Cache<Long, LinkKey> keys = Caffeine.newBuilder().maximumSize(8_192).expireAfterAccess(Duration.ofMinutes(10)).build();
+  private final Cache<Long, LinkKey> keys =
+      Caffeine.newBuilder().maximumSize(8_192).expireAfterAccess(Duration.ofMinutes(10)).build();
 
   /** An index row. The code in {@code key} is empty if only a deleted link's labels remain. */
   record Entry(long number, LinkKey key, Set<String> labels, long createdMillis) {
@@ -241,8 +242,12 @@ final class LinkDirectory {
 
   /** Finds the link with this number. {@code read} returns the link that now has a code. */
   Optional<Link> find(long number, Function<LinkKey, Optional<Link>> read) {
-    Function<LinkKey, Optional<Link>> verified = key -> read.apply(key).filter(link -> link.number() == number);
-    Optional<Link> found = Optional.ofNullable(keys.getIfPresent(number)).flatMap(verified).or(() -> find(number).flatMap(verified));
+    Function<LinkKey, Optional<Link>> verified =
+        key -> read.apply(key).filter(link -> link.number() == number);
+    Optional<Link> found =
+        Optional.ofNullable(keys.getIfPresent(number))
+            .flatMap(verified)
+            .or(() -> find(number).flatMap(verified));
     found.ifPresentOrElse(link -> keys.put(number, link.key()), () -> keys.invalidate(number));
     return found;
   }

@@ -50,13 +50,19 @@ class CreatedListsTest {
       for (int i = 0; i < 100; i++) {
         Instant created = DAY.plusSeconds(i == 0 ? 98 : i);
         Link link = new Link(i == 0 ? 0 : 59_900 + i, 1, key("k" + i), content, created, created);
-        assertThat(store.replica().copy(link, 0).toCompletableFuture().join()).isInstanceOf(Saved.class);
+        assertThat(store.replica().copy(link, 0).toCompletableFuture().join())
+            .isInstanceOf(Saved.class);
       }
       LinkFilter tagged = LinkFilter.of(new LinkFilter.Tagged(Set.of(TagCounts.name("t")), false));
-      var first = new ListRequest(Cursor.start(Order.CREATED), 4, tagged, ListRequest.MAX_BYTES, false);
+      var first =
+          new ListRequest(Cursor.start(Order.CREATED), 4, tagged, ListRequest.MAX_BYTES, false);
 
-      assertThat(Listings.page(store, first).links()).extracting(link -> link.key().code()).containsExactly("k99", "k98", "k0", "k97");
-      assertThat(log.during(() -> Listings.page(store, first))).filteredOn(sent -> sent.table().equals("numbers")).hasSizeLessThan(60);
+      assertThat(Listings.page(store, first).links())
+          .extracting(link -> link.key().code())
+          .containsExactly("k99", "k98", "k0", "k97");
+      assertThat(log.during(() -> Listings.page(store, first)))
+          .filteredOn(sent -> sent.table().equals("numbers"))
+          .hasSizeLessThan(60);
     }
   }
 

@@ -26,7 +26,8 @@ class LabelsTest {
   @Test
   void aPlainLinkHasSixLabels() {
     assertThat(Labels.of(link("aB3xK9q", "https://www.example.com/?utm_source=a/b", "")))
-        .containsExactlyInAnyOrder("s:all", "s:domain:0", "code:ab", "code:ab3x", "w:exa", "w:exampl");
+        .containsExactlyInAnyOrder(
+            "s:all", "s:domain:0", "code:ab", "code:ab3x", "w:exa", "w:exampl");
   }
 
   @Test

@@ -72,13 +72,13 @@ final class ClusterNewestScan {
   /** Returns the clicks that follow the cursor, newest first. */
   List<ListedClick> newest(LinkNumbers links) {
     if (links.size() == 1) {
- read(links.get(0));
-} else {
- store.totals(links).entrySet().stream()
-        .sorted(Map.Entry.comparingByValue(Comparator.comparing(Total::last).reversed()))
-        .takeWhile(each -> !isFullAfter(ClickTimes.quarter(each.getValue().last())))
-        .forEachOrdered(each -> read(each.getKey()));
-}
+      read(links.get(0));
+    } else {
+      store.totals(links).entrySet().stream()
+          .sorted(Map.Entry.comparingByValue(Comparator.comparing(Total::last).reversed()))
+          .takeWhile(each -> !isFullAfter(ClickTimes.quarter(each.getValue().last())))
+          .forEachOrdered(each -> read(each.getKey()));
+    }
     return newest.stream().sorted(ORDER.reversed()).map(Candidate::listed).toList();
   }
 

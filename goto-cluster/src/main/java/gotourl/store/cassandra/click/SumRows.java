@@ -1,11 +1,9 @@
 package gotourl.store.cassandra.click;
 
-import com.datastax.oss.driver.api.core.cql.ResultSet;
-import gotourl.click.LinkGroup;
-import java.util.stream.Gatherers;
-import java.util.TreeSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
+import gotourl.click.LinkGroup;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -19,8 +17,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
@@ -90,7 +90,7 @@ final class SumRows {
         session.prepare(
             "INSERT INTO click_sums (label, month, day, journal, end, sums, y_current)"
                 + " VALUES (:label, :month, :day, :journal, :end, :sums, :current)"
- + " USING TIMESTAMP :written");
+                + " USING TIMESTAMP :written");
     String table = " click_sums USING TIMESTAMP :written";
     setDetails = session.prepare("UPDATE" + table + " AND TTL :life SET details = :details" + KEY);
     setFolded = session.prepare("UPDATE" + table + " SET folded = :folded" + KEY);
@@ -103,8 +103,11 @@ final class SumRows {
     readOne = session.prepare(read + KEY);
     readDays = session.prepare(read + MONTH + " AND day >= :first AND day < :until");
     readAll = session.prepare(read);
-    readWriters = session.prepare("SELECT journal, y_current FROM click_sums" + MONTH + " AND day = :day");
-    readMonths = session.prepare("SELECT DISTINCT label, month FROM click_sums WHERE label = ? AND month IN ?");
+    readWriters =
+        session.prepare("SELECT journal, y_current FROM click_sums" + MONTH + " AND day = :day");
+    readMonths =
+        session.prepare(
+            "SELECT DISTINCT label, month FROM click_sums WHERE label = ? AND month IN ?");
   }
 
   /** Returns whether an aggregate has the encoding of schema version 1. */
@@ -127,7 +130,10 @@ final class SumRows {
         sums,
         sum ->
             insertions(
-                sum, Math.multiplyExact(sum.end(), TIMESTAMPS_PER_POSITION), ttl(sum.key().day()), true));
+                sum,
+                Math.multiplyExact(sum.end(), TIMESTAMPS_PER_POSITION),
+                ttl(sum.key().day()),
+                true));
   }
 
   private int ttl(long day) {
@@ -143,8 +149,8 @@ final class SumRows {
             .setLong("end", sum.end())
             .setByteBuffer("sums", ByteBuffer.wrap(sum.values()));
     if (isUpload) {
- values = values.setBoolean("current", true);
-}
+      values = values.setBoolean("current", true);
+    }
     if (ttl == ClickRetention.EXPIRED) {
       return List.of(values);
     }
@@ -194,7 +200,8 @@ final class SumRows {
   Iterable<Stored> read(String group, long from, long until) {
     return paged(
         from < until
-            ? months(group, ClickTimes.month(from), ClickTimes.month(until - 1)).stream().map(month ->
+            ? months(group, ClickTimes.month(from), ClickTimes.month(until - 1)).stream()
+                .map(month ->
                     readDays
                         .bind()
                         .setString("label", group)
@@ -214,21 +221,27 @@ final class SumRows {
 
   Writers writers(LinkGroup group, long day) {
     BoundStatement read = readWriters.bind(group.label(), ClickTimes.month(day), (int) day);
-    List<Row> rows = session.readPages(read, ResultSet::all).stream().filter(row -> !FOLDED.equals(row.getUuid("journal"))).toList();
+    List<Row> rows =
+        session.readPages(read, ResultSet::all).stream()
+            .filter(row -> !FOLDED.equals(row.getUuid("journal")))
+            .toList();
     return new Writers(rows.size(), rows.stream().filter(row -> row.isNull("y_current")).count());
   }
 
-  /** Returns the months that may have rows. A report for all time asks for hundreds of empty ones. */
+  /**
+   * Returns the months that may have rows. A report for all time asks for hundreds of empty ones.
+   */
   private Collection<Integer> months(String group, int first, int last) {
     List<Integer> all = IntStream.rangeClosed(first, last).boxed().toList();
     if (all.size() <= MONTHS_PER_QUERY) {
       return all;
     }
     Set<Integer> found = new TreeSet<>();
-    new StatementWindow(session).run(
-        all.stream().gather(Gatherers.windowFixed(MONTHS_PER_QUERY)).toList(),
-        some -> readMonths.bind(group, some),
-        (_, rows) -> rows.forEach(row -> found.add(row.getInt("month"))));
+    new StatementWindow(session)
+        .run(
+            all.stream().gather(Gatherers.windowFixed(MONTHS_PER_QUERY)).toList(),
+            some -> readMonths.bind(group, some),
+            (_, rows) -> rows.forEach(row -> found.add(row.getInt("month"))));
     return found;
   }
 

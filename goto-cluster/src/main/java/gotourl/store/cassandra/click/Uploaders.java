@@ -45,7 +45,9 @@ final class Uploaders {
     Instant now = clock.instant();
     if (now.isAfter(nextCheck)) {
       long today = ClickTimes.day(ClickTimes.quarter(now));
-      areCurrent = LongStream.rangeClosed(today - SILENT_DAYS, today).allMatch(day -> rows.writers(GroupSums.LINKS, day).outdated() == 0);
+      areCurrent =
+          LongStream.rangeClosed(today - SILENT_DAYS, today)
+              .allMatch(day -> rows.writers(GroupSums.LINKS, day).outdated() == 0);
       nextCheck = now.plus(RECHECK);
     }
     return areCurrent ? OldestServer.CURRENT : OldestServer.SCHEMA_4;

@@ -29,11 +29,13 @@ public final class ReportWarmup {
   public static void run(ClickStore clicks, Instant now) {
     Instant today = now.truncatedTo(ChronoUnit.DAYS);
     Periods days = Periods.one(today.minus(SUMMARIZED_DAYS, ChronoUnit.DAYS), today);
-    LinkNumbers top = new TopLinks(clicks, System::nanoTime).find(LinkFilter.ALL, now, QueryBudget.DEFAULT);
+    LinkNumbers top =
+        new TopLinks(clicks, System::nanoTime).find(LinkFilter.ALL, now, QueryBudget.DEFAULT);
     clicks.totals(top).entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(each -> -each.count().total())))
         .limit(SUMMARIZED_LINKS)
-        .map(link -> new StatisticsQuery(ClickFilter.of(LinkNumbers.of(link.getKey())), days, Set.of(), 1))
+        .map(link ->
+            new StatisticsQuery(ClickFilter.of(LinkNumbers.of(link.getKey())), days, Set.of(), 1))
         .forEach(query -> clicks.statistics(query, QueryBudget.DEFAULT));
   }
 }

@@ -268,14 +268,21 @@ class ClickTablesTest {
   void anOldServerWithoutALeaseIsKnownByItsUploads() {
     now = start.minus(DAY.multipliedBy(330)); // No other test uses this week.
     long day = ClickTimes.day(ClickTimes.quarter(now));
-    run("UPDATE click_sums SET end = 1 WHERE label = ? AND month = ? AND day = ? AND journal = ?",
-        GroupSums.LINKS.label(), ClickTimes.month(day), (int) day, journal);
+    run(
+        "UPDATE click_sums SET end = 1 WHERE label = ? AND month = ? AND day = ? AND journal = ?",
+        GroupSums.LINKS.label(),
+        ClickTimes.month(day),
+        (int) day,
+        journal);
     SumRows rows = new SumRows(keyspace.session, new ClickRetention(1, () -> now, () -> now));
     Uploaders uploaders = new Uploaders(rows, () -> now, () -> OldestServer.CURRENT);
     now = now.plus(DAY);
     assertThat(uploaders.oldest()).isEqualTo(OldestServer.SCHEMA_4);
 
-    run("DELETE FROM click_sums WHERE label = ? AND month = ?", GroupSums.LINKS.label(), ClickTimes.month(day));
+    run(
+        "DELETE FROM click_sums WHERE label = ? AND month = ?",
+        GroupSums.LINKS.label(),
+        ClickTimes.month(day));
     now = now.plus(HOUR);
     assertThat(uploaders.oldest()).isEqualTo(OldestServer.CURRENT);
   }

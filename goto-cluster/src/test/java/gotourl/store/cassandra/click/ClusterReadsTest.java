@@ -2,16 +2,16 @@ package gotourl.store.cassandra.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.store.cassandra.ranking.ReportWarmup;
-import gotourl.click.LinkNumbers;
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
 import gotourl.click.Dimension;
+import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
+import gotourl.store.cassandra.ranking.ReportWarmup;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -76,7 +76,8 @@ class ClusterReadsTest {
     ReportWarmup.run(clicks, now);
     rowsRead = 0;
 
-    assertThat(clicks.statistics(hours(ClickFilter.of(LinkNumbers.of(3)), -24, 48)).clicks()).isEqualTo(36);
+    assertThat(clicks.statistics(hours(ClickFilter.of(LinkNumbers.of(3)), -24, 48)).clicks())
+        .isEqualTo(36);
     assertThat(rowsRead).isZero();
   }
 
