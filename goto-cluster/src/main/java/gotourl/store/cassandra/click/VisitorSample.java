@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import static gotourl.store.cassandra.click.HourCounts.HOURS;
 import static java.util.Comparator.comparingLong;
 
+import java.util.Arrays;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
@@ -36,15 +37,15 @@ final class VisitorSample {
 
   private static final int ALL_HOURS = (1 << HOURS) - 1;
 
-  /** Maps each visitor ID to the {@linkplain HourCounts#slot hourly slots} of its clicks. */
-  private NavigableMap<Integer, Long> visitors = ordered(false);
+  /** The visitor IDs by rank. A report decodes a sample per day, which is slow with a tree. */
+  private int[] visitors = new int[1];
 
+  /** The {@linkplain HourCounts#slot hourly slots} of each visitor's clicks. */
+  private long[] slotsOf = new long[1];
+
+  private int size;
   private boolean isOrderedById;
   private boolean lacksLaterHours;
-
-  private static NavigableMap<Integer, Long> ordered(boolean isById) {
-    return new TreeMap<>(comparingLong(visitor -> rank(visitor, isById)));
-  }
 
   private static long rank(int visitor, boolean isById) {
     return Integer.toUnsignedLong(isById ? visitor : hash(visitor));
@@ -59,10 +60,12 @@ final class VisitorSample {
 
   /** Changes the order. The sample must have the first visitors of the new order. */
   private void reorder(boolean isById) {
-    NavigableMap<Integer, Long> before = visitors;
+    int count = size;
     isOrderedById = isById;
-    visitors = ordered(isById);
-    visitors.putAll(before);
+    size = 0;
+    for (int i = 0; i < count; i++) { // This is an insertion sort.
+      addSlots(visitors[i], slotsOf[i]);
+    }
   }
 
   void add(int visitor, int slot) {
@@ -70,16 +73,37 @@ final class VisitorSample {
   }
 
   private void addSlots(int visitor, long slots) {
-    if (!isFull() || rank(visitor, isOrderedById) <= lastRank()) {
-      visitors.merge(visitor, slots, (some, more) -> some | more);
-      if (visitors.size() > MAX_SIZE) {
-        visitors.pollLastEntry();
+    int index = countBelow(rank(visitor, isOrderedById));
+    if (index < size && visitors[index] == visitor) {
+      slotsOf[index] |= slots;
+    } else if (index < MAX_SIZE) {
+      size = Math.min(size + 1, MAX_SIZE);
+      if (size > visitors.length) {
+        visitors = Arrays.copyOf(visitors, 2 * visitors.length);
+        slotsOf = Arrays.copyOf(slotsOf, visitors.length);
       }
+      System.arraycopy(visitors, index, visitors, index + 1, size - 1 - index);
+      System.arraycopy(slotsOf, index, slotsOf, index + 1, size - 1 - index);
+      visitors[index] = visitor;
+      slotsOf[index] = slots;
     }
   }
 
+  private int countBelow(long rank) {
+    int low = size == 0 || lastRank() < rank ? size : 0;
+    for (int high = size; low < high; ) {
+      int middle = (low + high) / 2;
+      if (rank(visitors[middle], isOrderedById) < rank) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
   private long lastRank() {
-    return rank(visitors.lastKey(), isOrderedById);
+    return rank(visitors[size - 1], isOrderedById);
   }
 
   /**
@@ -94,14 +118,16 @@ final class VisitorSample {
       }
       reorder(other.isOrderedById);
     }
-    other.visitors.forEach(this::addSlots);
+    for (int i = 0; i < other.size; i++) {
+addSlots(other.visitors[i], other.slotsOf[i]);
+}
     lacksLaterHours |= other.lacksLaterHours;
     return true;
   }
 
   /** Returns whether visitors may have been dropped. */
   boolean isFull() {
-    return visitors.size() == MAX_SIZE;
+    return size == MAX_SIZE;
   }
 
   /** Returns whether only the first hour of some visitors is known, as in version 0. */
@@ -120,7 +146,8 @@ final class VisitorSample {
 
   /** Reports the hours in which each sampled visitor clicked. Bit n stands for hour n. */
   void forEach(Audience audience, IntConsumer action) {
-    for (long slots : visitors.values()) {
+    for (int i = 0; i < size; i++) {
+long slots = slotsOf[i];
       long hours = (audience.has(false) ? slots : 0) | (audience.has(true) ? slots >>> HOURS : 0);
       if ((hours & ALL_HOURS) != 0) {
         action.accept((int) hours & ALL_HOURS);
@@ -129,18 +156,20 @@ final class VisitorSample {
   }
 
   int size() {
-    return visitors.size();
+    return size;
   }
 
   int maxBytes() {
-    return Byte.BYTES + Varint.MAX_INT_BYTES + visitors.size() * MAX_ENTRY_BYTES;
+    return Byte.BYTES + Varint.MAX_INT_BYTES + size * MAX_ENTRY_BYTES;
   }
 
   void write(ByteBuffer out) {
     int flags = (isOrderedById ? ORDERED_BY_ID : 0) | (lacksLaterHours ? LACKS_LATER_HOURS : 0);
     out.put((byte) flags);
-    Varint.write(out, visitors.size());
-    visitors.forEach((visitor, slots) -> Varint.write(out.putInt(visitor), slots));
+    Varint.write(out, size);
+    for (int i = 0; i < size; i++) {
+Varint.write(out.putInt(visitors[i]), slotsOf[i]);
+}
   }
 
   static VisitorSample read(ByteBuffer in) {
