@@ -118,7 +118,7 @@ function list(context, dimension) {
   const total = rows.some((each) => 'total' in each) ? 0 : statistics.clicks;
   const restAfter = (/** @type {number} */ count, /** @type {string} */ medium) => {
     const rest = rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
-    return restRows(dimension, rest).map((each) => row(context, { ...each, total }, most, medium));
+    return restRows(dimension, rest, breakdown.estimated).map((each) => row(context, { ...each, total }, most, medium));
   };
   return html`<ul>
       ${repeat(

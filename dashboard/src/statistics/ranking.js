@@ -11,7 +11,7 @@ import { toast, toastError } from '../ui/toasts.js';
 import { saveTable } from './downloads.js';
 import { RAW_SOURCES, SOURCES, withTab } from './groups.js';
 import { textKey } from './names.js';
-import { control, destinationRows, restRows, rowsOf } from './rows.js';
+import { clicksText, control, destinationRows, restRows, rowsOf } from './rows.js';
 import { rankingSearch } from './ranking-search.js';
 
 /**
@@ -26,16 +26,19 @@ import { rankingSearch } from './ranking-search.js';
  * @param {Context} context
  *
  * @param {Dimension} dimension
+ * @returns {Row[]}
  */
 export function rankedRows(context, dimension) {
-  const values = context.statistics.by[dimension]?.values ?? [];
+  const { values = [], estimated: isEstimated = false } = context.statistics.by[dimension] ?? {};
   const rows =
     dimension === 'rule'
       ? destinationRows(context, values)
       : values.flatMap((each) => rowsOf(context, dimension, each));
   const placeOf = (/** @type {Row} */ { place, isRemainder }) =>
     place ?? Number.MAX_SAFE_INTEGER - Number(!isRemainder);
-  return rows.sort((one, other) => placeOf(one) - placeOf(other) || other.clicks - one.clicks);
+  return rows
+    .map((each) => ({ ...each, isEstimated }))
+    .sort((one, other) => placeOf(one) - placeOf(other) || other.clicks - one.clicks);
 }
 
 /**
@@ -50,7 +53,7 @@ function latest(context, dimension) {
   const ranked = rankedRows({ ...context, statistics }, dimension);
   return {
     statistics,
-    rows: ranked.concat(restRows(dimension, others)),
+    rows: ranked.concat(restRows(dimension, others, statistics.by[dimension]?.estimated)),
     limitNote: others > 0 ? t.statistics.topOnly(number(ranked.length)) : '',
   };
 }
@@ -111,7 +114,7 @@ export function showRanking(context, first, title) {
         /** @type {Element} */ (target).closest('a, button') && close(null);
       const line = (/** @type {Row} */ row) => html`<tr>
       <th scope="row"><div>${control(context, row, html`${row.picture}${row.label ?? html`<bdi>${row.name}</bdi>`}`)}${row.action}</div></th>
-      <td>${number(row.clicks)}</td> <td class="soft">${row.total === 0 ? nothing : share(row.clicks, row.total ?? statistics.clicks)}</td>
+      <td>${clicksText(row)}</td> <td class="soft">${row.total === 0 ? nothing : share(row.clicks, row.total ?? statistics.clicks)}</td>
     </tr>`;
       return html`<div class="statistics full-ranking">
       <div class="statistics-toolbar">

@@ -27,6 +27,7 @@ import { readableHost } from '../urls/international.js';
  * @property {string} key identifies the row within its list
  * @property {string} name
  * @property {number} clicks
+ * @property {boolean} [isEstimated]
  * @property {boolean} [isRemainder] whether the row counts the clicks without a value, which do not compete with the
  *   others
  * @property {number} [total] what the percentage refers to, if not to all clicks. With 0, the row has no percentage.
@@ -152,7 +153,7 @@ export function row(context, entry, most, medium) {
   const { name, clicks, isRemainder, label, picture, action, total = context.statistics.clicks } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
     >${label ?? html`<bdi>${name}</bdi>`}</span></span>
-    <span class="count">${number(clicks)}</span> <span class="percent">${total > 0 ? share(clicks, total) : nothing}</span>`;
+    <span class="count">${clicksText(entry)}</span> <span class="percent">${total > 0 ? share(clicks, total) : nothing}</span>`;
   return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }
 
@@ -180,6 +181,10 @@ export function control({ query }, { href, filter, limit = '' }, content) {
     @click=${() => attempt(limit, toggle)}>${content}</button>`;
 }
 
+export const clicksText = (/** @type {Row} */ { clicks, isEstimated }) => `${isEstimated ? '≈' : ''}${number(clicks)}`;
+
 /** Returns a row for the clicks that are not listed. Tags have none, because a click counts for each tag of its link. */
-export const restRows = (/** @type {Dimension} */ dimension, /** @type {number} */ clicks) =>
-  clicks > 0 && dimension !== 'tag' ? [{ key: '', name: t.statistics.others, clicks, isRemainder: true }] : [];
+export const restRows = (/** @type {Dimension} */ dimension, /** @type {number} */ clicks, isEstimated = false) =>
+  clicks > 0 && dimension !== 'tag'
+    ? [{ key: '', name: t.statistics.others, clicks, isEstimated, isRemainder: true }]
+    : [];

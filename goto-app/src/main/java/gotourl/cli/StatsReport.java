@@ -316,6 +316,7 @@ record StatsReport(
     if (others > 0) {
       rows.add(new ShareTable.Row("(others)", others, ""));
     }
-    return new ShareTable(StatsLabels.title(name, breakdown), rows, total);
+    String note = breakdown.isEstimated() ? " (estimated)" : "";
+    return new ShareTable(StatsLabels.title(name, breakdown) + note, rows, total);
   }
 }

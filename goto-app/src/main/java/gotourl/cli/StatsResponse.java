@@ -59,7 +59,7 @@ record StatsResponse(
   record Period(OffsetDateTime from, long clicks) {}
 
   /** The most frequent values of a dimension, and the number of clicks with any other value. */
-  record Breakdown(List<Value> values, long others) {}
+  record Breakdown(List<Value> values, long others, boolean isEstimated) {}
 
   /**
    * One value of a dimension and its clicks.
@@ -156,7 +156,8 @@ record StatsResponse(
               JsonTree.text(value, "title"),
               JsonTree.count(value, "clicks")));
     }
-    return new Breakdown(values, JsonTree.count(members, "others"));
+    return new Breakdown(
+        values, JsonTree.count(members, "others"), members.containsKey("estimated"));
   }
 
   private static OffsetDateTime time(Map<String, @Nullable Object> object, String name) {

@@ -45,8 +45,13 @@ public record Statistics(
    * @param values the most frequent values, by descending clicks. Ties are sorted alphabetically,
    *     or by descending number for links
    * @param others the number of clicks with any other value
+   * @param isEstimated whether {@code others} may include clicks of the listed values
    */
-  public record Breakdown(List<Value> values, long others) {
+  public record Breakdown(List<Value> values, long others, boolean isEstimated) {
+
+    public Breakdown(List<Value> values, long others) {
+      this(values, others, false);
+    }
 
     public Breakdown {
       values = List.copyOf(values);

@@ -113,6 +113,8 @@ record StatisticsResponse(
           .field("others", COUNT, Top::others)
           .doc(
               "The number of clicks with any other value. In the breakdown by tag, a click counts once for each tag, so this is the sum of the rows that are not listed.")
+          .optional("estimated", FLAG, top -> top.all.isEstimated() ? true : null)
+          .doc("True if the counts may be too low, because a cluster keeps 256 values per day.")
           .named("ClickBreakdown");
 
   private static final JsonObject<Period> PERIOD =

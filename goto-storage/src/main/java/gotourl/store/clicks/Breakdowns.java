@@ -9,6 +9,7 @@ import gotourl.click.StatisticsQuery;
 import java.lang.foreign.Arena;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -28,6 +29,7 @@ public final class Breakdowns implements AutoCloseable {
   private final long maxBytes;
   private final Map<Dimension, ValueCounts> all = new EnumMap<>(Dimension.class);
   private final Map<Dimension, ValueCounts> pending = new EnumMap<>(Dimension.class);
+  private final Set<Dimension> estimated = EnumSet.noneOf(Dimension.class);
   private int passes;
 
   public Breakdowns(StatisticsQuery query, long maxBytes) {
@@ -83,10 +85,19 @@ public final class Breakdowns implements AutoCloseable {
     }
   }
 
+  /** Notes that some clicks could not be added to their values. */
+  public void markEstimated(Dimension dimension) {
+    estimated.add(dimension);
+  }
+
   /** Returns the result after the last pass, given the total number of clicks. */
   Map<Dimension, Breakdown> result(long clicks) {
     Map<Dimension, Breakdown> result = new EnumMap<>(Dimension.class);
-    all.forEach((dimension, counts) -> result.put(dimension, counts.breakdown(clicks)));
+    all.forEach((dimension, counts) -> {
+      Breakdown top = counts.breakdown(clicks);
+      result.put(
+          dimension, new Breakdown(top.values(), top.others(), estimated.contains(dimension)));
+    });
     return result;
   }
 

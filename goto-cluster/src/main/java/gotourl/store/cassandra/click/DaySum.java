@@ -256,6 +256,12 @@ public final class DaySum {
     }
   }
 
+  /** Returns whether rare values have been dropped, which purged links alone do not show. */
+  boolean hasDroppedValues(Dimension dimension) {
+    FrequentValues table = dimension.isDerived() ? origins : table(dimension);
+    return table.size() >= FrequentValues.MAX_VALUES / 2 && table.total() < clicks.total();
+  }
+
   public boolean areDetailsExpired() {
     return areDetailsExpired;
   }

@@ -192,6 +192,9 @@ final class SumScan {
     }
 
     private void addValues(DaySum sum, Dimension dimension) {
+      if (sum.hasDroppedValues(dimension)) {
+        values.markEstimated(dimension);
+      }
       sum.forEachValue(
           dimension,
           (value, hourly) -> {

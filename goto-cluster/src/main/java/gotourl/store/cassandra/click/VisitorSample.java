@@ -1,14 +1,11 @@
 package gotourl.store.cassandra.click;
 
 import static gotourl.store.cassandra.click.HourCounts.HOURS;
-import static java.util.Comparator.comparingLong;
 
-import java.util.Arrays;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
@@ -119,8 +116,8 @@ final class VisitorSample {
       reorder(other.isOrderedById);
     }
     for (int i = 0; i < other.size; i++) {
-addSlots(other.visitors[i], other.slotsOf[i]);
-}
+      addSlots(other.visitors[i], other.slotsOf[i]);
+    }
     lacksLaterHours |= other.lacksLaterHours;
     return true;
   }
@@ -147,7 +144,7 @@ addSlots(other.visitors[i], other.slotsOf[i]);
   /** Reports the hours in which each sampled visitor clicked. Bit n stands for hour n. */
   void forEach(Audience audience, IntConsumer action) {
     for (int i = 0; i < size; i++) {
-long slots = slotsOf[i];
+      long slots = slotsOf[i];
       long hours = (audience.has(false) ? slots : 0) | (audience.has(true) ? slots >>> HOURS : 0);
       if ((hours & ALL_HOURS) != 0) {
         action.accept((int) hours & ALL_HOURS);
@@ -168,8 +165,8 @@ long slots = slotsOf[i];
     out.put((byte) flags);
     Varint.write(out, size);
     for (int i = 0; i < size; i++) {
-Varint.write(out.putInt(visitors[i]), slotsOf[i]);
-}
+      Varint.write(out.putInt(visitors[i]), slotsOf[i]);
+    }
   }
 
   static VisitorSample read(ByteBuffer in) {

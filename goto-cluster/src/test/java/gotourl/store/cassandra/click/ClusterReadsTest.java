@@ -81,6 +81,22 @@ class ClusterReadsTest {
     assertThat(rowsRead).isZero();
   }
 
+  @Test
+  void aBreakdownIsAnEstimateIfItsAggregateHasDroppedValues() throws IOException {
+    for (int link = 0; link <= FrequentValues.MAX_VALUES; link++) {
+      servers.getFirst().redirect(Click.at(link, now).country("DE").build());
+    }
+    clicks.share();
+
+    assertThat(
+            clicks
+                .statistics(hours(ClickFilter.ALL, -1, 1, Dimension.LINK, Dimension.COUNTRY))
+                .by())
+        .hasSize(2)
+        .allSatisfy((dimension, top) ->
+            assertThat(top.isEstimated()).isEqualTo(dimension == Dimension.LINK));
+  }
+
   private static StatisticsQuery hours(ClickFilter filter, int from, int until, Dimension... by) {
     Instant start = ClusterServer.NOW;
     Periods range =
