@@ -194,9 +194,9 @@ class ClusterGrowthTest {
     upload(server, "changes", rows(first + 1, 10, "{'shortCode':'c%d','remove':'bin'}"::formatted));
     String alias = "{'shortCode':'c%1$d','aliases':['alias%1$d']}";
     upload(server, "changes", rows(first + 2, 20, alias::formatted));
-    // This exceeds the 500 links that a change of privacy waits for.
+    // This exceeds the 1,024 index entries per batch of a change of privacy.
     String staff = "{'domain':'staff.example','shortCode':'s%d','longUrl':'https://example.org/'}";
-    upload(server, "links", rows(first, 4, staff::formatted));
+    upload(server, "links", rows(first, 2, staff::formatted));
     Eventually.untilAsserted(() ->
         assertThat(server.api("GET", "stats?code=c0&by=browser", "").text())
             .contains("\"clicks\":" + (first + LINKS + 1)));
