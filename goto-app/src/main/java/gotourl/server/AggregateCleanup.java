@@ -6,8 +6,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 
 /**
- * Cleans up a cluster's click aggregates once an hour. It is separate from the {@link
- * CleanupScheduler}, because deleted clicks must be erased even if the trash is never emptied.
+ * Cleans up a cluster's click aggregates and prepares its reports once an hour. It is separate from
+ * the {@link CleanupScheduler}, because deleted clicks must be erased even if the trash is never
+ * emptied.
  */
 final class AggregateCleanup implements AutoCloseable {
 

@@ -22,8 +22,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the store cleanup once an hour on a background thread. Its clock must be a {@link
- * TrustedClock}, because permanently deleted links cannot be restored.
+ * Runs the store cleanup once an hour on a background thread, which also finishes changes of a
+ * domain's privacy. Its clock must be a {@link TrustedClock}, because permanently deleted links
+ * cannot be restored.
  */
 final class CleanupScheduler implements AutoCloseable {
 

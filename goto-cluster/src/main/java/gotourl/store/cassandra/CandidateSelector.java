@@ -192,11 +192,20 @@ final class CandidateSelector {
         .orElse(firstOrNull(required));
   }
 
-  /** Returns the filter's sets of labels, starting with the rarest among the newest links. */
+  /**
+   * Returns the filter's sets of labels, starting with the rarest among the newest links. That
+   * sample misjudges an old, frequent label, so the smallest set then comes first. This does not
+   * apply to a user's groups, which are a large set that few links may have, or to a domain, which
+   * can be tiny.
+   */
   private List<Set<String>> cheapestFirst(LinkFilter filter, long top) {
     List<Set<String>> required = labels(filter);
     Comparator<Set<String>> order = Comparator.comparingInt(Set::size);
-    if (required.size() > 1 && !required.contains(Set.<String>of())) {
+    boolean needsSample =
+        filter.owners().isPresent()
+            || filter.has(OfDomain.class)
+            || required.stream().allMatch(labels -> frequent.getAllPresent(labels).isEmpty());
+    if (needsSample && required.size() > 1 && !required.contains(Set.<String>of())) {
       order = Comparator.comparingDouble(window(List.of(), top)::share).thenComparing(order);
     }
     return required.stream().sorted(order).toList();

@@ -46,7 +46,7 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
   /** The rows per read of a bucket of the index. The minimum from each shard fills a usual page. */
   private static final int MIN_ROWS = 8;
 
-  private static final int MAX_ROWS = 512;
+  private static final int MAX_ROWS = 256;
 
   /** Lists one page with blocking queries, and stops early if {@code pending} is cancelled. */
   Listed list(ListRequest request, PendingPage pending) {
@@ -64,7 +64,7 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     IndexWalk walk = new IndexWalk(request, page);
     while (hasTime.getAsBoolean()) {
       for (int i = 0;
-          scan != null && i < steps && hasTime.getAsBoolean() && !(follows && walk.isConfirming());
+          scan != null && i < steps && hasTime.getAsBoolean() && !(follows && walk.isAboutToEnd());
           i++) {
         read(scan.next(), filter, page).forEach(page::offer);
         if (scan.isAtEnd()) {
@@ -122,8 +122,13 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     }
 
     /** Returns whether the page is full, and the last step has met only links that were sorted. */
-    boolean isConfirming() {
+    private boolean isConfirming() {
       return !hasLookedUp && page.page().next().isPresent();
+    }
+
+    /** Returns whether sorting should pause. It resumes if many newer links fail the filter. */
+    boolean isAboutToEnd() {
+      return isConfirming() && rows < MAX_ROWS;
     }
 
     /**

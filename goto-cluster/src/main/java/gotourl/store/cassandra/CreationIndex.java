@@ -28,6 +28,9 @@ final class CreationIndex {
   /** The length of a period, which is about 25 days. It is part of the stored format. */
   private static final long PERIOD_MILLIS = 1L << 31;
 
+  /** The rows per batch, unless a period has more buckets than that. */
+  private static final int MAX_BATCH_ROWS = 32_768;
+
   private record Partition(long period, long bucket) {}
 
   /** The positions of all links from some position up to {@code end}, in no particular order. */
@@ -99,10 +102,11 @@ final class CreationIndex {
   }
 
   /** The batch ends with the period, or where the first bucket was cut off. */
-  private Batch read(long period, Cursor from, int bucketRows) {
+  private Batch read(long period, Cursor from, int wantedRows) {
     Cursor end = new Cursor(Order.CREATED, Long.MAX_VALUE, period * PERIOD_MILLIS - 1);
     List<Row> found = new ArrayList<>();
     List<Row> buckets = CassandraSession.awaitRows(session.start(readBuckets.bind(period)));
+    int bucketRows = Math.clamp(MAX_BATCH_ROWS / (buckets.size() + 1), 1, wantedRows);
     for (List<Row> some : LinkLists.batches(buckets)) {
       List<CompletionStage<AsyncResultSet>> reads =
           some.stream()

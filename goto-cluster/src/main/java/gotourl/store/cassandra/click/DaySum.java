@@ -256,7 +256,7 @@ public final class DaySum {
     }
   }
 
-  /** Returns whether rare values have been dropped, which purged links alone do not show. */
+  /** Returns whether rare values may have been dropped. A small table lacks only purged ones. */
   boolean hasDroppedValues(Dimension dimension) {
     FrequentValues table = dimension.isDerived() ? origins : table(dimension);
     return table.size() >= FrequentValues.MAX_VALUES / 2 && table.total() < clicks.total();

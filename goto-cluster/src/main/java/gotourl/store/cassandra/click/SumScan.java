@@ -155,6 +155,7 @@ final class SumScan {
         add(sum);
       }
       if (hasAny(clicks, selected)) {
+        values.pending().forEach(values::markEstimated);
         counts.markVisitorsEstimated();
       }
     }

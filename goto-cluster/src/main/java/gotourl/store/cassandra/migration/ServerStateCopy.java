@@ -89,8 +89,10 @@ public final class ServerStateCopy {
    * following.
    */
   private void takeDocument(String name, String body) {
-    if (!name.startsWith(DocumentStore.WITHHOLDING_PREFIX)
-        && !body.equals(documents.get(name))
+    if (name.startsWith(DocumentStore.WITHHOLDING_PREFIX)) {
+      return;
+    }
+    if (!body.equals(documents.get(name))
         && !body.equals(store.documents().all().get(name))
         && ClusterRetry.save(() -> store.documents().put(name, body))
             instanceof DocumentStore.NoRoom) {

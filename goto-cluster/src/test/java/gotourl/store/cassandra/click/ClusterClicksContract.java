@@ -227,7 +227,7 @@ abstract class ClusterClicksContract {
         .returns(false, Statistics::isIncomplete)
         .returns(true, Statistics::areVisitorsEstimated);
     assertThat(fall.by().get(Dimension.LINK))
-        .isEqualTo(new Statistics.Breakdown(List.of(new Value("3", 2)), 1));
+        .isEqualTo(new Statistics.Breakdown(List.of(new Value("3", 2)), 1, true));
   }
 
   @Test
