@@ -44,6 +44,12 @@ final class ClusterConnector {
   private static final int MAX_ATTEMPTS = 2;
 
   /**
+   * The concurrent statements per node, above which the driver fails as if the node were down. One
+   * bulk request can exceed the default of 1,024, and {@link ClusterExecutor} limits the load.
+   */
+  private static final int MAX_REQUESTS = 16_384;
+
+  /**
    * The amount by which the heartbeat timeout is shorter than the heartbeat interval. Without this
    * margin, the driver logs a warning.
    */
@@ -169,6 +175,7 @@ final class ClusterConnector {
                 ConstantSpeculativeExecutionPolicy.class)
             .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, MAX_ATTEMPTS)
             .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SECOND_ATTEMPT)
+            .withInt(DefaultDriverOption.CONNECTION_MAX_REQUESTS, MAX_REQUESTS)
             .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, address.timeout())
             // Preparing on all nodes would make startup wait for the slowest node once per
             // statement. Each node prepares a statement on first use instead.
