@@ -183,6 +183,11 @@ class ClusterGrowthTest {
 
   /** Adds links, as many clicks on c0, and clicks on more than the 1,000 top links of a report. */
   private void addData(AssembledServer server, int first) throws IOException {
+    // This exceeds the 1,024 index entries per batch of a change of privacy. It comes first,
+    // because
+    // a search judges by the newest links which of its words is rare.
+    String staff = "{'domain':'staff.example','shortCode':'s%d','longUrl':'https://example.org/'}";
+    upload(server, "links", rows(first, 2, staff::formatted));
     IntFunction<String> link =
         i ->
             ("{'shortCode':'c%1$d','longUrl':'https://example.org/%1$d','title':'Offer %1$d',"
@@ -194,9 +199,6 @@ class ClusterGrowthTest {
     upload(server, "changes", rows(first + 1, 10, "{'shortCode':'c%d','remove':'bin'}"::formatted));
     String alias = "{'shortCode':'c%1$d','aliases':['alias%1$d']}";
     upload(server, "changes", rows(first + 2, 20, alias::formatted));
-    // This exceeds the 1,024 index entries per batch of a change of privacy.
-    String staff = "{'domain':'staff.example','shortCode':'s%d','longUrl':'https://example.org/'}";
-    upload(server, "links", rows(first, 2, staff::formatted));
     Eventually.untilAsserted(() ->
         assertThat(server.api("GET", "stats?code=c0&by=browser", "").text())
             .contains("\"clicks\":" + (first + LINKS + 1)));
