@@ -74,6 +74,9 @@ public record CallerTags(CallerAccess access, CallerLimits limits) {
     }
     LinkFilter tagged =
         LinkFilter.of(new LinkFilter.Tagged(Set.of(tag), false), new LinkFilter.NotInTrash());
+    if (access.links().minCount(tagged) > 0) {
+      return true;
+    }
     LinkWalk walk = access.links().walk(tagged).pageSize(1).watchedBy(searches);
     while (walk.hasNext()) {
       if (walk.pages() == MAX_SEARCHES) {
