@@ -508,6 +508,12 @@
       </modules>
     </profile>
     <profile>
+      <id>fuzz</id>
+      <modules>
+        <module>fuzz</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- ./mvnw verify -Pslow : also runs the long fault loops and the tests that reach limits. -->
       <id>slow</id>
       <properties>

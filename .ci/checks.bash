@@ -22,7 +22,7 @@ lint_scripts() {
 # Compiles into a separate directory, because other stages are using the classes. Error Prone runs long enough for the
 # optimizing JIT to pay off.
 lint_java() {
-  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test-compile -Plint,bench,readers "-Doutput.directory=$PWD/target/lint"
+  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test-compile -Plint,bench,fuzz,readers "-Doutput.directory=$PWD/target/lint"
 }
 
 # Runs the tests in goto-app/src/readers, which the other stages' build leaves out.
