@@ -2,6 +2,7 @@ package gotourl.fuzz;
 
 import static java.util.Objects.requireNonNull;
 
+import com.code_intelligence.jazzer.Jazzer;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import java.io.IOException;
@@ -28,6 +29,12 @@ public final class Driver {
   private static long inputs;
 
   private Driver() {}
+
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    // Jazzer would otherwise read every class of every library, at its start and for its report.
+    System.setProperty("java.class.path", DIRECTORY.resolve("findings").toString());
+    Jazzer.main(arguments);
+  }
 
   /** Creates the target, and adds its seeds to the corpus. */
   public static void fuzzerInitialize() throws Exception {
