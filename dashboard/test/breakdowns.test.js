@@ -302,6 +302,13 @@ browserTest('an estimated number of visitors is marked', async ({ page }) => {
   await page.getByTitle('Visitor counts marked ≈ are estimates.').waitFor();
 });
 
+browserTest('the rows of an estimated breakdown are marked', async ({ page }) => {
+  const source = { values: [{ value: 'Facebook', clicks: 3 }], others: 0, estimated: true };
+  await override(page, /stats\?.*source/, { by: { source } });
+  await open(page, 'code=sale');
+  await hasRows(page, 'Sources', ['Facebook ≈3']);
+});
+
 browserTest('in a cluster, the lists of too many links explain why they do not filter', async ({ page }) => {
   await override(page, /stats\?.*tag=shop/, { tooManyLinks: true });
   await open(page, 'tag=shop');

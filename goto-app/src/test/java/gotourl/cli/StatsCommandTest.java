@@ -325,6 +325,16 @@ class StatsCommandTest {
   }
 
   @Test
+  void anEstimatedBreakdownIsMarked() {
+    String sources = by("source", "Google").replace("\"others\"", "\"estimated\":true,\"others\"");
+    assertThat(report(answerWith(sources), "stats"))
+        .filteredOn(line -> line.contains("(estimated)"))
+        .singleElement()
+        .asString()
+        .containsIgnoringCase("source");
+  }
+
+  @Test
   void aServerWithoutSourcesStillGivesTheDefaultReport() {
     try (FakeStatistics server = answering(ANSWER).withoutBreakdown("source")) {
       assertThat(exchange(server, "stats", "docs").out())

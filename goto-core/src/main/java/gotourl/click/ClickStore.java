@@ -30,6 +30,9 @@ public interface ClickStore {
   /** The number of values of a dimension that a cluster's aggregate keeps for a day. */
   int MAX_CLUSTER_VALUES = 256;
 
+  /** An aggregate with fewer values counts as never having been full, even after some purges. */
+  int FEW_CLUSTER_VALUES = MAX_CLUSTER_VALUES / 2;
+
   /** A number of clicks. The total includes the bot clicks. */
   record Count(long total, long bots) {
 

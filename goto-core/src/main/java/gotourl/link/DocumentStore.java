@@ -28,7 +28,7 @@ public interface DocumentStore {
   String WEBHOOK_PREFIX = "webhook/";
   String SIGNATURE_PREFIX = "yourls-signature/";
 
-  /** The markers of {@link DomainWithholding}. They use the reserved room, and are never copied. */
+  /** The markers of {@link DomainWithholding}. They use the reserved room. */
   String WITHHOLDING_PREFIX = "withholding/";
 
   /** Returns the bodies by name. Reads only memory and never blocks. */
@@ -49,6 +49,11 @@ public interface DocumentStore {
     char last = prefix.charAt(prefix.length() - 1);
     String end = prefix.substring(0, prefix.length() - 1) + (char) (last + 1);
     return all().subMap(prefix, true, end, false);
+  }
+
+  /** Returns whether a document applies only to its own store, and is therefore never copied. */
+  static boolean isLocal(String name) {
+    return name.startsWith(WITHHOLDING_PREFIX);
   }
 
   static boolean isValid(String name, String body) {

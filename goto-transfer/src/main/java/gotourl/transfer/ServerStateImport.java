@@ -97,7 +97,7 @@ final class ServerStateImport {
   void document(RowPosition place, String name, String body) {
     String existing = store.documents().all().get(name);
     // Version 0.5.0 exports markers, whose domain numbers mean nothing here.
-    if (body.equals(existing) || name.startsWith(DocumentStore.WITHHOLDING_PREFIX)) {
+    if (body.equals(existing) || DocumentStore.isLocal(name)) {
       return;
     }
     String subject = "document " + QuotedText.of(name);

@@ -4,6 +4,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
+import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 
 /**
  * Looks up the short code and domain for the link number that is stored with each click.
@@ -33,6 +35,9 @@ record LinkLabels(
     Predicate<Link> isShown,
     Map<Long, Optional<Link>> loaded) {
 
+  /** A larger link is read again when it is needed, because a request can load thousands. */
+  private static final int MAX_LOADED_BYTES = 4 << 10;
+
   /**
    * The label of a link or of an orphan visit (a visit that matched no link). All fields are empty
    * for a deleted link.
@@ -49,13 +54,21 @@ record LinkLabels(
 
   /** Reads links concurrently, so that the other methods need not read them one by one. */
   void load(List<Long> numbers) {
-    List<Long> missing =
-        numbers.stream()
-            .filter(number -> !Orphan.isOrphan(number) && !loaded.containsKey(number))
-            .distinct()
-            .toList();
-    Map<Long, Link> found = all.links().findAll(missing);
-    missing.forEach(number -> loaded.put(number, Optional.ofNullable(found.get(number))));
+    numbers.stream()
+        .filter(number -> !Orphan.isOrphan(number) && !loaded.containsKey(number))
+        .distinct()
+        .gather(Gatherers.windowFixed(LinkService.MAX_LOOKUPS))
+        .forEach(this::loadBatch);
+  }
+
+  private void loadBatch(List<Long> numbers) {
+    Map<Long, Link> found = all.links().findAll(numbers);
+    for (long number : numbers) {
+      Link link = found.get(number);
+      if (link == null || link.content().footprint() <= MAX_LOADED_BYTES) {
+        loaded.put(number, Optional.ofNullable(link));
+      }
+    }
   }
 
   /**
@@ -73,7 +86,8 @@ record LinkLabels(
     if (end < ranked.size()) {
       addLabels(
           labels.keySet().stream()
-              .flatMap(number -> loaded.getOrDefault(number, Optional.empty()).stream())
+              .filter(number -> !Orphan.isOrphan(number))
+              .flatMap(number -> stored(number).stream())
               .flatMap(code -> all.numbers(all.currentLink(code)).stream().boxed())
               .filter(ranked.subList(end, ranked.size())::contains)
               .toList(),

@@ -61,8 +61,7 @@ record SharedLinks(
 
     /** Returns whether no link is missing because too many were clicked. */
     boolean isComplete() {
-      // Purges remove links from a table that was full, so a nearly full one proves nothing.
-      return hasAllClicks || count < ClickStore.MAX_CLUSTER_VALUES / 2;
+      return hasAllClicks || count < ClickStore.FEW_CLUSTER_VALUES;
     }
   }
 

@@ -57,7 +57,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
       counts.add(NO_TAG, count(filter, periods, budget));
     } else if (clicks.isAggregate(links)) {
       counts = new Counts();
-      for (TagName tag : groups(links)) {
+      for (TagName tag : groups(filter)) {
         counts.add(tag, count(filter.on(LinkGroup.ofTag(tag.folded())), periods, budget));
       }
     } else {
@@ -73,9 +73,14 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
   }
 
   /** Returns the tags whose aggregates lie entirely within the selected links. */
-  private List<TagName> groups(Links links) {
+  private List<TagName> groups(ClickFilter filter) {
     List<TagName> tags = totals.links().tags().all().stream().map(Tag::name).toList();
-    if (links instanceof LinkGroup group) {
+    if (filter.selectsByDetails() && !tags.isEmpty()) {
+      throw new UnsupportedQueryException(
+          "A cluster cannot break the filtered clicks of this many links down by tag. Remove the"
+              + " filter, or select fewer links.");
+    }
+    if (filter.links() instanceof LinkGroup group) {
       if (!group.isTag()) {
         throw new UnsupportedQueryException(
             "A cluster cannot break the clicks of one domain down by tag. Select all links, one"

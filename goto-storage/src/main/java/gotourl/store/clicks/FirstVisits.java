@@ -20,7 +20,7 @@ public final class FirstVisits {
   private static final int INITIAL_SLOTS = 1 << 8;
 
   /** The number of periods that an entry can tell apart, besides the two catch-all periods. */
-  static final int MAX_PERIODS = (1 << PERIOD_BITS) - 2;
+  public static final int MAX_PERIODS = (1 << PERIOD_BITS) - 2;
 
   /** The number of keys sampled to choose the new end of a range. */
   private static final int SAMPLE_SIZE = 256;

@@ -286,7 +286,7 @@ public final class ExportWriter {
   void documents(DocumentStore documents) throws IOException {
     for (Map.Entry<String, String> document : documents.all().entrySet()) {
       if ((isSensitive || !Documents.isSensitive(document.getKey()))
-          && !document.getKey().startsWith(DocumentStore.WITHHOLDING_PREFIX)) {
+          && !DocumentStore.isLocal(document.getKey())) {
         row(
             DOCUMENT,
             () -> {

@@ -95,24 +95,21 @@ final class BlockCounter {
     Map<Slice, List<CountedDay>> cached = cache.read(slices);
     Map<DayOfMonth, CountedDay> extended = new HashMap<>();
     List<Slice> missing = new ArrayList<>();
-    cached
-        .values()
-        .forEach(days ->
-            days.replaceAll(day -> {
-              long end = Math.min(ClickTimes.firstQuarter(day.day() + 1), horizon.ofDays());
-              if (day.until() >= end) {
-                return day;
-              }
-              append(missing, new Slice(day.month(), day.until(), end));
-              CountedDay longer =
-                  new CountedDay(day.month(), day.day(), end, new ArrayList<>(day.quarters()));
-              extended.put(new DayOfMonth(day.month(), day.day()), longer);
-              return longer;
-            }));
+    for (List<CountedDay> days : cached.values()) {
+      for (int i = 0; i < days.size(); i++) {
+        CountedDay day = days.get(i);
+        long end = Math.min(ClickTimes.firstQuarter(day.day() + 1), horizon.ofDays());
+        if (day.until() < end) {
+          append(missing, new Slice(day.month(), day.until(), end));
+          days.set(i, new CountedDay(day.month(), day.day(), end, new ArrayList<>(day.quarters())));
+          extended.put(new DayOfMonth(day.month(), day.day()), days.get(i));
+        }
+      }
+    }
     addUp(
         missing,
         (month, total) -> {
-          DayOfMonth day = new DayOfMonth(month, ClickTimes.day(ClickTimes.quarter(total.last())));
+          DayOfMonth day = new DayOfMonth(month, ClickTimes.day(total.last()));
           Objects.requireNonNull(extended.get(day)).quarters().add(total);
         });
     cache.write(extended.values(), horizon);

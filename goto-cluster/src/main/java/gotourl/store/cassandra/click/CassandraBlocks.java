@@ -203,7 +203,7 @@ final class CassandraBlocks implements BlockStore {
 
   @Override
   public Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal) {
-    int month = splits.partition(link, ClickTimes.day(quarter)).month();
+    int month = splits.month(ClickTimes.day(quarter));
     BoundStatement read = readJournal.bind(link, month, Math.toIntExact(quarter), journal);
     return () -> new BlockPages(session, payloads, List.of(read));
   }
@@ -245,32 +245,7 @@ final class CassandraBlocks implements BlockStore {
 
   @Override
   public Map<Long, Total> totals(LinkNumbers links) {
-    CacheHorizon horizon = horizon();
-    List<Listed> listed = months.of(links);
-    Map<Long, Total> totals = new HashMap<>();
-    Map<LinkMonth, Total> toCache = new HashMap<>();
-    counter.count(
-        listed.stream().map(Listed::uncounted).toList(),
-        horizon,
-        (month, total) -> {
-          totals.merge(month.link(), total, BlockCounter::sum);
-          if (ClickTimes.quarter(total.last()) < horizon.ofMonths()) {
-            toCache.merge(month, total, BlockCounter::sum);
-          }
-        });
-    for (Listed each : listed) {
-      Total cached = each.total();
-      if (cached != null) {
-        totals.merge(each.month().link(), cached, BlockCounter::sum);
-        boolean hasJustEnded =
-            !each.uncounted().isEmpty() && each.uncounted().until() <= horizon.ofMonths();
-        if (hasJustEnded || toCache.containsKey(each.month())) {
-          toCache.merge(each.month(), cached, BlockCounter::sum);
-        }
-      }
-    }
-    months.cache(toCache, horizon);
-    return totals;
+    return months.totals(links, counter, horizon());
   }
 
   @Override
@@ -295,9 +270,11 @@ final class CassandraBlocks implements BlockStore {
   public void delete(LinkNumbers links, Instant time) {
     List<LinkMonth> listed = months.of(links).stream().map(Listed::month).toList();
     Set<LinkMonth> all = new LinkedHashSet<>(listed);
-    long tomorrow = ClickTimes.day(ClickTimes.quarter(time)) + 1;
+    long tomorrow = ClickTimes.day(time) + 1;
     LongStream.rangeClosed(ClickTimes.firstDay(ClickTimes.month(time) - 1), tomorrow)
-        .forEach(day -> links.stream().forEach(link -> all.add(splits.partition(link, day))));
+        .mapToInt(splits::month)
+        .distinct()
+        .forEach(month -> links.stream().forEach(link -> all.add(new LinkMonth(link, month))));
     payloads.delete(links, listed, time);
     batches.run(
         all, month -> List.of(month.bind(deleteMonth).setLong("written", ClickTimes.micros(time))));

@@ -30,6 +30,10 @@ final class ClickTimes {
     return Math.floorDiv(quarter, QUARTERS_PER_DAY);
   }
 
+  static long day(Instant time) {
+    return day(quarter(time));
+  }
+
   static long firstQuarter(long day) {
     return day * QUARTERS_PER_DAY;
   }
@@ -51,7 +55,7 @@ final class ClickTimes {
   }
 
   static int month(Instant time) {
-    return month(day(quarter(time)));
+    return month(day(time));
   }
 
   static long firstDay(int month) {

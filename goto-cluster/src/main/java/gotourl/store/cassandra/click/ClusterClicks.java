@@ -283,7 +283,7 @@ public final class ClusterClicks implements ServerClicks {
 
   /** Returns the UTC day. It changes a minute late, when a day's last clicks are in the journal. */
   private long uploadDay() {
-    return ClickTimes.day(ClickTimes.quarter(options.clock.instant().minusSeconds(60)));
+    return ClickTimes.day(options.clock.instant().minusSeconds(60));
   }
 
   /** Syncs the journal and frees the memory of the full blocks that are now durable in it. */
@@ -438,7 +438,7 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   private long lastDay() {
-    return ClickTimes.day(ClickTimes.quarter(options.clock.instant())) + FUTURE_DAYS;
+    return ClickTimes.day(options.clock.instant()) + FUTURE_DAYS;
   }
 
   private List<Statistics> scanLinks(List<StatisticsQuery> queries, QueryBudget budget) {

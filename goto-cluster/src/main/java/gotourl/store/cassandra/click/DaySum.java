@@ -2,6 +2,7 @@ package gotourl.store.cassandra.click;
 
 import gotourl.click.Click;
 import gotourl.click.ClickFilter.Audience;
+import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
 import gotourl.click.FirstClick;
@@ -259,7 +260,7 @@ public final class DaySum {
   /** Returns whether rare values may have been dropped. A small table lacks only purged ones. */
   boolean hasDroppedValues(Dimension dimension) {
     FrequentValues table = dimension.isDerived() ? origins : table(dimension);
-    return table.size() >= FrequentValues.MAX_VALUES / 2 && table.total() < clicks.total();
+    return table.size() >= ClickStore.FEW_CLUSTER_VALUES && table.total() < clicks.total();
   }
 
   public boolean areDetailsExpired() {

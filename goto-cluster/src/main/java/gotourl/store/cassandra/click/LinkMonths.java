@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +102,37 @@ final class LinkMonths {
             new Total(new Count(row.getLong("clicks"), row.getLong("bots")), last));
   }
 
+  /** Returns the total of each clicked link. It counts and caches what is not cached yet. */
+  Map<Long, Total> totals(LinkNumbers links, BlockCounter counter, CacheHorizon horizon) {
+    List<Listed> listed = of(links);
+    Map<Long, Total> totals = new HashMap<>();
+    Map<LinkMonth, Total> toCache = new HashMap<>();
+    counter.count(
+        listed.stream().map(Listed::uncounted).toList(),
+        horizon,
+        (month, total) -> {
+          totals.merge(month.link(), total, BlockCounter::sum);
+          if (ClickTimes.quarter(total.last()) < horizon.ofMonths()) {
+            toCache.merge(month, total, BlockCounter::sum);
+          }
+        });
+    for (Listed each : listed) {
+      Total cached = each.total();
+      if (cached != null) {
+        totals.merge(each.month().link(), cached, BlockCounter::sum);
+        boolean hasJustEnded =
+            !each.uncounted().isEmpty() && each.uncounted().until() <= horizon.ofMonths();
+        if (hasJustEnded || toCache.containsKey(each.month())) {
+          toCache.merge(each.month(), cached, BlockCounter::sum);
+        }
+      }
+    }
+    cache(toCache, horizon);
+    return totals;
+  }
+
   /** Caches each month's total of the clicks before the horizon. */
-  void cache(Map<LinkMonth, Total> totals, CacheHorizon horizon) {
+  private void cache(Map<LinkMonth, Total> totals, CacheHorizon horizon) {
     batches.run(
         totals.entrySet(),
         each -> {

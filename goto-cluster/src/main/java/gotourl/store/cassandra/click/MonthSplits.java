@@ -46,9 +46,14 @@ final class MonthSplits {
   }
 
   LinkMonth partition(long link, long day) {
+    return new LinkMonth(link, month(day));
+  }
+
+  /** Returns the {@link LinkMonth#month} of a day. */
+  int month(long day) {
     int month = ClickTimes.month(day);
     Integer split = days().floor(Math.toIntExact(day));
-    return new LinkMonth(link, split == null || ClickTimes.month(split) < month ? month : -split);
+    return split == null || ClickTimes.month(split) < month ? month : -split;
   }
 
   private NavigableSet<Integer> days() {
@@ -64,7 +69,7 @@ final class MonthSplits {
 
   /** Splits the month before a coming day if this many servers could overfill a partition on it. */
   void plan(Instant now, long servers) {
-    long day = ClickTimes.day(ClickTimes.quarter(now.plus(NOTICE))) + 1;
+    long day = ClickTimes.day(now.plus(NOTICE)) + 1;
     long earlierDays = day - partition(0, day).firstDay();
     if (earlierDays > 0 && (earlierDays + 1) * servers > MAX_SERVER_DAYS) {
       session.run(add.bind(Math.toIntExact(day)));

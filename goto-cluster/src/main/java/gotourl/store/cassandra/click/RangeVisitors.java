@@ -25,9 +25,6 @@ final class RangeVisitors {
   /** The limit on passes per range. A table of visitors has half the memory of the breakdowns. */
   static final int MAX_PASSES = 2 * Breakdowns.MAX_PASSES;
 
-  /** The number of period boundaries that {@link FirstVisits} can distinguish, rounded down. */
-  private static final int MAX_CUTS = 16_000;
-
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
   /** The part of a range before its first UTC midnight, whose visitors may have clicked earlier. */
@@ -70,7 +67,8 @@ final class RangeVisitors {
 
   /** Returns whether these queries have few enough periods to be counted at once. */
   static boolean fit(List<StatisticsQuery> queries) {
-    return queries.stream().mapToLong(query -> query.periods().count() + 2L).sum() <= MAX_CUTS;
+    return queries.stream().mapToLong(query -> query.periods().count() + 2L).sum()
+        <= FirstVisits.MAX_PERIODS;
   }
 
   static long tableBytes(QueryBudget budget) {

@@ -33,7 +33,7 @@ final class Uploaders {
 
   /** Returns the number of servers on a day. One that has just restarted counts twice. */
   long count(Instant time) {
-    return rows.writers(GroupSums.LINKS, ClickTimes.day(ClickTimes.quarter(time))).all();
+    return rows.writers(GroupSums.LINKS, ClickTimes.day(time)).all();
   }
 
   /** Returns the earliest version that may still upload clicks. This may make blocking queries. */
@@ -44,7 +44,7 @@ final class Uploaders {
     }
     Instant now = clock.instant();
     if (now.isAfter(nextCheck)) {
-      long today = ClickTimes.day(ClickTimes.quarter(now));
+      long today = ClickTimes.day(now);
       areCurrent =
           LongStream.rangeClosed(today - SILENT_DAYS, today)
               .allMatch(day -> rows.writers(GroupSums.LINKS, day).outdated() == 0);

@@ -89,7 +89,7 @@ public final class ServerStateCopy {
    * following.
    */
   private void takeDocument(String name, String body) {
-    if (name.startsWith(DocumentStore.WITHHOLDING_PREFIX)) {
+    if (DocumentStore.isLocal(name)) {
       return;
     }
     if (!body.equals(documents.get(name))

@@ -34,8 +34,19 @@ public final class ReportWarmup {
     clicks.totals(top).entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(each -> -each.count().total())))
         .limit(SUMMARIZED_LINKS)
-        .map(link ->
-            new StatisticsQuery(ClickFilter.of(LinkNumbers.of(link.getKey())), days, Set.of(), 1))
-        .forEach(query -> clicks.statistics(query, QueryBudget.DEFAULT));
+        .forEach(link -> summarize(clicks, link.getKey(), days));
+  }
+
+  private static void summarize(ClickStore clicks, long link, Periods days) {
+    var query = new StatisticsQuery(ClickFilter.of(LinkNumbers.of(link)), days, Set.of(), 1);
+    try {
+      var _ = clicks.statistics(query, QueryBudget.DEFAULT);
+    } catch (QueryBudget.QueryTooLargeException e) {
+      System.getLogger(ReportWarmup.class.getName())
+          .log(
+              System.Logger.Level.DEBUG,
+              "link " + link + " is too busy to summarize in advance",
+              e);
+    }
   }
 }

@@ -66,7 +66,7 @@ class ClickTablesTest {
   private final UUID journal = UUID.randomUUID();
   private final Instant start =
       Instant.now().truncatedTo(ChronoUnit.DAYS).plus(12, ChronoUnit.HOURS);
-  private final long today = ClickTimes.day(ClickTimes.quarter(start));
+  private final long today = ClickTimes.day(start);
   private Instant now = start;
   private OldestServer oldest = OldestServer.CURRENT;
   private final CassandraClicks shared = server();
@@ -267,7 +267,7 @@ class ClickTablesTest {
   @Test
   void anOldServerWithoutALeaseIsKnownByItsUploads() {
     now = start.minus(DAY.multipliedBy(330)); // No other test uses this week.
-    long day = ClickTimes.day(ClickTimes.quarter(now));
+    long day = ClickTimes.day(now);
     run(
         "UPDATE click_sums SET end = 1 WHERE label = ? AND month = ? AND day = ? AND journal = ?",
         GroupSums.LINKS.label(),
@@ -655,10 +655,7 @@ class ClickTablesTest {
       oldest = isFirstUpgraded ? OldestServer.SCHEMA_1 : OldestServer.SCHEMA_4;
       assertThat(salt(server())).isEqualTo(salt);
       Row row =
-          run(
-                  "SELECT salt FROM visitor_salts WHERE day = ?",
-                  (int) ClickTimes.day(ClickTimes.quarter(now)))
-              .getFirst();
+          run("SELECT salt FROM visitor_salts WHERE day = ?", (int) ClickTimes.day(now)).getFirst();
       assertThat(Rows.bytes(row, "salt"))
           .as("the column that old servers read and that is set by compare-and-set")
           .isEqualTo(isFirstUpgraded ? new byte[0] : salt);
