@@ -20,9 +20,10 @@ lint_scripts() {
 }
 
 # Compiles into a separate directory, because other stages are using the classes. Error Prone runs long enough for the
-# optimizing JIT to pay off.
+# optimizing JIT and for huge pages, which only Linux has, to pay off.
 lint_java() {
-  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test-compile -Plint,bench,fuzz,readers "-Doutput.directory=$PWD/target/lint"
+  MAVEN_OPTS='-XX:TieredStopAtLevel=4 -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages' \
+    ./mvnw -B -ntp test-compile -Plint,bench,fuzz,readers "-Doutput.directory=$PWD/target/lint"
 }
 
 # Runs the tests in goto-app/src/readers, which the other stages' build leaves out.

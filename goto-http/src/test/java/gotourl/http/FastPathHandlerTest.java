@@ -298,7 +298,7 @@ class FastPathHandlerTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void everySingleByteMutationGetsTheSameResponseOnBothPaths() {
     for (String request : List.of(PLAIN, BROWSER, HEAD, QUERY)) {
       for (int at : EveryByte.offsets(0, request.length()).toArray()) {

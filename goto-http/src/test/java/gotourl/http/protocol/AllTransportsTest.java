@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 class AllTransportsTest {
 
   @Nested
-  @Tag("slow")
+  @Tag("long")
   class OverBoringSsl extends Suites {
     @BeforeAll
     static void begin() {

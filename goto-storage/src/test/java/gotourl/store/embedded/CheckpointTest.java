@@ -142,7 +142,7 @@ class CheckpointTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aCheckpointWithAFlippedBitLosesNoData() throws Exception {
     byte[] whole = checkpoint();
     int flips =

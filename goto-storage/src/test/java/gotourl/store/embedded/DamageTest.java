@@ -189,7 +189,7 @@ class DamageTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void everyFlippedBitIsReportedLosesOneLinkAndNeverServesAWrongTarget() throws Exception {
     verifyAndStartWithEachFlip(stopped(LINKS, ""));
   }

@@ -51,6 +51,7 @@ class RemoteImportTest {
   }
 
   @Test
+  @Tag("long")
   void anInterruptedImportIsResumedByImportingAgain() throws IOException {
     fill(reading.shlink);
     MemoryStore undisturbed = new MemoryStore(false, CLOCK);

@@ -114,6 +114,7 @@ class ClusterWebhooksTest {
   }
 
   @Test
+  @Tag("long")
   void anotherServerSendsTheChatMessagesThatTheFirstCouldNot() throws Exception {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     Receiver fromFirst = new Receiver();
