@@ -1,5 +1,9 @@
 package gotourl.http;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Arrays;
+
 /**
  * Rejects header lines that Netty's decoder tolerates but a proxy may parse differently, which
  * would allow request smuggling (RFC 9112, section 11.2). It enforces these rules:
@@ -14,9 +18,9 @@ package gotourl.http;
  */
 final class HeaderLineCheck {
 
-  private static final int HOST = hash("host");
-  private static final int CONTENT_LENGTH = hash("content-length");
-  private static final int TRANSFER_ENCODING = hash("transfer-encoding");
+  private static final byte[] HOST = "host".getBytes(US_ASCII);
+  private static final byte[] CONTENT_LENGTH = "content-length".getBytes(US_ASCII);
+  private static final byte[] TRANSFER_ENCODING = "transfer-encoding".getBytes(US_ASCII);
 
   private enum Part {
     /** Empty lines before the request line. */
@@ -28,12 +32,15 @@ final class HeaderLineCheck {
     VALUE
   }
 
+  /** The start of the current header name, in lowercase. */
+  private final byte[] name = new byte[TRANSFER_ENCODING.length + 1];
+
   private Part part = Part.BEFORE;
   private boolean broken;
   private boolean afterReturn;
   private boolean afterSpace;
   private int spaces;
-  private int name;
+  private int nameLength;
   private int lengths;
   private boolean inTrailer;
 
@@ -56,6 +63,11 @@ final class HeaderLineCheck {
   /** Returns whether a rule violation has been found. Once true, the result stays true. */
   boolean isBroken() {
     return broken;
+  }
+
+  /** Returns whether only complete empty lines have followed the last request. */
+  boolean isBetweenRequests() {
+    return part == Part.BEFORE && !afterReturn && !broken;
   }
 
   /**
@@ -99,7 +111,7 @@ final class HeaderLineCheck {
       case LINE_START -> {
         broken |= tab || c == ' ';
         part = Part.NAME;
-        name = 0;
+        nameLength = 0;
         takeName(c);
       }
       case NAME -> takeName(c);
@@ -109,11 +121,13 @@ final class HeaderLineCheck {
 
   private void takeName(int c) {
     if (c != ':') {
-      name = 31 * name + (c >= 'A' && c <= 'Z' ? c + 0x20 : c);
+      if (nameLength < name.length) {
+        name[nameLength++] = (byte) (c >= 'A' && c <= 'Z' ? c + 0x20 : c);
+      }
       return;
     }
     part = Part.VALUE;
-    if (name == CONTENT_LENGTH) {
+    if (isNamed(CONTENT_LENGTH)) {
       lengths++;
     }
     broken |= lengths > 1 || (inTrailer && isForbiddenInTrailer());
@@ -130,16 +144,11 @@ final class HeaderLineCheck {
     }
   }
 
-  /**
-   * Returns whether the field is forbidden in a trailer. Comparing hashes is enough, since a
-   * collision only rejects an unusual trailer.
-   */
   private boolean isForbiddenInTrailer() {
-    return name == HOST || name == CONTENT_LENGTH || name == TRANSFER_ENCODING;
+    return isNamed(HOST) || isNamed(CONTENT_LENGTH) || isNamed(TRANSFER_ENCODING);
   }
 
-  /** Hashes a lowercase header name in the same way as {@link #takeName}. */
-  private static int hash(String lower) {
-    return lower.hashCode();
+  private boolean isNamed(byte[] expected) {
+    return Arrays.equals(name, 0, nameLength, expected, 0, expected.length);
   }
 }

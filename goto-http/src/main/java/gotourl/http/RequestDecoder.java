@@ -134,7 +134,7 @@ final class RequestDecoder extends HttpRequestDecoder {
 
   /** Returns whether no part of the next request has arrived yet. */
   boolean isBetweenRequests() {
-    return !within && actualReadableBytes() == 0;
+    return !within && actualReadableBytes() == 0 && lines.isBetweenRequests();
   }
 
   /** Estimates the memory that the decoder holds because of what the client has sent. */

@@ -288,6 +288,18 @@ class FastPathHandlerTest {
   }
 
   @Test
+  void aStrayByteAfterADecodedRequestIsRefusedOnBothPaths() {
+    for (String stray : List.of("\r", "\n", " ", "\0")) {
+      assertSameOnBothPaths(PLAIN.replace("/go", "/none") + stray, PLAIN);
+    }
+  }
+
+  @Test
+  void aHeaderWithTheHashCodeOfContentLengthMayBeRepeated() {
+    assertSameOnBothPaths(PLAIN.replace("X-y: z\r\n", "content-lengv*: 1\r\n".repeat(2)));
+  }
+
+  @Test
   void everyRequestGetsTheSameResponseOnBothPaths() {
     for (String other : all()) {
       assertSameOnBothPaths(other);
@@ -345,7 +357,7 @@ class FastPathHandlerTest {
     }
   }
 
-  private static List<String> all() {
+  static List<String> all() {
     return Stream.concat(PLAINS.stream(), UNUSUAL.stream()).toList();
   }
 
