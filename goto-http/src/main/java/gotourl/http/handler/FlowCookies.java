@@ -52,11 +52,11 @@ record FlowCookies(SessionCookies cookies) {
   }
 
   private List<Stored> newestFirst(Request request) {
-    return cookies.suffixes(request).stream()
-        .filter(suffix -> suffix.matches(SessionCookies.FLOW + "(-[\\w-]+)?"))
-        .flatMap(suffix ->
-            SignInFlow.parse(cookies.laxCookie(request, suffix)).stream()
-                .map(flow -> new Stored(suffix, flow)))
+    return cookies.bySuffix(request).entrySet().stream()
+        .filter(cookie -> cookie.getKey().matches(SessionCookies.FLOW + "(-[\\w-]+)?"))
+        .flatMap(cookie ->
+            SignInFlow.parse(cookie.getValue()).stream()
+                .map(flow -> new Stored(cookie.getKey(), flow)))
         .sorted(Comparator.comparing((Stored each) -> each.flow.expires()).reversed())
         .toList();
   }

@@ -17,10 +17,9 @@ import gotourl.visitor.UserAgent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -246,33 +245,28 @@ final class SessionCookies {
   }
 
   private static String cookie(Request request, String name) {
-    String start = name + "=";
-    for (String cookie : all(request)) {
-      if (cookie.startsWith(start)) {
-        return cookie.substring(start.length());
-      }
-    }
-    return "";
+    return startingWith(request, name).getOrDefault("", "");
   }
 
-  /** Returns the name suffixes of this server's cookies in a request. */
-  List<String> suffixes(Request request) {
-    String name = name(request);
-    return Stream.of(all(request))
-        .filter(cookie -> cookie.startsWith(name))
-        .map(cookie -> cookie.substring(name.length()).split("=", 2)[0])
-        .distinct()
-        .toList();
+  /** Returns the values of this server's cookies by the suffixes of their names. */
+  Map<String, String> bySuffix(Request request) {
+    return startingWith(request, name(request));
   }
 
   /**
-   * Over HTTP/2, each cookie may arrive in its own header field. Those fields are joined with
-   * commas, so this splits on commas too.
+   * Returns the first value of each cookie with this prefix, by the rest of its name. Over HTTP/2,
+   * each cookie may arrive in its own header field. Those fields are joined with commas, so this
+   * splits on commas too.
    */
-  private static String[] all(Request request) {
-    String[] cookies = request.header(HttpHeaderNames.COOKIE).split("[;,]", -1);
-    Arrays.setAll(cookies, i -> cookies[i].strip());
-    return cookies;
+  private static Map<String, String> startingWith(Request request, String prefix) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String cookie : request.header(HttpHeaderNames.COOKIE).split("[;,]", -1)) {
+      String[] parts = cookie.strip().split("=", 2);
+      if (parts.length == 2 && parts[0].startsWith(prefix)) {
+        values.putIfAbsent(parts[0].substring(prefix.length()), parts[1]);
+      }
+    }
+    return values;
   }
 
   private String name(Request request) {
