@@ -107,7 +107,7 @@ public record JsonSchema(Map<String, @Nullable Object> root) {
       return switch (String.valueOf(format)) {
         case "binary" -> true;
         case "uri" -> URI.create(text).isAbsolute();
-        case "date-time" -> OffsetDateTime.parse(text).getYear() > 0;
+        case "date-time" -> OffsetDateTime.parse(text).getYear() >= 0 && !text.startsWith("+");
         case String other -> throw new AssertionError("a format that is not known: " + other);
       };
     } catch (IllegalArgumentException | DateTimeException none) {

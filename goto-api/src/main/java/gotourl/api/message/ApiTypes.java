@@ -33,6 +33,9 @@ public final class ApiTypes {
       Pattern.compile(
           "\\d{4}-\\d{2}-\\d{2}[Tt]\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,9})?([Zz]|[+-]\\d{2}:\\d{2})");
 
+  private static final Instant FIRST_TIME = Instant.parse("0000-01-01T00:00:00Z");
+  private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
+
   /** A timestamp in a request, which is truncated to milliseconds. */
   public static final JsonType<Instant> TIMESTAMP = TIME.parsedBy(ApiTypes::timestamp);
 
@@ -118,10 +121,13 @@ public final class ApiTypes {
 
   /**
    * Parses a timestamp in a query parameter. The error message reminds the user to percent-encode
-   * "+", because forgetting to do so is a common mistake.
+   * "+", because forgetting to do so is a common mistake. The result is clamped to the years that
+   * RFC 3339 allows in UTC, because a response may repeat it.
    */
   public static Instant timeInUrl(String text) throws InvalidValueException {
     return time(text)
+        .map(time -> time.isBefore(FIRST_TIME) ? FIRST_TIME : time)
+        .map(time -> time.isAfter(LAST_TIME) ? LAST_TIME : time)
         .orElseThrow(() ->
             InvalidValueException.shape(
                 "must be a timestamp like 2026-01-31T08:00:00Z (write + as %2B in a URL)"));

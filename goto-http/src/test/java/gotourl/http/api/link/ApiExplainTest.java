@@ -94,6 +94,16 @@ class ApiExplainTest {
   }
 
   @Test
+  void anOffsetDoesNotMoveTheTimeOutOfTheFourDigitYears() throws IOException {
+    add("docs", LinkSettings.NONE);
+
+    assertThat(explain("docs", "?at=0000-01-01T00:00:00%2B18:00"))
+        .containsEntry("at", "0000-01-01T00:00:00.000Z");
+    assertThat(explain("docs", "?at=9999-12-31T23:59:59-18:00"))
+        .containsEntry("at", "9999-12-31T23:59:59.999Z");
+  }
+
+  @Test
   void allParameterErrorsAreReported() throws IOException {
     add("docs", LinkSettings.NONE);
     Reply told =
