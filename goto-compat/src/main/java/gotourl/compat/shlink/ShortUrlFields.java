@@ -6,12 +6,12 @@ import gotourl.api.message.ApiException;
 import gotourl.json.JsonReader.Numeral;
 import gotourl.link.LinkMetadata;
 import gotourl.link.Tags;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ final class ShortUrlFields {
   static List<String> tags(ShlinkCall call, ShlinkBody body, List<?> currentTags)
       throws ApiException {
     Set<String> tags = new LinkedHashSet<>();
-    List<String> existing = null;
+    Map<String, String> existing = null;
     for (Object item : body.array("tags")) {
       if (!(item instanceof String || item instanceof Numeral)) {
         throw ShlinkProblem.invalid("tags", "must be an array of strings");
@@ -66,7 +66,7 @@ final class ShortUrlFields {
       String tag = hyphenated(given).toLowerCase(Locale.ROOT);
       if (SPACE.matcher(given).find()) {
         existing = existing == null ? existingTags(call, currentTags) : existing;
-        tag = existing.stream().filter(given::equalsIgnoreCase).findFirst().orElse(tag);
+        tag = existing.getOrDefault(given, tag);
       }
       if (!tag.isEmpty() && tags.add(tag) && tags.size() > Tags.MAX_COUNT) {
         throw ShlinkProblem.invalid("tags", "must have at most " + Tags.MAX_COUNT + " items");
@@ -75,11 +75,11 @@ final class ShortUrlFields {
     return List.copyOf(tags);
   }
 
-  /** Returns the tags that the caller is known to be able to see. */
-  private static List<String> existingTags(ShlinkCall call, List<?> currentTags) {
-    List<String> names = new ArrayList<>();
-    call.client().access().tags().known().forEach(tag -> names.add(tag.text()));
-    currentTags.forEach(tag -> names.add(String.valueOf(tag)));
+  /** Returns the tags that the caller is known to be able to see, by their names in any case. */
+  private static Map<String, String> existingTags(ShlinkCall call, List<?> currentTags) {
+    Map<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    call.client().access().tags().known().forEach(tag -> names.putIfAbsent(tag.text(), tag.text()));
+    currentTags.stream().map(String::valueOf).forEach(tag -> names.putIfAbsent(tag, tag));
     return names;
   }
 
