@@ -107,7 +107,7 @@ public final class InMemoryConnection implements AutoCloseable {
   }
 
   /** An embedded channel that, like a socket, can shut down its output while it stays open. */
-  private static final class Channel extends EmbeddedChannel implements DuplexChannel {
+  static final class Channel extends EmbeddedChannel implements DuplexChannel {
 
     private boolean shut;
 
