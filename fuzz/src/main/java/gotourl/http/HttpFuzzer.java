@@ -51,7 +51,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the fast paths with Netty's decoders. The first byte of an input selects its format:
  * {@code 2} for HTTP/2 frames, {@code h} for the names and values of HTTP/2 headers separated by
- * vertical bars, and anything else for HTTP/1. The byte 0xFE starts a new read.
+ * vertical bars, and anything else for HTTP/1. The byte 0xFE starts a new read, except after the
+ * selector {@code b}, where it is a wildcard.
  */
 final class HttpFuzzer implements FuzzTarget {
   private static final String NEXT_READ = "\u00fe";
@@ -149,6 +150,11 @@ final class HttpFuzzer implements FuzzTarget {
             "te|trailers")) {
       seeds.add("h:method|GET|:scheme|http|:path|/menu|:authority|h|" + field);
     }
+    for (String part : List.of("docs", "q=1", "example", "80", "Name", "value")) {
+      seeds.add(
+          "bGET /docs?q=1 HTTP/1.1\r\nHost: go.example:80\r\nName: value\r\n\r\n"
+              .replace(part, part + NEXT_READ));
+    }
     String get = frame(HEADERS, WHOLE, 3, block("GET", "/docs"));
     String post =
         frame(HEADERS, END_HEADERS, 1, block("POST", "/add", "content-length", "1"))
@@ -188,6 +194,7 @@ final class HttpFuzzer implements FuzzTarget {
     String[] reads = text.substring(1).split(NEXT_READ, 64);
     switch (input[0]) {
       case '2' -> assertThat(http2(loop, reads)).isEqualTo(http2(loggingLoop, reads));
+      case 'b' -> checkEveryByte(text.substring(1, Math.min(text.length(), 200)));
       case 'h' -> checkHeaders(List.of(text.substring(1).split("\\|", -1)));
       default -> {
         String whole = String.join("", reads);
@@ -230,6 +237,13 @@ final class HttpFuzzer implements FuzzTarget {
       for (String name : head.headers().names()) {
         assertThat(fast.header(name)).isEqualTo(strict.header(name));
       }
+    }
+  }
+
+  /** The fast path classifies bytes without branches, so coverage cannot guide the fuzzer there. */
+  private void checkEveryByte(String text) {
+    for (int value = 0; value < 256 && text.contains(NEXT_READ); value++) {
+      checkParser(text.replace(NEXT_READ, Character.toString(value)));
     }
   }
 
