@@ -31,7 +31,7 @@ public final class Driver {
   private Driver() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    // Jazzer would otherwise read every class of every library, at its start and for its report.
+    // Jazzer would otherwise read every class of every library when it starts.
     System.setProperty("java.class.path", DIRECTORY.resolve("findings").toString());
     Jazzer.main(arguments);
   }
