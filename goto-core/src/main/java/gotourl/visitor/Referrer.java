@@ -31,11 +31,13 @@ public record Referrer(String host, String page) {
   private static final String WWW = "www.";
 
   /**
-   * The parts of a path in which servers put session IDs: parameters such as {@code ;jsessionid=1},
-   * and ASP.NET's segments such as {@code /(S(1))}.
+   * A segment with parameters, such as {@code /cart;jsessionid=1}. A match starts at a slash, so
+   * that a run of semicolons is scanned only once.
    */
-  private static final Pattern SESSION =
-      Pattern.compile(";[^/=]*+=[^/]*|/\\([A-Z]\\([^/]*\\)\\)(?=/)");
+  private static final Pattern PARAMETERS = Pattern.compile("(/[^/;]*+);[^/=]*+=[^/]*");
+
+  /** A segment in which ASP.NET puts a session ID, such as {@code /(S(1))}. */
+  private static final Pattern SESSION = Pattern.compile("/\\([A-Z]\\([^/]*\\)\\)(?=/)");
 
   /** Parses an untrusted Referer header. */
   public static Referrer of(String url) {
@@ -49,7 +51,8 @@ public record Referrer(String host, String page) {
     if (host.isEmpty()) {
       return NONE;
     }
-    String path = SESSION.matcher(url.substring(end, end(url, end, "?#"))).replaceAll("");
+    String path = PARAMETERS.matcher(url.substring(end, end(url, end, "?#"))).replaceAll("$1");
+    path = SESSION.matcher(path).replaceAll("");
     boolean isPage =
         path.length() > 1 && host.length() + path.length() <= MAX_PAGE_CHARS && isPrintable(path);
     return new Referrer(host, isPage ? host + path : "");
@@ -87,9 +90,11 @@ public record Referrer(String host, String page) {
       host = host.substring(0, host.length() - 1);
     }
     host = host.toLowerCase(Locale.ROOT);
-    while (host.startsWith(WWW) && host.indexOf('.', WWW.length()) > 0) {
-      host = host.substring(WWW.length());
+    int start = 0;
+    while (host.startsWith(WWW, start) && host.indexOf('.', start + WWW.length()) > 0) {
+      start += WWW.length();
     }
+    host = host.substring(start);
     return isHost(host) ? host : "";
   }
 

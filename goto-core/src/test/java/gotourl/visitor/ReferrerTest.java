@@ -2,7 +2,9 @@ package gotourl.visitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.support.CpuTime;
 import gotourl.support.Seed;
+import java.time.Duration;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class ReferrerTest {
     assertReferrer("https://shop.example/;jsessionid=A1", host, "");
     assertReferrer("https://shop.example/a;s=" + "1".repeat(600), host, "shop.example/a");
     assertReferrer("https://shop.example/(X(1)S(ab12))/a.aspx", host, "shop.example/a.aspx");
+    assertReferrer("https://shop.example/(S(ab12));v=1/a.aspx", host, "shop.example/a.aspx");
     assertReferrer("https://shop.example/Go_(game)/(a)/", host, "shop.example/Go_(game)/(a)/");
   }
 
@@ -169,6 +172,14 @@ class ReferrerTest {
       }
     }
     assertThat(hosts).isGreaterThan(rounds / 20);
+  }
+
+  @Test
+  void takesLinearTime() {
+    CpuTime time = CpuTime.start();
+    assertReferrer("https://t.co/" + ";".repeat(16_000), "t.co", "");
+    assertReferrer("https://" + "www.".repeat(100_000) + "t.co", "t.co", "");
+    assertThat(time.elapsed()).isLessThan(Duration.ofMillis(500));
   }
 
   private static void assertReferrer(String url, String host, String page) {
