@@ -11,9 +11,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
@@ -98,11 +99,34 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
   private static List<Element> read(byte[] page, Charset charset) {
     // The parser would take a UTF-8 byte order mark for text, and end the head there.
     int skipped = Arrays.mismatch(page, UTF_8_BOM) == UTF_8_BOM.length ? UTF_8_BOM.length : 0;
-    InputStream in = new ByteArrayInputStream(page, skipped, page.length - skipped);
+    InputStream in = new TimeLimitedInput(page, skipped);
     try (StreamParser parser = new StreamParser(Parser.htmlParser())) {
       return parser.parse(new InputStreamReader(in, charset), "").stream()
           .limit(MAX_ELEMENTS)
           .toList();
+    }
+  }
+
+  /**
+   * Ends a page early if parsing it takes too long. The parser needs milliseconds for a real page,
+   * but can need minutes for a crafted one, while all other pages wait.
+   */
+  private static final class TimeLimitedInput extends ByteArrayInputStream {
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+
+    /** The bytes that are always parsed, so that a busy machine still finds most titles. */
+    private static final int MIN_BYTES = 32 << 10;
+
+    private final long startNanos = System.nanoTime();
+
+    TimeLimitedInput(byte[] page, int offset) {
+      super(page, offset, page.length - offset);
+    }
+
+    @Override
+    public synchronized int read(byte[] into, int offset, int length) {
+      boolean isLate = pos >= MIN_BYTES && System.nanoTime() - startNanos > LIMIT.toNanos();
+      return isLate ? -1 : super.read(into, offset, length);
     }
   }
 
@@ -146,9 +170,11 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
         .filter(element -> is(element, "link") && ICON.matcher(element.attr("rel")).find())
         .filter(link -> !link.attr("href").isBlank())
         .filter(link -> !link.attr("type").contains("svg") && !link.attr("href").endsWith(".svg"))
-        .sorted(Comparator.comparingDouble(PageHead::distanceFromIdealWidth))
+        // An attribute can be very long, so it is not read again for each comparison.
+        .map(link -> Map.entry(link.attr("href"), distanceFromIdealWidth(link)))
+        .sorted(Map.Entry.comparingByValue())
         .limit(MAX_ICONS)
-        .flatMap(link -> base.resolve(link.attr("href")).stream())
+        .flatMap(icon -> base.resolve(icon.getKey()).stream())
         .toList();
   }
 

@@ -1,12 +1,18 @@
 package gotourl.outbound.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.url.RequestUrl;
+import gotourl.support.CpuTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.time.Duration;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +129,35 @@ class PageHeadTest {
             "https://a.example/static/f.ico",
             "https://b.example/t.png",
             "https://a.example/static/16.png");
+  }
+
+  @Test
+  void readsTheSizesOfAnIconOnlyOnce() throws IOException {
+    String page =
+        "<link rel=icon href=a sizes="
+            + "1".repeat(300_000)
+            + ">"
+            + new Random(1)
+                .ints(1_900, 0, 128)
+                .mapToObj("<link rel=icon href=a sizes=%sx>"::formatted)
+                .collect(joining());
+    CpuTime time = CpuTime.start();
+    assertThat(parse(page).icons()).hasSize(8);
+    assertThat(time.elapsed()).isLessThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  @Tag("slow")
+  void stopsParsingAPageThatTakesTooLong() throws IOException {
+    // The parser compares the attributes of each formatting element with those of all open ones.
+    String attributes = IntStream.range(0, 500).mapToObj(i -> " a" + i).collect(joining());
+    String tags =
+        IntStream.range(0, 380)
+            .mapToObj(i -> "<b" + attributes + " z=" + i + ">")
+            .collect(joining());
+    CpuTime time = CpuTime.start();
+    assertThat(parse("<title>Early</title>" + tags).title()).isEqualTo("Early");
+    assertThat(time.elapsed()).isLessThan(Duration.ofSeconds(10));
   }
 
   private static PageHead parse(String html) throws IOException {
