@@ -180,7 +180,8 @@ public sealed interface UrlReplacement {
    * be percent-encoded. Delimiters may not, because {@code %2F} differs from {@code /}.
    */
   private static String spellings(String text) {
-    return Pattern.compile("(?s)(%\\p{XDigit}{2})|.")
+    // A run of escapes is one unit, because matching takes stack space for each unit.
+    return Pattern.compile("(?s)(%\\p{XDigit}{2})++|.")
         .matcher(ReadableUrl.decode(text))
         .replaceAll(unit -> Matcher.quoteReplacement(spellingsOfUnit(unit.group())));
   }

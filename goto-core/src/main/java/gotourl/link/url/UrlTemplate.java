@@ -27,6 +27,9 @@ public record UrlTemplate(String text) {
   /** A placeholder inside a percent escape, which would let a visitor choose the character. */
   private static final Pattern OPEN_ESCAPE = Pattern.compile("%\\p{XDigit}?\\{");
 
+  private static final Invalid TOO_LONG =
+      new Invalid("must have at most " + MAX_LENGTH + " characters after percent-encoding");
+
   public sealed interface Parsed {}
 
   public record Valid(UrlTemplate template) implements Parsed {}
@@ -38,6 +41,9 @@ public record UrlTemplate(String text) {
    * Parses and normalizes a template. The caller must check {@link #directory} against its policy.
    */
   public static Parsed parse(String text) {
+    if (text.length() > UrlPolicy.MAX_TARGET_LENGTH) {
+      return TOO_LONG;
+    }
     Matcher other = OTHER_BRACES.matcher(PLACEHOLDER.matcher(text).replaceAll("_"));
     if (other.find()) {
       return new Invalid(
@@ -69,9 +75,7 @@ public record UrlTemplate(String text) {
       return new Invalid(
           "must not have an incomplete percent escape before a placeholder; use %25 for %");
     }
-    return normalized.length() > MAX_LENGTH
-        ? new Invalid("must have at most " + MAX_LENGTH + " characters after percent-encoding")
-        : new Valid(new UrlTemplate(normalized));
+    return normalized.length() > MAX_LENGTH ? TOO_LONG : new Valid(new UrlTemplate(normalized));
   }
 
   /** Returns whether a URL is meant as a template. Other braces are part of an ordinary URL. */
@@ -151,8 +155,8 @@ public record UrlTemplate(String text) {
   }
 
   /**
-   * Returns the URL for a suffix, or null if it does not {@linkplain #fits fit}. The result may
-   * exceed {@link UrlPolicy#MAX_TARGET_LENGTH}.
+   * Returns the URL for a suffix, or null if it does not {@linkplain #fits fit}. A result that
+   * exceeds {@link UrlPolicy#MAX_TARGET_LENGTH} may be incomplete, which limits its size.
    */
   public @Nullable String expand(PathSuffix suffix) {
     if (!fits(suffix)) {
@@ -163,7 +167,9 @@ public record UrlTemplate(String text) {
     int query = Math.min(indexOrEnd('?'), fragment);
     StringBuilder out = new StringBuilder(text.length() + 32);
     int copied = 0;
-    for (int at = text.indexOf('{'); at >= 0; at = text.indexOf('{', copied)) {
+    for (int at = text.indexOf('{');
+        at >= 0 && out.length() <= UrlPolicy.MAX_TARGET_LENGTH;
+        at = text.indexOf('{', copied)) {
       out.append(text, copied, at);
       PercentEncoding encoding = at < query ? PercentEncoding.SEGMENT : PercentEncoding.COMPONENT;
       if (text.startsWith(PATH, at)) {

@@ -118,4 +118,11 @@ class UrlReplacementTest {
     assertThat(new UrlReplacement.OfText("a", "b".repeat(1_000)).apply("a".repeat(8_000)).length())
         .isBetween(UrlPolicy.MAX_TARGET_LENGTH + 1, 3 * UrlPolicy.MAX_TARGET_LENGTH);
   }
+
+  @Test
+  void aPrefixWithManyEscapesDoesNotOverflowTheStack() {
+    String prefix = "https://a.test/" + "%EF%BF%BD".repeat(5_000);
+    assertThat(new UrlReplacement.OfPrefix(prefix, "https://b.test/").apply(prefix + "/x"))
+        .isEqualTo("https://b.test/x");
+  }
 }

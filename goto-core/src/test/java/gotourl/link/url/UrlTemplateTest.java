@@ -126,6 +126,19 @@ class UrlTemplateTest {
     assertThat(checked).isGreaterThan(1_000);
   }
 
+  @Test
+  void aResultThatIsTooLongStopsGrowing() {
+    UrlTemplate template = UrlTemplate.of("https://j.example/" + "{1}".repeat(600));
+    assertThat(Objects.requireNonNull(template.expand(suffix("a".repeat(1_000)))).length())
+        .isBetween(UrlPolicy.MAX_TARGET_LENGTH + 1, 2 * UrlPolicy.MAX_TARGET_LENGTH);
+  }
+
+  @Test
+  void aTextThatIsLongerThanAnyUrlIsNotParsed() {
+    assertThat(UrlTemplate.parse("https://j.example/" + "./".repeat(5_000) + "{1}"))
+        .isInstanceOf(UrlTemplate.Invalid.class);
+  }
+
   private static void assertConfined(String target) throws InvalidUrlException {
     ParsedUrl url = UrlParser.parse("https", target);
     assertThat(target).matches("[!-~]+");
