@@ -2,6 +2,7 @@ package gotourl.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.link.url.PercentEncoding;
 import gotourl.link.url.RequestUrl;
 import gotourl.visitor.AddressBlock;
 import java.lang.System.Logger.Level;
@@ -79,7 +80,9 @@ final class HttpProxy {
 
   /** Returns the HTTP proxy that one of the JVM's selectors chooses for a URL. */
   static Optional<HttpProxy> selectedBy(ProxySelector selector, RequestUrl url) {
-    Proxy first = selector.select(URI.create(url.root().text())).getFirst();
+    // A browser allows quotes and braces in a host, but a URI does not.
+    Proxy first =
+        selector.select(URI.create(PercentEncoding.PATH.encode(url.root().text()))).getFirst();
     return first.type() == Proxy.Type.HTTP && first.address() instanceof InetSocketAddress address
         ? parse(authority(address.getHostString(), "" + address.getPort()), _ -> false, false)
         : Optional.empty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.url.RequestUrl;
 import gotourl.support.LogLines;
+import java.net.ProxySelector;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,12 @@ class HttpProxyTest {
     assertThat(new String[] {"id.test", "a.corp", "10.1.2.3", "a.id.test", "idxtest"})
         .filteredOn(host -> proxy.isUsedFor(url("https://" + host)))
         .containsExactly("a.id.test", "idxtest");
+  }
+
+  @Test
+  void asksASelectorAboutAHostThatIsInvalidInAUri() {
+    RequestUrl url = RequestUrl.parse("http://{a}.example/").orElseThrow();
+    assertThat(HttpProxy.selectedBy(ProxySelector.of(null), url)).isEmpty();
   }
 
   @ParameterizedTest

@@ -40,7 +40,8 @@ public final class TextNormalizer {
     if (Ascii.isAscii(text)) {
       return text.toLowerCase(Locale.ROOT);
     }
-    String composed = compose(withFewMarks(text));
+    // Normalization splits some marks in two, so the limit is applied again.
+    String composed = withFewMarks(compose(withFewMarks(text)));
     if (composed.indexOf(IOTA_BELOW) < 0) {
       return fold(composed);
     }

@@ -9,9 +9,9 @@ import gotourl.text.Ascii;
 public final class HostParser {
 
   /**
-   * The maximum length of a host before normalization. It exceeds the DNS limit of 253 because
-   * normalization can shorten a name. It also caps the quadratic cost of converting international
-   * names.
+   * The maximum length of a host before and after normalization. It exceeds the DNS limit of 253
+   * because normalization can shorten a name. It also caps the quadratic cost of converting
+   * international names.
    */
   static final int MAX_CHARS = 1_024;
 
@@ -30,12 +30,11 @@ public final class HostParser {
       return Ipv6.serialise(Ipv6.parse(text.substring(1, text.length() - 1)));
     }
     String decoded = PercentEncoding.decode(text);
-    if (decoded.length() > MAX_CHARS) {
-      throw new InvalidUrlException("The host name is too long.");
-    }
+    refuseTooLong(decoded);
     // Do not validate "xn--" (Punycode) labels in ASCII names. Some real sites have invalid labels
     // that still resolve in DNS.
     String name = Ascii.isAscii(decoded) ? lowerCase(decoded) : IdnHost.toAscii(decoded);
+    refuseTooLong(name);
     refuseForbidden(name);
     return Ipv4.endsInNumber(name) ? Ipv4.serialise(Ipv4.parse(name)) : name;
   }
@@ -56,6 +55,12 @@ public final class HostParser {
       }
     }
     return lower.toString();
+  }
+
+  private static void refuseTooLong(String name) throws InvalidUrlException {
+    if (name.length() > MAX_CHARS) {
+      throw new InvalidUrlException("The host name is too long.");
+    }
   }
 
   private static void refuseForbidden(String name) throws InvalidUrlException {

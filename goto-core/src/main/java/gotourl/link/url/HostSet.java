@@ -212,7 +212,7 @@ public final class HostSet {
   }
 
   private static String parse(String text, int from, int to) throws InvalidUrlException {
-    return TargetHost.withoutDots(HostParser.parse(text.substring(from, to)));
+    return TargetHost.normalize(text.substring(from, to));
   }
 
   private boolean has(String text, int from, int to) {

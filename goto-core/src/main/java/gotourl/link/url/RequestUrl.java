@@ -83,7 +83,8 @@ public final class RequestUrl {
 
   /** Returns the host as {@link TargetHost} does, so an IPv6 address is in brackets. */
   public String host() {
-    return TargetHost.withoutDots(url.host());
+    String name = TargetHost.withoutDots(url.host());
+    return name.isEmpty() ? url.host() : name; // Java resolves an empty name to localhost.
   }
 
   public int port() {

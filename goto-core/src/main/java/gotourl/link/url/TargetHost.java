@@ -21,17 +21,24 @@ public record TargetHost(String name) {
    * brackets.
    */
   public static Parsed parse(String text) {
-    if (text.startsWith(ALL_BELOW)) {
-      return new Invalid("Remove the *. prefix. A host already includes its subdomains.");
-    }
     try {
-      String name = withoutDots(HostParser.parse(isBareIpv6(text) ? "[" + text + "]" : text));
+      String name = normalize(isBareIpv6(text) ? "[" + text + "]" : text);
+      if (name.startsWith(ALL_BELOW) || text.startsWith(ALL_BELOW)) {
+        return new Invalid("Remove the *. prefix. A host already includes its subdomains.");
+      }
       return name.isEmpty() || name.startsWith(".") || name.contains("..")
           ? new Invalid("The host name has a misplaced dot.")
           : new Valid(new TargetHost(name));
     } catch (InvalidUrlException fault) {
       return new Invalid(fault.sentence());
     }
+  }
+
+  /** Parses a host and removes its trailing dots, which can reveal an IPv4 address. */
+  static String normalize(String text) throws InvalidUrlException {
+    String parsed = HostParser.parse(text);
+    String name = withoutDots(parsed);
+    return name.isEmpty() || name.equals(parsed) ? name : HostParser.parse(name);
   }
 
   private static boolean isBareIpv6(String text) {

@@ -374,6 +374,12 @@ class LinkKeyTest {
     }
   }
 
+  @Test
+  void searchableTextStaysTheSameIfItsMarksWereSplit() {
+    String text = TextNormalizer.searchable("a" + "\u0344".repeat(20));
+    assertThat(TextNormalizer.searchable(text)).isEqualTo(text);
+  }
+
   private static String colliding(int bits) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 12; i++) {

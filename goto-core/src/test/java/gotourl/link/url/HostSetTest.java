@@ -129,6 +129,12 @@ class HostSetTest {
     }
   }
 
+  @Test
+  void aParsedHostIsFullyNormalized() {
+    assertThat(TargetHost.parse("0xC0.0.2.1..")).isEqualTo(TargetHost.parse("192.0.2.1"));
+    assertThat(TargetHost.parse("＊.example.com")).isInstanceOf(TargetHost.Invalid.class);
+  }
+
   /**
    * Returns a random host from a small set of labels, so that many hosts are suffixes of others.
    */

@@ -38,4 +38,14 @@ class RequestUrlTest {
   void printsOnlyTheOrigin() {
     assertThat(BASE).hasToString("https://a.example:8443");
   }
+
+  @Test
+  void theHostIsNeverEmpty() {
+    assertThat(BASE.resolve("//./").map(RequestUrl::host)).hasValue(".");
+  }
+
+  @Test
+  void rejectsAHostThatIsTooLongInPunycode() {
+    assertThat(BASE.resolve("//" + "ü.".repeat(200) + "example")).isEmpty();
+  }
 }
