@@ -1,5 +1,6 @@
 package gotourl.visitor;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -225,6 +226,23 @@ class GeoIpFileTest {
       GeoIpFile cities = withCities(Map.of("country", "DE", "region", region, "city", longest));
       assertThat(cities.locate(ADDRESS).location()).isEqualTo(new Location("DE", "", longest));
     }
+  }
+
+  @Test
+  void aCycleOfPointersCountsAsDamage() throws IOException {
+    TinyMmdb mmdb =
+        new TinyMmdb(4)
+            .put(bytes("192.0.2.0"), 24, Map.of("x", ""))
+            .put(bytes("10.0.0.0"), 8, GERMANY);
+    String whole = new String(mmdb.bytes(), ISO_8859_1);
+    String pointerToStart = "\040\0";
+    // These bytes start the first record, so it now points to itself.
+    Files.writeString(file, whole.replace("\341Ax", pointerToStart + "x"), ISO_8859_1);
+    assertThat(GeoIpFile.open(file, List.of(), false).of(ADDRESS)).isNull();
+
+    Files.writeString(file, whole.replace(".com", ".com" + pointerToStart), ISO_8859_1);
+    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(), false))
+        .hasMessageContaining("it is damaged");
   }
 
   private GeoIpFile withCities(Map<String, ?> facts) throws IOException {
