@@ -57,7 +57,8 @@ public final class Der {
       int found = unsignedByte(in);
       int length = length(in);
       int start = in.position();
-      in.position(start + length); // This throws if the value is truncated.
+      requireRemaining(in, length);
+      in.position(start + length);
       if (found == tag) {
         return Arrays.copyOfRange(values, start, start + length);
       }
@@ -81,9 +82,13 @@ public final class Der {
   }
 
   private static int unsignedByte(ByteBuffer in) {
-    if (!in.hasRemaining()) {
+    requireRemaining(in, 1);
+    return Byte.toUnsignedInt(in.get());
+  }
+
+  private static void requireRemaining(ByteBuffer in, int bytes) {
+    if (in.remaining() < bytes) {
       throw new IllegalArgumentException("the DER value is truncated");
     }
-    return Byte.toUnsignedInt(in.get());
   }
 }

@@ -2,9 +2,13 @@ package gotourl.crypto;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,8 +25,7 @@ public record PemBlock(String label, String text) {
 
   private static final int LINE_CHARS = 64;
 
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
+  private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) ([A-Z0-9 ]+)-----");
 
   /** Returns the text of a block, which ends with a line break. */
   public static String encode(String label, byte[] bytes) {
@@ -32,11 +35,20 @@ public record PemBlock(String label, String text) {
 
   /** Returns the blocks of a file, and ignores the text around them. */
   public static List<PemBlock> all(String file) {
-    return BLOCK
-        .matcher(file)
-        .results()
-        .map(each -> new PemBlock(each.group(1), each.group(2)))
-        .toList();
+    List<PemBlock> blocks = new ArrayList<>();
+    // The start of each open block, by label. A block that lacks its END line includes the next
+    // one with that label, so that it is reported as damaged.
+    Map<String, Integer> starts = new HashMap<>();
+    for (Matcher boundary = BOUNDARY.matcher(file); boundary.find(); ) {
+      String label = boundary.group(2);
+      if (boundary.group(1).equals("BEGIN")) {
+        starts.putIfAbsent(label, boundary.end());
+      } else if (starts.get(label) instanceof Integer start) {
+        blocks.add(new PemBlock(label, file.substring(start, boundary.start())));
+        starts = new HashMap<>();
+      }
+    }
+    return List.copyOf(blocks);
   }
 
   /**
