@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import gotourl.qr.PngHeader.ColourType;
 import gotourl.support.Seed;
-import java.awt.image.BufferedImage;
-import java.awt.image.IndexColorModel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,7 +49,7 @@ class PngDecoderTest {
           byte[] file = PngChunk.write(randomImage(header));
           assertThat(new PngDecoder(file).decode())
               .as("%s", header)
-              .isEqualTo(argb(Scanner.image(file)));
+              .isEqualTo(TestLogos.pixels(file));
         }
       }
     }
@@ -167,30 +165,6 @@ class PngDecoderTest {
     chunks.add(PngChunk.of("IDAT", Arrays.copyOfRange(data, split, data.length)));
     chunks.add(END);
     return chunks;
-  }
-
-  /**
-   * Returns the ARGB value of each pixel. Unless the image has a palette, the values are computed
-   * from the raw samples, because {@code getRGB} would apply a gamma curve to grey images.
-   */
-  private static int[] argb(BufferedImage image) {
-    int width = image.getWidth();
-    int[] pixels = image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
-    if (image.getColorModel() instanceof IndexColorModel) {
-      return pixels;
-    }
-    double max = (1 << image.getSampleModel().getSampleSize(0)) - 1;
-    for (int i = 0; i < pixels.length; i++) {
-      int[] levels =
-          IntStream.of(image.getRaster().getPixel(i % width, i / width, (int[]) null))
-              .map(sample -> (int) Math.round(sample / max * 255))
-              .toArray();
-      int alpha = image.getColorModel().hasAlpha() ? levels[levels.length - 1] : 255;
-      int rgb =
-          levels.length < 3 ? levels[0] * 0x010101 : levels[0] << 16 | levels[1] << 8 | levels[2];
-      pixels[i] = alpha << 24 | rgb;
-    }
-    return pixels;
   }
 
   private byte[] randomBytes(int length) {
