@@ -34,7 +34,7 @@ final class CharsetDetector {
 
   /** Matches the charset declaration of a MySQL or MariaDB dump. */
   private static final Pattern DECLARED =
-      Pattern.compile("(?im)^(?:/\\*!\\d+ )?SET NAMES '?(\\w+)");
+      Pattern.compile("(?im)^(?:/\\*!\\d+ )?SET NAMES '?([a-z]\\w*)");
 
   private CharsetDetector() {}
 

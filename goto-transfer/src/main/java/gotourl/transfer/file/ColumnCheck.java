@@ -181,7 +181,7 @@ final class ColumnCheck {
 
   /** Paths, URLs and patterns count as codes, because they show that the column is right. */
   private static boolean isCode(String cell) {
-    return cell.matches("(?s)[/^].*|\\S*/\\S*")
+    return cell.matches("(?s)[/^].*|[^\\s/]*/\\S*")
         || LinkKey.parse(new DomainKey(0, false), cell) instanceof LinkKey.Valid;
   }
 

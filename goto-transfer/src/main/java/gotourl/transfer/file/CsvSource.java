@@ -27,7 +27,7 @@ final class CsvSource implements Source {
 
   /** Matches the start of files that are not tables, such as JSON, XML, SQL or binary data. */
   private static final Pattern NOT_A_TABLE =
-      Pattern.compile("\\s*(?:[{\\[<]|--|/\\*|[^\\n]*\\p{Cntrl})");
+      Pattern.compile("\\s*(?:[{\\[<]|--|/\\*)|\\P{Cntrl}*\\p{Cntrl}");
 
   private final InputStream in;
   private final TextOptions options;

@@ -61,6 +61,9 @@ final class ExportLine {
 
   private static final int GONE = 410;
 
+  /** A server that has imported the highest number continues to count from there. */
+  private static final long MAX_EXPORTED_NUMBER = 2 * ImportOrigin.MAX_NUMBER;
+
   /** The limit on fields per line. It exceeds the number of known fields, so valid lines fit. */
   private static final int MAX_MEMBERS = 64;
 
@@ -169,7 +172,7 @@ final class ExportLine {
   /** A linear search is enough: there are few known names, and an unknown one is an error. */
   private void rejectDuplicate(String member) throws InvalidRowException {
     if (seen.contains(member)) {
-      throw new InvalidRowException(member + " appears twice");
+      throw new InvalidRowException(QuotedText.escaped(member) + " appears twice");
     }
     if (seen.size() < MAX_MEMBERS) {
       seen.add(member);
@@ -181,7 +184,7 @@ final class ExportLine {
       case TYPE -> type = values.text(member);
       case SHORT_CODE -> code = values.text(member);
       case LONG_URL -> target = values.text(member);
-      case NUMBER -> number = values.number(member, ImportOrigin.MAX_NUMBER);
+      case NUMBER -> number = values.number(member, MAX_EXPORTED_NUMBER);
       case CREATED_AT -> created = Optional.of(values.time(member));
       case CHANGED_AT -> changed = Optional.of(values.time(member));
       case DOMAIN -> domain = values.text(member);
@@ -266,7 +269,9 @@ final class ExportLine {
       case FORMAT_NAME -> format = values.number(member, JsonValues.MAX_INT);
       case SECRET -> secret = values.bytes(member);
       case NEXT -> next = values.numbers(member);
-      case NEXT_NUMBER -> nextNumber = values.number(member, ImportOrigin.MAX_NUMBER);
+      case NEXT_NUMBER ->
+          nextNumber =
+              Math.min(values.number(member, MAX_EXPORTED_NUMBER), ImportOrigin.MAX_NUMBER);
       case NEXT_SECRET -> nextSecret = values.number(member, JsonValues.MAX_INT);
       case SCOPES -> scopes = values.texts(member);
       case DOMAINS -> domains = values.texts(member);
@@ -406,7 +411,7 @@ final class ExportLine {
     try {
       ImportOrigin origin =
           new ImportOrigin(
-              number,
+              number > ImportOrigin.MAX_NUMBER ? ImportOrigin.NO_NUMBER : number,
               (int) Math.max(1, version),
               created,
               changed,

@@ -40,7 +40,9 @@ enum FileKind {
 
   /** Matches the SQLite definition of a table that has a URL column. */
   private static final Pattern TABLE =
-      Pattern.compile("(?i)CREATE TABLE (?:IF NOT EXISTS )?[\"'`\\[]?(\\w+)[^(]{0,9}\\([^)]*url");
+      Pattern.compile(
+          "(?i)CREATE TABLE (?:IF NOT EXISTS )?[\"'`\\[]?(\\w+)[^(]{0,9}"
+              + "\\((?:(?!url|CREATE TABLE)[^)])*+url");
 
   private final Pattern begin;
   private final String reason;

@@ -129,11 +129,11 @@ enum HeaderlessTable {
     static final Pattern URL_REST = Pattern.compile("(?:-?\\d+\\.\\d|\\+|_\\p{Lu}|%20)\\S*");
 
     static final Pattern TITLE = Pattern.compile("(?s)(?!https?://|" + URL_REST + "$).*");
-    static final Pattern URL_IN_QUERY = Pattern.compile(".*=https?://[^&]*");
+    static final Pattern URL_IN_QUERY = Pattern.compile("(?>.*=https?://)[^&]*");
 
     /** Matches a line in which a separator is followed by a second URL or by words. */
     static final Pattern COLUMNS =
-        Pattern.compile("(?!.*=https?://)[^ ,;|\\t]*+(?! ).*(?:[,;|\\t]\"?https?://| ).*");
+        Pattern.compile("(?!.*=https?://)[^ ,;|\\t]*+(?! )(?>.*(?:[,;|\\t]\"?https?://| )).*");
 
     /** Finds a status, condition or comment after the target of a {@code _redirects} rule. */
     static final Pattern RULE_OPTION = Pattern.compile("\\h(?:[1-5]\\d\\d!?(?:\\h|$)|\\w+=|#)");

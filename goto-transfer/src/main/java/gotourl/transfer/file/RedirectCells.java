@@ -153,7 +153,7 @@ final class RedirectCells {
         row.redirect.isRegex
             || row.redirect.syntax != null
             || (Redirect.isKeywordPattern(row.shortUrl)
-                && !row.shortUrl.matches("go/.*|[^/]*[.:].*"));
+                && !row.shortUrl.matches("go/.*|[^/.:]*[.:].*"));
     if (isPattern && row.code.isEmpty()) {
       row.code = row.shortUrl;
       row.shortUrl = "";

@@ -8,7 +8,7 @@ record ShortUrlText(String host, String code) {
 
   /** Matches a dotted host name followed by a path. A real code almost never looks like this. */
   private static final Pattern HOST_AND_PATH =
-      Pattern.compile("(?:[\\p{L}\\p{N}-]+\\.)+\\p{L}{2,}(?::\\d+)?/.+", Pattern.DOTALL);
+      Pattern.compile("(?:[\\p{L}\\p{N}-]++\\.)++\\p{L}{2,}(?::\\d+)?/.+", Pattern.DOTALL);
 
   /** Splits a short URL, whose scheme is optional. Text without a slash is treated as a code. */
   static ShortUrlText of(String shortUrl) {

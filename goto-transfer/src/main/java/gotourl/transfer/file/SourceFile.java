@@ -8,6 +8,7 @@ import gotourl.transfer.model.Source;
 import gotourl.transfer.workbook.WorkbookArchive;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -31,6 +32,7 @@ public final class SourceFile implements Closeable {
 
   private static final int GZIP_MAGIC_0 = 0x1f;
   private static final int GZIP_MAGIC_1 = 0x8b;
+  private static final String TRUNCATED_GZIP = "the gzip file is truncated";
 
   private static final int MAX_EMPTY_JSON_BYTES = 1 << 10;
   private static final Pattern EMPTY_JSON =
@@ -53,9 +55,27 @@ public final class SourceFile implements Closeable {
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(magic), raw);
     InputStream in =
         magic.length == 2 && (magic[0] & 0xff) == GZIP_MAGIC_0 && (magic[1] & 0xff) == GZIP_MAGIC_1
-            ? new GZIPInputStream(whole, BUFFER_BYTES)
+            ? decompressed(whole)
             : whole;
     return new SourceFile(in, in.readNBytes(ImportFormat.HEAD_BYTES));
+  }
+
+  /** Gives a message to the exceptions for a truncated file, most of which have none. */
+  private static InputStream decompressed(InputStream gzip) throws IOException {
+    try {
+      return new GZIPInputStream(gzip, BUFFER_BYTES) {
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+          try {
+            return super.read(into, offset, length);
+          } catch (EOFException e) {
+            throw new IOException(TRUNCATED_GZIP, e);
+          }
+        }
+      };
+    } catch (EOFException e) {
+      throw new IOException(TRUNCATED_GZIP, e);
+    }
   }
 
   /** Returns whether the file has no bytes, or is a JSON export whose list of links is empty. */

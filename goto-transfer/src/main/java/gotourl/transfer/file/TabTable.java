@@ -1,6 +1,7 @@
 package gotourl.transfer.file;
 
 import gotourl.text.Utf16;
+import gotourl.transfer.file.Table.TableRow;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -142,7 +143,8 @@ final class TabTable implements Table {
   }
 
   private String damage(Line line, List<String> cells) {
-    if (line.isTooLong) {
+    if (line.isTooLong
+        || (line.hasQuotedCell() && !splitter.isQuoted() && splitter.isRowTooLong())) {
       return CellSplitter.ROW_TOO_LONG;
     }
     return cells.stream().allMatch(Utf16::isWellFormed) ? "" : text.invalidBytes();

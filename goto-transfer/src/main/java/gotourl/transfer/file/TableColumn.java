@@ -51,6 +51,9 @@ final class TableColumn implements Comparable<TableColumn> {
   /** The columns in the order in which the cells of a row are parsed. */
   private static final List<TableColumn> ALL = new ArrayList<>();
 
+  /** The columns that have each normalized name, in the order of {@link #ALL}. */
+  private static final Map<String, List<TableColumn>> BY_NAME = new HashMap<>();
+
   /** The {@link #generation} of each name. */
   private static final Map<String, Integer> GENERATIONS = new HashMap<>();
 
@@ -432,7 +435,9 @@ final class TableColumn implements Comparable<TableColumn> {
   /** Defines a column. Its names are separated by whitespace. */
   private static TableColumn add(FileKind kind, Necessity need, CellParser parser, String names) {
     ALL.add(new TableColumn(kind, need, parser, names.split("\\s+")));
-    return ALL.getLast();
+    TableColumn column = ALL.getLast();
+    column.names.forEach(name -> BY_NAME.computeIfAbsent(name, _ -> new ArrayList<>()).add(column));
+    return column;
   }
 
   private static TableColumn add(LinkField field, Necessity need, String aliases) {
@@ -537,10 +542,8 @@ final class TableColumn implements Comparable<TableColumn> {
    * @param isOurs whether Goto wrote the file
    */
   static Optional<TableColumn> named(String name, boolean isOurs) {
-    String plain = ColumnName.normalize(name);
-    return ALL.stream()
+    return BY_NAME.getOrDefault(ColumnName.normalize(name), List.of()).stream()
         .filter(column -> isOurs || !column.isGotoOnly())
-        .filter(column -> column.names.contains(plain))
         .findFirst();
   }
 

@@ -2,6 +2,7 @@ package gotourl.transfer.file;
 
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.file.Table.TableRow;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -48,7 +49,7 @@ record UrlColumns(List<TableRow> rows) {
     String url = row.url(column);
     return url.contains("?")
         && isSamePage(url, row.url(target))
-        && parts(url).containsAll(parts(row.url(target)))
+        && new HashSet<>(parts(url)).containsAll(parts(row.url(target)))
         && parts(url).size() > parts(row.url(target)).size();
   }
 

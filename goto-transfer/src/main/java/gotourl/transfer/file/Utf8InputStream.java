@@ -56,10 +56,10 @@ final class Utf8InputStream extends InputStream {
   private @Nullable CharsetDecoder decoder;
 
   private final CharsetEncoder encoder = UTF_8.newEncoder();
-  private final CharBuffer characters = CharBuffer.allocate(BUFFER_BYTES / 4);
+  private CharBuffer characters = CharBuffer.allocate(0);
 
   /** Bytes that have been converted to UTF-8 but not read yet. */
-  private final ByteBuffer converted = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
+  private ByteBuffer converted = ByteBuffer.allocate(0);
 
   /** Creates a stream that detects the charset if {@code given} is empty. */
   Utf8InputStream(InputStream in, Optional<Charset> given) {
@@ -166,6 +166,8 @@ final class Utf8InputStream extends InputStream {
       return;
     }
     state = State.OTHER;
+    characters = CharBuffer.allocate(BUFFER_BYTES / 4);
+    converted = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
     decoder =
         detected
             .charset()

@@ -41,7 +41,7 @@ public enum DateOrder {
   }
 
   public static Evidence evidence(String text) {
-    if (text.length() < 6 || text.charAt(4) == '-') {
+    if (text.length() < 6 || text.indexOf('-') == 4) {
       return Evidence.NONE; // The text is too short, or is probably an ISO date.
     }
     Matcher date = NUMBERS.matcher(text);

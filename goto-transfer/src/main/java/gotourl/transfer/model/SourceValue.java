@@ -14,7 +14,7 @@ public final class SourceValue {
   private static final Pattern GROUPED =
       Pattern.compile("\\d{1,3}(?:([,. '’\\u00A0\\u202F])\\d{3})(?:\\1\\d{3})*");
 
-  private static final Pattern WHOLE = Pattern.compile("(\\d+)[.,]0+");
+  private static final Pattern WHOLE = Pattern.compile("^(\\d++)[.,]0++$");
 
   /** Matches a large number in Excel's scientific notation, such as {@code 1.2E+11}. */
   private static final Pattern EXPONENT = Pattern.compile("\\d(?:[.,]\\d{1,9})?[eE]\\+?\\d{1,2}");

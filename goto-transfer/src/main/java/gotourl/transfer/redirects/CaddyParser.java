@@ -1,5 +1,6 @@
 package gotourl.transfer.redirects;
 
+import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.redirects.ConfigLines.Line;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,11 +54,16 @@ final class CaddyParser {
     }
   }
 
+  private record Imported(Line line, int depth) {}
+
   private final ConfigLines lines;
   private final Map<String, List<Line>> snippets = new HashMap<>();
 
   /** The remaining lines of the snippets that are being imported. */
-  private final Deque<Line> imported = new ArrayDeque<>();
+  private final Deque<Imported> imported = new ArrayDeque<>();
+
+  /** The number of nested imports that the current line comes from. */
+  private int importDepth;
 
   private long bytes;
 
@@ -111,6 +117,10 @@ final class CaddyParser {
     if (body == null) {
       return false;
     }
+    if (importDepth == MAX_DEPTH) {
+      throw new IOException(
+          "the snippet " + QuotedText.of(words.get(1)) + " imports itself or is nested too deeply");
+    }
     for (Line line : body.reversed()) {
       StringBuilder text = new StringBuilder();
       Matcher argument = ARGUMENT.matcher(line.text());
@@ -119,7 +129,8 @@ final class CaddyParser {
         String value = index < words.size() ? words.get(index) : argument.group();
         argument.appendReplacement(text, Matcher.quoteReplacement(value));
       }
-      imported.push(counted(line, argument.appendTail(text).toString()));
+      imported.push(
+          new Imported(counted(line, argument.appendTail(text).toString()), importDepth + 1));
     }
     return true;
   }
@@ -127,8 +138,10 @@ final class CaddyParser {
   /** Returns the next line with its continuations, or null at the end of a complete file. */
   private @Nullable Line next(int depth) throws IOException {
     if (!imported.isEmpty()) {
-      return imported.pop();
+      importDepth = imported.element().depth();
+      return imported.pop().line();
     }
+    importDepth = 0;
     Line first = lines.next();
     if (first == null) {
       if (depth > 0) {
@@ -140,23 +153,37 @@ final class CaddyParser {
     if (heredoc.find()) {
       while (!continuation(first).startsWith(heredoc.group(1))) {}
     }
-    String text = first.text();
-    while (!first.isTooLong() && continues(text)) {
-      text = text.replaceFirst("\\\\$", "") + " " + continuation(first);
-      if (text.length() > ConfigLines.MAX_LINE_CHARS) {
-        throw unclosed(first);
-      }
-    }
-    return counted(first, text);
+    return counted(first, first.isTooLong() ? first.text() : withContinuations(first));
   }
 
-  private static boolean continues(String text) {
-    List<MatchResult> words = tokens(text);
-    return !words.isEmpty()
-        && (words.getLast().group().matches(".*[,\\\\]")
-            || words.stream()
-                .anyMatch(word ->
-                    unquoted(word).equals(word.group()) && word.group().matches("[\"`].*")));
+  /** Joins lines while a quote is open, or the last word ends with a comma or a backslash. */
+  private String withContinuations(Line first) throws IOException {
+    StringBuilder text = new StringBuilder();
+    String quote = "";
+    for (String line = first.text(); ; line = " " + continuation(first)) {
+      if (text.length() + line.length() > ConfigLines.MAX_LINE_CHARS) {
+        throw unclosed(first);
+      }
+      // Only an open quote affects the next line, so the earlier lines are not split again.
+      List<MatchResult> words = tokens(quote + line);
+      String withoutComment =
+          words.isEmpty() ? "" : line.substring(0, words.getLast().end() - quote.length());
+      quote = openQuote(words);
+      if (quote.isEmpty() && !withoutComment.endsWith(",") && !withoutComment.endsWith("\\")) {
+        return text + line;
+      }
+      text.append((quote.isEmpty() ? withoutComment : line).replaceFirst("\\\\$", ""));
+    }
+  }
+
+  /** Returns the first quote that is not closed, or an empty string. */
+  private static String openQuote(List<MatchResult> words) {
+    return words.stream()
+        .filter(word -> unquoted(word).equals(word.group()))
+        .map(word -> word.group().substring(0, 1))
+        .filter("\"`"::contains)
+        .findFirst()
+        .orElse("");
   }
 
   private String continuation(Line first) throws IOException {

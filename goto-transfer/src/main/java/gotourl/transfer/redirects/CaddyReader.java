@@ -29,7 +29,7 @@ final class CaddyReader implements RuleReader {
 
   private static final Pattern RULE =
       Pattern.compile("redir\\h+(?:[/@*]\\S*\\h+\\S|\\S*\\{)|map\\h+\\{\\S+}\\h+\\{");
-  private static final Pattern ADDRESS = Pattern.compile("localhost.*|[^@]*[.:].*|\\{\\$.*");
+  private static final Pattern ADDRESS = Pattern.compile("localhost.*|[^@.:]*[.:].*|\\{\\$.*");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{[^{}]+}");
   private static final Pattern MAP_SOURCE =
       Pattern.compile(
@@ -42,6 +42,9 @@ final class CaddyReader implements RuleReader {
               + " ?[\"']?(?<none>[\\w-]*)[\"']?");
 
   private static final Set<String> GROUPS = Set.of("handle", "handle_path", "route");
+
+  /** Limits a redirect with a map's values inserted, because they can refer to each other. */
+  private static final int MAX_EXPANDED_CHARS = 2 * ConfigLines.MAX_LINE_CHARS;
 
   /**
    * A redirect to the value of a map.
@@ -167,6 +170,16 @@ final class CaddyReader implements RuleReader {
       String value = output(use.map, values, i);
       if (arguments.getFirst().contains(output) && (value.isEmpty() || value.equals(use.none))) {
         return; // The entry does not redirect.
+      }
+      long length = 0;
+      for (String argument : arguments) {
+        length +=
+            argument.length()
+                + value.length() * (argument.split(Pattern.quote(output), -1).length - 1L);
+      }
+      if (length > MAX_EXPANDED_CHARS) {
+        throw new IOException(
+            "the redirect of the map entry at " + entry.line().position() + " is too long");
       }
       arguments.replaceAll(argument -> argument.replace(output, value));
     }

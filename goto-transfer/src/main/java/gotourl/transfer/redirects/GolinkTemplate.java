@@ -84,7 +84,8 @@ record GolinkTemplate(String target, String template, boolean escapesSlashes) {
     String run(String text) throws InvalidRowException {
       int end = 0;
       boolean trimsNext = false;
-      Matcher action = ACTION.matcher(text);
+      // Otherwise, each "{{" that is not closed would search the rest of the text.
+      Matcher action = ACTION.matcher(text).region(0, text.lastIndexOf("}}") + 2);
       while (action.find()) {
         String before = text.substring(end, action.start());
         literal(action.group(1) == null ? before : before.stripTrailing(), trimsNext);

@@ -127,6 +127,9 @@ public final class YamlToJson {
       int at = e.getProblemMark().map(YamlToJson::line).orElse(line);
       throw new IOException(
           "invalid YAML at line " + at + ": " + QuotedText.escaped(e.getProblem()), e);
+    } catch (NumberFormatException e) {
+      // The parser does not check the digits of an escape before it converts them.
+      throw invalid("the text that follows has an invalid escape sequence");
     } catch (YamlEngineException e) {
       throw switch (e.getCause()) {
         case CharacterCodingException _ -> invalid("the text that follows is not valid UTF-8");

@@ -23,9 +23,9 @@ import javax.net.ssl.SSLHandshakeException;
 /**
  * An HTTP client for the API of another product's server. Retries if the server is busy or the
  * network fails. Other errors are final, and their messages say what to do. Never follows
- * redirects, which would send the key elsewhere.
+ * redirects, which would send the key elsewhere. A fuzz target overrides {@link #fetch}.
  */
-final class RemoteApiClient implements AutoCloseable {
+class RemoteApiClient implements AutoCloseable {
 
   /** The timeout for headers and body, long enough for the server to scan a large table. */
   static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);

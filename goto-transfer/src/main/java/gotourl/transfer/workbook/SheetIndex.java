@@ -3,6 +3,7 @@ package gotourl.transfer.workbook;
 import gotourl.transfer.workbook.StoredCell.StoredFormula;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,11 @@ final class SheetIndex implements Closeable {
   record Definition(String text, int row, int column) {}
 
   private final DiskMap entries = DiskMap.large();
+
+  /** The rows with cells. Ranges cover only these, because they can span millions of others. */
+  private final BitSet filledRows = new BitSet();
+
   private int width;
-  private int lastRow;
   private int hiddenRows;
   private int firstHiddenRow;
   private int arrayCount;
@@ -59,7 +63,7 @@ final class SheetIndex implements Closeable {
       boolean isBlank = true;
       for (StoredCell cell = rows.nextCell(); cell != null; cell = rows.nextCell()) {
         isBlank = false;
-        lastRow = Math.max(lastRow, cell.row());
+        filledRows.set(cell.row());
         width = Math.clamp(cell.column() + 1, width, MAX_WIDTH);
         if (cell.formula() != null) {
           putFormula(cell, cell.formula());
@@ -114,8 +118,10 @@ final class SheetIndex implements Closeable {
   }
 
   private void putAll(String kind, CellRange range, String value) throws IOException {
-    for (int column = range.left(); column <= Math.min(range.right(), width - 1); column++) {
-      for (int row = range.top(); row <= Math.min(range.bottom(), lastRow); row++) {
+    for (int row = filledRows.nextSetBit(range.top());
+        row >= 0 && row <= range.bottom();
+        row = filledRows.nextSetBit(row + 1)) {
+      for (int column = range.left(); column <= Math.min(range.right(), width - 1); column++) {
         entries.put(key(kind, row, column), value);
       }
     }

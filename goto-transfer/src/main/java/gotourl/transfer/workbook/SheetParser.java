@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Parses the rows and cells of a sheet, and stops after the last row. */
 final class SheetParser {
 
+  /** Sixteen times as many as Excel allows, like the largest sheets of LibreOffice. */
+  private static final int MAX_ROWS = 1 << 24;
+
   private final XmlReader xml;
   private final StringBuilder text = new StringBuilder();
   private int row;
@@ -23,7 +26,7 @@ final class SheetParser {
     while (!hasEnded && xml.next() && !xml.isEnd("sheetData")) {
       if (xml.isStart("row")) {
         row = xml.attribute("r").isEmpty() ? row + 1 : index(xml.attribute("r"));
-        if (row < 0) {
+        if (row < 0 || row > MAX_ROWS) {
           throw new IOException("it is damaged: a row has an invalid number");
         }
         column = -1;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import gotourl.transfer.model.QuotedText;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -31,6 +32,7 @@ public final class WorkbookArchive implements Closeable {
   private static final int END_BYTES = 22;
   private static final int MAX_COMMENT_BYTES = 0xFFFF;
   private static final int ZIP64_LOCATOR_BYTES = 20;
+  private static final String DAMAGED = "its ZIP archive is damaged";
 
   /** Receives a relationship: a reference from a part to another part or to a URL. */
   interface RelationshipHandler {
@@ -54,8 +56,12 @@ public final class WorkbookArchive implements Closeable {
     }
     // The charset applies to file names that are not marked as UTF-8. ISO 8859-1 can decode any
     // bytes.
-    return new WorkbookArchive(
-        new ZipFile(file.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE, ISO_8859_1));
+    try {
+      return new WorkbookArchive(
+          new ZipFile(file.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE, ISO_8859_1));
+    } catch (EOFException withoutMessage) {
+      throw new ZipException(DAMAGED);
+    }
   }
 
   /**
@@ -89,7 +95,7 @@ public final class WorkbookArchive implements Closeable {
   private static ByteBuffer read(RandomAccessFile file, long position, int length)
       throws IOException {
     if (position < 0 || position > file.length() - length) {
-      throw new ZipException("its ZIP archive is damaged");
+      throw new ZipException(DAMAGED);
     }
     byte[] bytes = new byte[length];
     file.seek(position);

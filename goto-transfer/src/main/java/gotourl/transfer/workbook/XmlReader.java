@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.HashSet;
+import java.util.MissingResourceException;
 import java.util.Set;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -53,7 +55,7 @@ final class XmlReader implements Closeable {
     try {
       this.in = new MeteredReader(decode(bytes));
       this.xml = factory().createXMLStreamReader(in);
-    } catch (XMLStreamException e) {
+    } catch (XMLStreamException | IOException e) {
       bytes.close();
       throw failure(e);
     }
@@ -98,9 +100,10 @@ final class XmlReader implements Closeable {
     return factory;
   }
 
-  private static IOException failure(XMLStreamException e) {
-    return e.getNestedException() instanceof IOException cause
-            && !(cause instanceof CharacterCodingException)
+  private static IOException failure(Exception e) {
+    Throwable cause = e instanceof XMLStreamException xml ? xml.getNestedException() : e;
+    return cause instanceof IOException
+            && !(cause instanceof CharacterCodingException || cause instanceof EOFException)
         ? new IOException(cause.getMessage(), e)
         : new IOException("it contains damaged XML", e);
   }
@@ -127,7 +130,8 @@ final class XmlReader implements Closeable {
         countName(null, xml.getPITarget());
       }
       return event;
-    } catch (XMLStreamException e) {
+    } catch (XMLStreamException | MissingResourceException e) {
+      // The JDK lacks the message for an invalid character in a DTD.
       throw failure(e);
     }
   }

@@ -444,4 +444,18 @@ class RoundTripTest {
     Link link = second.store.find(key("a")).toCompletableFuture().join().orElseThrow();
     assertThat(link.metadata().tags().names()).containsExactly(tag("x"));
   }
+
+  @Test
+  void linksAfterTheHighestImportedNumberSurviveARoundTrip() throws IOException {
+    Server first = new Server();
+    String row =
+        "{\"shortCode\":\"a\",\"longUrl\":\"http://a/\",\"number\":"
+            + ImportOrigin.MAX_NUMBER
+            + "}";
+    runImport(first, row.getBytes(StandardCharsets.UTF_8));
+    add(first.store, key("b"), LinkContent.to("http://b/"), ImportOrigin.LOCAL);
+
+    assertThat(runImport(new Server(), first.export(false)).added()).isEqualTo(2);
+    assertThat(left).isEmpty();
+  }
 }

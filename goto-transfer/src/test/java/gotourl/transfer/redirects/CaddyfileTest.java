@@ -166,6 +166,6 @@ class CaddyfileTest {
         .withMessageContaining("\"}\" is missing");
     assertThatIOException()
         .isThrownBy(() -> Imported.file("(a) {\nredir /a https://t/\nimport a\n}\nimport a\n"))
-        .withMessageContaining("too large");
+        .withMessageContaining("imports itself");
   }
 }
