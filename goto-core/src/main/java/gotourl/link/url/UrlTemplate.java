@@ -57,7 +57,8 @@ public record UrlTemplate(String text) {
     // The URL parser would encode braces, so letters take their place while it runs.
     String mark = unusedWord(text);
     Optional<String> url =
-        WebUrl.normalize(PLACEHOLDER.matcher(text).replaceAll(mark + "$1" + mark));
+        WebUrl.normalize(PLACEHOLDER.matcher(text).replaceAll(mark + "$1" + mark))
+            .filter(each -> !OTHER_BRACES.matcher(each).find()); // It decodes braces in a host.
     String normalized = url.orElse("").replaceAll(mark + "([1-9]|path)" + mark, "{$1}");
     String written = url.isPresent() ? normalized : text;
     int authority = written.indexOf("://");

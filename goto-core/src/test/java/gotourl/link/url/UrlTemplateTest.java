@@ -92,6 +92,7 @@ class UrlTemplateTest {
           https://j.example:{1}/       | after the slash
           https://{1}@j.example/       | after the slash
           {1}://j.example/             | after the slash
+          https://%7D/{1}              | must be a valid URL
           mailto:{1}                   | starts with http
           https://j.example/{1}/../a   | must not have ".."
           https://j.example/.%2{1}     | incomplete percent escape
