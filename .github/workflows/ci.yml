@@ -88,6 +88,7 @@ jobs:
             target/*-reports
             target/readers/*-reports
             target/browser
+            target/fuzz/*/findings
 
   # Runs the README's two commands with the system's own Bash.
   macos:
