@@ -39,8 +39,9 @@ public final class FrameReader {
   private final Segments segments;
   private final CRC32C crc = new CRC32C();
 
-  private int ordinal;
-  private @Nullable SegmentView view;
+  /** The view is not kept, because an idle reader would keep its write buffer in memory. */
+  private @Nullable SegmentHeader header;
+
   private byte[] copy = new byte[COPY_BYTES];
   private int lengthBytes;
   private int frameBytes;
@@ -56,14 +57,18 @@ public final class FrameReader {
   /** Reads the frame at this position. Returns false if there is no valid frame. */
   public boolean read(long position) {
     try {
-      while (!readOnce(position)) {
+      int ordinal = Position.ordinal(position);
+      SegmentView view = segments.view(ordinal);
+      while (view != null && !readOnce(view, position)) {
         VarHandle.acquireFence(); // Finish reading the bytes before rechecking the view.
-        if (segments.view(ordinal) == view) {
+        SegmentView now = segments.view(ordinal);
+        if (now == view) {
           return false;
         }
         // The buffer was reused during the read, so retry from the file or the other buffer.
+        view = now;
       }
-      return true;
+      return view != null;
     } catch (InternalError e) {
       LOG.log(Level.ERROR, "cannot read {0}: {1}", segments.describe(position), e.getMessage());
       return false;
@@ -90,25 +95,20 @@ public final class FrameReader {
     }
   }
 
-  private boolean readOnce(long position) {
+  private boolean readOnce(SegmentView view, long position) {
     try {
-      return readMapped(position);
+      return readMapped(view, position);
     } catch (IllegalStateException e) {
       LOG.log(Level.DEBUG, "a segment was dropped while it was being read", e);
       return false;
     }
   }
 
-  private boolean readMapped(long position) {
-    ordinal = Position.ordinal(position);
-    SegmentView now = segments.view(ordinal);
-    view = now;
-    if (now == null) {
-      return false;
-    }
+  private boolean readMapped(SegmentView view, long position) {
+    header = view.header();
     int offset = Position.offset(position);
-    ByteBuffer bytes = now.bufferOf(offset);
-    int at = now.indexOf(offset);
+    ByteBuffer bytes = view.bufferOf(offset);
+    int at = view.indexOf(offset);
     if (at >= bytes.limit()) {
       return false; // The position is past the last frame.
     }
@@ -121,7 +121,7 @@ public final class FrameReader {
     }
     bytes.get(at, copy, 0, frameBytes);
     lengthBytes = Frame.lengthBytes(copy);
-    return Frame.isValid(copy, frameBytes, Frame.mask(now.header().salt(), offset), crc);
+    return Frame.isValid(copy, frameBytes, Frame.mask(view.header().salt(), offset), crc);
   }
 
   /**
@@ -141,11 +141,11 @@ public final class FrameReader {
   }
 
   public SegmentHeader segment() {
-    SegmentView now = view;
+    SegmentHeader now = header;
     if (now == null) {
       throw new IllegalStateException("no frame has been read yet");
     }
-    return now.header();
+    return now;
   }
 
   public int kind() {

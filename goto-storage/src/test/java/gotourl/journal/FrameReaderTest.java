@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.support.SimDisk;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -62,6 +63,19 @@ class FrameReaderTest {
     drop(position);
     assertThat(text()).isEqualTo("kept");
     assertThat(reader.read(position)).isFalse();
+  }
+
+  /** Threads keep their readers, and a view refers to a write buffer of 5 MiB in direct memory. */
+  @Test
+  void aReaderDoesNotKeepAClosedSegmentInMemory() throws IOException {
+    long position = append("kept");
+    assertThat(reader.read(position)).isTrue();
+    var view = new WeakReference<>(journal.segments.view(Position.ordinal(position)));
+    journal.journal.close();
+    journal.segments.close();
+    System.gc();
+    assertThat(view.get()).isNull();
+    assertThat(reader.segment().number()).isEqualTo(1);
   }
 
   @Test
