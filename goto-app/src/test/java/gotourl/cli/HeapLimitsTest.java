@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import gotourl.http.fixture.FrameClient;
 import gotourl.http.fixture.RawClient;
+import gotourl.http.fixture.TestCertificate;
 import gotourl.http.handler.ApiHandler;
+import gotourl.http.tls.Certificate.CertificateFiles;
 import gotourl.qr.TestLogos;
 import gotourl.support.Eventually;
 import gotourl.support.GotoProcess;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -533,6 +536,38 @@ class HeapLimitsTest {
       }
       assertThat(refused).isLessThan(count);
       server.assertRedirects();
+    } finally {
+      for (Socket socket : sockets) {
+        socket.close();
+      }
+    }
+  }
+
+  /**
+   * The limit is low, so that even a slow machine would reach it before the handshakes time out.
+   */
+  @Test
+  void incompleteTlsHandshakesDoNotExhaustDirectMemory() throws Exception {
+    TestCertificate.LOCALHOST.write(
+        new CertificateFiles(directory.resolve("cert.pem"), directory.resolve("key.pem")));
+    List<String> limits = List.of("env", "JDK_JAVA_OPTIONS=-Xmx128m -XX:MaxDirectMemorySize=32m");
+    String[] flags = {"-https", "127.0.0.1:0", "-tls-cert", "cert.pem", "-tls-key", "key.pem"};
+    byte[] headerOfFullRecord = {22, 3, 1, 0x40, 0};
+    List<Socket> sockets = new ArrayList<>();
+    try (GotoProcess server = GotoProcess.serve(limits, directory, flags)) {
+      String line = server.err().await(text -> text.contains("listening for TLS on "));
+      int port = Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
+      for (int i = 0; i < 3_500; i++) {
+        sockets.add(
+            RawClient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        sockets.getLast().getOutputStream().write(Arrays.copyOf(headerOfFullRecord, 16_000));
+      }
+      try (Socket visitor =
+          TestCertificate.LOCALHOST.client().getSocketFactory().createSocket("127.0.0.1", port)) {
+        visitor.getOutputStream().write("GET /-/health/live HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+        assertThat(visitor.getInputStream()).asString(UTF_8).startsWith("HTTP/1.1 200");
+      }
+      assertThat(server.err().all()).noneMatch(text -> text.contains("SEVERE"));
     } finally {
       for (Socket socket : sockets) {
         socket.close();

@@ -190,6 +190,11 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
     limitMemory(ctx);
   }
 
+  /** Whether a handler is working on a request, or reading its body. */
+  boolean isAnswering() {
+    return streaming != null || (phase == Phase.ANSWERING && waiting.isEmpty());
+  }
+
   /**
    * Updates the connection's memory account, and closes the connection if the limit is exceeded.
    */
@@ -197,7 +202,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
     if (ctx.isRemoved() || account.tryHold(heldBytes(ctx))) {
       return;
     }
-    if (streaming != null || (phase == Phase.ANSWERING && waiting.isEmpty())) {
+    if (isAnswering()) {
       account.hold(heldBytes(ctx));
       return;
     }

@@ -191,6 +191,11 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
         && (connection().numActiveStreams() > 0 || floodGuard.isWithinHeader());
   }
 
+  /** Whether a handler is working on a request, or reading its body. */
+  boolean isAnswering() {
+    return requests.isAnswering();
+  }
+
   /**
    * Updates the connection's memory accounts, and closes the connection if the limit is exceeded.
    */

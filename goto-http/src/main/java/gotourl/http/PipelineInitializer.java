@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *              TlsConnectionCloser, SslHandler, Http2Output, Http2ServerConnection
  *              decoder, Http1Connection, for plain HTTP, which gets an error
  *
+ *   before TlsConnectionCloser: TlsMemoryLimiter
  *   before all of these, if the peer is a trusted proxy: ProxyHeaderDecoder
  * </pre>
  */
@@ -132,13 +133,19 @@ final class PipelineInitializer {
       EventLoopContext loop,
       Protocol protocol,
       TlsConnectionCloser closer,
+      TlsMemoryLimiter limiter,
       Peer peer) {
     switch (protocol) {
       case HTTP_2 -> {
         closer.forwardAll();
-        var _ = http2InTls.install(channel.pipeline(), loop, closer, peer);
+        Http2ServerConnection connection =
+            http2InTls.install(channel.pipeline(), loop, closer, peer);
+        limiter.endHandshake(connection::isAnswering);
       }
-      case HTTP_1_1 -> serveInTls(channel, loop, closer, peer);
+      case HTTP_1_1 -> {
+        Http1Connection connection = serveInTls(channel, loop, closer, peer);
+        limiter.endHandshake(connection::isAnswering);
+      }
     }
   }
 
@@ -162,7 +169,7 @@ final class PipelineInitializer {
     return connection;
   }
 
-  private void serveInTls(
+  private Http1Connection serveInTls(
       Channel channel, EventLoopContext loop, TlsConnectionCloser closer, Peer peer) {
     Http1Connection connection =
         new Http1Connection(
@@ -170,6 +177,7 @@ final class PipelineInitializer {
     FastPathHandler fastPath = new FastPathHandler(connection, router, loop);
     channel.pipeline().addLast(fastPath, connection.decoder(), connection);
     closer.holdAlertsWhile(connection::hasPendingRequests, fastPath::respondEarly);
+    return connection;
   }
 
   private Http1Connection serveDecoded(

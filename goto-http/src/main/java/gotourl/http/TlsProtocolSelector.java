@@ -34,9 +34,6 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
   /** The fatal TLS alert unrecognized_name (RFC 8446, section 6). */
   private static final byte[] NO_CERTIFICATE = {21, 3, 3, 0, 2, 2, 112};
 
-  /** The heap bytes that TLS adds to a connection. */
-  private static final int TLS_FOOTPRINT = 1_536;
-
   private final PipelineInitializer pipelines;
   private final EventLoopContext loop;
   private final IdleConnections.Entry idle;
@@ -46,6 +43,7 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
   private @Nullable ChannelHandlerContext channel;
   private @Nullable TlsConnectionCloser closer;
   private @Nullable SslHandler tls;
+  private @Nullable TlsMemoryLimiter limiter;
 
   TlsProtocolSelector(
       PipelineInitializer pipelines, EventLoopContext loop, ConnectionLimits limits, Peer peer) {
@@ -88,7 +86,7 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
       loop.idle().makeRoom();
       ConnectionMemory.Account account = loop.memory().open();
       var _ = ctx.channel().closeFuture().addListener(_ -> account.close());
-      if (!account.tryHold(TLS_FOOTPRINT)) {
+      if (!account.tryHold(TlsMemoryLimiter.FOOTPRINT)) {
         bytes.release();
         abort();
         return;
@@ -99,6 +97,8 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
         SslHandler only = Objects.requireNonNull(pipelines.tls(ctx.channel(), null));
         ctx.pipeline().addFirst(closerOf(only), only);
       }
+      limiter = new TlsMemoryLimiter(account);
+      ctx.pipeline().addFirst(limiter);
     } else {
       pipelines.refusePlain(ctx.channel(), loop, peer);
       ctx.pipeline().remove(this);
@@ -138,6 +138,7 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
           loop,
           Protocol.of(Objects.requireNonNull(tls).applicationProtocol()),
           Objects.requireNonNull(closer),
+          Objects.requireNonNull(limiter),
           peer);
       ctx.pipeline().remove(this);
     } else if (event == io.netty.channel.socket.ChannelInputShutdownEvent.INSTANCE) {
