@@ -85,13 +85,12 @@ final class CleanupScheduler implements AutoCloseable {
 
   private void run() {
     try {
-      Duration wait = INITIAL_DELAY;
+      long dueNanos = System.nanoTime() + INITIAL_DELAY.toNanos();
       while (closing.sleep(POLL)) {
         continueOwnPasses();
-        wait = wait.minus(POLL);
-        if (!wait.isPositive() && !closing.isStopped()) {
+        if (System.nanoTime() - dueNanos >= 0 && !closing.isStopped()) {
           clean();
-          wait = INTERVAL;
+          dueNanos = System.nanoTime() + INTERVAL.toNanos();
         }
       }
     } catch (InterruptedException e) {
