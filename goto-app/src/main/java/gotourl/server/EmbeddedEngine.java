@@ -107,6 +107,7 @@ record EmbeddedEngine(
   @Override
   public void start(Configuration configuration, ApiKeyService secrets, Terminal terminal) {
     AdminApiKey.atStart(configuration, secrets, terminal);
+    links.maintenance().enableSweeps();
   }
 
   @Override

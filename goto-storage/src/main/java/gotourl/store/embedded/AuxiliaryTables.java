@@ -102,7 +102,8 @@ final class AuxiliaryTables {
 
   /**
    * Returns whether a frame with this record is still needed. A record that is no longer needed
-   * never becomes needed again. The result is only valid if the journal is undamaged. Thread-safe.
+   * never becomes needed again. The result is only valid if the journal is undamaged and the record
+   * has been applied, as in every sealed segment. Thread-safe.
    */
   boolean isNeeded(JournalRecord.Auxiliary record) {
     return switch (record) {

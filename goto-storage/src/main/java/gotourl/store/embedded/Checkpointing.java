@@ -53,6 +53,9 @@ final class Checkpointing implements Maintenance.Task {
 
   private volatile @Nullable Instant writtenAt;
 
+  /** The number of sweeps that had finished before the last checkpoint. */
+  private int sweepsBefore;
+
   /**
    * Creates the task.
    *
@@ -80,12 +83,22 @@ final class Checkpointing implements Maintenance.Task {
 
   @Override
   public void perform() throws IOException {
-    if (isPossible() && unsaved() >= Math.max(minBytes, segments.bytes() / GROWTH_DIVISOR)) {
+    if (isPossible() && isDue()) {
       MarkTask marking = new MarkTask();
       if (marking.run(saveLoop) && marking.mark != null && marking.state != null) {
         write(marking.mark, marking.state, true);
       }
     }
+  }
+
+  /** A sweep also replaces an existing checkpoint, which may have deleted users and documents. */
+  private boolean isDue() throws IOException {
+    int sweeps = compactor.sweep().finished();
+    if (sweeps > sweepsBefore && !disk.list().contains(CheckpointFile.NAME)) {
+      sweepsBefore = sweeps;
+    }
+    return sweeps > sweepsBefore
+        || unsaved() >= Math.max(minBytes, segments.bytes() / GROWTH_DIVISOR);
   }
 
   /** Writes a checkpoint after the journal was closed, so that the next start replays nothing. */
@@ -156,6 +169,7 @@ final class Checkpointing implements Maintenance.Task {
     disk.sync();
     uncoveredBytes = 0;
     writtenBefore = written;
+    sweepsBefore = compactor.sweep().finished();
     writtenAt = journal.now();
     LOG.log(Level.DEBUG, "wrote a checkpoint up to {0}", mark);
   }

@@ -1,5 +1,6 @@
 package gotourl.store.embedded;
 
+import gotourl.journal.Disk;
 import gotourl.journal.Journal;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.SealedSegments;
@@ -43,7 +44,8 @@ final class Compactor {
   private enum Reason {
     DEAD,
     SMALL,
-    PURGE
+    PURGE,
+    SWEEP
   }
 
   private static final int WRITTEN = 0;
@@ -76,6 +78,7 @@ final class Compactor {
   private final SegmentUsage usage;
   private final CompactionPolicy policy;
   private final PurgeTracker purges;
+  private final RetentionSweep sweep;
 
   /** The compaction in progress, or null. Only the maintenance thread writes this field. */
   private volatile @Nullable Work work;
@@ -100,6 +103,7 @@ final class Compactor {
   }
 
   Compactor(
+      Disk disk,
       StoreTables tables,
       Segments segments,
       Journal journal,
@@ -116,6 +120,11 @@ final class Compactor {
     this.usage = new SegmentUsage(tables.links().superseded(), retention, clock);
     this.policy = new CompactionPolicy(usage, journal.maxSegmentBytes());
     this.purges = new PurgeTracker(tables.links(), journal, saveLoop, usage);
+    this.sweep = new RetentionSweep(disk, journal, saveLoop, retention, clock);
+  }
+
+  RetentionSweep sweep() {
+    return sweep;
   }
 
   /**
@@ -165,6 +174,9 @@ final class Compactor {
     if (relocation == null) {
       if (!now.rewrite.readMore(STEP_BYTES)) {
         evaluate(now);
+        if (now.reason == Reason.SWEEP) {
+          sweep.continueAfter(now.rewrite.run().getLast());
+        }
       }
     } else if (!relocation.isDone()) {
       relocation.step(saveLoop);
@@ -187,7 +199,11 @@ final class Compactor {
       return begin(Reason.SMALL, run);
     }
     run = policy.dead(all);
-    return run != null && begin(Reason.DEAD, run);
+    if (run != null) {
+      return begin(Reason.DEAD, run);
+    }
+    SealedSegment swept = sweep.next();
+    return swept != null && begin(Reason.SWEEP, List.of(swept));
   }
 
   private boolean begin(Reason reason, List<SealedSegment> run) throws IOException {
@@ -229,11 +245,12 @@ final class Compactor {
     }
   }
 
-  /** Returns whether rewriting frees enough space. Erasing purged links always justifies it. */
+  /** Returns whether rewriting frees enough space, or erases data for a purge or a sweep. */
   private boolean isWorthwhile(Work now) throws IOException {
     SegmentRewrite rewrite = now.rewrite;
     return now.reason == Reason.SMALL
         || rewrite.purgedFrames() > 0
+        || (now.reason == Reason.SWEEP && rewrite.deadBytes() > 0)
         || (now.reason == Reason.PURGE && sealed.hasTrailingBytes(rewrite.run()))
         || (now.reason == Reason.DEAD
             && CompactionPolicy.isWorthwhile(rewrite.deadBytes(), rewrite.bytes()));

@@ -54,13 +54,9 @@ final class DocumentTable implements AuxiliaryTable<DocumentTable, JournalRecord
     return List.copyOf(records.values());
   }
 
-  /**
-   * Returns whether compaction must keep this record: a deletion, a document's newest record, or
-   * one that has not been applied yet.
-   */
+  /** Returns whether compaction must keep this record: a deletion or a document's newest record. */
   boolean isNeeded(JournalRecord.Document record) {
-    // Read nextRevision before records, because the writer thread updates nextRevision last.
-    return record.body().isEmpty() || record.revision() >= nextRevision || isCurrent(record);
+    return record.body().isEmpty() || isCurrent(record);
   }
 
   private boolean isCurrent(JournalRecord.Document record) {

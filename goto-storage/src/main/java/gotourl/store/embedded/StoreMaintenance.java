@@ -60,6 +60,14 @@ public final class StoreMaintenance {
     maintenance.start("goto-maintenance");
   }
 
+  /**
+   * Makes the store erase expired history regularly. Only a server calls this, because a command
+   * may have been started without the server's history settings.
+   */
+  public void enableSweeps() {
+    compactor.sweep().enable();
+  }
+
   /** Runs one round, for a store without a maintenance thread. */
   public void maintainOnce() {
     maintenance.maintainOnce();

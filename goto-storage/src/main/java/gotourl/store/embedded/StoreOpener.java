@@ -210,7 +210,8 @@ public final class StoreOpener {
             "continuing without the lost segments; -accept-loss is no longer needed");
       }
       Compactor compactor =
-          new Compactor(tables, segments, journal, saveLoop, options.retention(), parts.trusted);
+          new Compactor(
+              parts.disk, tables, segments, journal, saveLoop, options.retention(), parts.trusted);
       Checkpointing checkpointing =
           new Checkpointing(
               parts.disk,

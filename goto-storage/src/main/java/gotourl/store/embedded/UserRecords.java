@@ -49,14 +49,8 @@ final class UserRecords implements AuxiliaryTable<UserRecords, JournalRecord.OfU
         .toList();
   }
 
-  /**
-   * Returns whether compaction must keep this record: a deletion, a user's current revision, or a
-   * record that has not been applied yet.
-   */
+  /** Returns whether compaction must keep this record: a deletion or a user's current revision. */
   boolean isNeeded(JournalRecord.OfUser record) {
-    // Read nextSequence before table, because the writer thread updates nextSequence last.
-    return record.user().isEmpty()
-        || record.sequence() >= nextSequence
-        || record.user().equals(table.packed(record.number()));
+    return record.user().isEmpty() || record.user().equals(table.packed(record.number()));
   }
 }

@@ -1,0 +1,163 @@
+package gotourl.store.embedded;
+
+import static gotourl.support.Keys.key;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.PackedUser;
+import gotourl.journal.DiskFiles;
+import gotourl.journal.SyncPolicy;
+import gotourl.link.LinkStore;
+import gotourl.support.SimDisk;
+import gotourl.support.TestUsers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a store erases expired history even if it is too small to need a compaction. */
+class RetentionSweepTest {
+  private final SimDisk disk = new SimDisk(1);
+  private final SimStore.TestClock clock = new SimStore.TestClock();
+  private EmbeddedStore store;
+
+  RetentionSweepTest() throws Exception {
+    store = open();
+    store.maintenance().enableSweeps();
+    save(store.add(key("edited"), "http://earlier/"));
+    save(store.add(key("deleted"), "http://deleted/"));
+    save(store.replace(key("edited"), LinkStore.ANY_VERSION, "http://current/"));
+    save(store.remove(key("deleted"), LinkStore.ANY_VERSION));
+    runAfterDays(0);
+  }
+
+  @Test
+  void erasesHistoryOnlyAfterItHasExpired() throws Exception {
+    runAfterDays(89);
+    assertThat(files()).contains("earlier", "deleted");
+
+    runAfterDays(30);
+    assertErased();
+  }
+
+  @Test
+  void aRestartNeitherStartsNorPostponesASweep() throws Exception {
+    runAfterDays(89);
+    restart();
+    runAfterDays(29);
+    assertThat(files()).contains("earlier");
+
+    restart();
+    runAfterDays(1);
+    assertErased();
+  }
+
+  @Test
+  void leavesSegmentsWithoutExpiredDataAlone() throws Exception {
+    runAfterDays(90);
+    List<String> before = disk.list();
+    runAfterDays(30);
+    assertThat(disk.list()).containsExactlyInAnyOrderElementsOf(before);
+  }
+
+  @Test
+  void finishesAfterACrashAtAnyStep() throws Exception {
+    clock.now = clock.now.plus(Duration.ofDays(90));
+    for (int steps = 1; steps < 10; steps++) {
+      maintain(steps);
+      restart();
+    }
+    assertErased();
+  }
+
+  @Test
+  void replacesADamagedStateFile() throws Exception {
+    DiskFiles.write(disk, RetentionSweep.FILE, "nonsense");
+    restart();
+    runAfterDays(60);
+    runAfterDays(30);
+    assertErased();
+  }
+
+  @Test
+  void aCommandDoesNotSweep() throws Exception {
+    store.close();
+    store = open();
+    runAfterDays(200);
+    assertThat(files()).contains("earlier");
+  }
+
+  @Test
+  void erasesUsersAndDocumentsThatWereDeletedBeforeACheckpoint() throws Exception {
+    addUserAndDocument();
+    deleteUserAndDocument();
+    store.close();
+    restart();
+    runAfterDays(30);
+    assertThat(files()).doesNotContain("ada@example.org", "signing secret");
+  }
+
+  @Test
+  void erasesDeletedUsersAndDocumentsFromAnOldCheckpoint() throws Exception {
+    addUserAndDocument();
+    store.close();
+    store = SimStore.openWithoutCheckpoints(disk, SyncPolicy.ALWAYS, 1 << 20, Retention.DEFAULT, 1);
+    deleteUserAndDocument();
+    assertThat(new String(disk.bytes(CheckpointFile.NAME), ISO_8859_1)).contains("ada@example.org");
+
+    DiskFiles.write(disk, RetentionSweep.FILE, "2020-01-01T00:00:00Z");
+    store.maintenance().enableSweeps();
+    maintain(50);
+    assertThat(files()).doesNotContain("ada@example.org", "signing secret");
+  }
+
+  private void addUserAndDocument() {
+    save(store.credentials().users().put(PackedUser.of(TestUsers.user(1, "ada@example.org"))));
+    save(store.documents().put("webhook", "signing secret"));
+  }
+
+  private void deleteUserAndDocument() {
+    save(store.credentials().users().delete(1));
+    save(store.documents().delete("webhook"));
+  }
+
+  private void assertErased() throws IOException {
+    assertThat(files()).contains("current").doesNotContain("earlier", "deleted");
+    assertThat(SimStore.history(store, key("edited"))).hasSize(1);
+  }
+
+  private EmbeddedStore open() throws Exception {
+    return SimStore.open(disk, 1 << 20, clock, Retention.DEFAULT);
+  }
+
+  private void restart() throws Exception {
+    disk.crash();
+    store = open();
+    store.maintenance().enableSweeps();
+  }
+
+  private void runAfterDays(int days) {
+    clock.now = clock.now.plus(Duration.ofDays(days));
+    maintain(50);
+  }
+
+  private void maintain(int steps) {
+    for (int i = 0; i < steps; i++) {
+      store.maintenance().maintainOnce();
+    }
+  }
+
+  private void save(CompletionStage<?> stage) {
+    store.saveOnce();
+    assertThat(stage).isCompleted();
+  }
+
+  private String files() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (String name : disk.list()) {
+      all.append(new String(disk.bytes(name), ISO_8859_1));
+    }
+    return all.toString();
+  }
+}
