@@ -233,6 +233,11 @@ final class Compactor {
       return;
     }
     if (isWorthwhile(now)) {
+      // A dropped frame may have been superseded by one that is not synced yet. A start prefers
+      // the compacted segment as soon as it exists, so a power failure would then lose both.
+      if (journal.syncPolicy() != SyncPolicy.ALWAYS && !new SyncTask().run(saveLoop)) {
+        throw new IOException("cannot sync the journal, so its segments were not compacted");
+      }
       SealedSegment compacted = sealed.replace(rewrite.target());
       usage.compacted(now.start, compacted, rewrite.historyBytes());
       bytes.add(WRITTEN, compacted.bytes());
@@ -257,11 +262,6 @@ final class Compactor {
   }
 
   private void drop(Work now) throws IOException {
-    // Sync the journal before deleting the old segments. A dropped frame may have been superseded
-    // by a frame that is not yet synced, and a power failure would then lose both.
-    if (journal.syncPolicy() != SyncPolicy.ALWAYS && !new SyncTask().run(saveLoop)) {
-      throw new IOException("cannot sync the journal, so the compacted segments were not deleted");
-    }
     sealed.drop(now.rewrite.run());
     now.rewrite.run().forEach(usage::forget);
     bytes.add(DROPPED, now.rewrite.bytes());

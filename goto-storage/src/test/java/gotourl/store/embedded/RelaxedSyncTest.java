@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore.Claimed;
 import gotourl.link.LinkStore.Range;
@@ -68,16 +69,21 @@ class RelaxedSyncTest {
         store.replace(key("k" + i), 0, "http://second/" + i);
         store.saveOnce();
       }
-      for (int turn = 0; turn < 200; turn++) {
+      // The compacted segment takes effect as soon as it exists, before the old one is deleted.
+      for (int turn = 0; turn < 200 && !(seed % 2 == 0 && isCompacted(forgetful)); turn++) {
         store.maintenance().maintainOnce();
         store.saveOnce();
       }
-      assertThat(forgetful.list()).as("compacted").anyMatch(name -> name.matches(".*\\..*\\.seg"));
+      assertThat(isCompacted(forgetful)).isTrue();
       forgetful.crash();
       EmbeddedStore again =
           SimStore.openWithoutCheckpoints(forgetful, policy, 1 << 13, none, seed + 1);
       assertThat(again.size()).as("seed " + seed).isEqualTo(200);
     }
+  }
+
+  private static boolean isCompacted(SimDisk disk) throws IOException {
+    return disk.list().stream().anyMatch(name -> name.matches(".*\\..*\\.seg"));
   }
 
   private Range claim(EmbeddedStore store) {
