@@ -284,10 +284,13 @@ public final class Journal implements Closeable {
 
   /** Starts a new, empty batch. The same object is reused every time. */
   Batch begin() throws IOException {
+    boolean wasRollRequested = isRollRequested;
     if (active != null && mustSeal(active)) {
       seal(active);
     }
-    isRollRequested = false;
+    if (wasRollRequested) {
+      isRollRequested = false;
+    }
     settle();
     ActiveSegment segment = active;
     if (segment == null) {

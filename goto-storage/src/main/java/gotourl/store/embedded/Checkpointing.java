@@ -84,6 +84,7 @@ final class Checkpointing implements Maintenance.Task {
   @Override
   public void perform() throws IOException {
     if (isPossible() && isDue()) {
+      sweepsBefore = compactor.sweep().finished(); // One attempt, because the disk may be full.
       MarkTask marking = new MarkTask();
       if (marking.run(saveLoop) && marking.mark != null && marking.state != null) {
         write(marking.mark, marking.state, true);
@@ -169,7 +170,6 @@ final class Checkpointing implements Maintenance.Task {
     disk.sync();
     uncoveredBytes = 0;
     writtenBefore = written;
-    sweepsBefore = compactor.sweep().finished();
     writtenAt = journal.now();
     LOG.log(Level.DEBUG, "wrote a checkpoint up to {0}", mark);
   }

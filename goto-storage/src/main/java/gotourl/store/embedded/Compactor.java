@@ -153,7 +153,9 @@ final class Compactor {
           break;
         }
       }
-      skippedTurns = 0;
+      if (work == null) { // Reading can succeed for several turns before writing fails again.
+        skippedTurns = 0;
+      }
     } catch (IOException | RuntimeException | Error e) {
       skippedTurns = Math.min(MAX_SKIPPED_TURNS, Math.max(1, 2 * skippedTurns));
       turnsToSkip = skippedTurns;

@@ -115,13 +115,13 @@ public record StoreBackup(long bytes, int segments, Instant time) {
 
   /**
    * Opens the backup. Any checkpoint left by a server that ran on it is deleted, because it would
-   * not cover the new segments.
+   * not cover the new segments. So is the time of its last sweep.
    */
   static JournalCopy open(Disk from, Disk to) throws IOException {
     JournalCopy copy = JournalCopy.open(from, RecordCodec.CONTENT, to);
     boolean deleted = false;
     for (String name :
-        List.of(CheckpointFile.NAME, CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX)) {
+        List.of(CheckpointFile.NAME, CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX, RetentionSweep.FILE)) {
       if (to.list().contains(name)) {
         to.delete(name);
         deleted = true;
