@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
@@ -72,8 +73,10 @@ public final class Replica implements AutoCloseable {
   public NavigableSet<LocalDate> days() throws IOException {
     NavigableSet<LocalDate> days = new TreeSet<>();
     for (String name : storage.list(STATES).keySet()) {
-      if (name.matches("\\d{4}-\\d\\d-\\d\\d")) {
+      try {
         days.add(LocalDate.parse(name));
+      } catch (DateTimeParseException _) {
+        // Other objects, such as temporary files, are not states.
       }
     }
     return days;

@@ -5,6 +5,7 @@ import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
 import gotourl.journal.IncompleteMarker;
+import gotourl.journal.Journal;
 import gotourl.journal.JournalFiles;
 import gotourl.replica.ReplicaFile.Extent;
 import gotourl.store.clicks.ClickDisk;
@@ -102,7 +103,7 @@ public final class ReplicaDownload {
   }
 
   static ReplicaState requireComplete(ReplicaState state) throws ReplicaException {
-    if (state.files().isEmpty()) {
+    if (state.files().stream().map(ReplicaFile::path).noneMatch(Journal::isSegment)) {
       throw ReplicaException.refused("its first upload has not finished, so it has no links yet");
     }
     return state;
@@ -112,7 +113,7 @@ public final class ReplicaDownload {
   private static ReplicaState at(Replica replica, LocalDate day) throws IOException {
     NavigableSet<LocalDate> days = replica.days();
     LocalDate next = days.ceiling(day);
-    ReplicaState state = next == null ? current(replica) : replica.state(next);
+    ReplicaState state = next == null ? current(replica) : requireComplete(replica.state(next));
     if (!ReplicaHead.day(state.time()).isBefore(day)) {
       throw new IOException(
           "it has no state from the start of "

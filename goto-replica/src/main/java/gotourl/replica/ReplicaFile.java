@@ -40,8 +40,8 @@ record ReplicaFile(String path, String identity, List<Extent> extents, String ta
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{24}");
 
     Extent {
-      if (!isName(object)) {
-        throw new IllegalArgumentException("invalid object name: " + object);
+      if (!isName(object) || size < 1 || size > FileUploader.MAX_EXTENT_BYTES) {
+        throw new IllegalArgumentException("invalid object " + object + " of " + size + " bytes");
       }
     }
 
@@ -52,7 +52,7 @@ record ReplicaFile(String path, String identity, List<Extent> extents, String ta
     }
 
     boolean matches(byte[] bytes) {
-      return equals(of(object, bytes));
+      return bytes.length == size && equals(of(object, bytes));
     }
 
     static boolean isName(String text) {

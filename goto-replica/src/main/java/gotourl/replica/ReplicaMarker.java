@@ -95,6 +95,9 @@ public final class ReplicaMarker implements Closeable {
         List<String> lines = text.lines().toList();
         marker.phase = Phase.valueOf(lines.getFirst());
         marker.segment = lines.get(1);
+        if (!marker.segment.isEmpty() && !Journal.isSegment(marker.segment.split(" ", -1)[0])) {
+          throw new IOException("invalid segment \"" + marker.segment + "\"");
+        }
         marker.ids = lines.stream().skip(2).filter(line -> !line.startsWith(COPIED)).toList();
         if (lines.getLast().startsWith(COPIED)) {
           String[] words = lines.getLast().split(" ", -1);
@@ -184,7 +187,7 @@ public final class ReplicaMarker implements Closeable {
   /** Every frame of a compacted segment counts as being at the end of the run that it replaces. */
   private static long position(String segment, long offset) {
     String[] parts = segment.split("\\.", -1);
-    return (Long.parseLong(parts[0], 16) << Integer.SIZE)
+    return (Long.parseUnsignedLong(parts[0], 16) << Integer.SIZE)
         + (parts.length > 2 ? Integer.MAX_VALUE : offset);
   }
 

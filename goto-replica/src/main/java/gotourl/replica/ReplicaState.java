@@ -19,6 +19,7 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -153,17 +154,21 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
     } catch (IOException e) {
       throw new DamagedObjectException(key, "is damaged", e);
     }
-    long format = JsonTree.count(state, "format");
-    if (format > FORMAT) {
-      throw ReplicaException.refused(
-          "it has format %d, but this version of Goto supports formats up to %d"
-              .formatted(format, FORMAT));
-    }
     try {
+      long format = JsonTree.count(state, "format");
+      if (format > FORMAT) {
+        throw ReplicaException.refused(
+            "it has format %d, but this version of Goto supports formats up to %d"
+                .formatted(format, FORMAT));
+      }
+      String id = JsonTree.text(state, "id");
+      if (!id.matches("\\w+")) {
+        throw new IllegalArgumentException("invalid ID: " + id);
+      }
       return new ReplicaState(
-          JsonTree.text(state, "id"),
+          id,
           UUID.fromString(JsonTree.text(state, "journal")),
-          Instant.parse(JsonTree.text(state, "time")),
+          Instant.ofEpochMilli(Instant.parse(JsonTree.text(state, "time")).toEpochMilli()),
           JsonTree.objects(state.get("files")).stream().map(ReplicaState::file).toList(),
           JsonTree.text(state, "writer"));
     } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
@@ -188,7 +193,12 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
         path,
         JsonTree.text(file, "identity"),
         extents,
-        JsonTree.text(file, "tail"),
-        JsonTree.text(file, "start"));
+        base64(file, "tail"),
+        base64(file, "start"));
+  }
+
+  private static String base64(Map<String, @Nullable Object> file, String name) {
+    var _ = Base64.getDecoder().decode(JsonTree.text(file, name));
+    return JsonTree.text(file, name);
   }
 }
