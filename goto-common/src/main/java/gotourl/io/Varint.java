@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Variable-length integers (unsigned LEB128): seven bits per byte, low bits first. Readers accept
- * only the shortest encoding, and throw {@link MalformedRecordException} for any other.
+ * only the shortest encoding, and throw {@link MalformedRecordException} for any other, and for a
+ * truncated buffer.
  */
 public final class Varint {
 
@@ -62,6 +63,9 @@ public final class Varint {
   public static long read(ByteBuffer in) {
     long value = 0;
     for (int shift = 0; ; shift += 7) {
+      if (!in.hasRemaining()) {
+        throw truncated();
+      }
       byte next = in.get();
       value |= (long) (next & 0x7f) << shift;
       if (isLast(next, shift)) {
@@ -79,6 +83,19 @@ public final class Varint {
         return value;
       }
     }
+  }
+
+  /** Reads a length in bytes, or a count of items that take at least one byte each. */
+  public static int readLength(ByteBuffer in) {
+    long length = read(in);
+    if (length < 0 || length > in.remaining()) {
+      throw truncated();
+    }
+    return (int) length;
+  }
+
+  private static MalformedRecordException truncated() {
+    return new MalformedRecordException("the payload is truncated");
   }
 
   private static boolean isLast(byte next, int shift) {
@@ -115,7 +132,7 @@ public final class Varint {
   }
 
   public static String readText(ByteBuffer in) {
-    byte[] text = new byte[(int) read(in)];
+    byte[] text = new byte[readLength(in)];
     in.get(text);
     return new String(text, UTF_8);
   }

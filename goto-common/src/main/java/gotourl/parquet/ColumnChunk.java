@@ -27,6 +27,7 @@ public final class ColumnChunk {
   /** Dictionaries up to this size are decoded eagerly, because their strings are read often. */
   private static final int MAX_DECODED_BYTES = 1 << 10;
 
+  private static final int CHECKED_ROWS = 1 << 12;
   private static final ByteBuffer UNUSED = ByteBuffer.allocate(0);
 
   private final MemorySegment file;
@@ -44,6 +45,7 @@ public final class ColumnChunk {
   private final ByteBuffer longs;
 
   private final int size;
+  private final boolean isText;
   private final byte @Nullable [] least;
   private final byte @Nullable [] greatest;
 
@@ -104,6 +106,7 @@ public final class ColumnChunk {
     this.longs =
         size > 0 && entryBytes(column) == Long.BYTES ? pages.getFirst().content(file) : UNUSED;
     this.size = size;
+    this.isText = size > 0 && column.type() == ColumnType.TEXT;
     this.greatest = statistics.has(5) ? statistics.binary(5) : null;
     this.least = statistics.has(6) ? statistics.binary(6) : null;
   }
@@ -138,7 +141,8 @@ public final class ColumnChunk {
       Page entries = Page.at(file, chunk.number(11), ParquetWriter.DICTIONARY_PAGE);
       return of(file, entries, data, at, statistics, column, rows);
     }
-    require(column.type() != ColumnType.TEXT, "has strings but no dictionary");
+    require(
+        column.type() != ColumnType.TEXT && entryBytes(column) < Long.BYTES, "has no dictionary");
     int width = column.type() == ColumnType.BOOLEAN ? 1 : Integer.SIZE;
     require(at + Math.ceilDiv((long) rows * width, Byte.SIZE) == data.end(), "is too short");
     return new ColumnChunk(file, column, List.of(data), at, width, 0, statistics);
@@ -301,6 +305,7 @@ public final class ColumnChunk {
     return first * 0x9E37_79B9_7F4A_7C15L + second;
   }
 
+  /** Verifies the checksums and the dictionary, whose size no checksum covers. */
   public boolean isIntact() {
     CRC32 crc = new CRC32();
     for (Page page : pages) {
@@ -310,6 +315,41 @@ public final class ColumnChunk {
         return false;
       }
     }
-    return true;
+    for (int entry = 1; entry < longs.limit() / Long.BYTES; entry++) {
+      if (number(entry) <= number(entry - 1)) {
+        return false;
+      }
+    }
+    try {
+      return (!isText || texts().size() == size) && hasValidIndexes();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether each row refers to an entry between the column's minimum and maximum. */
+  private boolean hasValidIndexes() {
+    int low = 0;
+    int high = size - 1;
+    while (least != null && low <= high && number(low) < least()) {
+      low++;
+    }
+    while (greatest != null && low <= high && number(high) > greatest()) {
+      high--;
+    }
+    if (size == 0 || numbers instanceof PackedReader.Zeros) {
+      return high - low == size - 1;
+    }
+    int rows = pages.getLast().count;
+    int[] batch = new int[Math.min(rows, CHECKED_ROWS)];
+    Scratch scratch = new Scratch();
+    int signs = 0; // Unlike comparisons, this can be vectorized.
+    for (int from = 0; from < rows; from += batch.length) {
+      read(from, Math.min(batch.length, rows - from), batch, scratch);
+      for (int index : batch) {
+        signs |= (index - low) | (high - index);
+      }
+    }
+    return signs >= 0;
   }
 }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,24 +44,20 @@ sealed interface EventRecord {
 
   /** Returns the event in a record, without parsing records of other kinds. */
   static Optional<WebhookEvent> eventIn(byte[] bytes) {
-    return bytes[0] == 'E' ? new Json(bytes).event() : Optional.empty();
+    return bytes[0] == 'E' ? Json.read(bytes, Json::event) : Optional.empty();
   }
 
   /**
-   * Decodes a record. Returns empty if it is from a later version.
+   * Decodes a record. Returns empty if it is malformed or from a later version.
    *
    * @param domains finds a domain by its number
    */
   static Optional<EventRecord> decode(byte[] bytes, IntFunction<DomainKey> domains) {
     return switch (bytes[0]) {
-      case 'I' -> {
-        Json json = new Json(bytes);
-        yield json.intent(domains).map(intent -> new Begun(json.number(), intent));
-      }
-      case 'E', 'N' -> {
-        Json json = new Json(bytes);
-        yield Optional.of(new Finished(json.number(), json.event()));
-      }
+      case 'I' ->
+          Json.read(bytes, json -> json.intent(domains).map(it -> new Begun(json.number(), it)));
+      case 'E', 'N' ->
+          Json.read(bytes, json -> Optional.of(new Finished(json.number(), json.event())));
       default -> Optional.empty();
     };
   }
@@ -120,8 +117,19 @@ sealed interface EventRecord {
     private Json(byte[] bytes) {
       String text = new String(bytes, UTF_8);
       int lineEnd = text.indexOf('\n');
-      json = StoredFields.parse(text.substring(1, lineEnd));
+      json = StoredFields.parse(lineEnd < 0 ? "" : text.substring(1, lineEnd));
       body = text.substring(lineEnd + 1);
+    }
+
+    /** Skips a malformed record, which would otherwise block all later events. */
+    private static <T> Optional<T> read(byte[] bytes, Function<Json, Optional<T>> reader) {
+      try {
+        return reader.apply(new Json(bytes));
+      } catch (IllegalArgumentException e) {
+        System.getLogger(EventRecord.class.getName())
+            .log(System.Logger.Level.WARNING, "ignoring a malformed webhook event: " + e);
+        return Optional.empty();
+      }
     }
 
     private static String encode(long number, Intent intent) {

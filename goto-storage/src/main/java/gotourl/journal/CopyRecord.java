@@ -23,7 +23,7 @@ record CopyRecord(UUID journal, long number, long salt) {
       Pattern.compile(
           """
           This directory is kept by goto backup\\.
-          journal ([0-9a-f-]{36})
+          journal ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})
           last ([0-9a-f]{16}) ([0-9a-f]{16})
           """);
 

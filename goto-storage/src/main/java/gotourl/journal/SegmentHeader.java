@@ -123,7 +123,7 @@ public record SegmentHeader(
 
     record Newer(int format) implements Decoded {}
 
-    /** A header whose two copies are both damaged. */
+    /** A header whose two copies are both damaged, or that has a negative number or offset. */
     record Damaged() implements Decoded {}
   }
 
@@ -157,6 +157,10 @@ public record SegmentHeader(
             le.getLong(at + PREVIOUS_END_AT),
             le.getInt(at + PREVIOUS_CHECK_AT),
             compacted(le, at));
+    long end = header.compacted == null ? 0 : header.compacted.end;
+    if ((header.number | header.first() | header.previousEnd | end) < 0) {
+      return new Decoded.Damaged();
+    }
     return new Decoded.Valid(header, first && second ? -1 : COPY_BYTES - at);
   }
 

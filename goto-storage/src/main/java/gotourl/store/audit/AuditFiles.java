@@ -127,8 +127,13 @@ public final class AuditFiles implements AuditStore, AutoCloseable {
             break;
           }
           if (id.compareTo(bound) < 0) {
+            AuditEvent event = line.event();
+            if (event == null) {
+              reportDamage(file.name);
+              continue;
+            }
             bound = id;
-            if (!visitor.visit(line.event())) {
+            if (!visitor.visit(event)) {
               return;
             }
           }

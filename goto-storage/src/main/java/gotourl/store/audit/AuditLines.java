@@ -26,11 +26,17 @@ final class AuditLines implements Closeable {
   record Line(String json, long end) {
 
     String id() {
-      return json.substring(ID_OFFSET, ID_OFFSET + AuditIds.LENGTH);
+      return json.substring(ID_OFFSET, Math.min(json.length(), ID_OFFSET + AuditIds.LENGTH));
     }
 
-    AuditEvent event() {
-      return AuditEvent.parse(JsonReader.read(json));
+    /** Returns null if the line is not an event that starts with its ID. */
+    @Nullable AuditEvent event() {
+      try {
+        AuditEvent event = AuditEvent.parse(JsonReader.object(json).orElse(null));
+        return event.id().equals(id()) ? event : null;
+      } catch (IllegalArgumentException e) {
+        return null;
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.click.Click;
 import gotourl.click.ClickBuilder;
+import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.store.clicks.ClickBlock.Batch;
 import gotourl.store.clicks.ClickBlock.LinkCursor;
@@ -225,7 +226,11 @@ final class ClickFrames {
       for (int later = at + 1; later < file.limit() - HEAD_BYTES; later++) {
         ByteBuffer frame = validFrame(file, later);
         if (frame != null) {
-          return Varint.read(frame) > at;
+          try {
+            return Varint.read(frame) > at;
+          } catch (MalformedRecordException e) {
+            return true; // A crash cannot produce a malformed frame with a valid checksum.
+          }
         }
       }
       return false;
@@ -253,7 +258,7 @@ final class ClickFrames {
     }
 
     private void click(ByteBuffer in, BiConsumer<Click, String> clicks) {
-      long link = Varint.readZigzag(in);
+      long link = ClickTotals.checkLink(Varint.readZigzag(in));
       time = time.plusSeconds(Varint.readZigzag(in));
       int target = (int) Varint.read(in);
       int flagBits = isVersion0 ? 1 : ClickFlags.BITS;

@@ -31,7 +31,7 @@ public final class ClickJournal {
 
   private static final String SUFFIX = ".clicks";
   private static final String NAME = "%019d" + SUFFIX;
-  static final Pattern NAMES = Pattern.compile("[0-9]{19}\\.clicks");
+  static final Pattern NAMES = Pattern.compile("[0-8][0-9]{18}\\.clicks");
   static final byte[] MAGIC = {'g', 'o', 't', 'o', 'c', 'l', 'i', 'c', 'k', 's'};
 
   private final class JournalFile {

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingLong;
 
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Rank;
+import gotourl.click.Orphan;
 import gotourl.concurrent.TimeSlices;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,6 +35,9 @@ final class ClickTotals {
   private static final int PAGE_SHIFT = 12;
   private static final int PAGE_LINKS = 1 << PAGE_SHIFT;
   private static final long PAGE_BYTES = (long) PAGE_LINKS * Long.BYTES;
+
+  /** The exclusive limit of the link numbers that the embedded store can have. */
+  static final long LINKS_END = 1L << 38;
 
   private static final VarHandle ENTRY = ValueLayout.JAVA_LONG.varHandle();
   private static final long BOTS_MASK = 0xffff_ffffL;
@@ -130,6 +135,11 @@ final class ClickTotals {
   private static Count decoded(long entry) {
     int bots = (int) entry;
     return new Count((entry - bots) >> Integer.SIZE, bots);
+  }
+
+  /** Returns a stored link or orphan number, or throws if no link can have it. */
+  static long checkLink(long link) {
+    return Orphan.isOrphan(link) ? link : Objects.checkIndex(link, LINKS_END);
   }
 
   private static long offset(long link) {

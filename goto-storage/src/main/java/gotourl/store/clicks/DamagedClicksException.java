@@ -1,8 +1,8 @@
 package gotourl.store.clicks;
 
 /**
- * Thrown when a column of a click file fails its checksum on first read. The store then drops the
- * file and repeats the query.
+ * Thrown when a column of a click file turns out to be damaged on first read. The store then drops
+ * the file and repeats the query.
  */
 @SuppressWarnings("serial") // Never serialized.
 final class DamagedClicksException extends RuntimeException {

@@ -6,8 +6,10 @@ import gotourl.click.Attribution;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
+import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.io.InterruptedIOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
@@ -105,10 +108,14 @@ final class MonthSummary {
       progress.check();
       crc.update(take(rest, Math.min(CHECKED_BYTES, rest.remaining())));
     }
-    return (int) crc.getValue() == file.getInt(end)
-        ? Optional.of(
-            new MonthSummary(fileId, file.slice(head.limit(), end - head.limit()), file.limit()))
-        : Optional.empty();
+    try {
+      return (int) crc.getValue() == file.getInt(end)
+          ? Optional.of(
+              new MonthSummary(fileId, file.slice(head.limit(), end - head.limit()), file.limit()))
+          : Optional.empty();
+    } catch (BufferUnderflowException | IndexOutOfBoundsException | NoSuchElementException e) {
+      return Optional.empty();
+    }
   }
 
   private static ByteBuffer section(ByteBuffer in) {
@@ -164,7 +171,7 @@ final class MonthSummary {
   /** Visits the clicks of the {@linkplain #lastDay last day} that have a visitor ID. */
   void forEachOnLastDay(Audience audience, ClickVisitor visitor) {
     for (ByteBuffer clicks : lastClicks) {
-      for (int at = 0; at < clicks.limit(); at += CLICK_BYTES) {
+      for (int at = 0; at + CLICK_BYTES <= clicks.limit(); at += CLICK_BYTES) {
         int time = Byte.toUnsignedInt(clicks.get(at + Integer.BYTES));
         if (audience.has((time & 1) == 1)) {
           visitor.visit(clicks.getInt(at), lastDay + (time >> 1) * Click.QUARTER_HOUR);
@@ -175,7 +182,7 @@ final class MonthSummary {
 
   /**
    * Passes on the number of clicks for each value of a dimension. Returns false, and does nothing,
-   * if the summary lacks these counts.
+   * if the summary lacks these counts or they are malformed.
    */
   boolean tryCount(
       Dimension dimension, Audience audience, long from, long until, ObjLongConsumer<String> each) {
@@ -186,15 +193,24 @@ final class MonthSummary {
       return false;
     }
     ByteBuffer values = lists.values.duplicate();
-    long[] totals = new long[(int) Varint.read(values)];
-    for (Range range : ranges) {
-      int unit = range.isDays ? Month.DAY_QUARTERS : 1;
-      ValueLists.sum(
-          range.isDays ? lists.days : lists.quarters,
-          range.from / unit,
-          range.until / unit,
-          audience,
-          totals);
+    long[] totals;
+    try {
+      totals = new long[Varint.readLength(values)];
+      for (Range range : ranges) {
+        int unit = range.isDays ? Month.DAY_QUARTERS : 1;
+        ValueLists.sum(
+            range.isDays ? lists.days : lists.quarters,
+            range.from / unit,
+            range.until / unit,
+            audience,
+            totals);
+      }
+      ByteBuffer rest = values.duplicate(); // Check all lengths before passing on any value.
+      for (int i = 0; i < totals.length; i++) {
+        var _ = take(rest, Varint.readLength(rest));
+      }
+    } catch (MalformedRecordException | IndexOutOfBoundsException e) {
+      return false;
     }
     for (long clicks : totals) {
       String value = Varint.readText(values);

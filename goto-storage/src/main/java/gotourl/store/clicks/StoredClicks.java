@@ -10,6 +10,7 @@ import gotourl.parquet.ColumnChunk.Runs;
 import gotourl.parquet.RowGroup;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
@@ -78,13 +79,13 @@ final class StoredClicks implements ClickBlock {
   /**
    * Opens a row group and verifies the columns needed to compute the link totals.
    *
-   * @throws IllegalArgumentException if one of those columns is damaged
+   * @throws RuntimeException if one of those columns is damaged
    */
   @SuppressWarnings("EnumOrdinal") // The enum ordinal is never persisted.
   static StoredClicks open(RowGroup group, AudienceMarks firstToday, AudienceMarks firstOnLink) {
     ColumnChunk links = column(group, ClickColumn.LINK);
     if (!links.isIntact() || !column(group, ClickColumn.BOT).isIntact()) {
-      throw new IllegalArgumentException("a page has an invalid checksum");
+      throw new IllegalArgumentException("a page has an invalid checksum or content");
     }
     int[] skips = new int[Math.ceilDiv(links.size(), SKIP) * 2];
     int row = fillSkips(links, skips);
@@ -93,6 +94,9 @@ final class StoredClicks implements ClickBlock {
           "the link column has " + row + " rows instead of " + group.rows());
     }
     StoredClicks clicks = new StoredClicks(group, skips, firstToday, firstOnLink);
+    if (!MonthFileId.of(0, clicks.earliest()).equals(MonthFileId.of(0, clicks.latest()))) {
+      throw new IllegalArgumentException("a row group has clicks of several months");
+    }
     clicks.isChecked[ClickColumn.BOT.ordinal()] = true;
     return clicks;
   }
@@ -106,8 +110,9 @@ final class StoredClicks implements ClickBlock {
         skips[entry / SKIP * 2] = row;
         skips[entry / SKIP * 2 + 1] = runs.offset();
       }
-      row += runs.next();
+      row += 1 + Objects.checkIndex(runs.next() - 1, Integer.MAX_VALUE - row); // No run is empty.
     }
+    var _ = ClickTotals.checkLink(links.number(links.size() - 1));
     return row;
   }
 

@@ -86,7 +86,7 @@ final class ValueLists {
   static void sum(ByteBuffer lists, int from, int until, Audience audience, long[] totals) {
     ByteBuffer in = lists.duplicate();
     for (int list = 0; list < until; list++) {
-      int bytes = (int) Varint.read(in);
+      int bytes = Varint.readLength(in);
       int end = in.position() + bytes;
       int key = 0;
       while (list >= from && in.position() < end) {

@@ -3,7 +3,6 @@ package gotourl.store.embedded;
 import gotourl.access.PackedUser;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.stream.IntStream;
@@ -57,11 +56,8 @@ final class AuxiliaryCodec {
    * @throws MalformedRecordException if this version of Goto could not have written it
    */
   static JournalRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
-    try {
-      return decode(Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in)), kind, in);
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("the payload is truncated");
-    }
+    Instant time = Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in));
+    return MalformedRecordException.decoding("the payload", () -> decode(time, kind, in));
   }
 
   private static JournalRecord.Auxiliary decode(Instant time, int kind, ByteBuffer in) {

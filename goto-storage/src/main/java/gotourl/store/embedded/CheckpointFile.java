@@ -6,7 +6,6 @@ import gotourl.journal.MappedPages;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.zip.CRC32C;
@@ -92,12 +91,10 @@ final class CheckpointFile implements AutoCloseable {
       throw new DamagedException("its map has an invalid checksum");
     }
     try {
-      return CheckpointMap.decode(map.asByteBuffer());
-    } catch (BufferUnderflowException
-        | IndexOutOfBoundsException
-        | IllegalArgumentException
-        | MalformedRecordException e) {
-      throw new DamagedException("its map is invalid: " + e);
+      return MalformedRecordException.decoding(
+          "a field", () -> CheckpointMap.decode(map.asByteBuffer()));
+    } catch (MalformedRecordException e) {
+      throw new DamagedException("its map is invalid: " + e.getMessage());
     }
   }
 
@@ -109,7 +106,7 @@ final class CheckpointFile implements AutoCloseable {
   MemorySegment block(CheckpointMap.Block block) throws DamagedException {
     if (block.offset() < 0
         || block.bytes() < 0
-        || block.offset() + block.bytes() > bytes.byteSize()) {
+        || block.offset() > bytes.byteSize() - block.bytes()) {
       throw new DamagedException("a block extends beyond the file");
     }
     MemorySegment content = readable(bytes.asSlice(block.offset(), block.bytes()));

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -97,6 +98,7 @@ final class CheckpointLoad {
     try {
       for (CheckpointMap.Block block : file.map().blocks()) {
         if (block.shard() == CheckpointMap.Block.NUMBERS) {
+          Objects.checkIndex(block.first(), end);
           int count = (int) Math.min(end - block.first(), NumberCodec.NUMBERS);
           NumberCodec.decode(file.block(block).toArray(ValueLayout.JAVA_BYTE), count, entries);
           if (!allSegmentsExist) {
@@ -129,12 +131,17 @@ final class CheckpointLoad {
     int at;
     while ((at = next.getAndIncrement()) < shards.size()) {
       CheckpointMap.Block block = shards.get(at);
-      int count = block.words();
+      MemorySegment content = file.block(block);
+      int count = block.bytes() / Long.BYTES;
       if (words.length < count) {
         words = new long[count + count / 8]; // Leave headroom to reuse the buffer for other shards.
       }
-      MemorySegment.copy(file.block(block), WORD, 0, words, 0, count);
-      index.load(block.shard(), words, allSegmentsExist ? count : retainExisting(words, count));
+      MemorySegment.copy(content, WORD, 0, words, 0, count);
+      try {
+        index.load(block.shard(), words, allSegmentsExist ? count : retainExisting(words, count));
+      } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
+        throw new CheckpointFile.DamagedException("its key index is invalid: " + e);
+      }
     }
   }
 

@@ -1,9 +1,11 @@
 package gotourl.store.embedded;
 
 import gotourl.io.MalformedRecordException;
+import gotourl.journal.Position;
 import gotourl.journal.ReplayStart;
 import gotourl.journal.ReplayStart.Mark;
 import gotourl.link.IdempotencyKey;
+import gotourl.link.LinkStore;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.SipHash;
 import gotourl.store.embedded.index.NumberSet;
@@ -11,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -191,13 +194,15 @@ record CheckpointMap(
   static CheckpointMap decode(ByteBuffer in) {
     UUID journal = new UUID(in.getLong(), in.getLong());
     Mark mark = new Mark(in.getLong(), in.getLong(), in.getInt());
+    require(mark.offset() >= 0, "journal position");
     byte[] seed = new byte[SipHash.KEY_BYTES];
     in.get(seed);
     boolean foldsCase = (in.get() & FOLDS_CASE) != 0;
     byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     in.get(secret);
     long nextNumber = in.getLong();
-    long[] claimed = new long[in.getInt()];
+    long[] claimed = new long[LinkStore.MAX_SEQUENCE + 1];
+    require(in.getInt() == claimed.length, "number of sequences");
     for (int i = 0; i < claimed.length; i++) {
       claimed[i] = in.getLong();
     }
@@ -214,12 +219,14 @@ record CheckpointMap(
     List<CrawlableNumbers.Page> crawlable = new ArrayList<>();
     for (int left = in.getInt(); left > 0; left--) {
       crawlable.add(new CrawlableNumbers.Page(in.getInt(), in.getLong(), words(in)));
+      require(crawlable.getLast().first() >= 0, "link number");
     }
     long numbersEnd = in.getLong();
     List<Segment> segments = new ArrayList<>();
     for (int left = in.getInt(); left > 0; left--) {
       ReplayStart.KnownSegment remembered =
           new ReplayStart.KnownSegment(in.getInt(), in.getLong(), in.getLong(), in.getLong());
+      Objects.checkIndex(remembered.ordinal(), Position.MAX_ORDINALS);
       segments.add(new Segment(remembered, in.getLong()));
     }
     int blockCount = in.getInt();
@@ -229,6 +236,7 @@ record CheckpointMap(
           new Block(
               in.getInt(), in.getLong(), in.getInt(), in.getLong(), in.getInt(), in.getInt()));
     }
+    require(numbersEnd >= 0 && numbersEnd / NumberCodec.NUMBERS <= blockCount, "number of links");
     return new CheckpointMap(
         journal,
         mark,
@@ -243,5 +251,11 @@ record CheckpointMap(
         crawlable,
         numbersEnd,
         blocks);
+  }
+
+  private static void require(boolean isValid, String field) {
+    if (!isValid) {
+      throw new MalformedRecordException("invalid " + field);
+    }
   }
 }

@@ -3,7 +3,6 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.code.DomainKey;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
@@ -49,14 +48,8 @@ final class DomainField {
   }
 
   private static int number(ByteBuffer in) {
-    if (!in.hasRemaining()) {
-      throw new MalformedRecordException("a field is truncated");
-    }
-    int length = in.get();
-    if (length < 1 || length > in.remaining()) {
-      throw new MalformedRecordException("a field is truncated");
-    }
-    long number = read(in.slice(in.position(), length));
+    int length = Varint.readLength(in);
+    long number = Varint.read(in.slice(in.position(), length));
     if (number <= DomainKey.DEFAULT_NUMBER || number > DomainTable.MAX_NUMBER) {
       throw new MalformedRecordException("invalid domain number " + number);
     }
@@ -64,13 +57,5 @@ final class DomainField {
       throw new MalformedRecordException("a field has trailing bytes");
     }
     return (int) number;
-  }
-
-  private static long read(ByteBuffer value) {
-    try {
-      return Varint.read(value);
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("a field is truncated");
-    }
   }
 }

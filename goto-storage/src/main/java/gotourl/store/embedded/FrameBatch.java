@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.SegmentHeader;
+import gotourl.store.embedded.index.NumberIndex;
 import java.nio.ByteBuffer;
 
 /**
@@ -80,6 +81,9 @@ final class FrameBatch {
   }
 
   private void apply(LinkFrame parsed, int i) {
+    if (parsed.number() < 0 || parsed.number() > NumberIndex.MAX_NUMBER) {
+      throw new MalformedRecordException("invalid link number " + parsed.number());
+    }
     LinkFrameCodec fields;
     try {
       fields = parsed.fields();

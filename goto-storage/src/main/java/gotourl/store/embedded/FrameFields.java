@@ -3,7 +3,6 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.code.Accents;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -57,7 +56,7 @@ final class FrameFields {
         readField();
       }
       return true;
-    } catch (MalformedRecordException | BufferUnderflowException malformed) {
+    } catch (MalformedRecordException malformed) {
       return false;
     }
   }
@@ -77,7 +76,7 @@ final class FrameFields {
     } else if (tag == LinkFrameCodec.MOVED_TO) {
       hasMovedTo = true;
     } else if (tag == LinkFrameCodec.ARCHIVED) {
-      isArchived = true;
+      isArchived = length == 1 && in.get() == 1;
     } else if (tag == LinkFrameCodec.TITLE) {
       titleAt = at;
       titleEnd = end;

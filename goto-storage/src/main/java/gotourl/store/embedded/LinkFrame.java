@@ -262,18 +262,21 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
     return hasField(tag -> tag == LinkFrameCodec.PREVIOUS_CODES || tag == LinkFrameCodec.LINEAGE);
   }
 
-  /** Returns {@link JournalRecord.Tombstone#heir}. */
+  /** Returns {@link JournalRecord.Tombstone#heir}, or empty if the fields are malformed. */
   OptionalLong heir() {
     ByteBuffer in = ByteBuffer.wrap(bytes, fieldsAt, fieldsBytes);
-    while (in.hasRemaining()) {
-      long tag = Varint.read(in);
-      int length = (int) Varint.read(in);
-      if (tag == LinkFrameCodec.HEIR) {
-        return OptionalLong.of(Varint.read(in));
+    try {
+      while (in.hasRemaining()) {
+        long tag = Varint.read(in);
+        ByteBuffer value = RecordText.readBytes(in);
+        if (tag == LinkFrameCodec.HEIR) {
+          return OptionalLong.of(Varint.read(value));
+        }
       }
-      in.position(in.position() + length);
+      return OptionalLong.empty();
+    } catch (MalformedRecordException e) {
+      return OptionalLong.empty();
     }
-    return OptionalLong.empty();
   }
 
   /** Returns whether no field can affect redirects, without decoding the fields. */

@@ -440,7 +440,7 @@ record LinkFrameCodec(
     ByteBuffer in = ByteBuffer.wrap(unknown);
     while (in.hasRemaining()) {
       int start = in.position();
-      int tag = (int) Math.min(Varint.read(in), Integer.MAX_VALUE);
+      int tag = Math.clamp(Varint.read(in), 0, Integer.MAX_VALUE);
       int length = (int) Varint.read(in);
       in.position(in.position() + length);
       if (!tags.contains(tag)) {
@@ -575,12 +575,9 @@ record LinkFrameCodec(
       if (tag == DomainField.TAG && start != first) {
         throw new MalformedRecordException("the domain is not the first field");
       }
-      long length = Varint.read(in);
-      if (length < 0 || length > in.remaining()) {
-        throw new MalformedRecordException("a field is truncated");
-      }
-      ByteBuffer value = in.slice(in.position(), (int) length);
-      in.position(in.position() + (int) length);
+      int length = Varint.readLength(in);
+      ByteBuffer value = in.slice(in.position(), length);
+      in.position(in.position() + length);
       if (tag == DomainField.TAG) {
         return; // Skip the domain field, because LinkFrame has already read it.
       }
@@ -596,7 +593,7 @@ record LinkFrameCodec(
 
     /** Reads a field's value. Returns false if the field's tag is unknown. */
     private boolean readValue(long tag, ByteBuffer value) {
-      switch ((int) Math.min(tag, Integer.MAX_VALUE)) {
+      switch (Math.clamp(tag, 0, Integer.MAX_VALUE)) {
         case FLAGS -> flags = upTo(FLAGS_KNOWN, Varint.read(value));
         case VALID_SINCE -> validSince = Optional.of(time(value));
         case VALID_UNTIL -> validUntil = Optional.of(time(value));

@@ -65,7 +65,7 @@ final class LostLinks {
 
   /** Records an intact frame that adds a link. Link numbers must be passed in ascending order. */
   void added(long number) {
-    if (damagedBytes > 0 && gaps.size() < MAX_KEPT) {
+    if (damagedBytes > 0 && number > lastAdded && gaps.size() < MAX_KEPT) {
       gaps.add(new Gap(lastAdded + 1, number, Math.max(1, damagedBytes / MIN_ADD_BYTES)));
     }
     damagedBytes = 0;

@@ -21,12 +21,9 @@ final class RecordText {
   }
 
   static ByteBuffer readBytes(ByteBuffer in) {
-    long length = Varint.read(in);
-    if (length < 0 || length > in.remaining()) {
-      throw new MalformedRecordException("the payload is truncated");
-    }
-    ByteBuffer bytes = in.slice(in.position(), (int) length);
-    in.position(in.position() + (int) length);
+    int length = Varint.readLength(in);
+    ByteBuffer bytes = in.slice(in.position(), length);
+    in.position(in.position() + length);
     return bytes;
   }
 

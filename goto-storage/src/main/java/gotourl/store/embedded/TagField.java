@@ -3,7 +3,6 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.Tags;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -53,24 +52,19 @@ final class TagField {
   private static int[] in(ByteBuffer fields) {
     int[] numbers = NumberedTags.NO_NUMBERS;
     long flags = 0;
-    try {
-      while (fields.hasRemaining()) {
-        long tag = Varint.read(fields);
-        long length = Varint.read(fields);
-        if (length < 0 || length > fields.remaining()) {
-          throw new MalformedRecordException("a field is truncated");
-        }
-        int end = fields.position() + (int) length;
-        if (tag == LinkFrameCodec.FLAGS) {
-          flags = Varint.read(fields);
-        } else if (tag == LinkFrameCodec.TAGS) {
-          numbers = read(fields.slice(fields.position(), (int) length));
-        }
-        fields.position(end);
+
+    while (fields.hasRemaining()) {
+      long tag = Varint.read(fields);
+      int length = Varint.readLength(fields);
+      int end = fields.position() + length;
+      if (tag == LinkFrameCodec.FLAGS) {
+        flags = Varint.read(fields);
+      } else if (tag == LinkFrameCodec.TAGS) {
+        numbers = read(fields.slice(fields.position(), length));
       }
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("a field is truncated");
+      fields.position(end);
     }
+
     return (flags & LinkFrameCodec.TRASHED) != 0 ? NumberedTags.NO_NUMBERS : numbers;
   }
 }

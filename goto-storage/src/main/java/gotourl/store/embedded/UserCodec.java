@@ -45,22 +45,19 @@ final class UserCodec {
 
   /** Reads the part of a payload that follows its time. */
   static JournalRecord.OfUser decode(Instant time, int kind, ByteBuffer in) {
-    try {
-      long sequence = Varint.read(in);
-      if (kind == DELETE) {
-        long number = Varint.read(in);
-        if (number < 1 || number > Integer.MAX_VALUE || in.hasRemaining()) {
-          throw new MalformedRecordException("the deletion of a user is invalid");
-        }
-        return new JournalRecord.OfUser(sequence, (int) number, Optional.empty(), time);
+
+    long sequence = Varint.read(in);
+    if (kind == DELETE) {
+      long number = Varint.read(in);
+      if (number < 1 || number > Integer.MAX_VALUE || in.hasRemaining()) {
+        throw new MalformedRecordException("the deletion of a user is invalid");
       }
-      if (PackedUser.isNewer(in)) {
-        throw new NewerVersionException("a user has an unknown format");
-      }
-      PackedUser user = PackedUser.read(in);
-      return new JournalRecord.OfUser(sequence, user.number(), Optional.of(user), time);
-    } catch (IllegalArgumentException e) {
-      throw new MalformedRecordException(String.valueOf(e.getMessage()));
+      return new JournalRecord.OfUser(sequence, (int) number, Optional.empty(), time);
     }
+    if (PackedUser.isNewer(in)) {
+      throw new NewerVersionException("a user has an unknown format");
+    }
+    PackedUser user = PackedUser.read(in);
+    return new JournalRecord.OfUser(sequence, user.number(), Optional.of(user), time);
   }
 }

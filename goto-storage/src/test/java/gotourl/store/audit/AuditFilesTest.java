@@ -123,6 +123,20 @@ class AuditFilesTest extends AuditStoreContract {
   }
 
   @Test
+  void aMalformedEventWithAValidChecksumIsSkipped() throws IOException {
+    SimDisk disk = new SimDisk(1);
+    record(log(on(disk)), 0);
+    AuditEvent malformed =
+        new AuditEvent(AuditIds.at(now) + "x", "", ADA, "", null, List.of(), Map.of(), false);
+    disk.plant(AuditIds.at(now) + ".failures", AuditLines.encode(malformed));
+
+    try (LogLines lines = LogLines.of(AuditFiles.class)) {
+      assertThat(indexes(events(on(disk)))).containsExactly(0);
+      assertThat(lines.lines()).hasSize(1);
+    }
+  }
+
+  @Test
   void theSizeLimitDeletesTheOldestEvents() throws IOException {
     SimDisk disk = new SimDisk(1);
     AuditFiles files = on(disk);

@@ -6,6 +6,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
 import gotourl.click.FirstClick;
+import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -321,6 +322,10 @@ public final class DaySum {
 
   /** Decodes an aggregate for a report, which must use only the wanted dimensions. */
   static DaySum read(byte[] values, byte[] details, Set<Dimension> wanted) {
+    return MalformedRecordException.decoding("an aggregate", () -> decode(values, details, wanted));
+  }
+
+  private static DaySum decode(byte[] values, byte[] details, Set<Dimension> wanted) {
     ByteBuffer in = ByteBuffer.wrap(values);
     byte version = in.get();
     DaySum sum = new DaySum();

@@ -54,7 +54,7 @@ final class DaySummary {
     Arrays.setAll(visitors, _ -> Varint.read(in));
     while (in.hasRemaining()) {
       String name = Varint.readText(in);
-      int bytes = (int) Varint.read(in);
+      int bytes = Varint.readLength(in);
       Dimension.fromApiName(name).ifPresent(key -> values.put(key, in.slice().limit(bytes)));
       in.position(in.position() + bytes);
     }

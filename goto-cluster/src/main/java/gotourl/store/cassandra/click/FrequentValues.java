@@ -229,7 +229,7 @@ final class FrequentValues {
   static void skip(ByteBuffer in, int width) {
     for (long left = Varint.read(in); left > 0; left--) {
       for (int i = 0; i < width; i++) {
-        int length = (int) Varint.read(in);
+        int length = Varint.readLength(in);
         in.position(in.position() + length);
       }
       HourCounts.skip(in);

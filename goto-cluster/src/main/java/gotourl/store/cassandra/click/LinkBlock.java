@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.click.Click;
 import gotourl.click.ClickBuilder;
 import gotourl.click.ClickStore.Count;
+import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -153,13 +155,17 @@ final class LinkBlock {
 
   /** Decodes the clicks of a block in arrival order. */
   static void read(Block block, Consumer<Click> clicks) {
+    MalformedRecordException.decoding("a click block", () -> decode(block)).forEach(clicks);
+  }
+
+  private static List<Click> decode(Block block) {
     ByteBuffer in = ByteBuffer.wrap(block.kept());
     byte version = in.get();
     if (version != 0 && version != VERSION) {
       throw new IllegalStateException(
           "a click block uses unsupported version " + version + "; upgrade Goto on this server");
     }
-    int count = (int) Varint.read(in);
+    int count = Varint.readLength(in);
     int[] targets = new int[count];
     for (int i = 0; i < count; i++) {
       targets[i] = (int) Varint.read(in);
@@ -174,6 +180,7 @@ final class LinkBlock {
       readDetails(ByteBuffer.wrap(block.details()), seconds, visitors, texts);
     }
     long start = block.key().quarter() * Click.QUARTER_HOUR;
+    List<Click> clicks = new ArrayList<>(count);
     int flagBits = version == 0 ? 1 : ClickFlags.BITS;
     for (int i = 0; i < count; i++) {
       ClickBuilder click =
@@ -182,8 +189,9 @@ final class LinkBlock {
               .visitor(visitors[i]);
       ClickFlags.apply(targets[i] & ((1 << flagBits) - 1), click);
       int row = i;
-      clicks.accept(ClickColumn.withTexts(click, column -> text(texts.get(column), row)).build());
+      clicks.add(ClickColumn.withTexts(click, column -> text(texts.get(column), row)).build());
     }
+    return clicks;
   }
 
   private static String text(String @Nullable [] column, int row) {
@@ -194,7 +202,7 @@ final class LinkBlock {
       ByteBuffer in, int[] seconds, int[] visitors, Map<ClickColumn, String[]> texts) {
     int count = seconds.length;
     for (int i = 0; i < count; i++) {
-      seconds[i] = (int) Varint.read(in);
+      seconds[i] = (int) Objects.checkIndex(Varint.read(in), Click.QUARTER_HOUR);
     }
     texts.put(ClickColumn.REFERRER_PAGE, texts(in, count));
     for (int i = 0; i < count; i++) {

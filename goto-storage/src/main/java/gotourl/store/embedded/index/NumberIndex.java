@@ -21,7 +21,7 @@ public final class NumberIndex {
    * Limits the chunk directory to 8 MiB, which still covers far more links than the journal can
    * hold.
    */
-  static final long MAX_NUMBER = ((1L << 20) << CHUNK_SHIFT) - 1;
+  public static final long MAX_NUMBER = ((1L << 20) << CHUNK_SHIFT) - 1;
 
   private final SlabAllocator slabs = new SlabAllocator(this, SystemMemory.ofThisSystem());
 
