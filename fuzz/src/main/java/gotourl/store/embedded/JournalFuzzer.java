@@ -1,0 +1,18 @@
+package gotourl.store.embedded;
+
+import gotourl.fuzz.stored.CombinedTarget;
+import gotourl.store.audit.AuditTarget;
+import gotourl.store.webhook.EventFramesTarget;
+import gotourl.webhook.EventRecordTarget;
+
+/** The journal and its records, and the logs of webhook and audit events. */
+final class JournalFuzzer extends CombinedTarget {
+  JournalFuzzer() {
+    super(
+        new RecordTarget(),
+        new SegmentsTarget(),
+        new EventFramesTarget(),
+        new EventRecordTarget(),
+        new AuditTarget());
+  }
+}
