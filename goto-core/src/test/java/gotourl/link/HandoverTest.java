@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkStore.Unsaved;
@@ -7,8 +8,10 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
+import gotourl.support.Keys;
 import gotourl.support.MemoryStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -57,5 +60,44 @@ class HandoverTest {
     store.refuseWith(diskFull);
 
     assertThat(slowStep()).isEqualTo(new Handover.Failed(diskFull));
+  }
+
+  @Test
+  void aStepContinuesWhileItHasTime() {
+    addLinks(Handover.BATCH_SIZE + 1);
+
+    assertThat(new Handover(links, FROM, TO, 1, Handover.TIME_LIMIT::toNanos).run(() -> true))
+        .isEqualTo(new Handover.Step(Handover.BATCH_SIZE + 1, true));
+  }
+
+  @Test
+  void aDamagedLinkIsSkipped() {
+    addLinks(1);
+    store.refuseWith(new Unsaved(Unsaved.Cause.DAMAGE, Duration.ZERO));
+
+    assertThat(slowStep()).isEqualTo(new Handover.Step(0, true));
+  }
+
+  @Test
+  void anAliasThatAnInterruptedStepLeftBehindFollowsItsLink() {
+    LinkKey alias = Keys.key("old");
+    LinkKey key = Keys.key("new");
+    LinkContent content = LinkContent.to("https://example.org/");
+    LinkMetadata given =
+        LinkMetadata.EMPTY.withOwner(TO).withPreviousCodes(List.of(key.referenceTo(alias)));
+    var _ = store.add(key, content.withMetadata(given));
+    var _ =
+        store.add(
+            alias,
+            content
+                .withMetadata(LinkMetadata.EMPTY.withOwner(FROM))
+                .movedTo(alias.referenceTo(key), true));
+    Unsaved diskFull = new Unsaved(Unsaved.Cause.DISK, Duration.ZERO);
+
+    store.refuseWith(diskFull);
+    assertThat(slowStep()).isEqualTo(new Handover.Failed(diskFull));
+    store.refuseWith(null);
+    assertThat(slowStep()).isEqualTo(new Handover.Step(0, true));
+    assertThat(await(store.find(alias)).map(Link::owner)).contains(TO);
   }
 }

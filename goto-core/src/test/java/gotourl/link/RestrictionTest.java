@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,5 +54,26 @@ class RestrictionTest {
 
     assertThat(Restriction.lost(once.withConfirmsVisit(true), once, NOW))
         .containsExactly(Restriction.MAX_VISITS);
+  }
+
+  @Test
+  void aSwitchIsLostOnlyIfItIsTurnedOff() {
+    LinkSettings closed = LinkSettings.NONE.withPrivate(true).withEnabled(false).withTrashed(true);
+
+    assertThat(Restriction.describe(Restriction.lost(closed, LinkSettings.NONE, NOW)))
+        .isEqualTo("private, disabled, trash");
+    assertThat(Restriction.lost(closed, closed, NOW)).isEmpty();
+    assertThat(Restriction.lost(LinkSettings.NONE, closed, NOW)).isEmpty();
+  }
+
+  @Test
+  void aPasswordIsLostUnlessItStaysTheSame() {
+    LinkSettings locked =
+        LinkSettings.NONE.withPassword(
+            Optional.of(PasswordHash.of("secret", new SecureRandom(), 1)));
+
+    assertThat(Restriction.lost(locked, LinkSettings.NONE, NOW))
+        .containsExactly(Restriction.PASSWORD);
+    assertThat(Restriction.lost(locked, locked, NOW)).isEmpty();
   }
 }

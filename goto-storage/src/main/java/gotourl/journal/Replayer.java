@@ -231,7 +231,6 @@ final class Replayer {
         || !(next instanceof SegmentChain.Part.Live(SegmentFile after, long e))) {
       throw new ReplayStart.RefusedException(file.name() + " has been truncated");
     }
-    map(file, end);
     return new SegmentEnd(
         file,
         end,

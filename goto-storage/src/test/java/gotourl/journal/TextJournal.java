@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +29,33 @@ final class TextJournal implements Journal.Owner {
   final List<String> losses = new ArrayList<>();
   final List<String> suspects = new ArrayList<>();
   final List<String> torn = new ArrayList<>();
+  final List<String> moved = new ArrayList<>();
+  long maxLostBytes;
   boolean outgrown;
   final Journal journal;
+  private final @Nullable ReplayStart start;
+
+  /** The numbers of the checkpoint's segments that no longer exist. */
+  final List<Long> gone = new ArrayList<>();
+
+  /** The number of segments that were readable when the last frame was {@link #moved}. */
+  int readableAtMove;
 
   private TextJournal(
       Disk disk, SyncPolicy sync, long maxSegmentBytes, boolean acceptLoss, long seed)
       throws IOException {
+    this(disk, sync, maxSegmentBytes, acceptLoss, seed, null);
+  }
+
+  private TextJournal(
+      Disk disk,
+      SyncPolicy sync,
+      long maxSegmentBytes,
+      boolean acceptLoss,
+      long seed,
+      @Nullable ReplayStart start)
+      throws IOException {
+    this.start = start;
     journal =
         Journal.open(
             disk,
@@ -67,6 +89,11 @@ final class TextJournal implements Journal.Owner {
     return journal;
   }
 
+  /** Opens a journal from a checkpoint. */
+  static TextJournal openAt(Disk disk, ReplayStart start) throws IOException {
+    return new TextJournal(disk, SyncPolicy.ALWAYS, 1 << 20, false, 1, start);
+  }
+
   /** Appends the texts as one batch, and returns their positions. */
   List<Long> append(String... batch) throws IOException {
     Batch open = journal.begin();
@@ -91,12 +118,14 @@ final class TextJournal implements Journal.Owner {
 
   @Override
   public @Nullable ReplayStart resumption() {
-    return null;
+    return start;
   }
 
   @Override
   public void resume(IntPredicate isGone) {
-    throw new AssertionError("nothing is remembered here");
+    Objects.requireNonNull(start).segments().stream()
+        .filter(segment -> isGone.test(segment.ordinal()))
+        .forEach(segment -> gone.add(segment.number()));
   }
 
   @Override
@@ -110,7 +139,8 @@ final class TextJournal implements Journal.Owner {
 
   @Override
   public void moved(SegmentHeader segment, long position, int kind, ByteBuffer payload) {
-    throw new AssertionError("no segment is compacted here");
+    moved.add(StandardCharsets.UTF_8.decode(payload).toString());
+    readableAtMove = segments.count();
   }
 
   @Override
@@ -121,6 +151,7 @@ final class TextJournal implements Journal.Owner {
   @Override
   public void lost(LostSegment loss) {
     losses.add(loss.toString());
+    maxLostBytes += loss.maxBytes();
   }
 
   @Override

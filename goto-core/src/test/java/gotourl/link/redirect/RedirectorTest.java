@@ -9,6 +9,8 @@ import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.code.LinkKey.Valid;
+import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.redirect.Redirector.Charge;
 import gotourl.link.redirect.Redirector.Decision;
 import gotourl.link.redirect.Redirector.Follow;
@@ -16,6 +18,7 @@ import gotourl.link.redirect.Redirector.FollowWithSettings;
 import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.link.url.UrlTemplate;
 import gotourl.visitor.Visitor;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -128,6 +131,15 @@ class RedirectorTest {
             redirector.decide(
                 link(TARGET, LinkSettings.NONE.withForwardsQuery(true)), asking(query)))
         .isEqualTo(new FollowWithSettings(TARGET, 0, 0, 0, false));
+  }
+
+  @Test
+  void aFallbackTemplateOnTheServersOwnHostIsIgnored() {
+    UrlTemplate loop = UrlTemplate.of("http://localhost:3000/old/{path}");
+    NamedDomain domain =
+        NamedDomain.BLANK.withOptions(DomainOptions.NONE.withUnknownTemplate(Optional.of(loop)));
+
+    assertThat(redirector.fallback(domain, null)).isEqualTo(Redirector.NoFallback.UNKNOWN);
   }
 
   private Decision decide(String target, LinkSettings settings) {

@@ -322,6 +322,32 @@ class RulesTest {
         .isThrownBy(() -> new Rule("https://a.example/", List.of()));
   }
 
+  @Test
+  void onlyAPreferredLanguageIsWithheldFromOlderReleases() {
+    Rule old = new Rule("https://example.org/", List.of(new Condition.InLanguage(List.of())));
+    Rule newer =
+        new Rule("https://example.org/", List.of(new Condition.PrefersLanguage(List.of())));
+
+    assertThat(new Rules(List.of(old)).mustBeWithheld()).isFalse();
+    assertThat(new Rules(List.of(old, newer)).mustBeWithheld()).isTrue();
+  }
+
+  @Test
+  void theIdThatStoredClicksReferToNeverChanges() {
+    Rule rule = new Rule("https://example.org/", List.of(new Condition.WithParameter("a", "b")));
+
+    assertThat(rule.id()).isEqualTo("1fed7d1c");
+  }
+
+  @Test
+  void onlyAShareOfAllVisitorsIsAnAbTest() {
+    Condition half = new Condition.OfShare(5_000);
+    Condition german = new Condition.InCountry(List.of("DE"));
+
+    assertThat(new Rule("https://example.org/", List.of(half)).isAbTest()).isTrue();
+    assertThat(new Rule("https://example.org/", List.of(half, german)).isAbTest()).isFalse();
+  }
+
   private void assertHolds(Visitor visitor, ConditionText... texts) {
     for (ConditionText text : texts) {
       assertThat(condition(text).holds(occasion(visitor), 0)).as("%s", text).isTrue();

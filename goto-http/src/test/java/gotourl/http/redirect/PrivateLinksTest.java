@@ -275,4 +275,16 @@ public class PrivateLinksTest {
     ada.delete("session");
     assertThat(Handoff.send(server, "GET", TEAM, "/wiki", pass).status()).isEqualTo(401);
   }
+
+  @Test
+  void aPasswordAndAVisitLimitApplyOnAPrivateDomain() throws IOException {
+    create("once", ", 'password': 'open sesame', 'maxVisits': 1");
+    setDefaultDomain("'private': true");
+    String unlock =
+        TestServer.post(
+            "/once", "application/x-www-form-urlencoded", "password=open+sesame", reader());
+
+    assertThat(server.exchange(unlock).one("Location")).isEqualTo(TARGET);
+    assertThat(server.exchange(unlock).one("Location")).isEmpty();
+  }
 }

@@ -319,4 +319,26 @@ class VisitHandoffTest {
           .isEqualTo(true);
     }
   }
+
+  @Test
+  void aPassDoesNotOpenALinkThatHasMovedToADomainThatItsUserLacks() throws IOException {
+    Caller admin = accounts.admin();
+    admin.post("domains", "{'name': 'team.example'}");
+    assertThat(admin.patch("links/plans", "{'newDomain': 'team.example'}").status()).isEqualTo(200);
+    assertThat(admin.patch("domains/DEFAULT", "{'private': true}").status()).isEqualTo(200);
+    String limited = pass(sessionOfKey("'scopes': ['read'], 'domains': ['DEFAULT']"));
+    Object key = admin.post("secrets", "{'name': 'key', 'scopes': ['read']}").field("secret");
+
+    assertThat(visit(limited)).isEqualTo(401);
+    assertThat(visit(limited, "Authorization: Bearer " + key)).isEqualTo(302);
+  }
+
+  @Test
+  void theHandoffKeepsTheSchemeAndThePathAndEndsOnAPage() throws IOException {
+    TestServer server = accounts.server();
+
+    assertThat(server.get("/-/visit/start?path=a%26b", "X-Forwarded-Proto: https").one("Location"))
+        .endsWith("&secure&path=a%26b");
+    assertThat(server.get("/-/visit").status()).isEqualTo(200);
+  }
 }

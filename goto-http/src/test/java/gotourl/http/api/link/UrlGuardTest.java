@@ -413,6 +413,36 @@ class UrlGuardTest {
     assertThat(api.send("POST", LINKS + "/b/restore", "").status()).isEqualTo(422);
   }
 
+  @Test
+  void aDryRunWithAGeneratedCodeSavesNothing() throws IOException {
+    long before = server.store().size();
+
+    assertThat(create("?dryRun=true", "'title': 'Draft'").status()).isEqualTo(204);
+    assertThat(server.store().size()).isEqualTo(before);
+  }
+
+  @Test
+  void aDryRunFindsACodeThatDiffersOnlyInSeparators() throws IOException {
+    assertThat(create("?dryRun=true", "'shortCode': 'onsale', 'domain': 'shop.example'").status())
+        .isEqualTo(409);
+    assertThat(edit("on-sale?domain=shop.example&dryRun=true", "'shortCode': 'onsale'").status())
+        .isEqualTo(204);
+  }
+
+  @Test
+  void enablingAnAliasCannotCloseALoop() throws IOException {
+    store("a", LinkContent.to(OWN + "hop"));
+    edit("a", "'aliases': ['b']");
+    assertThat(edit("b", "'enabled': false").status()).isEqualTo(200);
+    store("hop", LinkContent.to(OWN + "b"));
+
+    Reply enabled = edit("b", "'enabled': true");
+
+    assertThat(enabled.status()).isEqualTo(422);
+    assertThat(enabled.response().body()).contains("would redirect to itself");
+    assertThat(edit("a", "'shortCode': 'b'").status()).isEqualTo(422);
+  }
+
   /**
    * Saves a link directly in the store, which bypasses the URL policy. An import can likewise save
    * links that redirect to one another.

@@ -1,0 +1,114 @@
+package gotourl.api.endpoint;
+
+import static gotourl.concurrent.Blocking.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import gotourl.access.AccessServices;
+import gotourl.access.Credential;
+import gotourl.access.CredentialLimits;
+import gotourl.access.Ownership;
+import gotourl.access.Role;
+import gotourl.access.Scope;
+import gotourl.link.AddOptions;
+import gotourl.link.Allowance;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore;
+import gotourl.link.Shortener;
+import gotourl.link.code.CodeFormat;
+import gotourl.link.code.DomainKey;
+import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.NamedDomain;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.owner.Owner;
+import gotourl.support.MemoryClicks;
+import gotourl.support.MemoryCredentials;
+import gotourl.support.MemoryStore;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests a caller's limits without the checks that handlers make first. */
+class CallerAccessTest {
+  private static final String TARGET = "https://example.org/";
+  private static final CredentialLimits SHOP = CredentialLimits.ofDomains(Set.of("shop.example"));
+  private static final CredentialLimits TAGGED = new CredentialLimits(Set.of(), Set.of("t"), 5);
+
+  private final MemoryStore store = new MemoryStore();
+  private final UrlPolicy policy =
+      new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("goto.example"), Set.of()));
+  private final CallerAccess.Factory callers =
+      new CallerAccess.Factory(
+          new LinkService(store, policy),
+          new Shortener(store, policy, new Shortener.Options(7, false)),
+          new AccessServices(new MemoryCredentials(), InstantSource.system(), new SecureRandom())
+              .owners(),
+          new MemoryClicks());
+
+  CallerAccessTest() {
+    var _ = await(store.domains().create("shop.example", false, Fallbacks.NONE));
+  }
+
+  @Test
+  void aKeyCannotCreateALinkOutsideItsLimits() {
+    for (CallerAccess caller :
+        List.of(
+            key(Scope.WRITE, CredentialLimits.NONE),
+            key(Scope.CREATE, SHOP),
+            key(Scope.CREATE, TAGGED))) {
+      assertThatIllegalArgumentException().isThrownBy(() -> await(caller.create(TARGET, "code")));
+      assertThatIllegalArgumentException().isThrownBy(() -> create(caller, Owner.NONE));
+    }
+    assertThat(store.size()).isZero();
+  }
+
+  @Test
+  void aMemberCreatesLinksOnlyForTheirOwnGroups() {
+    Owner sales = Owner.ofGroup("sales");
+    var ownership = new Ownership(Owner.NONE, Set.of(sales), Ownership.Limit.CHANGES);
+    CallerAccess member =
+        callers.of(
+            new Credential(1, "Ada", Role.MEMBER.scopes(), CredentialLimits.NONE, ownership, true));
+
+    assertThatIllegalArgumentException().isThrownBy(() -> create(member, Owner.ofGroup("legal")));
+    assertThat(create(member, sales)).isInstanceOf(LinkStore.Saved.class);
+  }
+
+  @Test
+  void aLimitedKeyGetsTheSmallestAllowance() {
+    assertThat(key(Scope.ADMIN, CredentialLimits.NONE).allowance()).isEqualTo(Allowance.ADMIN);
+    assertThat(key(Scope.WRITE, CredentialLimits.NONE).allowance()).isEqualTo(Allowance.EDITOR);
+    assertThat(key(Scope.WRITE, TAGGED).allowance()).isEqualTo(Allowance.RESTRICTED);
+  }
+
+  @Test
+  void onlyAnUnlimitedWriterMayChangeTags() {
+    assertThat(key(Scope.WRITE, CredentialLimits.NONE).tags().mayChange()).isTrue();
+    assertThat(key(Scope.READ, CredentialLimits.NONE).tags().mayChange()).isFalse();
+    assertThat(key(Scope.WRITE, SHOP).tags().mayChange()).isFalse();
+  }
+
+  @Test
+  void aKeyKeepsItsDomainAndQuota() {
+    CallerAccess shop = key(Scope.READ, SHOP);
+
+    assertThat(shop.onlyDomain().map(NamedDomain::name)).contains("shop.example");
+    assertThat(shop.limits().allowsDomain(DomainKey.DEFAULT_NAME)).isFalse();
+    assertThat(key(Scope.CREATE, TAGGED).creationsPerHour()).isEqualTo(5);
+  }
+
+  private CallerAccess key(Scope scope, CredentialLimits limits) {
+    return callers.of(new Credential(1, "key", Set.of(scope), limits));
+  }
+
+  private Shortener.Shortened create(CallerAccess caller, Owner owner) {
+    LinkContent content = LinkContent.to(TARGET).withMetadata(LinkMetadata.EMPTY.withOwner(owner));
+    return await(
+        caller.create(store.domain(), content, "code", CodeFormat.DEFAULT, AddOptions.DEFAULT));
+  }
+}
