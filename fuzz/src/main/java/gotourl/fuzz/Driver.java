@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The class that Jazzer calls. It runs one target, and limits the cost of inputs and runs. */
 public final class Driver {
-  private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+  private static final ThreadMXBean THREADS =
+      ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
   private static final OperatingSystemMXBean PROCESS =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
@@ -54,8 +55,11 @@ public final class Driver {
 
   public static void fuzzerTestOneInput(byte[] input) throws Exception {
     // The first attempt may have loaded and instrumented classes, so a costly input gets another.
-    if (check(input).isExcessive() && check(input) instanceof Cost cost && cost.isExcessive()) {
-      throw new AssertionError("an input of " + input.length + " bytes has " + cost);
+    if (check(input).isExcessive()) {
+      Cost cost = check(input);
+      if (cost.isExcessive()) {
+        throw new AssertionError("an input of " + input.length + " bytes has " + cost);
+      }
     }
     if (++inputs % 16 == 0) {
       stopIfDone();

@@ -47,7 +47,8 @@ public final class JournalInput {
       }
     }
     parts.add(InputParts.tagged(BACKUP, ByteBuffer.wrap(disk.bytes(CopyRecord.FILE))));
-    if (DiskFiles.read(disk, Manifest.NAME) instanceof String text) {
+    String text = DiskFiles.read(disk, Manifest.NAME);
+    if (text != null) {
       parts.add(
           InputParts.tagged(
               MANIFEST, ISO_8859_1.encode(text.substring(0, text.indexOf("check ")))));

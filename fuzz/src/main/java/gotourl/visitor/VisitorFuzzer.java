@@ -156,7 +156,8 @@ final class VisitorFuzzer implements FuzzTarget {
   private static void checkAddress(String text, String block) {
     assertThat(IpAddressParser.parseDotted(text) != null).isEqualTo(IPV4.matcher(text).matches());
     InetAddress address = IpAddressParser.parseWithPort(text);
-    if (IpAddressParser.parse(text) instanceof InetAddress plain) {
+    InetAddress plain = IpAddressParser.parse(text);
+    if (plain != null) {
       assertThat(plain).isEqualTo(address).isEqualTo(InetAddress.ofLiteral(text));
     }
     if (address != null) {

@@ -18,7 +18,7 @@ public final class EventRecordTarget implements FuzzTarget {
   public List<byte[]> seeds() {
     WebhookEvent event =
         WebhookEvent.of(
-            WebhookEventType.values()[0], "a", Instant.EPOCH, 1, List.of("hook"), Map.of());
+            WebhookEventType.LINK_CREATED, "a", Instant.EPOCH, 1, List.of("hook"), Map.of());
     LinkKey key = Keys.key("code");
     LinkSnapshot link = new LinkSnapshot(1, Map.of("version", 1));
     return Stream.<EventRecord>of(

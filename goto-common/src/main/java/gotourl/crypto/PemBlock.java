@@ -41,9 +41,10 @@ public record PemBlock(String label, String text) {
     Map<String, Integer> starts = new HashMap<>();
     for (Matcher boundary = BOUNDARY.matcher(file); boundary.find(); ) {
       String label = boundary.group(2);
+      Integer start = starts.get(label);
       if (boundary.group(1).equals("BEGIN")) {
         starts.putIfAbsent(label, boundary.end());
-      } else if (starts.get(label) instanceof Integer start) {
+      } else if (start != null) {
         blocks.add(new PemBlock(label, file.substring(start, boundary.start())));
         starts = new HashMap<>();
       }

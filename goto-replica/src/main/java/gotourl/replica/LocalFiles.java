@@ -25,7 +25,8 @@ import java.util.Set;
 record LocalFiles(Path data, Replica replica) {
 
   /** The files that describe the replaced journal. Without the second, webhooks are paused. */
-  private static final List<String> OUTDATED = List.of("checkpoint", "webhooks/installation", "last-sweep");
+  private static final List<String> OUTDATED =
+      List.of("checkpoint", "webhooks/installation", "last-sweep");
 
   /**
    * Makes the directory equal to a state. It downloads only the extents that the directory lacks,

@@ -125,7 +125,8 @@ final class KeyFuzzer implements FuzzTarget {
         starts.push(der.length());
       } else if (!token.equals("]>")) {
         der.append(token);
-      } else if (starts.poll() instanceof Integer start && start < der.length()) {
+      } else if (!starts.isEmpty() && starts.element() < der.length()) {
+        int start = starts.pop();
         byte[] value = Der.of(der.charAt(start), der.substring(start + 1).getBytes(ISO_8859_1));
         der.replace(start, der.length(), new String(value, ISO_8859_1));
       }

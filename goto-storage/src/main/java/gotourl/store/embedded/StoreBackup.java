@@ -121,7 +121,10 @@ public record StoreBackup(long bytes, int segments, Instant time) {
     JournalCopy copy = JournalCopy.open(from, RecordCodec.CONTENT, to);
     boolean deleted = false;
     for (String name :
-        List.of(CheckpointFile.NAME, CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX, RetentionSweep.FILE)) {
+        List.of(
+            CheckpointFile.NAME,
+            CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX,
+            RetentionSweep.FILE)) {
       if (to.list().contains(name)) {
         to.delete(name);
         deleted = true;

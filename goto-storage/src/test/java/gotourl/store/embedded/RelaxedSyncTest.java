@@ -3,12 +3,12 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore.Claimed;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Saved;
 import gotourl.support.SimDisk;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.junit.jupiter.params.ParameterizedTest;
