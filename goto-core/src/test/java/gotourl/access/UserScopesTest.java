@@ -174,4 +174,11 @@ class UserScopesTest {
         .hasSize(UserProfile.MAX_GROUPS)
         .contains("team399");
   }
+
+  @Test
+  void aRoleLimitsTheScopesThatAPersonalKeyShows() {
+    assertThat(Role.ADMIN.limit(Set.of(Scope.READ))).containsExactly(Scope.READ);
+    assertThat(Role.VIEWER.limit(Set.of(Scope.ADMIN))).containsExactly(Scope.READ);
+    assertThat(Role.VIEWER.limit(Set.of(Scope.WRITE))).isEmpty();
+  }
 }
