@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.fuzz.FuzzTarget;
 import gotourl.io.EmptyDirectory;
 import gotourl.io.MalformedRecordException;
+import gotourl.journal.CopyRefusedException;
 import gotourl.journal.CopyTime;
 import gotourl.journal.JournalInput;
 import gotourl.journal.ReplayListener;
@@ -56,7 +57,11 @@ final class SegmentsTarget implements FuzzTarget {
   @Override
   public void check(byte[] input) throws IOException {
     SimDisk disk = JournalInput.toDisk(input);
-    assertThat(CopyTime.read(disk).orElse(Instant.EPOCH)).isEqualTo(Instant.EPOCH);
+    try {
+      assertThat(CopyTime.read(disk).orElse(Instant.EPOCH)).isEqualTo(Instant.EPOCH);
+    } catch (CopyRefusedException e) {
+      assertThat(e).message().isNotBlank();
+    }
     HighestNumber highest = new HighestNumber();
     new SegmentInspector(disk, highest).inspectAll();
     if (highest.number > MAX_NUMBERS) {
