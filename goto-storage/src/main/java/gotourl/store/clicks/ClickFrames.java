@@ -258,7 +258,10 @@ final class ClickFrames {
     }
 
     private void click(ByteBuffer in, BiConsumer<Click, String> clicks) {
-      long link = ClickTotals.checkLink(Varint.readZigzag(in));
+      long link = Varint.readZigzag(in);
+      if (!hasGroups) { // A cluster has no limit on link numbers.
+        ClickTotals.checkLink(link);
+      }
       time = time.plusSeconds(Varint.readZigzag(in));
       int target = (int) Varint.read(in);
       int flagBits = isVersion0 ? 1 : ClickFlags.BITS;

@@ -137,9 +137,11 @@ final class ClickTotals {
     return new Count((entry - bots) >> Integer.SIZE, bots);
   }
 
-  /** Returns a stored link or orphan number, or throws if no link can have it. */
-  static long checkLink(long link) {
-    return Orphan.isOrphan(link) ? link : Objects.checkIndex(link, LINKS_END);
+  /** Throws unless the embedded store can have this link or orphan number. */
+  static void checkLink(long link) {
+    if (!Orphan.isOrphan(link)) {
+      Objects.checkIndex(link, LINKS_END);
+    }
   }
 
   private static long offset(long link) {

@@ -112,7 +112,7 @@ final class StoredClicks implements ClickBlock {
       }
       row += 1 + Objects.checkIndex(runs.next() - 1, Integer.MAX_VALUE - row); // No run is empty.
     }
-    var _ = ClickTotals.checkLink(links.number(links.size() - 1));
+    ClickTotals.checkLink(links.number(links.size() - 1));
     return row;
   }
 

@@ -60,7 +60,7 @@ class ClickTablesTest {
   @SuppressWarnings("NullAway.Init") // Set by connect().
   private static TestKeyspace keyspace;
 
-  private final long link = ThreadLocalRandom.current().nextLong(1L << 40);
+  private final long link = ThreadLocalRandom.current().nextLong(1L << 39, 1L << 40);
   private final LinkNumbers links = LinkNumbers.of(link);
   private final String group = "tag " + link;
   private final UUID journal = UUID.randomUUID();
