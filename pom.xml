@@ -73,7 +73,7 @@
     <!-- All modules build into this directory. The launch script and the linter use directories of their own. -->
     <output.directory>${root.directory}/target</output.directory>
 
-    <!-- The tags of tests that a plain build skips: "long" (not in the quick part of .ci/run), "package" (builds the package),
+    <!-- The tags of tests that a plain build skips: "long" (not run on every push), "package" (builds the package),
          "root" (mounts a file system), and tests that need another program, which .ci/run installs. -->
     <tests.excluded>long,package,root,go,strace,nginx,proxies,h2,acme,debian,monitoring,s3</tests.excluded>
     <!-- Tests that take more than a few seconds. The profile "slow" adds them. -->

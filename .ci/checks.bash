@@ -20,10 +20,9 @@ lint_scripts() {
 }
 
 # Compiles into a separate directory, because other stages are using the classes. Error Prone runs long enough for the
-# optimizing JIT and for huge pages, which only Linux has, to pay off.
+# optimizing JIT to pay off.
 lint_java() {
-  MAVEN_OPTS='-XX:TieredStopAtLevel=4 -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages' \
-    ./mvnw -B -ntp test-compile -Plint,bench,fuzz,readers "-Doutput.directory=$PWD/target/lint"
+  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test-compile -Plint,bench,fuzz,readers "-Doutput.directory=$PWD/target/lint"
 }
 
 # Runs the tests in goto-app/src/readers, which the other stages' build leaves out.
@@ -63,6 +62,12 @@ launcher=()
 # Usage: tagged_tests NAME TAG_EXPRESSION [OPTION...]
 tagged_tests() {
   java_tests "$1" -Pslow "-Dtests.included=$2" "-Dtests.excluded=$excluded" "${@:3}"
+}
+
+# Runs the slow tests that a change to any part of the code can break.
+main_slow_tests() {
+  local classes='HttpOnEmbeddedStore|RoutePermissions|RandomSequence|Layers|ApiDoc'
+  tagged_tests main 'slow & !long' "-Dtests.classes=%regex[.*/($classes)Test.class]" -Dtests.forks=1 -Dtests.jit=-XX:TieredStopAtLevel=1
 }
 
 # Usage: long_tests NAME REGEX

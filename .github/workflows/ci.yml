@@ -35,8 +35,8 @@ jobs:
         env:
           BASE: ${{ github.event.pull_request.base.sha || github.event.before || github.sha }}
         run: |
-          parts='["quick"]'
-          git diff --quiet "$BASE" HEAD -- dashboard || parts='["quick", "browser"]'
+          parts='["quick", "integration"]'
+          git diff --quiet "$BASE" HEAD -- dashboard || parts='["quick", "integration", "browser"]'
           echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
   test:
@@ -66,8 +66,8 @@ jobs:
           mkdir -p /usr/lib/jvm
           ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      # .ci/run installs the S3 server for the tests of a replica with micromamba.
-      - if: matrix.part == 'quick' || matrix.part == 'storage'
+      # .ci/run installs actionlint and the S3 server for the tests of a replica with micromamba.
+      - if: matrix.part == 'quick' || matrix.part == 'integration' || matrix.part == 'storage'
         uses: mamba-org/setup-micromamba@v3
       # The upgrade tests build each earlier release from source.
       - if: matrix.part == 'storage' || matrix.part == 'cluster'

@@ -57,7 +57,7 @@ class QrLogoTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void theLargestImageCanBeScannedAndStaysSmall() throws Exception {
     QrCode code = QrCode.withLogo(URL, QrLogo.decode(TestLogos.red(512, 512))).orElseThrow();
     ImageStyle style = new ImageStyle(ImageStyle.MAX_SIZE, 4, NAVY, CREAM);

@@ -230,7 +230,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void amongManyLinksATextIsFoundInTitlesNotesAndTagsOfEveryScript() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     for (int i = 0; i < rounds(500); i++) {

@@ -310,7 +310,7 @@ class FastPathHandlerTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void everySingleByteMutationGetsTheSameResponseOnBothPaths() {
     for (String request : List.of(PLAIN, BROWSER, HEAD, QUERY)) {
       for (int at : EveryByte.offsets(0, request.length()).toArray()) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the certificate manager resumes pending orders and honors Retry-After, even after
  * errors and restarts. The tests use a mock certificate authority and a fake clock.
  */
-@Tag("long")
+@Tag("slow")
 class OrderRecoveryTest {
 
   private static final String NAME = "go.example";

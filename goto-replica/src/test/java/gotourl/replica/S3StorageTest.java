@@ -54,7 +54,6 @@ class S3StorageTest extends ObjectStorageContract {
   }
 
   @Test
-  @Tag("long")
   void aListingHasAllPages() throws IOException {
     for (int i = 0; i < 1_001; i++) {
       storage.put("data/" + i, new byte[1]);

@@ -112,7 +112,7 @@ class JournalTest {
    * the time to recognize a partly written frame grows with its length.
    */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void truncating64KiBAtAnyByteKeepsCompleteFramesAndSetsTheRestAside() throws IOException {
     int frame = 1 << 10;
     List<String> texts =

@@ -242,7 +242,7 @@ class TransferTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aDamagedBeginningDoesNotHideTheRest() throws IOException {
     byte[] three = Golden.bytes("three-lives.gob");
     for (int bit = 0; bit < 37 * 8; bit++) {

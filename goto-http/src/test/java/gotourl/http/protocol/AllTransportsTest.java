@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 class AllTransportsTest {
 
   @Nested
-  @Tag("long")
+  @Tag("slow")
   class OverBoringSsl extends Suites {
     @BeforeAll
     static void begin() {

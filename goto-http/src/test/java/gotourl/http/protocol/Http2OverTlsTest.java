@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(names = {"BORINGSSL", "JDK_TLS"})
 @Timeout(60)
-@Tag("long")
+@Tag("slow")
 class Http2OverTlsTest {
 
   private static final String FORM = "application/x-www-form-urlencoded";

@@ -142,7 +142,7 @@ class CheckpointTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void aCheckpointWithAFlippedBitLosesNoData() throws Exception {
     byte[] whole = checkpoint();
     int flips =

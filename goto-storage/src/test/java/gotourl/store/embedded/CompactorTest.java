@@ -45,7 +45,7 @@ class CompactorTest {
    * two segments.
    */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void diskUsageStaysCloseToTheLiveDataUnderSteadyEdits() throws Exception {
     EmbeddedStore store = open(NO_HISTORY);
     Random random = new Random(3);

@@ -59,7 +59,7 @@ class CountAndCreatedOrderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ascending", "descending", "shuffled", "few dates"})
-  @Tag("long")
+  @Tag("slow")
   void bothAgreeWithAPlainListWhileLinksChange(String dates) {
     fill(times(dates));
     for (int round = 0; round < Seed.rounds(3, 500); round++) {

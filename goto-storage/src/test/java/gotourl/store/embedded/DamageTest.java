@@ -189,7 +189,7 @@ class DamageTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void everyFlippedBitIsReportedLosesOneLinkAndNeverServesAWrongTarget() throws Exception {
     verifyAndStartWithEachFlip(stopped(LINKS, ""));
   }

@@ -340,7 +340,7 @@ class RoundTripTest {
    * full export afterward must add whatever is missing.
    */
   @Test
-  @Tag("long")
+  @Tag("slow")
   void importingAFullExportCompletesATruncatedOne() throws IOException {
     byte[] export = full().export(true);
     int cuts = Seed.rounds(150, export.length);

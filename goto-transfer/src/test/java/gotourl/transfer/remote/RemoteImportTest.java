@@ -51,7 +51,6 @@ class RemoteImportTest {
   }
 
   @Test
-  @Tag("long")
   void anInterruptedImportIsResumedByImportingAgain() throws IOException {
     fill(reading.shlink);
     MemoryStore undisturbed = new MemoryStore(false, CLOCK);

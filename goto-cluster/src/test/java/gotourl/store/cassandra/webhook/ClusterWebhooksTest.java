@@ -114,7 +114,6 @@ class ClusterWebhooksTest {
   }
 
   @Test
-  @Tag("long")
   void anotherServerSendsTheChatMessagesThatTheFirstCouldNot() throws Exception {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     Receiver fromFirst = new Receiver();
