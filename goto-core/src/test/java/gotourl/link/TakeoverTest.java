@@ -41,6 +41,24 @@ class TakeoverTest {
   }
 
   @Test
+  void aJobTakesOverUrlsWithTheCodeOfAnUndoneImport() {
+    add("docs", FORWARDING);
+    add("docs/api", PLAIN.withSettings(LinkSettings.NONE.withTrashed(true).withIsUndone(true)));
+
+    assertThat(ofJob("docs/api", FORWARDING, false)).contains(Takeover.Kind.FORWARDED_PATH);
+  }
+
+  @Test
+  void aJobTakesOverNothingWithACodeThatIsTakenInAnotherSpelling() {
+    DomainOptions options = DomainOptions.NONE.withIgnoresSeparators(true);
+    var _ = await(store.domains().update(0, old -> old.withOptions(options)));
+    add("docs", FORWARDING);
+    add("docs/my-api", PLAIN);
+
+    assertThat(ofJob("docs/myapi", FORWARDING, false)).isEmpty();
+  }
+
+  @Test
   void aSpellingThatBecomesAmbiguousIsTakenOver() {
     add("MENU", PLAIN);
     add("menu", PLAIN.withSettings(LinkSettings.NONE.withTrashed(true)));

@@ -291,16 +291,16 @@ final class SegmentChain {
     return Manifest.of(live.stream().map(SegmentFile::header));
   }
 
-  /** Updates the manifest, then deletes the replaced files. */
+  /**
+   * Updates the manifest, then deletes the replaced files. Creating the next segment syncs the
+   * deletions.
+   */
   void cleanUp(Disk disk) throws IOException {
     if (!isManifestCurrent()) {
       manifest().write(disk);
     }
     for (String name : replaced) {
       disk.delete(name);
-    }
-    if (!replaced.isEmpty()) {
-      disk.sync();
     }
   }
 

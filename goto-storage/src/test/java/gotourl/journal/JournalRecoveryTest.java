@@ -160,6 +160,20 @@ class JournalRecoveryTest {
   }
 
   @Test
+  void filesThatARecoveryDeletesDoNotReturnAfterAPowerFailure() throws IOException {
+    compact(disk, 1, 2, 1, 7, "b");
+    assertThat(disk.list()).contains(fileName(1), fileName(2));
+    TextJournal.open(disk);
+    disk.crash();
+    assertThat(disk.list()).doesNotContain(fileName(1), fileName(2));
+
+    disk.plant(fileName(3), new byte[] {1});
+    TextJournal.openAccepting(disk);
+    disk.crash();
+    assertThat(TextJournal.open(disk).texts).containsExactly("b", "d", "e");
+  }
+
+  @Test
   void aValidManifestIsNotRewrittenAtEachStart() throws IOException {
     compact(disk, 1, 2, 1, 7, "b");
     TextJournal.open(disk);

@@ -6,6 +6,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.PasswordHash;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.code.LinkKey.Valid;
@@ -15,6 +16,7 @@ import gotourl.link.redirect.Redirector.Charge;
 import gotourl.link.redirect.Redirector.Decision;
 import gotourl.link.redirect.Redirector.Follow;
 import gotourl.link.redirect.Redirector.FollowWithSettings;
+import gotourl.link.redirect.Redirector.Locked;
 import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -22,6 +24,7 @@ import gotourl.link.url.UrlTemplate;
 import gotourl.visitor.Visitor;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +106,16 @@ class RedirectorTest {
         .isEqualTo(InactiveReason.EXPIRED);
     assertThat(decide("javascript:alert(1)", LinkSettings.NONE.withMaxVisits(7)))
         .isEqualTo(InactiveReason.REFUSED);
+  }
+
+  /** The click of a preview bot is recorded with this number. */
+  @Test
+  void aPasswordOrAVisitLimitKeepsTheNumberOfTheMatchingRule() {
+    FollowWithSettings follow = new FollowWithSettings(TARGET, 2, 0, 0, true);
+    PasswordHash password = new PasswordHash("pbkdf2-sha256$1$x");
+
+    assertThat(List.of(new Locked(0, password, follow, false).rule(), new Charge(follow).rule()))
+        .containsExactly(2, 2);
   }
 
   @Test
