@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32C;
 
@@ -24,6 +25,9 @@ final class CheckpointFile implements AutoCloseable {
   static final String NAME = "checkpoint";
 
   static final String TEMPORARY_SUFFIX = ".tmp";
+
+  /** The names of a complete and of an unfinished checkpoint. */
+  static final List<String> NAMES = List.of(NAME, NAME + TEMPORARY_SUFFIX);
 
   /**
    * The magic number. Its last byte is the format version, and unknown versions are ignored. It

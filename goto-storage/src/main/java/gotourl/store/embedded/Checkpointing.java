@@ -53,8 +53,8 @@ final class Checkpointing implements Maintenance.Task {
 
   private volatile @Nullable Instant writtenAt;
 
-  /** The number of sweeps that had finished before the last checkpoint. */
-  private int sweepsBefore;
+  /** Whether a sweep has deleted the checkpoint, and none has been written since. */
+  private volatile boolean isDeleted;
 
   /**
    * Creates the task.
@@ -83,8 +83,12 @@ final class Checkpointing implements Maintenance.Task {
 
   @Override
   public void perform() throws IOException {
-    if (isPossible() && isDue()) {
-      sweepsBefore = compactor.sweep().finished(); // One attempt, because the disk may be full.
+    // A sweep's request gets only one attempt, because the disk may be full.
+    boolean isRequested = compactor.sweep().takeCheckpointRequest();
+    if (isRequested) {
+      isDeleted = true;
+    }
+    if (isPossible() && (isRequested || isDue())) {
       MarkTask marking = new MarkTask();
       if (marking.run(saveLoop) && marking.mark != null && marking.state != null) {
         write(marking.mark, marking.state, true);
@@ -92,14 +96,8 @@ final class Checkpointing implements Maintenance.Task {
     }
   }
 
-  /** A sweep also replaces an existing checkpoint, which may have deleted users and documents. */
-  private boolean isDue() throws IOException {
-    int sweeps = compactor.sweep().finished();
-    if (sweeps > sweepsBefore && !disk.list().contains(CheckpointFile.NAME)) {
-      sweepsBefore = sweeps;
-    }
-    return sweeps > sweepsBefore
-        || unsaved() >= Math.max(minBytes, segments.bytes() / GROWTH_DIVISOR);
+  private boolean isDue() {
+    return growth() >= Math.max(minBytes, segments.bytes() / GROWTH_DIVISOR);
   }
 
   /** Writes a checkpoint after the journal was closed, so that the next start replays nothing. */
@@ -121,6 +119,10 @@ final class Checkpointing implements Maintenance.Task {
 
   /** Returns the number of bytes that a restart would have to replay. Thread-safe. */
   long unsaved() {
+    return isDeleted ? segments.bytes() : growth();
+  }
+
+  private long growth() {
     return uncoveredBytes + bytesWritten() - writtenBefore;
   }
 
@@ -168,6 +170,7 @@ final class Checkpointing implements Maintenance.Task {
     }
     disk.rename(unfinished, CheckpointFile.NAME);
     disk.sync();
+    isDeleted = false;
     uncoveredBytes = 0;
     writtenBefore = written;
     writtenAt = journal.now();

@@ -35,7 +35,7 @@ final class RetentionSweep {
   private final InstantSource trusted;
   private volatile boolean isEnabled;
   private @Nullable Instant last;
-  private int finished;
+  private boolean needsCheckpoint;
 
   /** The number of the last segment that the running sweep has read. */
   private long readThrough = IDLE;
@@ -64,15 +64,28 @@ final class RetentionSweep {
         return each;
       }
     }
+    deleteCheckpoint();
     last = save(trusted.instant());
     readThrough = IDLE;
-    finished++;
     return null;
   }
 
-  /** Returns the number of sweeps that this process has finished. */
-  int finished() {
-    return finished;
+  /** A checkpoint may contain erased users and documents. Deleting it works on a full disk too. */
+  private void deleteCheckpoint() throws IOException {
+    for (String name : CheckpointFile.NAMES) {
+      if (disk.list().contains(name)) {
+        disk.delete(name);
+        needsCheckpoint = true;
+      }
+    }
+    disk.sync();
+  }
+
+  /** Returns true once after a sweep has deleted the checkpoint. */
+  boolean takeCheckpointRequest() {
+    boolean wasRequested = needsCheckpoint;
+    needsCheckpoint = false;
+    return wasRequested;
   }
 
   void continueAfter(SealedSegment segment) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.PackedUser;
 import gotourl.journal.DiskFiles;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
 import gotourl.support.SimDisk;
@@ -18,7 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a store erases expired history even if it is too small to need a compaction. */
 class RetentionSweepTest {
-  private final SimDisk disk = new SimDisk(1);
+  private static final String LONG_AGO = "2020-01-01T00:00:00Z";
+
+  private SimDisk disk = new SimDisk(1);
   private final SimStore.TestClock clock = new SimStore.TestClock();
   private EmbeddedStore store;
 
@@ -100,16 +103,93 @@ class RetentionSweepTest {
 
   @Test
   void erasesDeletedUsersAndDocumentsFromAnOldCheckpoint() throws Exception {
+    prepareSweepWithOldCheckpoint();
+    disk.plant(
+        CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX, disk.bytes(CheckpointFile.NAME));
+    maintain(50);
+    assertThat(files()).doesNotContain("ada@example.org", "signing secret");
+    assertThat(disk.list()).contains(CheckpointFile.NAME);
+  }
+
+  @Test
+  void erasesAnOldCheckpointDespiteACrashAtAnyOperation() throws Exception {
+    boolean hasCrashed = true;
+    for (int operations = 0; hasCrashed; operations++) {
+      disk = new SimDisk(operations);
+      store = open();
+      prepareSweepWithOldCheckpoint();
+      disk.faultAfter(operations, SimDisk.Fault.CRASH);
+      maintain(50);
+      hasCrashed = disk.isDown();
+
+      disk.crash();
+      store = openWithoutRegularCheckpoints();
+      store.maintenance().enableSweeps();
+      maintain(50);
+      assertThat(files()).as("operation %d", operations).doesNotContain("ada@example.org");
+    }
+  }
+
+  @Test
+  void erasesAnOldCheckpointOnAFullDiskAndReplacesItAtShutdown() throws Exception {
+    runAfterDays(90);
+    store.close();
+    restart();
+    maintain(50);
+    disk.capacity(0);
+    runAfterDays(30);
+    assertThat(disk.list()).doesNotContain(CheckpointFile.NAME);
+    assertBacksOff();
+
+    disk.heal();
+    store.close();
+    assertThat(disk.list()).contains(CheckpointFile.NAME);
+  }
+
+  @Test
+  void backsOffWhileASegmentCannotBeWritten() throws Exception {
+    clock.now = clock.now.plus(Duration.ofDays(90));
+    maintain(1);
+    disk.capacity(0);
+    maintain(50);
+    assertBacksOff();
+    assertThat(files()).contains("earlier");
+
+    disk.heal();
+    maintain(300);
+    assertErased();
+  }
+
+  @Test
+  void updatingABackupStartsItsIntervalAgain() throws Exception {
+    SimDisk backup = new SimDisk(2);
+    StoreBackup.create(disk, backup, Companion.NONE, _ -> true);
+    DiskFiles.write(backup, RetentionSweep.FILE, LONG_AGO);
+
+    StoreBackup.create(disk, backup, Companion.NONE, _ -> true);
+    assertThat(backup.list()).doesNotContain(RetentionSweep.FILE);
+  }
+
+  private void assertBacksOff() {
+    long before = disk.operations();
+    maintain(200);
+    assertThat(disk.operations() - before).isBetween(1L, 20L);
+  }
+
+  private void prepareSweepWithOldCheckpoint() throws Exception {
     addUserAndDocument();
     store.close();
-    store = SimStore.openWithoutCheckpoints(disk, SyncPolicy.ALWAYS, 1 << 20, Retention.DEFAULT, 1);
+    store = openWithoutRegularCheckpoints();
     deleteUserAndDocument();
     assertThat(new String(disk.bytes(CheckpointFile.NAME), ISO_8859_1)).contains("ada@example.org");
 
-    DiskFiles.write(disk, RetentionSweep.FILE, "2020-01-01T00:00:00Z");
+    DiskFiles.write(disk, RetentionSweep.FILE, LONG_AGO);
     store.maintenance().enableSweeps();
-    maintain(50);
-    assertThat(files()).doesNotContain("ada@example.org", "signing secret");
+  }
+
+  private EmbeddedStore openWithoutRegularCheckpoints() throws Exception {
+    return SimStore.openWithoutCheckpoints(
+        disk, SyncPolicy.ALWAYS, 1 << 20, Retention.DEFAULT, disk.operations());
   }
 
   private void addUserAndDocument() {
