@@ -53,6 +53,14 @@ public record PemBlock(String label, String text) {
   }
 
   /**
+   * Returns whether the last block with this label lacks its END line, so {@link #all} omits it.
+   */
+  public static boolean isLastTruncated(String file, String label) {
+    return file.lastIndexOf("-----BEGIN " + label + "-----")
+        > file.lastIndexOf("-----END " + label + "-----");
+  }
+
+  /**
    * Returns the content of the first block with this label, or empty if it is missing or damaged.
    */
   public static Optional<byte[]> decode(String file, String label) {

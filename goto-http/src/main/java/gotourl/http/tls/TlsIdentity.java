@@ -6,6 +6,8 @@ import gotourl.http.tls.Certificate.InvalidCertificateException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -25,17 +27,25 @@ import java.util.List;
 /** A private key and its non-empty certificate chain, leaf first. */
 record TlsIdentity(PrivateKey privateKey, List<X509Certificate> chain) {
 
+  private static final Logger LOG = System.getLogger(TlsIdentity.class.getName());
+
   /** The file size limit, in case the path points to the wrong file. */
   private static final int MAX_BYTES = 1024 * 1024;
 
   static TlsIdentity read(CertificateFiles files) throws InvalidCertificateException {
     String chainFile = files.chain().toString();
     String keyFile = files.privateKey().toString();
-    return of(
-        chain(text(files.chain()), chainFile),
-        chainFile,
-        privateKey(text(files.privateKey()), keyFile),
-        keyFile);
+    String pem = text(files.chain());
+    List<X509Certificate> chain = chain(pem, chainFile);
+    // This is not an error, because clients may not need that certificate.
+    if (PemBlock.isLastTruncated(pem, PemBlock.CERTIFICATE)) {
+      LOG.log(
+          Level.WARNING,
+          "the last certificate in {0} is truncated and was ignored, so clients may reject the "
+              + "chain; replace the file with a complete one",
+          chainFile);
+    }
+    return of(chain, chainFile, privateKey(text(files.privateKey()), keyFile), keyFile);
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.http.fixture.TestCertificate;
 import gotourl.http.tls.Certificate.CertificateFiles;
 import gotourl.http.tls.Certificate.InvalidCertificateException;
+import gotourl.support.LogLines;
 import io.netty.pkitesting.CertificateBuilder;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -79,6 +80,20 @@ class TlsIdentityTest {
         .isInstanceOfSatisfying(
             ECPrivateKey.class,
             read -> assertThat(read.getS()).isEqualTo(((ECPrivateKey) privateKey).getS()));
+  }
+
+  @Test
+  void aTruncatedLastCertificateIsIgnoredWithAWarning() throws IOException {
+    EC.write(files);
+    try (LogLines log = LogLines.of(TlsIdentity.class)) {
+      TlsIdentity complete = TlsIdentity.read(files);
+      assertThat(log.lines()).isEmpty();
+
+      String chain = Files.readString(files.chain());
+      Files.writeString(files.chain(), chain + chain.substring(0, 100));
+      assertThat(TlsIdentity.read(files)).isEqualTo(complete);
+      assertThat(log.lines()).singleElement().asString().contains(files.chain() + " is truncated");
+    }
   }
 
   @Test
