@@ -6,6 +6,7 @@ import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.Orphan;
 import gotourl.concurrent.TimeSlices;
+import gotourl.store.embedded.index.NumberIndex;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SegmentAllocator;
@@ -16,9 +17,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +39,8 @@ final class ClickTotals {
   private static final int PAGE_LINKS = 1 << PAGE_SHIFT;
   private static final long PAGE_BYTES = (long) PAGE_LINKS * Long.BYTES;
 
-  /** The exclusive limit of the link numbers that the embedded store can have. */
-  static final long LINKS_END = 1L << 38;
+  /** Limits {@link #lowPages} to 1 MB, which covers the first billion link numbers. */
+  private static final int MAX_LOW_PAGES = 1 << 18;
 
   private static final VarHandle ENTRY = ValueLayout.JAVA_LONG.varHandle();
   private static final long BOTS_MASK = 0xffff_ffffL;
@@ -54,7 +57,11 @@ final class ClickTotals {
 
   private final SegmentAllocator memory;
 
-  private volatile @Nullable MemorySegment[] pages = new MemorySegment[16];
+  /** All pages by index. Imported links keep their numbers, so the gaps can be huge. */
+  private final NavigableMap<Integer, MemorySegment> pages = new ConcurrentSkipListMap<>();
+
+  /** A faster index of the pages below {@link #MAX_LOW_PAGES}. It is copied on write. */
+  private volatile @Nullable MemorySegment[] lowPages = new MemorySegment[16];
 
   /** The counts that overflowed from the entries of links with billions of clicks. */
   private final Map<Long, Count> large = new ConcurrentHashMap<>();
@@ -140,7 +147,7 @@ final class ClickTotals {
   /** Throws unless the embedded store can have this link or orphan number. */
   static void checkLink(long link) {
     if (!Orphan.isOrphan(link)) {
-      Objects.checkIndex(link, LINKS_END);
+      Objects.checkIndex(link, NumberIndex.MAX_NUMBER + 1);
     }
   }
 
@@ -148,24 +155,34 @@ final class ClickTotals {
     return (link & (PAGE_LINKS - 1)) * Long.BYTES;
   }
 
+  private static int pageIndex(long link) {
+    return Math.toIntExact(link >>> PAGE_SHIFT);
+  }
+
+  private @Nullable MemorySegment findPage(int at) {
+    @Nullable MemorySegment[] low = lowPages;
+    return at < low.length ? low[at] : pages.get(at);
+  }
+
   private MemorySegment page(long link) {
-    int at = Math.toIntExact(link >>> PAGE_SHIFT);
-    @Nullable MemorySegment[] all = pages;
-    MemorySegment page = at < all.length ? all[at] : null;
+    int at = pageIndex(link);
+    MemorySegment page = findPage(at);
     return page == null ? newPage(at) : page;
   }
 
   private synchronized MemorySegment newPage(int at) {
-    @Nullable MemorySegment[] now = pages;
-    MemorySegment known = at < now.length ? now[at] : null;
+    MemorySegment known = findPage(at);
     if (known != null) {
       return known;
     }
-    @Nullable MemorySegment[] more =
-        Arrays.copyOf(now, Math.max(now.length, Integer.highestOneBit(at) * 2));
     MemorySegment page = memory.allocate(PAGE_BYTES, Long.BYTES);
-    more[at] = page;
-    pages = more;
+    pages.put(at, page);
+    if (at < MAX_LOW_PAGES) {
+      @Nullable MemorySegment[] more =
+          Arrays.copyOf(lowPages, Math.max(lowPages.length, Integer.highestOneBit(at) * 2));
+      more[at] = page;
+      lowPages = more;
+    }
     return page;
   }
 
@@ -180,15 +197,10 @@ final class ClickTotals {
    */
   long drain(long from, int max, CountConsumer consumer) {
     int left = max;
-    @Nullable MemorySegment[] all = pages;
-    for (long link = from; link >>> PAGE_SHIFT < all.length; link++) {
-      MemorySegment page = all[(int) (link >>> PAGE_SHIFT)];
-      if (page == null) {
-        link |= PAGE_LINKS - 1;
-        continue;
-      }
-      Count count = count(link, (long) ENTRY.getVolatile(page, offset(link)));
-      if (count.total() > 0) {
+    for (int at : pages.tailMap(pageIndex(from)).keySet()) {
+      long first = (long) at << PAGE_SHIFT;
+      for (long link = Math.max(from, first); link < first + PAGE_LINKS; link++) {
+        Count count = count(link);
         int taken = (int) Math.min(left, count.total());
         int takenBots = (int) Math.min(taken, count.bots());
         if (taken > 0) {
@@ -205,9 +217,7 @@ final class ClickTotals {
   }
 
   Count count(long link) {
-    int at = Math.toIntExact(link >>> PAGE_SHIFT);
-    @Nullable MemorySegment[] all = pages;
-    MemorySegment page = at < all.length ? all[at] : null;
+    MemorySegment page = findPage(pageIndex(link));
     return page == null ? Count.NONE : count(link, (long) ENTRY.getVolatile(page, offset(link)));
   }
 
@@ -222,12 +232,12 @@ final class ClickTotals {
 
   /** Returns a number that is greater than the number of every link that has clicks. */
   long end() {
-    @Nullable MemorySegment[] all = pages;
-    for (long link = ((long) all.length << PAGE_SHIFT) - 1; link >= 0; link--) {
-      if (all[(int) (link >>> PAGE_SHIFT)] == null) {
-        link -= PAGE_LINKS - 1;
-      } else if (count(link).total() > 0) {
-        return link + 1;
+    for (int at : pages.descendingKeySet()) {
+      long first = (long) at << PAGE_SHIFT;
+      for (long link = first + PAGE_LINKS - 1; link >= first; link--) {
+        if (count(link).total() > 0) {
+          return link + 1;
+        }
       }
     }
     return 0;
@@ -236,16 +246,14 @@ final class ClickTotals {
   /** Implements {@link gotourl.click.ClickStore#ranking} with one pass over the clicked links. */
   List<Rank> ranking(Rank after, int limit) {
     PriorityQueue<Rank> best = new PriorityQueue<>(limit + 1, ORDER);
-    @Nullable MemorySegment[] all = pages;
     // Ties go to the higher number. Starting there, a link with equal clicks never displaces
     // another.
-    for (int at = all.length - 1; at >= 0; at--) {
-      MemorySegment page = all[at];
-      if (page != null) {
-        TimeSlices.yieldIfDue();
-        rank((long) at << PAGE_SHIFT, page, after, limit, best);
-      }
-    }
+    pages
+        .descendingMap()
+        .forEach((at, page) -> {
+          TimeSlices.yieldIfDue();
+          rank((long) at << PAGE_SHIFT, page, after, limit, best);
+        });
     List<Rank> ranked = new ArrayList<>(best);
     ranked.sort(ORDER.reversed());
     return ranked;

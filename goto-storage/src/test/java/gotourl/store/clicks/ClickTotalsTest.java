@@ -2,9 +2,12 @@ package gotourl.store.clicks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Rank;
+import gotourl.link.ImportOrigin;
 import gotourl.support.DirectMemory;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,36 @@ class ClickTotalsTest {
     }
     assertThat(DirectMemory.usedBytes() - direct).isLessThan(links * Long.BYTES / 2);
     assertThat(totals.count()).isEqualTo(new Count(links / 1000, 0));
+  }
+
+  @Test
+  void aHighLinkNumberTakesLittleHeap() {
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    totals.add(1, 1, 0); // Loads the classes.
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    totals.add(ImportOrigin.MAX_NUMBER, 1, 0);
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(1 << 20);
+  }
+
+  @Test
+  void lowAndHighLinkNumbersAreCountedRankedAndDrainedInOrder() {
+    List<Long> links = List.of(5L, (1L << 30) - 1, 1L << 30, ImportOrigin.MAX_NUMBER + 1);
+    links.reversed().forEach(link -> totals.addEach(new long[] {link, link}, new boolean[2], 2));
+
+    assertThat(links).map(totals::count).containsOnly(new Count(2, 0));
+    assertThat(totals.count(1L << 35)).isEqualTo(Count.NONE);
+    assertThat(totals.end()).isEqualTo(links.getLast() + 1);
+    assertThat(totals.ranking(Rank.FIRST, 4)).map(Rank::link).isEqualTo(links.reversed());
+
+    List<Long> drained = new ArrayList<>();
+    long next = 0;
+    while (next >= 0) {
+      next = totals.drain(next, 2, (link, _, _) -> drained.add(link));
+    }
+    assertThat(drained).isEqualTo(links);
+    assertThat(totals.end()).isZero();
   }
 
   @Test
