@@ -3,7 +3,7 @@ package gotourl.journal;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.fuzz.stored.InputParts;
+import gotourl.fuzz.InputParts;
 import gotourl.support.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package gotourl.parquet;
 
-import gotourl.fuzz.stored.InputParts;
+import gotourl.fuzz.InputParts;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.lang.foreign.MemorySegment;

@@ -3,9 +3,9 @@ package gotourl.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.fuzz.CombinedTarget;
 import gotourl.fuzz.FuzzTarget;
-import gotourl.fuzz.stored.CombinedTarget;
-import gotourl.fuzz.stored.InputParts;
+import gotourl.fuzz.InputParts;
 import gotourl.io.EmptyDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

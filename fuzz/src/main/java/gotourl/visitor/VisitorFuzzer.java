@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.fuzz.FuzzTarget;
+import gotourl.fuzz.InputParts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -15,7 +16,6 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,7 +82,7 @@ final class VisitorFuzzer implements FuzzTarget {
     if (input.length == 0) {
       return;
     }
-    byte[] rest = Arrays.copyOfRange(input, 1, input.length);
+    byte[] rest = InputParts.rest(input);
     String[] lines = (new String(rest, UTF_8) + "\n\n\n").split("\n", -1);
     switch (input[0]) {
       case 'U' -> checkUserAgent(lines[0], new ClientHints(lines[1], lines[2], lines[3]));

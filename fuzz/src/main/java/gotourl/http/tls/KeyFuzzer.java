@@ -8,6 +8,7 @@ import gotourl.acme.AcmeFileChecks;
 import gotourl.crypto.Der;
 import gotourl.crypto.PemBlock;
 import gotourl.fuzz.FuzzTarget;
+import gotourl.fuzz.InputParts;
 import gotourl.http.tls.Certificate.InvalidCertificateException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -52,7 +53,7 @@ final class KeyFuzzer implements FuzzTarget {
     if (input.length == 0) {
       return;
     }
-    byte[] rest = Arrays.copyOfRange(input, 1, input.length);
+    byte[] rest = InputParts.rest(input);
     switch (input[0]) {
       case 'D' -> checkDer(rest);
       case 'P' -> checkFile(new String(rest, ISO_8859_1));

@@ -171,7 +171,7 @@ final class UrlFuzzer implements FuzzTarget {
     assertThat(after.fragment()).isEqualTo(before.fragment());
   }
 
-  /** A visitor's parameters replace those of the same name, and change nothing else. */
+  /** A visitor's parameter replaces only the target's parameters with the same name. */
   private static void checkQuery(String target, String query) {
     if (!(ForwardedQuery.merge(target, query) instanceof ForwardedQuery.Target(String merged))) {
       return;

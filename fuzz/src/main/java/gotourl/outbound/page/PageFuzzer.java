@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.fuzz.FuzzTarget;
+import gotourl.fuzz.InputParts;
 import gotourl.link.SiteIcons.Icon;
 import gotourl.link.domain.InvalidOptionException;
 import gotourl.link.domain.LogoImage;
@@ -15,7 +16,6 @@ import gotourl.qr.TestLogos;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -59,7 +59,7 @@ final class PageFuzzer implements FuzzTarget {
     if (input.length == 0) {
       return;
     }
-    byte[] rest = Arrays.copyOfRange(input, 1, input.length);
+    byte[] rest = InputParts.rest(input);
     switch (input[0]) {
       case 'T' -> checkTitle(new String(rest, UTF_8));
       case 'I' -> checkImage(rest);

@@ -9,7 +9,7 @@ import gotourl.audit.AuditEvent;
 import gotourl.audit.AuditIds;
 import gotourl.audit.AuditParty;
 import gotourl.fuzz.FuzzTarget;
-import gotourl.fuzz.stored.InputParts;
+import gotourl.fuzz.InputParts;
 import gotourl.json.JsonReader;
 import gotourl.support.SimDisk;
 import java.io.IOException;

@@ -13,10 +13,10 @@ import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
+import gotourl.fuzz.CombinedTarget;
 import gotourl.fuzz.FuzzTarget;
-import gotourl.fuzz.stored.CombinedTarget;
-import gotourl.fuzz.stored.InputParts;
-import gotourl.fuzz.stored.PatchedTarget;
+import gotourl.fuzz.InputParts;
+import gotourl.fuzz.PatchedTarget;
 import gotourl.parquet.ParquetInput;
 import gotourl.store.cassandra.click.ClusterClicksTarget;
 import gotourl.support.RandomClicks;
@@ -74,11 +74,6 @@ final class ClickFileFuzzer extends CombinedTarget {
       assertThat(store.maintainer().summarize(_ -> 9_000)).isTrue();
     }
     return disks.months();
-  }
-
-  /** Such a link number is valid, but the totals need memory in proportion to it. */
-  private static boolean isCostly(long link) {
-    return link > 1 << 20 && link < ClickTotals.LINKS_END;
   }
 
   private static void checkStore(SimClickDisks disks) throws IOException {
@@ -166,9 +161,7 @@ final class ClickFileFuzzer extends CombinedTarget {
                     click.time().getEpochSecond() >>> Integer.SIZE == 0
                         && click.target() <= Character.MAX_VALUE)
                 .toList());
-        if (clicks.stream().noneMatch(click -> isCostly(click.link()))) {
-          checkStore(disks);
-        }
+        checkStore(disks);
       }
     }
 
@@ -201,18 +194,13 @@ final class ClickFileFuzzer extends CombinedTarget {
       SimDisk disk = input[0] == 0 ? disks.months() : disks.pieces();
       String name = input[0] == 0 ? FILE : new DeltaFile(0, 40).name();
       disk.plant(name, ParquetInput.toFile(InputParts.rest(input)));
-      List<Long> links = new ArrayList<>();
       try {
-        MappedFile.open(disk, name)
-            .groups()
-            .forEach(group -> group.totals((link, _, _) -> links.add(link)));
+        MappedFile.open(disk, name).groups().forEach(group -> group.totals((_, _, _) -> {}));
       } catch (IOException e) {
         assertThat(e).hasMessageContainingAll(name, "damaged");
         return;
       }
-      if (links.stream().noneMatch(ClickFileFuzzer::isCostly)) {
-        checkStore(disks);
-      }
+      checkStore(disks);
     }
   }
 

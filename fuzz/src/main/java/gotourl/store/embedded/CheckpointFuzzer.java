@@ -2,10 +2,10 @@ package gotourl.store.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.fuzz.CombinedTarget;
 import gotourl.fuzz.FuzzTarget;
-import gotourl.fuzz.stored.CombinedTarget;
-import gotourl.fuzz.stored.InputParts;
-import gotourl.fuzz.stored.PatchedTarget;
+import gotourl.fuzz.InputParts;
+import gotourl.fuzz.PatchedTarget;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;

@@ -1,6 +1,6 @@
 package gotourl.store.embedded;
 
-import gotourl.fuzz.stored.CombinedTarget;
+import gotourl.fuzz.CombinedTarget;
 import gotourl.store.audit.AuditTarget;
 import gotourl.store.webhook.EventFramesTarget;
 import gotourl.webhook.EventRecordTarget;

@@ -7,7 +7,7 @@ import gotourl.access.ExternalIdentity;
 import gotourl.access.PackedUser;
 import gotourl.access.User;
 import gotourl.fuzz.FuzzTarget;
-import gotourl.fuzz.stored.InputParts;
+import gotourl.fuzz.InputParts;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.JournalInput;
 import gotourl.journal.SegmentHeader;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.fuzz.FuzzTarget;
-import gotourl.fuzz.stored.InputParts;
+import gotourl.fuzz.InputParts;
 import gotourl.journal.Disk;
 import gotourl.support.SimDisk;
 import gotourl.webhook.WebhookStore;

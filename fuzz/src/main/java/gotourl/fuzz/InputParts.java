@@ -1,4 +1,4 @@
-package gotourl.fuzz.stored;
+package gotourl.fuzz;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

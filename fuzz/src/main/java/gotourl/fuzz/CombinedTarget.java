@@ -1,6 +1,5 @@
-package gotourl.fuzz.stored;
+package gotourl.fuzz;
 
-import gotourl.fuzz.FuzzTarget;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
