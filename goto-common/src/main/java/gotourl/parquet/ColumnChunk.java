@@ -1,5 +1,6 @@
 package gotourl.parquet;
 
+import static gotourl.io.MalformedRecordException.tryDecoding;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import gotourl.io.Varint;
@@ -320,11 +321,8 @@ public final class ColumnChunk {
         return false;
       }
     }
-    try {
-      return (!isText || texts().size() == size) && hasValidIndexes();
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      return false;
-    }
+    return tryDecoding(() -> (!isText || texts().size() == size) && hasValidIndexes())
+        .orElse(false);
   }
 
   /** Returns whether each row refers to an entry between the column's minimum and maximum. */

@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import static gotourl.io.MalformedRecordException.tryDecoding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.click.Attribution;
@@ -9,7 +10,6 @@ import gotourl.click.Dimension;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.io.InterruptedIOException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.time.Duration;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
@@ -78,7 +77,8 @@ final class MonthSummary {
     }
     while (in.hasRemaining()) {
       Dimension dimension =
-          Dimension.fromApiName(UTF_8.decode(section(in)).toString()).orElseThrow();
+          Dimension.fromApiName(UTF_8.decode(section(in)).toString())
+              .orElseThrow(() -> new MalformedRecordException("a dimension is unknown"));
       dimensions.put(dimension, new Lists(section(in), section(in), section(in)));
     }
   }
@@ -108,14 +108,10 @@ final class MonthSummary {
       progress.check();
       crc.update(take(rest, Math.min(CHECKED_BYTES, rest.remaining())));
     }
-    try {
-      return (int) crc.getValue() == file.getInt(end)
-          ? Optional.of(
-              new MonthSummary(fileId, file.slice(head.limit(), end - head.limit()), file.limit()))
-          : Optional.empty();
-    } catch (BufferUnderflowException | IndexOutOfBoundsException | NoSuchElementException e) {
-      return Optional.empty();
-    }
+    ByteBuffer content = file.slice(head.limit(), end - head.limit());
+    return (int) crc.getValue() == file.getInt(end)
+        ? tryDecoding(() -> new MonthSummary(fileId, content, file.limit()))
+        : Optional.empty();
   }
 
   private static ByteBuffer section(ByteBuffer in) {
@@ -193,32 +189,37 @@ final class MonthSummary {
       return false;
     }
     ByteBuffer values = lists.values.duplicate();
-    long[] totals;
-    try {
-      totals = new long[Varint.readLength(values)];
-      for (Range range : ranges) {
-        int unit = range.isDays ? Month.DAY_QUARTERS : 1;
-        ValueLists.sum(
-            range.isDays ? lists.days : lists.quarters,
-            range.from / unit,
-            range.until / unit,
-            audience,
-            totals);
-      }
-      ByteBuffer rest = values.duplicate(); // Check all lengths before passing on any value.
-      for (int i = 0; i < totals.length; i++) {
-        var _ = take(rest, Varint.readLength(rest));
-      }
-    } catch (MalformedRecordException | IndexOutOfBoundsException e) {
+    Optional<long[]> totals = tryDecoding(() -> sumValues(lists, values, ranges, audience));
+    if (totals.isEmpty()) {
       return false;
     }
-    for (long clicks : totals) {
+    for (long clicks : totals.get()) {
       String value = Varint.readText(values);
       if (clicks > 0) {
         each.accept(value, clicks);
       }
     }
     return true;
+  }
+
+  /** Returns the clicks of each value, and advances {@code values} to the first value. */
+  private static long[] sumValues(
+      Lists lists, ByteBuffer values, List<Range> ranges, Audience audience) {
+    long[] totals = new long[Varint.readLength(values)];
+    for (Range range : ranges) {
+      int unit = range.isDays ? Month.DAY_QUARTERS : 1;
+      ValueLists.sum(
+          range.isDays ? lists.days : lists.quarters,
+          range.from / unit,
+          range.until / unit,
+          audience,
+          totals);
+    }
+    ByteBuffer rest = values.duplicate(); // Check all lengths before passing on any value.
+    for (int i = 0; i < totals.length; i++) {
+      var _ = take(rest, Varint.readLength(rest));
+    }
+    return totals;
   }
 
   /**
