@@ -31,7 +31,10 @@ record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
 
   private static final Pattern MONTH = Pattern.compile("[0-9]{4}-(0[1-9]|1[0-2])\\.parquet");
 
-  /** Matches delta file names, whose positions are padded to the 19 digits of a {@code long}. */
+  /**
+   * Matches delta file names, whose positions are padded to the 19 digits of a {@code long}. A
+   * leading 9 is excluded, because such a position could overflow.
+   */
   static final Pattern DELTA = Pattern.compile("[0-8][0-9]{18}-[0-8][0-9]{18}\\.parquet");
 
   Disk of(MonthFileId fileId) {

@@ -31,7 +31,10 @@ public final class ClickJournal {
 
   private static final String SUFFIX = ".clicks";
   private static final String NAME = "%019d" + SUFFIX;
+
+  /** Excludes a leading 9, because such a position could overflow a {@code long}. */
   static final Pattern NAMES = Pattern.compile("[0-8][0-9]{18}\\.clicks");
+
   static final byte[] MAGIC = {'g', 'o', 't', 'o', 'c', 'l', 'i', 'c', 'k', 's'};
 
   private final class JournalFile {
