@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** Finds and lists links on behalf of one caller. Thread-safe. Lookups block. */
 public final class LinkService {
@@ -206,16 +207,23 @@ public final class LinkService {
     return await(store.findClicked(number)).flatMap(access::visible);
   }
 
-  /** Works like {@link #find(long)} for many numbers at once. The result keeps their order. */
-  public Map<Long, Link> findAll(List<Long> numbers) {
-    Map<Long, Link> found = new LinkedHashMap<>();
-    for (List<Long> batch : numbers.stream().gather(Gatherers.windowFixed(MAX_LOOKUPS)).toList()) {
-      Map<Long, CompletionStage<Optional<Link>>> lookups = new LinkedHashMap<>();
-      batch.forEach(number -> lookups.put(number, store.findClicked(number)));
-      lookups.forEach((number, lookup) ->
-          await(lookup).flatMap(access::visible).ifPresent(link -> found.put(number, link)));
-    }
-    return found;
+  /** A number and the result of {@link #find(long)} for it. */
+  public record NumberLookup(long number, Optional<Link> link) {}
+
+  /**
+   * Works like {@link #find(long)} for many distinct numbers, and keeps their order. Links can be
+   * large, so the stream reads one batch at a time.
+   */
+  public Stream<NumberLookup> findAll(Stream<Long> numbers) {
+    return numbers.gather(Gatherers.windowFixed(MAX_LOOKUPS)).flatMap(this::findBatch);
+  }
+
+  private Stream<NumberLookup> findBatch(List<Long> numbers) {
+    Map<Long, CompletionStage<Optional<Link>>> lookups = new LinkedHashMap<>();
+    numbers.forEach(number -> lookups.put(number, store.findClicked(number)));
+    return lookups.entrySet().stream()
+        .map(each ->
+            new NumberLookup(each.getKey(), await(each.getValue()).flatMap(access::visible)));
   }
 
   /** Returns what the caller may see of a record that an unrestricted service has found. */

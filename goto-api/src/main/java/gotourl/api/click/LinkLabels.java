@@ -4,7 +4,6 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Looks up the short code and domain for the link number that is stored with each click.
@@ -54,21 +53,13 @@ record LinkLabels(
 
   /** Reads links concurrently, so that the other methods need not read them one by one. */
   void load(List<Long> numbers) {
-    numbers.stream()
-        .filter(number -> !Orphan.isOrphan(number) && !loaded.containsKey(number))
-        .distinct()
-        .gather(Gatherers.windowFixed(LinkService.MAX_LOOKUPS))
-        .forEach(this::loadBatch);
-  }
-
-  private void loadBatch(List<Long> numbers) {
-    Map<Long, Link> found = all.links().findAll(numbers);
-    for (long number : numbers) {
-      Link link = found.get(number);
-      if (link == null || link.content().footprint() <= MAX_LOADED_BYTES) {
-        loaded.put(number, Optional.ofNullable(link));
-      }
-    }
+    Stream<Long> missing =
+        numbers.stream().filter(number -> !Orphan.isOrphan(number) && !loaded.containsKey(number));
+    all.links()
+        .findAll(missing.distinct())
+        .filter(found ->
+            found.link().stream().allMatch(link -> link.content().footprint() <= MAX_LOADED_BYTES))
+        .forEach(found -> loaded.put(found.number(), found.link()));
   }
 
   /**

@@ -3,9 +3,7 @@ package gotourl.api.endpoint;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkNumbers;
-import gotourl.link.LinkService;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 
 /**
  * Counts clicks for a live stream whose caller can lose links while it runs. The links are checked
@@ -37,10 +35,11 @@ final class AccessibleTotals implements Supplier<Count> {
 
   private LinkNumbers stillAccessible(LinkNumbers numbers) {
     LinkNumbers.Builder kept = new LinkNumbers.Builder();
-    numbers.stream()
-        .boxed()
-        .gather(Gatherers.windowFixed(LinkService.MAX_LOOKUPS))
-        .forEach(batch -> access.links().findAll(batch).keySet().forEach(kept::add));
+    access
+        .links()
+        .findAll(numbers.stream().boxed())
+        .filter(found -> found.link().isPresent())
+        .forEach(found -> kept.add(found.number()));
     return kept.build();
   }
 }

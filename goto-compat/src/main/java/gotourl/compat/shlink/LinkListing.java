@@ -107,7 +107,10 @@ final class LinkListing {
   /** Reads the current version of each link, and leaves out those that no longer match. */
   private static Stream<?> load(long[] numbers, LinkSearch search, Services services) {
     return ShortUrlJson.of(
-        services.links().findAll(LongStream.of(numbers).boxed().toList()).values().stream()
+        services
+            .links()
+            .findAll(LongStream.of(numbers).boxed())
+            .flatMap(found -> found.link().stream())
             .filter(search::matches)
             .toList(),
         services);

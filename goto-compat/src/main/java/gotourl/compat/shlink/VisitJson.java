@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class VisitJson {
   static final String BASE_URL = "base_url";
   static final String INVALID_SHORT_URL = "invalid_short_url";
-
-  /** The number of links whose short URLs are looked up together. */
-  private static final int MAX_READS = 64;
 
   private VisitJson() {}
 
@@ -43,15 +39,15 @@ final class VisitJson {
 
   private static Map<Long, String> shortUrls(List<Click> clicks, Services services) {
     Map<Long, String> urls = new HashMap<>();
-    clicks.stream()
-        .map(Click::link)
-        .filter(number -> !Orphan.isOrphan(number))
-        .distinct()
-        .gather(Gatherers.windowFixed(MAX_READS))
-        .map(services.links()::findAll)
+    Stream<Long> numbers =
+        clicks.stream().map(Click::link).filter(number -> !Orphan.isOrphan(number)).distinct();
+    services
+        .links()
+        .findAll(numbers)
         .forEach(found ->
-            found.forEach(
-                (number, link) -> urls.put(number, services.urls().shortUrl(link.key()))));
+            found
+                .link()
+                .ifPresent(link -> urls.put(found.number(), services.urls().shortUrl(link.key()))));
     return urls;
   }
 

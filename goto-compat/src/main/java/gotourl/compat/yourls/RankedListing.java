@@ -164,9 +164,8 @@ final class RankedListing implements YourlsListing {
     return source
         .services()
         .links()
-        .findAll(Arrays.stream(numbers, from, position).boxed().toList())
-        .values()
-        .stream()
+        .findAll(Arrays.stream(numbers, from, position).boxed())
+        .flatMap(found -> found.link().stream())
         .filter(CountedLinks.NOT_IN_TRASH::passes)
         .toList();
   }

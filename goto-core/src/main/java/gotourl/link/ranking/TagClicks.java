@@ -111,8 +111,11 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     }
 
     private void readLinks() {
-      List<Long> numbers = unread.keySet().stream().filter(each -> !Orphan.isOrphan(each)).toList();
-      Map<Long, Link> found = totals.links().findAll(numbers);
+      Map<Long, Link> found = new HashMap<>();
+      totals
+          .links()
+          .findAll(unread.keySet().stream().filter(each -> !Orphan.isOrphan(each)))
+          .forEach(each -> each.link().ifPresent(link -> found.put(each.number(), link)));
       unread.forEach((number, clicks) -> {
         Link link = found.get(number);
         List<TagName> tags = link == null ? List.of() : tags(link).names();

@@ -7,8 +7,8 @@ import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.PendingPage;
 import gotourl.link.ranking.LinkClicks;
-import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Reads the links that belong in a ranking: those that pass a filter and are not the previous code
@@ -47,10 +47,12 @@ record MatchingLinks(LinkClicks totals, LinkFilter filter, Consumer<PendingPage>
    * Returns the links with these numbers, in the same order. The number of a previous code stands
    * for its link.
    */
-  List<Link> find(List<Long> numbers) {
-    return totals.links().findAll(numbers).values().stream()
+  Stream<Link> find(Stream<Long> numbers) {
+    return totals
+        .links()
+        .findAll(numbers)
+        .flatMap(found -> found.link().stream())
         .map(totals::currentLink)
-        .filter(filter.and(LinkFilter.PRIMARY_CODES)::passes)
-        .toList();
+        .filter(filter.and(LinkFilter.PRIMARY_CODES)::passes);
   }
 }

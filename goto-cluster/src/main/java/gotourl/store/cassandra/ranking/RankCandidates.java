@@ -4,7 +4,6 @@ import gotourl.click.LinkNumbers;
 import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.WithImportedVisits;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Gatherers;
 
 /** Collects the links that a {@link ClusterRanking} sorts by their counts. Not thread-safe. */
 final class RankCandidates {
@@ -67,11 +65,7 @@ final class RankCandidates {
 
   /** Adds the matching links that have or had one of these numbers. */
   void add(LinkNumbers numbers) {
-    numbers.stream()
-        .boxed()
-        .gather(Gatherers.windowFixed(LinkService.MAX_LOOKUPS)) // Links can be large.
-        .flatMap(batch -> matching.find(batch).stream())
-        .forEach(link -> add(RankCandidate.of(link, totals)));
+    matching.find(numbers.stream().boxed()).forEach(link -> add(RankCandidate.of(link, totals)));
   }
 
   /** Adds the links with the most imported visits, by lowering a threshold until enough pass it. */

@@ -87,7 +87,7 @@ final class RankedPageBuilder {
 
   private void addRanked(List<Rank> batch) {
     Map<Long, Link> links =
-        count(matching.find(batch.stream().map(Rank::link).toList())).stream()
+        count(matching.find(batch.stream().map(Rank::link)).toList()).stream()
             .collect(Collectors.toMap(Link::number, link -> link, (first, _) -> first));
     for (Rank entry : batch) {
       at = at.after(entry);
