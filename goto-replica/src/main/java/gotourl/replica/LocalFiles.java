@@ -10,6 +10,7 @@ import gotourl.journal.JournalFiles;
 import gotourl.journal.TrustedClock;
 import gotourl.replica.ReplicaFile.Extent;
 import gotourl.store.clicks.ClickDisk;
+import gotourl.store.embedded.DataFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,9 +25,8 @@ import java.util.Set;
 /** Compares a locked data directory with its replica, and restores its files. */
 record LocalFiles(Path data, Replica replica) {
 
-  /** The files that describe the replaced journal. Without the second, webhooks are paused. */
-  private static final List<String> OUTDATED =
-      List.of("checkpoint", "webhooks/installation", "last-sweep");
+  /** Without this file, webhooks are paused. */
+  private static final String WEBHOOK_INSTALLATION = "webhooks/installation";
 
   /**
    * Makes the directory equal to a state. It downloads only the extents that the directory lacks,
@@ -52,7 +52,8 @@ record LocalFiles(Path data, Replica replica) {
 
     Disk top = FileDisk.openExisting(data);
     IncompleteMarker.begin(top);
-    for (String path : OUTDATED) {
+    Files.deleteIfExists(data.resolve(WEBHOOK_INSTALLATION));
+    for (String path : DataFiles.OUTDATED_BY_RESTORE) {
       Files.deleteIfExists(data.resolve(path));
     }
     for (ReplicaFile file : changed) {

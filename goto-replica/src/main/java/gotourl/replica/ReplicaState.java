@@ -165,10 +165,12 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
       if (!id.matches("\\w+")) {
         throw new IllegalArgumentException("invalid ID: " + id);
       }
+      Instant time = Instant.parse(JsonTree.text(state, "time"));
+      var _ = time.toEpochMilli(); // This throws if the time is out of range.
       return new ReplicaState(
           id,
           UUID.fromString(JsonTree.text(state, "journal")),
-          Instant.ofEpochMilli(Instant.parse(JsonTree.text(state, "time")).toEpochMilli()),
+          time,
           JsonTree.objects(state.get("files")).stream().map(ReplicaState::file).toList(),
           JsonTree.text(state, "writer"));
     } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {

@@ -247,6 +247,19 @@ class ReplicaStartTest {
   }
 
   @Test
+  void aRestoreInPlaceStartsTheSweepIntervalAgain() throws Exception {
+    Machine first = started(a, 1);
+    Machine.copy(a, b);
+    first.add(1, 2);
+    first.stop();
+    Path lastSweep = Files.writeString(b.resolve("last-sweep"), "2020-01-01T00:00:00Z");
+
+    var _ = ReplicaStart.prepare(b, replica);
+
+    assertThat(lastSweep).doesNotExist();
+  }
+
+  @Test
   void aFailedDownloadLeavesASnapshotAsItWas() throws Exception {
     Machine server = started(a, 1);
     Machine.copy(a, b);

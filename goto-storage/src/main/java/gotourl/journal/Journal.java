@@ -284,8 +284,9 @@ public final class Journal implements Closeable {
 
   /** Starts a new, empty batch. The same object is reused every time. */
   Batch begin() throws IOException {
+    // A request that arrives after this read is kept for the next batch.
     boolean wasRollRequested = isRollRequested;
-    if (active != null && mustSeal(active)) {
+    if (active != null && mustSeal(active, wasRollRequested)) {
       seal(active);
     }
     if (wasRollRequested) {
@@ -418,10 +419,10 @@ public final class Journal implements Closeable {
     return id;
   }
 
-  private boolean mustSeal(ActiveSegment segment) {
+  private boolean mustSeal(ActiveSegment segment, boolean wasRollRequested) {
     return segment.end() >= options.maxSegmentBytes
         || (segment.end() > SegmentHeader.BYTES
-            && (isRollRequested || owner.outgrows(segment.header())));
+            && (wasRollRequested || owner.outgrows(segment.header())));
   }
 
   private void seal(ActiveSegment segment) throws IOException {

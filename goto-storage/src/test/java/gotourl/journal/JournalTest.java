@@ -81,6 +81,18 @@ class JournalTest {
   }
 
   @Test
+  void aRollThatIsRequestedWhileABatchBeginsHappensOnce() throws IOException {
+    TextJournal journal = TextJournal.open(disk);
+    journal.append("a");
+    journal.duringBegin = journal.journal::rollSoon;
+    journal.append("b");
+    journal.duringBegin = () -> {};
+    journal.append("c");
+    journal.append("d");
+    assertThat(disk.list()).containsExactlyInAnyOrder(FIRST, SECOND);
+  }
+
+  @Test
   void aTornTailAtAnyByteIsTruncatedAndSetAside() throws IOException {
     TextJournal written = TextJournal.open(disk);
     written.append("one");

@@ -32,6 +32,7 @@ final class TextJournal implements Journal.Owner {
   final List<String> moved = new ArrayList<>();
   long maxLostBytes;
   boolean outgrown;
+  Runnable duringBegin = () -> {};
   final Journal journal;
   private final @Nullable ReplayStart start;
 
@@ -113,6 +114,7 @@ final class TextJournal implements Journal.Owner {
 
   @Override
   public boolean outgrows(SegmentHeader active) {
+    duringBegin.run();
     return outgrown;
   }
 

@@ -11,12 +11,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Names the stores that a backup, a standby and a replica contain in addition to the journal.
  * Nothing else is copied, in particular not the visitor salt.
  */
 public final class DataFiles {
+
+  /** The files that describe a journal, and must be deleted when its segments are replaced. */
+  public static final List<String> OUTDATED_BY_RESTORE =
+      Stream.concat(CheckpointFile.NAMES.stream(), Stream.of(RetentionSweep.FILE)).toList();
 
   private DataFiles() {}
 

@@ -15,7 +15,9 @@ final class DocumentTable implements AuxiliaryTable<DocumentTable, JournalRecord
 
   private final Map<String, JournalRecord.Document> records = new ConcurrentHashMap<>();
   private final NavigableMap<String, String> bodies = new ConcurrentSkipListMap<>();
-  private volatile long nextRevision;
+
+  /** Only the writing thread uses this field. A checkpoint reads a copy of the table. */
+  private long nextRevision;
 
   @Override
   public DocumentTable copy() {

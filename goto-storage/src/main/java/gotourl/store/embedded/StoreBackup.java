@@ -120,11 +120,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
   static JournalCopy open(Disk from, Disk to) throws IOException {
     JournalCopy copy = JournalCopy.open(from, RecordCodec.CONTENT, to);
     boolean deleted = false;
-    for (String name :
-        List.of(
-            CheckpointFile.NAME,
-            CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX,
-            RetentionSweep.FILE)) {
+    for (String name : DataFiles.OUTDATED_BY_RESTORE) {
       if (to.list().contains(name)) {
         to.delete(name);
         deleted = true;

@@ -52,7 +52,6 @@ final class TagField {
   private static int[] in(ByteBuffer fields) {
     int[] numbers = NumberedTags.NO_NUMBERS;
     long flags = 0;
-
     while (fields.hasRemaining()) {
       long tag = Varint.read(fields);
       int length = Varint.readLength(fields);
@@ -64,7 +63,6 @@ final class TagField {
       }
       fields.position(end);
     }
-
     return (flags & LinkFrameCodec.TRASHED) != 0 ? NumberedTags.NO_NUMBERS : numbers;
   }
 }

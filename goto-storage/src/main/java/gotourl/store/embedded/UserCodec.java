@@ -45,7 +45,6 @@ final class UserCodec {
 
   /** Reads the part of a payload that follows its time. */
   static JournalRecord.OfUser decode(Instant time, int kind, ByteBuffer in) {
-
     long sequence = Varint.read(in);
     if (kind == DELETE) {
       long number = Varint.read(in);

@@ -12,7 +12,9 @@ import java.util.Optional;
 final class UserRecords implements AuxiliaryTable<UserRecords, JournalRecord.OfUser> {
 
   private volatile UserTable table = UserTable.EMPTY;
-  private volatile long nextSequence;
+
+  /** Only the writing thread uses this field. A checkpoint reads a copy of the table. */
+  private long nextSequence;
 
   @Override
   public UserRecords copy() {
