@@ -48,7 +48,7 @@
     <record-builder.version>47</record-builder.version>
     <uplot.version>1.6.30</uplot.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <maxmind.version>4.1.0</maxmind.version>
+    <maxmind.version>4.2.0</maxmind.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <acme4j.version>4.0.0</acme4j.version>
     <slf4j.version>2.0.20</slf4j.version>

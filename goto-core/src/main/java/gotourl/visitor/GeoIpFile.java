@@ -207,9 +207,9 @@ public final class GeoIpFile implements CountryLookup {
               withCities ? findLayout(reader, GeoIpRecord.CITY_LAYOUTS, Location::city) : null;
           return new Loaded(file, reader, countries, cities, new AtomicBoolean());
         }
-      } catch (IOException | InvalidNetworkException | RuntimeException | StackOverflowError e) {
+      } catch (IOException | InvalidNetworkException | RuntimeException e) {
         // The MaxMind library does not validate the file, so a damaged file can cause any
-        // exception. A cycle of pointers overflows the stack.
+        // exception.
         String reason =
             Objects.toString(e.getMessage(), e.toString()).replace(name(content), name(file));
         throw new IOException(file + " is not an .mmdb file, or it is damaged: " + reason, e);
@@ -258,7 +258,7 @@ public final class GeoIpFile implements CountryLookup {
       try {
         DatabaseRecord<? extends GeoIpRecord> found = reader.getRecord(address, layout);
         return new Match(location(found.data()), found.network().prefixLength());
-      } catch (IOException | RuntimeException | StackOverflowError e) {
+      } catch (IOException | RuntimeException e) {
         if (!hasLoggedDamage.getAndSet(true)) {
           LOG.log(
               Level.WARNING, file + " is damaged, so some countries cannot be determined: " + e);

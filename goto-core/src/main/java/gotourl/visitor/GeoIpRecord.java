@@ -3,14 +3,12 @@ package gotourl.visitor;
 import com.maxmind.db.MaxMindDbConstructor;
 import com.maxmind.db.MaxMindDbParameter;
 import gotourl.visitor.CountryLookup.Location;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The location in an {@code .mmdb} record. Decoding into these types lets the reader skip all other
- * fields, whereas decoding into a map would allocate whatever size a damaged record claims. The
- * types are public because the reader calls their constructors by reflection.
+ * fields. The types are public because the reader calls their constructors by reflection.
  */
 public sealed interface GeoIpRecord {
 
@@ -67,7 +65,7 @@ public sealed interface GeoIpRecord {
     @MaxMindDbConstructor
     public NestedCity(
         @MaxMindDbParameter(name = "country") @Nullable Country country,
-        @MaxMindDbParameter(name = "subdivisions") @Nullable LazyList<Place> regions,
+        @MaxMindDbParameter(name = "subdivisions") @Nullable List<Place> regions,
         @MaxMindDbParameter(name = "city") @Nullable Place city) {
       this(
           Location.of(
@@ -121,17 +119,6 @@ public sealed interface GeoIpRecord {
     @MaxMindDbConstructor
     public Names(@MaxMindDbParameter(name = "en") @Nullable String english) {
       this.english = english;
-    }
-  }
-
-  /** A list that does not allocate the size that a damaged record claims. */
-  final class LazyList<T> extends ArrayList<T> {
-
-    /** MaxMind lists at most two subdivisions. */
-    private static final int MAX_INITIAL_CAPACITY = 2;
-
-    public LazyList(int size) {
-      super(Math.min(size, MAX_INITIAL_CAPACITY));
     }
   }
 }

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import gotourl.support.LogLines;
 import gotourl.visitor.CountryLookup.Location;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -243,6 +245,20 @@ class GeoIpFileTest {
     Files.writeString(file, whole.replace(".com", ".com" + pointerToStart), ISO_8859_1);
     assertThatThrownBy(() -> GeoIpFile.open(file, List.of(), false))
         .hasMessageContaining("it is damaged");
+  }
+
+  @Test
+  void aHugeMapInTheMetadataIsRefusedWithoutAllocatingIt() throws IOException {
+    String whole =
+        new String(new TinyMmdb(4).put(bytes("10.0.0.0"), 8, GERMANY).bytes(), ISO_8859_1);
+    Files.writeString(
+        file, whole.replace("description\341", "description\377\377\377\377"), ISO_8859_1);
+
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(), false))
+        .hasMessageContaining("it is damaged");
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(32 << 20);
   }
 
   private GeoIpFile withCities(Map<String, ?> facts) throws IOException {
