@@ -212,7 +212,11 @@ final class HeaderFuzzer implements FuzzTarget {
     for (UrlField field : List.of(UrlField.ADD, UrlField.SHLINK, UrlField.YOURLS)) {
       // An API key never becomes part of a URL that was sent without encoding.
       assertThat(field.read(text + "&signature=key").fields()).endsWith("&signature=key");
-      assertThat(parameters == null || QueryString.parameters(field.read(text).fields()) != null)
+      // Without encoding, escapes belong to the URL, and cannot complete a raw UTF-8 sequence.
+      assertThat(
+              parameters == null
+                  || utf8(text) == null
+                  || QueryString.parameters(field.read(text).fields()) != null)
           .as("still well-formed")
           .isTrue();
     }

@@ -31,9 +31,9 @@ final class UploadBatch {
   /** The size at which a batch takes no further file. Visitors can send long referrers. */
   private static final int MAX_BYTES = 12 << 20;
 
-
   /** Excludes a leading 9, because such a position could overflow a {@code long}. */
-  private static final Pattern MARKER = Pattern.compile("([0-8][0-9]{18})-([0-8][0-9]{18})\\.batch");
+  private static final Pattern MARKER =
+      Pattern.compile("([0-8][0-9]{18})-([0-8][0-9]{18})\\.batch");
 
   private final Disk disk;
 
