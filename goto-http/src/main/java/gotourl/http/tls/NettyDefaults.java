@@ -5,8 +5,8 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.util.Map;
 
 /**
- * Sets Netty's system properties before its classes load, to speed up startup by disabling unused
- * features. Properties set on the command line take precedence.
+ * Sets Netty's system properties before its classes load, to disable unused features. Properties
+ * set on the command line take precedence.
  */
 public final class NettyDefaults {
 
@@ -17,7 +17,9 @@ public final class NettyDefaults {
           "io.netty.jfr.enabled", "false",
           // Connections use the pooled allocator. Making it the default keeps Netty from creating a
           // second one.
-          "io.netty.allocator.type", "pooled");
+          "io.netty.allocator.type", "pooled",
+          // The leak detector records stack traces, and wraps buffers. Only the tests need it.
+          "io.netty.leakDetection.level", "disabled");
 
   private NettyDefaults() {}
 

@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
 /** Configures the driver and connects it to a cluster. */
 final class ClusterConnector {
 
+  static {
+    // The driver has its own copy of Netty, whose leak detector would record stack traces.
+    System.getProperties()
+        .putIfAbsent("com.datastax.oss.driver.shaded.netty.leakDetection.level", "disabled");
+  }
+
   /** How long a lookup waits before also trying another node. Most responses arrive sooner. */
   private static final Duration LOOKUP_SPECULATION_DELAY = Duration.ofMillis(100);
 
