@@ -24,8 +24,8 @@ class ClickKillTest {
   private static final String DATA = "goto-data";
 
   /**
-   * A kill may lose the clicks of at most this period. The server writes clicks every 5 ms, but
-   * much less often on a busy machine. The test prints the actual loss.
+   * A kill may lose the clicks of at most this period. The server writes clicks every 5 to 25 ms,
+   * but much less often on a busy machine. The test prints the actual loss.
    */
   private static final Duration MAX_LOST = Duration.ofSeconds(1);
 

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClickRing {
 
-  /** The buffer holds 50 ms of traffic at 50,000 clicks per second and is polled every 5 ms. */
+  /**
+   * The buffer holds 50 ms of traffic at 50,000 clicks per second and is then polled every 5 ms.
+   */
   static final int BYTES = 1 << 20;
 
   /**

@@ -10,11 +10,16 @@ import java.util.concurrent.locks.LockSupport;
 /** The threads that read clicks from the event loops and sync the click journal. */
 public final class ClickRecording {
 
+  /** The shortest pause between polls. A killed process can lose the clicks of its last pause. */
+  private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** A sudden 50,000 clicks a second fill half of a ring buffer in this time. */
+  private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
   /**
-   * How often the ring buffers are polled. If the process is killed, the clicks of the last
-   * interval can be lost. At full load, the buffers can hold 100 ms of clicks.
+   * A batch of this size outweighs the cost of waking up and writing, and hardly delays a visit.
    */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final int BATCH_CLICKS = 50;
 
   /** How often the journal is synced. A power failure can lose the clicks of the last interval. */
   private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,10 +54,21 @@ public final class ClickRecording {
    * buffers then overflowed while a new server was under full load.
    */
   private void record() {
+    long pause = MIN_PAUSE_NANOS;
     while (!closing) {
-      intake.recordOnce();
-      LockSupport.parkNanos(PAUSE_NANOS);
+      pause = nextPause(pause, intake.recordOnce());
+      LockSupport.parkNanos(pause);
     }
+  }
+
+  /**
+   * Returns the nanoseconds until the next poll, after a pause has yielded this many clicks. A
+   * single click soon appears in the statistics, and a crowd's clicks are collected into batches.
+   */
+  static long nextPause(long pauseNanos, int clicks) {
+    return clicks <= 1
+        ? MIN_PAUSE_NANOS
+        : Math.clamp(pauseNanos * BATCH_CLICKS / clicks, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS);
   }
 
   private void repeat(Runnable sync) {
