@@ -1,6 +1,6 @@
 package gotourl.http;
 
-import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 
@@ -10,8 +10,10 @@ interface ConnectionCloser {
   ConnectionCloser PLAIN =
       new ConnectionCloser() {
         @Override
-        public ChannelFuture writeLast(ChannelHandlerContext from, ByteBuf bytes) {
-          return from.writeAndFlush(bytes);
+        public ChannelFuture endOutput(ChannelHandlerContext from) {
+          return from.channel().isActive() && ConnectionOutput.heldBytes(from.channel()) == 0
+              ? from.newSucceededFuture()
+              : from.writeAndFlush(Unpooled.EMPTY_BUFFER);
         }
 
         @Override
@@ -27,10 +29,10 @@ interface ConnectionCloser {
       };
 
   /**
-   * Writes the last bytes and, over TLS, close_notify. The future completes when all are written to
-   * the socket.
+   * Flushes the last bytes and, over TLS, close_notify. The future completes when all are written
+   * to the socket.
    */
-  ChannelFuture writeLast(ChannelHandlerContext from, ByteBuf bytes);
+  ChannelFuture endOutput(ChannelHandlerContext from);
 
   /** Called when all further input from the client is to be discarded. */
   void discardInput();

@@ -2,7 +2,6 @@ package gotourl.http;
 
 import gotourl.http.message.ConnectionLimits;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -156,7 +155,10 @@ class ConnectionOutput {
   private ChannelFuture writeLast(ChannelHandlerContext ctx) {
     closing = true;
     ByteBuf rest = take();
-    return closer.writeLast(ctx, rest == null ? Unpooled.EMPTY_BUFFER : rest);
+    if (rest != null) {
+      var _ = ctx.write(rest, ctx.voidPromise());
+    }
+    return closer.endOutput(ctx);
   }
 
   /** Returns whether the client has stopped reading for too long. Called on each timer tick. */

@@ -21,6 +21,14 @@ final class Http2Output extends ChannelDuplexHandler {
   private final ConnectionOutput output;
   private @Nullable ChannelHandlerContext channel;
 
+  /** Whether output waits for the client's preface, which saves a packet. A tick ends the wait. */
+  private boolean awaitsPreface = true;
+
+  /**
+   * Whether anything was written since the last flush. TLS does much work even for an empty one.
+   */
+  private boolean isFlushDue;
+
   Http2Output(EventLoopContext loop, ConnectionLimits limits, ConnectionCloser closer) {
     this.closer = closer;
     this.output = new ConnectionOutput(loop, limits, closer);
@@ -54,21 +62,32 @@ final class Http2Output extends ChannelDuplexHandler {
       promise.trySuccess();
       return;
     }
+    if (awaitsPreface) {
+      buffer().writeBytes((ByteBuf) message);
+      ReferenceCountUtil.release(message);
+      promise.trySuccess();
+      return;
+    }
     writeCollected(ctx);
+    isFlushDue = true;
     var _ = ctx.write(message, promise);
   }
 
   @Override
   public void flush(ChannelHandlerContext ctx) {
-    if (!output.isClosing()) {
+    if (!awaitsPreface && !output.isClosing()) {
       writeCollected(ctx);
     }
-    ctx.flush();
+    if (isFlushDue) {
+      isFlushDue = false;
+      ctx.flush();
+    }
   }
 
   private void writeCollected(ChannelHandlerContext ctx) {
     ByteBuf buffer = output.take();
     if (buffer != null) {
+      isFlushDue = true;
       var _ = ctx.write(buffer, ctx.voidPromise());
     }
   }
@@ -78,25 +97,21 @@ final class Http2Output extends ChannelDuplexHandler {
     if (output.isClosing()) {
       ReferenceCountUtil.release(message);
     } else {
+      awaitsPreface = false;
       ctx.fireChannelRead(message);
     }
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-    if (isEnd(event)) {
+    if (event == ChannelInputShutdownEvent.INSTANCE || event == SslCloseCompletionEvent.SUCCESS) {
       output.endInput(ctx);
     }
     ctx.fireUserEventTriggered(event);
   }
 
-  /** Returns whether the event signals that the client has closed its side of the connection. */
-  static boolean isEnd(Object event) {
-    return event == ChannelInputShutdownEvent.INSTANCE || event == SslCloseCompletionEvent.SUCCESS;
-  }
-
   boolean hasUnsent() {
-    return output.hasUnsent(context());
+    return !awaitsPreface && output.hasUnsent(context());
   }
 
   boolean inputEnded() {
@@ -122,6 +137,7 @@ final class Http2Output extends ChannelDuplexHandler {
   }
 
   void tick(long nowNanos) {
+    awaitsPreface = false;
     if (output.hasLingered(context(), nowNanos) || output.isStalled(context(), nowNanos)) {
       abort();
     }

@@ -23,6 +23,7 @@ import io.netty.handler.codec.http2.Http2Exception.HeaderListSizeException;
 import io.netty.handler.codec.http2.Http2Exception.StreamException;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   OPEN ── GOAWAY: idle, drained, client shut its side ──▶ ENDING ── last answer ──▶ CLOSED
- *     └──── GOAWAY: connection error ──────────────────────────────────────────────────▲
+ *     └──── GOAWAY: connection error; or close_notify while it is idle ────────────────▲
  * </pre>
  */
 final class Http2ServerConnection extends Http2ConnectionHandler implements TimedConnection {
@@ -231,7 +232,11 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
     super.userEventTriggered(ctx, event);
-    if (Http2Output.isEnd(event)) {
+    if (event == SslCloseCompletionEvent.SUCCESS && !isBusy()) {
+      // After the client's close_notify, writing GOAWAY would only fail with an exception.
+      phase = Phase.CLOSED;
+      output.close();
+    } else if (output.inputEnded()) {
       end();
     }
   }

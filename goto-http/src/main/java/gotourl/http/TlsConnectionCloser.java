@@ -230,9 +230,9 @@ final class TlsConnectionCloser extends ChannelDuplexHandler implements Connecti
   }
 
   @Override
-  public ChannelFuture writeLast(ChannelHandlerContext from, ByteBuf bytes) {
+  public ChannelFuture endOutput(ChannelHandlerContext from) {
     delaysFlush = true;
-    var _ = from.writeAndFlush(bytes, from.voidPromise());
+    from.flush();
     var _ = tls.closeOutbound();
     delaysFlush = false;
     isFlushDue = false;

@@ -22,47 +22,52 @@ import gotourl.support.MemoryStore;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the server stops responding and reading while a client leaves responses unread. */
-class Http2BackpressureTest {
+/** Tests when an HTTP/2 connection sends its output. */
+class Http2OutputTest {
 
   private final MemoryStore store = new MemoryStore();
   private final EventLoopContext loop =
       NoRecording.loop(new RequestStats(), NoRecording.clicks(), BasePath.NONE);
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Shortener shortener;
+  private final Http2ServerConnection connection;
 
-  Http2BackpressureTest() {
+  Http2OutputTest() {
     BaseUrl base = BaseUrl.parse("goto.example");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     shortener = new Shortener(store, policy, new Shortener.Options(7, true));
     Router router = TestRouter.of(store, shortener, base, policy);
     var _ = store.add(Keys.key("go"), "https://example.org/");
     Peer peer = Peer.of(null, false, TrustedProxies.NONE);
-    var _ =
+    connection =
         new Http2(router, Status.FOUND, ConnectionLimits.STANDARD)
             .install(channel.pipeline(), loop, ConnectionCloser.PLAIN, peer);
-    hear(FrameClient.PREFACE.getBytes(ISO_8859_1));
-    hear(FrameClient.frame(FrameClient.SETTINGS, 0, 0));
-    said();
+  }
+
+  private void exchangeSettings() {
+    receive(FrameClient.PREFACE.getBytes(ISO_8859_1));
+    receive(FrameClient.frame(FrameClient.SETTINGS, 0, 0));
+    takeSentBytes();
   }
 
   @AfterEach
   void close() {
-    channel.pipeline().get(Http2Output.class).abort();
+    connection.abort();
     channel.finishAndReleaseAll();
     shortener.close();
     loop.release();
   }
 
-  private void hear(byte[] bytes) {
+  private void receive(byte[] bytes) {
     channel.writeInbound(Unpooled.wrappedBuffer(bytes));
   }
 
-  private int said() {
+  private int takeSentBytes() {
     int bytes = 0;
     channel.runPendingTasks();
     for (ByteBuf out = channel.readOutbound(); out != null; out = channel.readOutbound()) {
@@ -72,30 +77,53 @@ class Http2BackpressureTest {
     return bytes;
   }
 
-  private void takesAnswers(boolean takes) {
-    channel.unsafe().outboundBuffer().setUserDefinedWritability(1, takes);
+  private void setWritable(boolean isWritable) {
+    channel.unsafe().outboundBuffer().setUserDefinedWritability(1, isWritable);
     channel.runPendingTasks();
   }
 
   @Test
+  void theSettingsWaitForTheClientsPreface() {
+    assertThat(takeSentBytes()).isZero();
+    receive(FrameClient.PREFACE.getBytes(ISO_8859_1));
+    assertThat(takeSentBytes()).isPositive();
+  }
+
+  @Test
+  void aClientThatWaitsForTheSettingsGetsThemAtTheNextTick() {
+    connection.tick(loop.nowNanos());
+    assertThat(takeSentBytes()).isPositive();
+  }
+
+  @Test
+  void noFrameIsWrittenAfterAnIdleClientHasEndedTls() {
+    exchangeSettings();
+    channel.pipeline().fireUserEventTriggered(SslCloseCompletionEvent.SUCCESS);
+    assertThat(takeSentBytes()).isZero();
+    assertThat(channel.isOpen()).isFalse();
+  }
+
+  @Test
   void responsesWaitUntilTheChannelIsWritable() {
-    takesAnswers(false);
+    exchangeSettings();
+    setWritable(false);
     assertThat(channel.config().isAutoRead()).isFalse();
-    hear(FrameClient.frame(HEADERS, WHOLE, 1, block("GET", "/go")));
-    hear(FrameClient.frame(HEADERS, WHOLE, 3, block("GET", "/go?x")));
-    hear(FrameClient.frame(HEADERS, WHOLE, 5, block("GET", "/none")));
-    assertThat(said()).isZero();
-    takesAnswers(true);
+    receive(FrameClient.frame(HEADERS, WHOLE, 1, block("GET", "/go")));
+    receive(FrameClient.frame(HEADERS, WHOLE, 3, block("GET", "/go?x")));
+    receive(FrameClient.frame(HEADERS, WHOLE, 5, block("GET", "/none")));
+    assertThat(takeSentBytes()).isZero();
+    setWritable(true);
     assertThat(channel.config().isAutoRead()).isTrue();
-    assertThat(said()).isGreaterThan(3 * 50);
+    assertThat(takeSentBytes()).isGreaterThan(3 * 50);
   }
 
   @Test
   void aRequestResetWhileWaitingIsNotAnswered() {
-    takesAnswers(false);
-    hear(FrameClient.frame(HEADERS, WHOLE, 1, block("GET", "/go")));
-    hear(FrameClient.frame(FrameClient.RST_STREAM, 0, 1, FrameClient.number(8)));
-    takesAnswers(true);
-    assertThat(said()).isZero();
+    exchangeSettings();
+    setWritable(false);
+    receive(FrameClient.frame(HEADERS, WHOLE, 1, block("GET", "/go")));
+    receive(FrameClient.frame(FrameClient.RST_STREAM, 0, 1, FrameClient.number(8)));
+    setWritable(true);
+    assertThat(takeSentBytes()).isZero();
   }
 }
