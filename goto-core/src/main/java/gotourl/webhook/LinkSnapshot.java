@@ -47,7 +47,7 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
       StoredFields.texts(LinkField.ALL_FORMER_CODES.label());
 
   static LinkSnapshot of(Link link, LinkValues values) {
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    Map<String, @Nullable Object> fields = LinkedHashMap.newLinkedHashMap(SHOWN.size());
     for (LinkField field : SHOWN) {
       Object value = values.get(field, link);
       if (value != null || field != LinkField.ALL_FORMER_CODES) {
@@ -90,18 +90,19 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
     if (!limits.allowsDomain(domain())) {
       return Optional.empty();
     }
+    if (!fields.containsKey(ALL_FORMER_CODES.name())) {
+      return Optional.of(this);
+    }
     Map<String, @Nullable Object> visible = new LinkedHashMap<>(fields);
-    if (fields.containsKey(ALL_FORMER_CODES.name())) {
-      List<String> codes =
-          ALL_FORMER_CODES.in(fields).stream()
-              .filter(
-                  code -> limits.allowsDomain(CodeReference.parse(code).domain().orElse(domain())))
-              .toList();
-      if (codes.equals(fields.get(LinkField.FORMER_CODES.label()))) {
-        visible.remove(ALL_FORMER_CODES.name());
-      } else {
-        visible.put(ALL_FORMER_CODES.name(), codes);
-      }
+    List<String> codes =
+        ALL_FORMER_CODES.in(fields).stream()
+            .filter(
+                code -> limits.allowsDomain(CodeReference.parse(code).domain().orElse(domain())))
+            .toList();
+    if (codes.equals(fields.get(LinkField.FORMER_CODES.label()))) {
+      visible.remove(ALL_FORMER_CODES.name());
+    } else {
+      visible.put(ALL_FORMER_CODES.name(), codes);
     }
     return Optional.of(new LinkSnapshot(number, visible));
   }
