@@ -24,7 +24,7 @@ interface ConnectionCloser {
 
         @Override
         public void closeNow(ChannelHandlerContext from) {
-          var _ = from.close();
+          Transport.close(from);
         }
       };
 

@@ -98,7 +98,9 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object accepted) {
     enter();
-    ((Channel) accepted).closeFuture().addListener(_ -> leave());
+    Channel connection = (Channel) accepted;
+    connection.closeFuture().addListener(_ -> leave());
+    Transport.readOnceRegistered(connection);
     // The connection may have the file descriptor of one that was just closed to make room. If it
     // were registered now, it would get the events that this poll has already returned for that
     // one.

@@ -242,7 +242,7 @@ final class TlsConnectionCloser extends ChannelDuplexHandler implements Connecti
   @Override
   public void closeNow(ChannelHandlerContext from) {
     flushIfDue();
-    var _ = socket().close();
+    Transport.close(socket());
   }
 
   private ChannelHandlerContext socket() {

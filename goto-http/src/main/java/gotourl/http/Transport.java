@@ -1,6 +1,8 @@
 package gotourl.http;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
@@ -12,6 +14,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.UnixChannel;
+import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 
@@ -44,6 +48,28 @@ enum Transport {
     return address instanceof UnixDomainSocketAddress
         ? bootstrap.channel(unix)
         : bootstrap.channel(internet).option(ChannelOption.SO_REUSEADDR, true);
+  }
+
+  /** Asks for input before a connection is registered with epoll, which saves a system call. */
+  static void readOnceRegistered(Channel accepted) {
+    if (accepted instanceof UnixChannel) {
+      accepted.unsafe().beginRead();
+    }
+  }
+
+  /**
+   * Closes a connection. If its native socket is already closed, Netty skips two system calls: it
+   * neither reads SO_LINGER nor removes the socket from epoll, which the kernel has done.
+   */
+  static void close(ChannelHandlerContext ctx) {
+    try {
+      if (ctx.channel() instanceof UnixChannel unix) {
+        unix.fd().close();
+      }
+    } catch (IOException e) {
+      ctx.fireExceptionCaught(e);
+    }
+    var _ = ctx.close();
   }
 
   SocketAddress toNative(SocketAddress address) {
