@@ -155,7 +155,11 @@ final class ClickFileFuzzer extends CombinedTarget {
             JournalContent.clicks(disks.journal(), name, _ -> {}).stream()
                 .map(JournalContent.JournalClick::click)
                 .toList();
+        // Only a cluster's journal can have any link number.
+        int versionAt = ClickJournal.MAGIC.length;
+        boolean isCluster = !clicks.isEmpty() && file.get(versionAt) == ClickFrames.CLUSTER_VERSION;
         checkRoundTrip(
+            isCluster ? ClickFrames.CLUSTER_VERSION : ClickFrames.VERSION,
             clicks.stream()
                 .filter(click ->
                     click.time().getEpochSecond() >>> Integer.SIZE == 0
@@ -165,13 +169,12 @@ final class ClickFileFuzzer extends CombinedTarget {
       }
     }
 
-    private static void checkRoundTrip(List<Click> clicks) throws IOException {
+    private static void checkRoundTrip(byte version, List<Click> clicks) throws IOException {
       RecentClicks recent = new RecentClicks(0);
       clicks.forEach(recent::add);
       List<Click> again = new ArrayList<>();
-      new ClickFrames.Reader(ClickFrames.VERSION)
-          .read(
-              new ClickFrames(recent, ClickFrames.VERSION).next(0), (click, _) -> again.add(click));
+      new ClickFrames.Reader(version)
+          .read(new ClickFrames(recent, version).next(0), (click, _) -> again.add(click));
       assertThat(again).isEqualTo(clicks);
     }
   }
