@@ -37,7 +37,7 @@ final class AliasImport implements AutoCloseable {
   private final CodeImport codes;
   private final ImportPipeline pipeline;
 
-  /** The aliases and previous codes that have their own rows. */
+  /** The aliases and previous codes that have their own rows, each with the link that it names. */
   private final SeenCodes rows = new SeenCodes();
 
   /** The rows from Goto's own formats that list aliases, whose rows may come before or after. */
@@ -55,7 +55,7 @@ final class AliasImport implements AutoCloseable {
   void save(RowPosition place, SourceLink source, Valid link) {
     LinkRow row = new LinkRow(place, source.code(), link);
     if (link.linkKey().isPresent()) {
-      var _ = rows.add(link.key(), "");
+      var _ = rows.add(link.key(), CodeImport.name(link.linkKey().get()));
     } else if (!link.content().metadata().aliases().isEmpty() && listingBytes < MAX_LISTING_BYTES) {
       listing.add(row);
       listingBytes += link.content().footprint();
@@ -168,7 +168,8 @@ final class AliasImport implements AutoCloseable {
     for (LinkRow row : listing) {
       for (String code : row.link().content().metadata().aliases()) {
         LinkKey key = row.key().withCode(code);
-        if (rows.add(key, "").isPresent()) {
+        String link = CodeImport.name(row.key());
+        if (rows.add(key, link).isPresent() && rows.has(key, link)) {
           continue;
         }
         if (!codes.isCodeOf(key, codes.placementOf(row.key())) || codes.tryGiveUp(key, row.key())) {

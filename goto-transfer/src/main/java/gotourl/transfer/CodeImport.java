@@ -299,7 +299,7 @@ final class CodeImport implements AutoCloseable {
     return true;
   }
 
-  private static String name(LinkKey key) {
+  static String name(LinkKey key) {
     return key.domain() + "/" + key.code();
   }
 

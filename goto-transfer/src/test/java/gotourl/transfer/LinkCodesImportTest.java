@@ -5,6 +5,7 @@ import static gotourl.transfer.ImportOptions.OnConflict.KEEP;
 import static gotourl.transfer.ImportOptions.OnConflict.RENAME;
 import static gotourl.transfer.ImportOptions.OnConflict.REPLACE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.CodeResolver;
@@ -33,6 +34,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -118,6 +120,18 @@ class LinkCodesImportTest {
     assertThat(link("lunch").target()).isEqualTo("http://b/");
     assertThat(link("menu").otherKeys()).isEmpty();
     assertThat(undo()).isEqualTo(new UndoReport(2, 0, 0, 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"menu stray bar", "stray menu bar", "bar stray menu", "menu stray"})
+  void aListedAliasRedirectsEvenIfItsOwnRowNamesAnotherLink(String order) throws Exception {
+    Map<String, String> rows =
+        Map.of("menu", MENU, "stray", LUNCH.replace("menu", "bar"), "bar", row("bar", "http://b/"));
+
+    Report report = load(KEEP, Stream.of(order.split(" ")).map(rows::get).collect(joining()));
+
+    assertThat(report.taken() + report.refused()).isEqualTo(1);
+    assertThat(link("lunch").key()).isEqualTo(key("menu"));
   }
 
   @Test
