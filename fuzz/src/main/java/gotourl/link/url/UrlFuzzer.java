@@ -242,7 +242,9 @@ final class UrlFuzzer implements FuzzTarget {
       }
     }
     for (String line : text.lines().filter(each -> each.length() < 256).toList()) {
-      if (TargetHost.parse(line) instanceof TargetHost.Valid(TargetHost host)) {
+      // In a list, a leading "*." is a wildcard, which needs a domain after it.
+      if (!line.endsWith("*.")
+          && TargetHost.parse(line) instanceof TargetHost.Valid(TargetHost host)) {
         assertThat(list.hosts().covers("https://" + host.name())).isTrue();
       }
     }
