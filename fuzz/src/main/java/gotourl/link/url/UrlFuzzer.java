@@ -242,9 +242,8 @@ final class UrlFuzzer implements FuzzTarget {
       }
     }
     for (String line : text.lines().filter(each -> each.length() < 256).toList()) {
-      // In a list, a leading "*." is a wildcard, which needs a domain after it.
-      if (!line.endsWith("*.")
-          && TargetHost.parse(line) instanceof TargetHost.Valid(TargetHost host)) {
+      String entry = line.replaceFirst("^\uFEFF+", ""); // A list ignores byte order marks.
+      if (TargetHost.parse(entry) instanceof TargetHost.Valid(TargetHost host)) {
         assertThat(list.hosts().covers("https://" + host.name())).isTrue();
       }
     }
