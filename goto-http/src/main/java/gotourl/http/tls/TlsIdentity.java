@@ -35,16 +35,7 @@ record TlsIdentity(PrivateKey privateKey, List<X509Certificate> chain) {
   static TlsIdentity read(CertificateFiles files) throws InvalidCertificateException {
     String chainFile = files.chain().toString();
     String keyFile = files.privateKey().toString();
-    String pem = text(files.chain());
-    List<X509Certificate> chain = chain(pem, chainFile);
-    // This is not an error, because clients may not need that certificate.
-    if (PemBlock.isLastTruncated(pem, PemBlock.CERTIFICATE)) {
-      LOG.log(
-          Level.WARNING,
-          "the last certificate in {0} is truncated and was ignored, so clients may reject the "
-              + "chain; replace the file with a complete one",
-          chainFile);
-    }
+    List<X509Certificate> chain = chain(text(files.chain()), chainFile);
     return of(chain, chainFile, privateKey(text(files.privateKey()), keyFile), keyFile);
   }
 
@@ -102,6 +93,14 @@ record TlsIdentity(PrivateKey privateKey, List<X509Certificate> chain) {
     }
     if (chain.isEmpty()) {
       throw new InvalidCertificateException(file + " does not contain a PEM certificate");
+    }
+    // This is not an error, because clients may not need that certificate.
+    if (PemBlock.isLastTruncated(text, PemBlock.CERTIFICATE)) {
+      LOG.log(
+          Level.WARNING,
+          "the last certificate in {0} is truncated and was ignored, so clients may reject the "
+              + "chain; replace the file with a complete one",
+          file);
     }
     return List.copyOf(chain);
   }
