@@ -166,12 +166,13 @@ final class AliasImport implements AutoCloseable {
    */
   void addMissing() {
     for (LinkRow row : listing) {
+      String link = CodeImport.name(row.key());
       for (String code : row.link().content().metadata().aliases()) {
         LinkKey key = row.key().withCode(code);
-        String link = CodeImport.name(row.key());
-        if (rows.add(key, link).isPresent() && rows.has(key, link)) {
+        if (rows.has(key, link)) {
           continue;
         }
+        var _ = rows.add(key, link);
         if (!codes.isCodeOf(key, codes.placementOf(row.key())) || codes.tryGiveUp(key, row.key())) {
           pipeline.warn(
               row.place(),

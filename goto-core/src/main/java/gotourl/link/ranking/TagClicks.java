@@ -104,6 +104,10 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
 
     @Override
     public void add(long link, long clicks) {
+      if (Orphan.isOrphan(link)) {
+        add(NO_TAG, clicks);
+        return;
+      }
       unread.merge(link, clicks, Long::sum);
       if (unread.size() == LinkService.MAX_LOOKUPS) {
         readLinks();
@@ -111,16 +115,14 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     }
 
     private void readLinks() {
-      Map<Long, Link> found = new HashMap<>();
       totals
           .links()
-          .findAll(unread.keySet().stream().filter(each -> !Orphan.isOrphan(each)))
-          .forEach(each -> each.link().ifPresent(link -> found.put(each.number(), link)));
-      unread.forEach((number, clicks) -> {
-        Link link = found.get(number);
-        List<TagName> tags = link == null ? List.of() : tags(link).names();
-        (tags.isEmpty() ? List.of(NO_TAG) : tags).forEach(tag -> add(tag, clicks));
-      });
+          .findAll(unread.keySet().stream())
+          .forEach(found -> {
+            long clicks = unread.getOrDefault(found.number(), 0L);
+            List<TagName> tags = found.link().map(link -> tags(link).names()).orElse(List.of());
+            (tags.isEmpty() ? List.of(NO_TAG) : tags).forEach(tag -> add(tag, clicks));
+          });
       unread.clear();
     }
 
