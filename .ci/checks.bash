@@ -66,8 +66,7 @@ tagged_tests() {
 
 # Runs the slow tests that a change to any part of the code can break.
 main_slow_tests() {
-  local classes='HttpOnEmbeddedStore|RoutePermissions|RandomSequence|Layers|ApiDoc'
-  tagged_tests main 'slow & !long' "-Dtests.classes=%regex[.*/($classes)Test.class]" -Dtests.forks=1 -Dtests.jit=-XX:TieredStopAtLevel=1
+  tagged_tests main 'main & !long' -Dtests.forks=1 -Dtests.jit=-XX:TieredStopAtLevel=1
 }
 
 # Usage: long_tests NAME REGEX

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of the architecture that the Maven modules cannot enforce. */
 @Tag("slow")
+@Tag("main")
 class LayersTest {
 
   private static final JavaClasses CLASSES =

@@ -21,6 +21,7 @@ final class RandomSequenceTest {
 
   @Test
   @Tag("slow")
+  @Tag("main")
   void embeddedStoreAgreesWithTheModel() throws IOException {
     runSeeds(Engine.EMBEDDED, Seed.rounds(6, 2_000));
   }

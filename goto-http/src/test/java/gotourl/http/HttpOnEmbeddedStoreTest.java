@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the HTTP suites on the embedded store, which is the default engine. */
 @Tag("slow")
+@Tag("main")
 class HttpOnEmbeddedStoreTest extends HttpSuites {
 
   @BeforeAll

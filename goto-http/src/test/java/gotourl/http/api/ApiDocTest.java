@@ -183,6 +183,7 @@ class ApiDocTest {
   /** Runs all fenced {@code sh} blocks in one shell. */
   @Test
   @Tag("slow")
+  @Tag("main")
   void everyCommandCanBeCopiedIntoAShell(@TempDir Path directory) throws Exception {
     assumeThat(Path.of("/usr/bin/curl")).isExecutable();
     String script = "set -eux\n" + String.join("", blocks(COMMANDS));

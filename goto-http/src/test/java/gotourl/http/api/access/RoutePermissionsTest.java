@@ -300,6 +300,7 @@ class RoutePermissionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"viewer", TestTeam.RESTRICTED, "member", "editor", "admin"})
   @Tag("slow")
+  @Tag("main")
   void eachRouteShowsAndChangesExactlyTheLinksOfARole(String role)
       throws IOException, UserException {
     new LinkRouteChecks(new TestTeam(accounts, role)).runAll();
