@@ -39,7 +39,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
    * others encode only the query.
    */
   private static final Pattern ENCODED =
-      Pattern.compile("(?i)[^:/?]*:?%(3A|2F|3F)|[^=?]*\\?(?=[^=]*+$).*%3D");
+      Pattern.compile("(?i)[^:/?]*?:?%(3A|2F|3F)|[^=?]*\\?(?=[^=]*+$).*%3D");
 
   /** Matches a plausible field name. */
   private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");
@@ -61,6 +61,9 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
 
   /** Reads text of the form {@code name=value&name=value}, in which each char is one byte. */
   public Reading read(String text) {
+    if (text.indexOf('&') < 0 && text.indexOf('+') < 0) {
+      return new Reading(text, false, false); // No other character has two meanings.
+    }
     List<String> fields = new ArrayList<>(List.of(text.split("&", -1)));
     int at = fields.stream().map(UrlField::nameOf).toList().indexOf(name);
     String url = at < 0 ? "" : fields.get(at).split("=", 2)[1];
