@@ -7,7 +7,6 @@ import gotourl.acme.ChallengeResponder;
 import gotourl.acme.FileStore;
 import gotourl.acme.PublicName;
 import gotourl.concurrent.CriticalThread;
-import gotourl.concurrent.LinuxThread;
 import gotourl.config.CertificateSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
@@ -185,14 +184,7 @@ final class Certificates implements AutoCloseable {
   void start() {
     if (manager != null) {
       manager.start(task ->
-          CriticalThread.mark(
-              Thread.ofPlatform()
-                  .name("goto-acme")
-                  .daemon()
-                  .unstarted(() -> {
-                    LinuxThread.beNice();
-                    task.run();
-                  })));
+          CriticalThread.mark(Thread.ofPlatform().name("goto-acme").daemon().unstarted(task)));
     }
   }
 

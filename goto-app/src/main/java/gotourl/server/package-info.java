@@ -67,7 +67,7 @@
  *   <li>{@code goto-replica} uploads the journal's new frames and commits them. {@code
  *       goto-replica-files} uploads clicks, audit events and compacted segments, and deletes unused
  *       objects. Up to eight virtual {@code goto-replica-download} fetch objects for a restore.
- *   <li>{@code goto-acme} orders certificates at low priority.
+ *   <li>{@code goto-acme} orders certificates.
  *   <li>{@code goto-titles}, {@code goto-icons}, {@code goto-link-checks} and {@code goto-geoip}
  *       make outbound requests.
  *   <li>Each HTTP client has {@code goto-outbound-dns} threads that resolve names, and a {@code
