@@ -7,6 +7,8 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.ApiKey;
+import gotourl.journal.FileDisk;
+import gotourl.journal.TrustedClock;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonSchema;
 import gotourl.support.JsonTree;
@@ -121,15 +123,13 @@ class StatisticsAgreementTest {
       importClicks(csv.toString());
       assertAgreement(false);
 
-      // The server distrusts a clock that is far ahead of its latest click, and then does not
-      // expire old click details. The imported clicks are from 2025, so the test adds one at the
-      // current time.
-      http.send(HttpRequest.newBuilder(URI.create(base + "/a")).build(), BodyHandlers.discarding());
       merge();
       until(TIMEOUT, "April has a summary", () -> Files.exists(summary));
       assertAgreement(false);
       assertThat(server.terminate().exitCode()).isZero();
     }
+    // A new data directory would delete nothing during its first day.
+    TrustedClock.resumeFrom(FileDisk.openExisting(dir.resolve("first")), Instant.now());
     String export;
     try (GotoProcess server = serve("first", 0)) {
       for (String day : List.of("2025-03-30", "2025-04-02")) {
