@@ -205,9 +205,7 @@ final class HeaderFuzzer implements FuzzTarget {
         .isEqualTo(parameters == null);
 
     String url = "https://example.org/" + text;
-    assertThat(
-            Form.read(
-                post(Form.URL_ENCODED, "url=" + URLEncoder.encode(url, UTF_8) + "&a=b"), Form.URL))
+    assertThat(post(Form.URL_ENCODED, "url=" + URLEncoder.encode(url, UTF_8) + "&a=b").form().url())
         .isEqualTo(new Form.Value(url));
     for (UrlField field : List.of(UrlField.ADD, UrlField.SHLINK, UrlField.YOURLS)) {
       // An API key never becomes part of a URL that was sent without encoding.
@@ -237,7 +235,7 @@ final class HeaderFuzzer implements FuzzTarget {
     if (!("\r\n" + value).contains("\r\n--b")) {
       String text = utf8(value);
       assertThat(fields).isEqualTo(text == null ? null : List.of(Map.entry(Form.URL, text)));
-      assertThat(Form.read(request, Form.URL))
+      assertThat(request.form().url())
           .isEqualTo(text == null ? new Form.Malformed() : new Form.Value(text));
     }
   }

@@ -10,7 +10,6 @@ import gotourl.audit.AuditLog.SignInMethod;
 import gotourl.audit.AuditParty;
 import gotourl.http.limit.ClientRateLimiter;
 import gotourl.http.limit.ClientRateLimiter.Rate;
-import gotourl.http.message.Form;
 import gotourl.http.message.Header;
 import gotourl.http.message.PercentDecoder;
 import gotourl.http.message.Request;
@@ -102,7 +101,7 @@ final class AddAuthorization {
   boolean mayBlock(Request request) {
     return cookies != null
         && (needsSecret(request) || HttpMethod.POST.equals(request.method()))
-        && !(cookies.token(request).isEmpty() && Form.secret(request).isEmpty());
+        && !(cookies.token(request).isEmpty() && request.form().secret().isEmpty());
   }
 
   /**
@@ -136,7 +135,7 @@ final class AddAuthorization {
     CreationAuthorization.Result result =
         authorization.authorize(
             request.header(HttpHeaderNames.AUTHORIZATION),
-            Form.secret(request),
+            request.form().secret(),
             isPost ? cookies.token(request) : "",
             isPost ? cookies.user(request) : Optional.empty());
     if (result instanceof CreationAuthorization.Unknown && hasSecretInForm(request)) {
@@ -146,7 +145,7 @@ final class AddAuthorization {
   }
 
   private static boolean hasSecretInForm(Request request) {
-    return !Form.secret(request).isEmpty()
+    return !request.form().secret().isEmpty()
         && CreationAuthorization.secretIn(
                 request.header(HttpHeaderNames.AUTHORIZATION), request.user())
             .isEmpty();
@@ -160,7 +159,7 @@ final class AddAuthorization {
 
   /** Returns the valid API key or session of a request that needs neither. */
   Optional<Credential> identify(Request request) {
-    String secret = Form.secret(request);
+    String secret = request.form().secret();
     return identify(
         request,
         secret.isEmpty() ? request.header(HttpHeaderNames.AUTHORIZATION) : "Bearer " + secret);
@@ -240,7 +239,7 @@ final class AddAuthorization {
       return visitor(request);
     }
     try {
-      Header cookie = cookies.begin(request, Form.secret(request));
+      Header cookie = cookies.begin(request, request.form().secret());
       authorization
           .audit()
           .signedIn(AuditParty.of(credential), SignInMethod.KEY, request.client().text());

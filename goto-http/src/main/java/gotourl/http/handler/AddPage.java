@@ -112,12 +112,12 @@ final class AddPage {
   }
 
   private HandlerResult readNow(Request request) {
-    return switch (Form.read(request, Form.URL)) {
+    return switch (request.form().url()) {
       case Form.Malformed _ -> refuse(request, StandardResponses.BODY_MALFORMED, Entry.NOTHING);
       case Form.CutOff _ -> cutOff(request);
       case Form.Unsupported _ -> refuse(request, StandardResponses.BODY_UNSUPPORTED, Entry.NOTHING);
       case Form.Value(String url) ->
-          Form.read(request, Form.CODE) instanceof Form.Value(String code)
+          request.form().code() instanceof Form.Value(String code)
               ? answer(request, new Entry(url, code(code)))
               : refuse(request, StandardResponses.BODY_MALFORMED, new Entry(url, ""));
     };
@@ -269,7 +269,9 @@ final class AddPage {
           List<Warning> warnings = new ArrayList<>(guard.warnings());
           if (shortened instanceof Saved) {
             nanos.record(System.nanoTime() - began);
-            warnings.addAll(UrlField.ADD.warnings(request));
+            if (request.form().isAmbiguous()) {
+              warnings.add(UrlField.AMBIGUOUS);
+            }
           }
           Response response = answer(request, visitor, entry, shortened, warnings);
           for (Warning warning : warnings) {

@@ -5,17 +5,22 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the form fields of a request that adds a link. The {@code url} and {@code code} fields are
- * read from the body, or from the query string if the body does not have them. The {@code secret}
- * field is read only from the body. If a field is repeated, the first value is used.
+ * The form fields of a request that adds a link. The {@code url} and {@code code} fields are read
+ * from the body, or from the query string if the body does not have them. The {@code secret} field
+ * is read only from the body. If a field is repeated, the first value is used.
+ *
+ * @param secret the API key without surrounding spaces, or an empty string
+ * @param isAmbiguous whether the end of the URL is a guess
  */
-public final class Form {
+public record Form(Read url, Read code, String secret, boolean isAmbiguous) {
 
   public static final String URL = "url";
 
@@ -27,7 +32,7 @@ public final class Form {
 
   private static final String MULTIPART = "multipart/form-data";
 
-  private Form() {}
+  static final Read MISSING = new Value("");
 
   public sealed interface Read {}
 
@@ -42,17 +47,32 @@ public final class Form {
   /** The body is not a form, or is compressed. */
   public record Unsupported() implements Read {}
 
-  /** Reads the field {@link #URL} or {@link #CODE}. */
-  public static Read read(Request request, String field) {
-    Read body = readBody(request, field);
-    return body instanceof Value(String text) && text.isEmpty()
-        ? encoded(request.query(), field)
-        : body;
+  /** The parsed body or query string. */
+  private record Source(Function<String, Read> fields, boolean isAmbiguous) {
+
+    private static final Source EMPTY = new Source(_ -> MISSING, false);
+    private static final Source UNSUPPORTED = new Source(_ -> new Unsupported(), false);
+
+    private Read read(String field, Source fallback) {
+      Read read = fields.apply(field);
+      return read.equals(MISSING) ? fallback.fields.apply(field) : read;
+    }
   }
 
-  /** Returns the API key without surrounding spaces, or an empty string. */
-  public static String secret(Request request) {
-    return readBody(request, SECRET) instanceof Value(String secret) ? secret.strip() : "";
+  static Form of(Request request) {
+    Source body = request.body().length == 0 ? Source.EMPTY : body(request);
+    Source query = request.query().isEmpty() ? Source.EMPTY : encoded(request.query());
+    return new Form(
+        body.read(URL, query),
+        body.read(CODE, query),
+        body.fields.apply(SECRET) instanceof Value(String secret) ? secret.strip() : "",
+        body.isAmbiguous || query.isAmbiguous);
+  }
+
+  /** Omits the API key. */
+  @Override
+  public String toString() {
+    return "Form[url=" + url + ", code=" + code + "]";
   }
 
   /**
@@ -69,7 +89,7 @@ public final class Form {
     }
     return switch (request.contentType()) {
       case URL_ENCODED -> encodedFields(repair.apply(body));
-      case MULTIPART -> Multipart.fields(body, request.header(HttpHeaderNames.CONTENT_TYPE));
+      case MULTIPART -> multipart(request, body).fields();
       default -> List.of();
     };
   }
@@ -88,38 +108,35 @@ public final class Form {
     return fields;
   }
 
-  private static Read readBody(Request request, String field) {
-    if (request.body().length == 0) {
-      return new Value("");
-    }
+  private static Source body(Request request) {
     String encoding = request.header(HttpHeaderNames.CONTENT_ENCODING);
     if (!encoding.isEmpty() && !encoding.equalsIgnoreCase("identity")) {
-      return new Unsupported();
+      return Source.UNSUPPORTED;
     }
     String body = new String(request.body(), ISO_8859_1);
     return switch (request.contentType()) {
-      case URL_ENCODED -> encoded(body, field);
-      case MULTIPART -> Multipart.read(body, request.header(HttpHeaderNames.CONTENT_TYPE), field);
-      case String other -> new Unsupported();
+      case URL_ENCODED -> encoded(body);
+      case MULTIPART -> new Source(multipart(request, body)::read, false);
+      default -> Source.UNSUPPORTED;
     };
   }
 
-  /**
-   * Reads one field from text of the form {@code name=value&name=value}. Each character of the text
-   * represents one byte of the request.
-   */
-  private static Read encoded(String text, String field) {
+  private static Multipart multipart(Request request, String body) {
+    return Multipart.parse(body, request.header(HttpHeaderNames.CONTENT_TYPE));
+  }
+
+  /** Parses text of the form {@code name=value&name=value}, in which each char is one byte. */
+  private static Source encoded(String text) {
     UrlField.Reading reading = UrlField.ADD.read(text);
-    if (field.equals(URL) && reading.mayContinue()) {
-      return new CutOff();
+    Map<String, Read> fields = new HashMap<>();
+    if (reading.mayContinue()) {
+      fields.put(URL, new CutOff());
     }
-    for (String each : reading.fields().split("&", -1)) {
-      String[] parts = each.split("=", 2);
-      if (parts.length == 2 && field.equals(PercentDecoder.decodeField(parts[0]))) {
-        return value(PercentDecoder.decodeField(parts[1]));
-      }
+    for (String field : reading.fields().split("&", -1)) {
+      fields.putIfAbsent(
+          UrlField.nameOf(field), value(PercentDecoder.decodeField(UrlField.valueOf(field))));
     }
-    return new Value("");
+    return new Source(name -> fields.getOrDefault(name, MISSING), reading.isAmbiguous());
   }
 
   /** Decodes a multipart field as UTF-8. Each character of the argument represents one byte. */

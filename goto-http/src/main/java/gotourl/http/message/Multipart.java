@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of a multipart/form-data body (RFC 7578) that is completely in memory.
+ * The fields of a multipart/form-data body (RFC 7578) that is completely in memory.
  *
  * <pre>
  * --boundary CRLF
@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  * value CRLF
  * --boundary--
  * </pre>
+ *
+ * @param parts the undecoded fields, up to the first malformed part
+ * @param isComplete whether the final delimiter was reached
  */
-final class Multipart {
+record Multipart(List<Map.Entry<String, String>> parts, boolean isComplete) {
 
   /** The longest boundary that RFC 2046, section 5.1.1, allows. */
   private static final int MAX_BOUNDARY_LENGTH = 70;
@@ -31,23 +34,19 @@ final class Multipart {
           "(?:^|\r\n)content-disposition:\\s*form-data;[^\r\n]*?\\bname=(?:\"([^\"\r\n]*)\"|([^;\\s]*))",
           Pattern.CASE_INSENSITIVE);
 
-  private Multipart() {}
-
-  /** Reads the first field with this name. The parts after it are not examined. */
-  static Form.Read read(String body, String contentType, String field) {
-    List<Map.Entry<String, String>> parts = parts(body, contentType, field);
-    if (parts == null) {
-      return new Form.Malformed();
+  /** Reads the first field with this name, even if a later part is malformed. */
+  Form.Read read(String field) {
+    for (Map.Entry<String, String> part : parts) {
+      if (part.getKey().equals(field)) {
+        return Form.part(part.getValue());
+      }
     }
-    return parts.isEmpty() || !parts.getLast().getKey().equals(field)
-        ? new Form.Value("")
-        : Form.part(parts.getLast().getValue());
+    return isComplete ? Form.MISSING : new Form.Malformed();
   }
 
   /** Returns all fields except files, or null if the body is malformed. */
-  static @Nullable List<Map.Entry<String, String>> fields(String body, String contentType) {
-    List<Map.Entry<String, String>> parts = parts(body, contentType, null);
-    if (parts == null) {
+  @Nullable List<Map.Entry<String, String>> fields() {
+    if (!isComplete) {
       return null;
     }
     List<Map.Entry<String, String>> fields = new ArrayList<>();
@@ -60,15 +59,11 @@ final class Multipart {
     return fields;
   }
 
-  /**
-   * Returns the undecoded fields up to the one named {@code last}, or null if they are malformed.
-   */
-  private static @Nullable List<Map.Entry<String, String>> parts(
-      String body, String contentType, @Nullable String last) {
+  static Multipart parse(String body, String contentType) {
     Matcher found = BOUNDARY.matcher(contentType);
     String boundary = found.find() ? either(found) : "";
     if (boundary.isEmpty() || boundary.length() > MAX_BOUNDARY_LENGTH) {
-      return null;
+      return new Multipart(List.of(), false);
     }
     // A preamble may precede the first delimiter. Prepending CRLF lets the first delimiter match
     // the same pattern as the others.
@@ -79,24 +74,21 @@ final class Multipart {
     while (at >= 0) {
       int part = at + delimiter.length();
       if (text.startsWith("--", part)) {
-        return parts;
+        return new Multipart(parts, true);
       }
       int head = text.indexOf("\r\n", part);
       int value = head < 0 ? -1 : text.indexOf("\r\n\r\n", head);
       int end = value < 0 ? -1 : text.indexOf(delimiter, value + 2);
       if (end < 0) {
-        return null;
+        break;
       }
       String name = fieldName(text.substring(head, value));
       if (name != null) {
         parts.add(Map.entry(name, end < value + 4 ? "" : text.substring(value + 4, end)));
-        if (name.equals(last)) {
-          return parts;
-        }
       }
       at = end;
     }
-    return null;
+    return new Multipart(parts, false);
   }
 
   /** Returns the name in a part's headers, or null if the part has no name or is a file. */

@@ -47,6 +47,7 @@ public final class Request implements HeaderLookup {
   private final String version;
   private final Peer peer;
   private byte[] body = NO_BODY;
+  private @Nullable Form form;
 
   private Request(
       HttpMethod method,
@@ -285,5 +286,13 @@ public final class Request implements HeaderLookup {
 
   public void body(byte[] body) {
     this.body = body;
+  }
+
+  /** Returns the form of {@code /add}, which is parsed on first use. The body must be complete. */
+  public Form form() {
+    if (form == null) {
+      form = Form.of(this);
+    }
+    return form;
   }
 }

@@ -44,7 +44,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
   /** Matches a plausible field name. */
   private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");
 
-  private static final Warning AMBIGUOUS =
+  public static final Warning AMBIGUOUS =
       new Warning(
           "url-not-encoded",
           "The URL is not encoded, so it is unclear at which & it ends. Check the link's"
@@ -61,12 +61,9 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
 
   /** Reads text of the form {@code name=value&name=value}, in which each char is one byte. */
   public Reading read(String text) {
-    if (text.indexOf('&') < 0 && text.indexOf('+') < 0) {
-      return new Reading(text, false, false); // No other character has two meanings.
-    }
     List<String> fields = new ArrayList<>(List.of(text.split("&", -1)));
     int at = fields.stream().map(UrlField::nameOf).toList().indexOf(name);
-    String url = at < 0 ? "" : fields.get(at).split("=", 2)[1];
+    String url = at < 0 ? "" : valueOf(fields.get(at));
     if (url.isEmpty() || ENCODED.matcher(url).lookingAt()) {
       return new Reading(text, false, false);
     }
@@ -98,11 +95,11 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
     if (end > at + 1) {
       isAmbiguous = true;
       // A client that leaves an ampersand has encoded nothing, so the escapes are the URL's own.
-      url = String.join("&", fields.subList(at, end)).split("=", 2)[1].replace("%", "%25");
+      url = valueOf(String.join("&", fields.subList(at, end))).replace("%", "%25");
       fields.subList(at + 1, end).clear();
     }
     // A bare host name looks the same whether or not it is encoded, and cannot have a plus sign.
-    String plus = url.matches("(?s).*[:/?].*") ? "%2B" : "+";
+    String plus = url.contains(":") || url.contains("/") || url.contains("?") ? "%2B" : "+";
     fields.set(at, name + "=" + url.replace("&", "%26").replace("+", plus));
     return new Reading(String.join("&", fields), mayContinue, isAmbiguous);
   }
@@ -130,8 +127,13 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
   }
 
   /** Returns the decoded name of a field, or an empty string if it is malformed or has no value. */
-  private static String nameOf(String field) {
+  static String nameOf(String field) {
     String raw = field.substring(0, Math.max(0, field.indexOf('=')));
     return Objects.requireNonNullElse(PercentDecoder.decodeField(raw), "");
+  }
+
+  /** Returns the undecoded value of a field. */
+  static String valueOf(String field) {
+    return field.substring(field.indexOf('=') + 1);
   }
 }

@@ -33,10 +33,9 @@ class MultipartTest {
   @Test
   void theBoundaryMayBeQuoted() {
     assertThat(
-            Multipart.read(
-                "--b c\r\n" + PART + "v\r\n--b c--",
-                "multipart/form-data; Boundary=\"b c\"",
-                "url"))
+            Multipart.parse(
+                    "--b c\r\n" + PART + "v\r\n--b c--", "multipart/form-data; Boundary=\"b c\"")
+                .read("url"))
         .isEqualTo(new Form.Value("v"));
   }
 
@@ -84,6 +83,6 @@ class MultipartTest {
   }
 
   private static Form.Read read(String body) {
-    return Multipart.read(body, "multipart/form-data; boundary=b", "url");
+    return Multipart.parse(body, "multipart/form-data; boundary=b").read("url");
   }
 }
