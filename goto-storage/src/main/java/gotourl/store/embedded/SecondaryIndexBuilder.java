@@ -8,13 +8,17 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Fills {@link SimilarCodes} and the {@link ReuseIndex} in the background with the links that
  * existed when the store was opened. Maintenance does this at a low priority, until a request needs
- * the index. A separate thread then finishes it without pauses.
+ * the index. A separate thread then finishes it without pauses. It repeats the link that
+ * maintenance is working on instead of waiting for it, which can take long on a busy machine.
  */
 final class SecondaryIndexBuilder implements Maintenance.Task {
 
@@ -30,27 +34,48 @@ final class SecondaryIndexBuilder implements Maintenance.Task {
   /** How long visitors wait for the index, in total. It is enough for a few million links. */
   private static final Duration VISITORS_WAIT = Duration.ofSeconds(2);
 
-  private final NumberedLinks links;
-  private final SimilarCodes similar;
-  private final @Nullable ReuseIndex reuse;
   private final long end;
-  private final ReentrantLock indexing = new ReentrantLock();
-  private volatile long next;
+  private final LongConsumer indexLink;
+  private final Runnable onComplete;
+
+  /** The threads that read links share this lock, and {@link #close} takes it exclusively. */
+  private final ReadWriteLock access = new ReentrantReadWriteLock();
+
+  private final AtomicLong next = new AtomicLong();
   private volatile boolean isClosed;
   private volatile Rush rush = new Rush(completedFuture(null), completedFuture(null));
 
   /** The work of the separate thread, and a stage that also completes after VISITORS_WAIT. */
   private record Rush(CompletableFuture<Void> done, CompletableFuture<Void> doneOrLate) {}
 
-  SecondaryIndexBuilder(StoreTables tables) {
-    this.links = tables.links().byNumber();
-    this.similar = tables.similar();
-    this.reuse = tables.secondary().reuse();
-    this.end = tables.links().nextNumber();
+  /** Indexes the links with numbers below {@code end}. Both callbacks must be idempotent. */
+  SecondaryIndexBuilder(long end, LongConsumer indexLink, Runnable onComplete) {
+    this.end = end;
+    this.indexLink = indexLink;
+    this.onComplete = onComplete;
+  }
+
+  static SecondaryIndexBuilder of(StoreTables tables) {
+    NumberedLinks links = tables.links().byNumber();
+    SimilarCodes similar = tables.similar();
+    ReuseIndex reuse = tables.secondary().reuse();
+    return new SecondaryIndexBuilder(
+        tables.links().nextNumber(),
+        number -> {
+          Link link = links.link(number);
+          if (link != null) {
+            similar.add(similar.entry(link.key()), number);
+            similar.addSpelling(link.key(), number);
+            if (reuse != null) {
+              reuse.add(link.content(), number);
+            }
+          }
+        },
+        reuse == null ? () -> {} : reuse::complete);
   }
 
   boolean isComplete() {
-    return next == end;
+    return next.get() == end;
   }
 
   /** Returns a stage that completes when all links are indexed. */
@@ -78,50 +103,39 @@ final class SecondaryIndexBuilder implements Maintenance.Task {
   }
 
   private void finish() {
-    while (!isComplete()) {
-      if (isClosed) {
-        throw new StillIndexingException();
-      }
-      indexTurn();
+    indexWhile(() -> true);
+    if (!isComplete()) {
+      throw new StillIndexingException();
     }
   }
 
   @Override
   public void perform() {
-    if (rush.done.isDone()) {
-      indexTurn();
-    }
+    long turnEnd = next.get() + TURN_LINKS;
+    indexWhile(() -> next.get() < turnEnd && rush.done.isDone());
   }
 
-  private void indexTurn() {
-    indexing.lock();
+  private void indexWhile(BooleanSupplier condition) {
+    access.readLock().lock();
     try {
-      long turnEnd = Math.min(end, next + TURN_LINKS);
-      for (long number = next; number < turnEnd; number++) {
-        if (isClosed) {
+      for (long number = next.get(); number < end; number = next.get()) {
+        if (isClosed || !condition.getAsBoolean()) {
           return;
         }
-        Link link = links.link(number);
-        if (link != null) {
-          similar.add(similar.entry(link.key()), number);
-          similar.addSpelling(link.key(), number);
-          if (reuse != null) {
-            reuse.add(link.content(), number);
-          }
-        }
+        indexLink.accept(number);
+        next.compareAndSet(number, number + 1);
       }
-      if (turnEnd == end && reuse != null) {
-        reuse.complete();
-      }
-      next = turnEnd;
+      onComplete.run();
     } finally {
-      indexing.unlock();
+      access.readLock().unlock();
     }
   }
 
   /** Stops indexing, and waits until no thread reads the links for it. */
+  @SuppressWarnings("LockNotBeforeTry") // Nothing runs under the lock.
   void close() {
     isClosed = true;
-    indexTurn(); // Waits for the current turn, and then finds the store closed.
+    access.writeLock().lock();
+    access.writeLock().unlock();
   }
 }

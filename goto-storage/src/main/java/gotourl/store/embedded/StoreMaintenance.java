@@ -38,7 +38,7 @@ public final class StoreMaintenance {
     this.compactor = compactor;
     this.checkpointing = checkpointing;
     this.clickPurge = new ClickPurgeTask(links);
-    this.indexing = new SecondaryIndexBuilder(tables);
+    this.indexing = SecondaryIndexBuilder.of(tables);
     this.maintenance =
         new Maintenance(
             List.of(
