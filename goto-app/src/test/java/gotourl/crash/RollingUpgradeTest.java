@@ -93,17 +93,17 @@ class RollingUpgradeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "bfec9e6b, upgraded the tables from version 4 to",
-    "9946012c, upgraded the tables from version 5 to",
-    "f712182a, upgraded the tables from version 6 to"
+    "bfec9e6b, from version 4 to .* 2 servers of an earlier version, completed the upgrade",
+    "9946012c, from version 5 to .* 2 servers of an earlier version, completed the upgrade",
+    "f712182a, from version 6 to .* 2 servers of an earlier version, completed the upgrade",
+    "5f2159fc, already up to date, already up to date"
   })
-  void everythingSurvivesAnUpgradeFromARecentRelease(String commit, String initOutput)
-      throws Throwable {
+  void everythingSurvivesAnUpgradeFromARecentRelease(
+      String commit, String firstInit, String lastInit) throws Throwable {
     assertEverythingSurvives(
         commit,
         load -> {
-          assertThat(run(CURRENT, "cluster", "init"))
-              .contains(initOutput, "2 servers of an earlier version");
+          assertThat(run(CURRENT, "cluster", "init")).containsPattern(firstInit);
           serve(0, CURRENT);
           load.awaitMore(Kind.EDIT, 4);
           assertBothVersionsListEachOthersLinks();
@@ -118,7 +118,7 @@ class RollingUpgradeTest {
             NewerLinks.assertServed(release);
           });
           serve(1, CURRENT);
-          assertThat(run(CURRENT, "cluster", "init")).contains("completed the upgrade");
+          assertThat(run(CURRENT, "cluster", "init")).contains(lastInit);
         });
   }
 

@@ -93,7 +93,7 @@ class SchemaUpgradeTest {
       // before the upgrade. They must return the same rows afterwards.
       PreparedStatement allLinks = released.cql().prepare("SELECT * FROM links");
       List<String> before = contents(released, allLinks);
-      assertThat(run(ExitCode.DONE, "cluster", "init")).contains(upgradeOf(SCHEMA_1));
+      assertThat(run(ExitCode.DONE, "cluster", "init")).containsPattern(upgradeOf(SCHEMA_1));
       assertThat(contents(released, allLinks)).isNotEmpty().isEqualTo(before);
     }
     assertThat(run(ExitCode.DONE, "cluster", "init")).contains("already up to date");
@@ -108,12 +108,11 @@ class SchemaUpgradeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6"})
+  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6", "SCHEMA_7"})
   void aLaterKeyspaceKeepsItsDataAndAcceptsNewClicks(ReleasedKeyspace released) throws Exception {
     load(released);
 
-    assertThat(run(ExitCode.DONE, "cluster", "init"))
-        .contains(upgradeOf(released), "completed the upgrade");
+    assertThat(run(ExitCode.DONE, "cluster", "init")).containsPattern(upgradeOf(released));
 
     assertExports(released);
     try (GotoProcess server = serve()) {
@@ -129,7 +128,7 @@ class SchemaUpgradeTest {
     int latest = Schema.versions().size();
     return released.schema() == latest
         ? "already up to date"
-        : "from version " + released.schema() + " to " + latest;
+        : "from version " + released.schema() + " to " + latest + ".* completed the upgrade";
   }
 
   private GotoProcess serve() throws Exception {

@@ -31,7 +31,9 @@ public enum ReleasedKeyspace {
   /** Written by 0.4.0. */
   SCHEMA_5(5),
   /** Written by 0.5.0. */
-  SCHEMA_6(6);
+  SCHEMA_6(6),
+  /** Written by 0.6.0. */
+  SCHEMA_7(7);
 
   private final int schema;
 
