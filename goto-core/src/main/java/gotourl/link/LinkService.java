@@ -79,7 +79,7 @@ public final class LinkService {
 
   /** Returns the service that changes links for the same caller. */
   public LinkChangeService changes() {
-    return changes(guard(true, false));
+    return changes(guard(LinkFilter.ALL, false));
   }
 
   /** Returns a service for one change, whose warnings the caller then gets from the guard. */
@@ -87,10 +87,9 @@ public final class LinkService {
     return new LinkChangeService(access, policy, titles, brokenLinks, guard);
   }
 
-  /** Returns a guard for one write. Without {@code mayRead}, all other links are hidden. */
-  public UrlGuard guard(boolean mayRead, boolean isDryRun) {
-    return new UrlGuard(
-        store, policy.base(), mayRead ? access.filter() : LinkFilter.NONE, isDryRun);
+  /** Returns a guard for one write. It also hides the links that fail {@code known}. */
+  public UrlGuard guard(LinkFilter known, boolean isDryRun) {
+    return new UrlGuard(store, policy.base(), access.filter().and(known), isDryRun);
   }
 
   public OwnerRules ownerRules() {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Finds the URLs that a code takes over, on its own domain and on those that serve its links. Its
  * methods block.
  *
- * @param visible the links that the caller may read
+ * @param visible the links that the caller may read or has saved
  */
 record TakeoverSearch(LinkStore store, BaseUrl base, LinkFilter visible) {
 

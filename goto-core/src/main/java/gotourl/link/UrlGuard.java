@@ -59,7 +59,8 @@ public final class UrlGuard {
   /**
    * Creates a guard.
    *
-   * @param visible the links that the caller may read, and whose URLs they may therefore take over
+   * @param visible the links that the caller may read or has saved, and whose URLs they may
+   *     therefore take over
    * @param isDryRun whether to skip the write, and report the link as unchanged or existing
    */
   public UrlGuard(LinkStore store, BaseUrl base, LinkFilter visible, boolean isDryRun) {

@@ -70,7 +70,7 @@ class LinkServiceTest {
     now(store.replace(alias, LinkStore.ANY_VERSION, outdated));
     List<Link> before = Listings.newest(store);
 
-    UrlGuard dryRun = links.guard(true, true);
+    UrlGuard dryRun = links.guard(LinkFilter.ALL, true);
     assertThat(links.changes(dryRun).edit(KEY, VersionMatch.ANY, rename)).isInstanceOf(Saved.class);
     assertThat(Listings.newest(store)).isEqualTo(before);
     assertThat(now(store.find(alias)).orElseThrow().successor()).contains(KEY);

@@ -146,9 +146,19 @@ public final class CallerAccess {
 
   /**
    * Returns a guard for one write, which takes over only URLs of links that the caller may read.
+   * Without the read scope, it takes over only those of the caller's own links.
    */
   public UrlGuard guard(boolean isDryRun) {
-    return links.guard(mayRead(), isDryRun);
+    return withinLimits.guard(mayRead() ? LinkFilter.ALL : ownLinks(), isDryRun);
+  }
+
+  private LinkFilter ownLinks() {
+    if (author() == LinkContent.NO_AUTHOR) {
+      return LinkFilter.NONE;
+    }
+    var saved = new LinkFilter.SavedBy(Set.of(author()));
+    // A personal key has the number of its user, who may also have edited other people's links.
+    return user().isNone() ? LinkFilter.of(saved) : LinkFilter.of(saved, new OwnedBy(owners()));
   }
 
   /** Returns the number that is recorded as the author of the caller's changes. */

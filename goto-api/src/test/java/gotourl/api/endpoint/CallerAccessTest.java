@@ -24,14 +24,18 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
+import gotourl.support.Keys;
 import gotourl.support.MemoryClicks;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
+import gotourl.support.TestUsers;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a caller's limits without the checks that handlers make first. */
 class CallerAccessTest {
@@ -100,6 +104,44 @@ class CallerAccessTest {
     assertThat(shop.onlyDomain().map(NamedDomain::name)).contains("shop.example");
     assertThat(shop.limits().allowsDomain(DomainKey.DEFAULT_NAME)).isFalse();
     assertThat(key(Scope.CREATE, TAGGED).creationsPerHour()).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, true", "1, 2, false", "1, 0, false", "0, 0, false"})
+  void aCallerWhoCannotReadTakesOverOnlyUrlsOfLinksThatTheySaved(
+      int number, int author, boolean isAllowed) {
+    var credential = new Credential(number, "key", Set.of(Scope.CREATE), CredentialLimits.NONE);
+
+    assertThat(tryTakeOver(callers.of(credential), author, Owner.NONE)).isEqualTo(isAllowed);
+  }
+
+  @Test
+  void aKeyTakesOverNoUrlOfALinkThatHasLeftItsLimits() {
+    assertThat(tryTakeOver(key(Scope.CREATE, TAGGED), 1, Owner.NONE)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sales, true", "legal, false"})
+  void aPersonalKeyGainsNothingWhenItsUserEditsTheLinkOfAnotherOwner(
+      String group, boolean isAllowed) {
+    Owner ada = TestUsers.user(1, "ada@example.org").id();
+    var ownership = new Ownership(ada, Set.of(ada, Owner.ofGroup("sales")), Ownership.Limit.NONE);
+    var key =
+        new Credential(1, "Ada", Set.of(Scope.CREATE), CredentialLimits.NONE, ownership, false);
+
+    assertThat(tryTakeOver(callers.of(key), 1, Owner.ofGroup(group))).isEqualTo(isAllowed);
+  }
+
+  /** Saves a link, and returns whether the caller's guard allows another spelling of its code. */
+  private boolean tryTakeOver(CallerAccess caller, int author, Owner owner) {
+    LinkContent content = LinkContent.to(TARGET).withMetadata(LinkMetadata.EMPTY.withOwner(owner));
+    assertThat(await(store.add(Keys.key("order-4a"), content.withAuthor(author))))
+        .isInstanceOf(LinkStore.Saved.class);
+    var saving =
+        caller
+            .guard(false)
+            .create(TARGET, "order-4A", () -> callers.shortener().shorten(content, "order-4A"));
+    return await(saving) instanceof LinkStore.Saved;
   }
 
   private CallerAccess key(Scope scope, CredentialLimits limits) {
