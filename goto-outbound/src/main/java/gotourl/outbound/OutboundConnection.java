@@ -5,10 +5,13 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.io.ManagedHttpClientConnection;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 import org.apache.hc.core5.http.ProtocolException;
@@ -18,6 +21,7 @@ import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.impl.io.SocketHolder;
 import org.apache.hc.core5.http.io.HttpMessageParser;
 import org.apache.hc.core5.http.io.entity.EntityTemplate;
+import org.apache.hc.core5.http.message.LazyLaxLineParser;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.io.Closer;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +56,8 @@ final class OutboundConnection extends DefaultBHttpClientConnection
 
   /** The library takes the end of the stream for the end of the headers, as browsers do. */
   private static HttpMessageParser<ClassicHttpResponse> parser(PeerKind peer, Http1Config limits) {
-    DefaultHttpResponseParser parser = new DefaultHttpResponseParser(limits);
+    // The default line parser rejects a whole response for a space before the colon of a header.
+    var parser = new DefaultHttpResponseParser(limits, LazyLaxLineParser.INSTANCE, null);
     return peer == PeerKind.SITE ? parser : (buffer, in) -> parser.parse(buffer, failingAtEnd(in));
   }
 
@@ -110,6 +115,8 @@ final class OutboundConnection extends DefaultBHttpClientConnection
   /** Reports an invalid length only when the body is read, because the status is often enough. */
   @Override
   public void receiveResponseEntity(ClassicHttpResponse response) throws IOException {
+    dropRedundant(response, "Content-Length", List.of());
+    dropRedundant(response, "Transfer-Encoding", List.of("", "identity"));
     try {
       super.receiveResponseEntity(response);
     } catch (HttpException e) {
@@ -123,6 +130,18 @@ final class OutboundConnection extends DefaultBHttpClientConnection
                 throw new ClientProtocolException(e);
               }));
     }
+  }
+
+  /** Drops the repeated and meaningless values that some proxies add, and the library rejects. */
+  private static void dropRedundant(
+      ClassicHttpResponse response, String name, List<String> meaningless) {
+    Header[] headers = response.getHeaders(name);
+    response.removeHeaders(name);
+    Stream.of(headers)
+        .map(Header::getValue)
+        .distinct()
+        .filter(value -> meaningless.stream().noneMatch(value::equalsIgnoreCase))
+        .forEach(value -> response.addHeader(name, value));
   }
 
   @Override

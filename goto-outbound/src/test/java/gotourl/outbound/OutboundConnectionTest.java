@@ -67,6 +67,18 @@ class OutboundConnectionTest {
         .hasMessage("the response is not valid HTTP");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"X-Frame-Options : DENY", "X-Frame-Options\t:DENY", "X-Frame-Options:\r\n DENY"})
+  void acceptsWhitespaceAroundTheColonOfAHeader(String header) throws IOException {
+    for (OutboundClient client : List.of(sites, service)) {
+      var _ = start(() -> answer("HTTP/1.1 200 OK\r\n" + header + "\r\n\r\n"));
+      try (OutboundResponse response = client.send(request("/"))) {
+        assertThat(response.header("X-Frame-Options")).contains("DENY");
+      }
+    }
+  }
+
   @Test
   void aResponseWithoutABodyIsNotDecompressed() throws IOException {
     var _ = start(() -> answer("HTTP/1.1 204 No Content\r\nContent-Encoding: gzip\r\n\r\n"));
@@ -92,9 +104,23 @@ class OutboundConnectionTest {
         .hasFieldOrPropertyWithValue("kind", Kind.TOO_LARGE);
   }
 
-  @Test
-  void anInvalidLengthFailsOnlyTheBody() throws IOException {
-    var _ = start(() -> answer("HTTP/1.1 200 OK\r\nContent-Length: x\r\n\r\n"));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Content-Length: 2\r\nContent-Length: 2\r\n\r\nok",
+        "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n",
+        "Transfer-Encoding: Identity\r\n\r\nok",
+        "Transfer-Encoding:\r\nContent-Length: 2\r\n\r\nok"
+      })
+  void ignoresARedundantLengthOrEncoding(String rest) throws IOException {
+    var _ = start(() -> answer("HTTP/1.1 200 OK\r\n" + rest));
+    assertThat(read(service, request("/"))).isEqualTo("ok");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"x", "1\r\nContent-Length: 2"})
+  void anInvalidLengthFailsOnlyTheBody(String length) throws IOException {
+    var _ = start(() -> answer("HTTP/1.1 200 OK\r\nContent-Length: " + length + "\r\n\r\n"));
     try (OutboundResponse response = sites.send(request("/"))) {
       assertThat(response.status()).isEqualTo(200);
       assertThatThrownBy(response::bytes).hasMessage("the response is not valid HTTP");
