@@ -7,9 +7,13 @@ import gotourl.journal.Journal;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.SealedSegments.SealedSegment;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +31,12 @@ final class RetentionSweep {
   private static final int MAX_INTERVAL_DAYS = 30;
 
   private static final long IDLE = -1;
+  private static final Logger LOG = System.getLogger(RetentionSweep.class.getName());
 
   private final Disk disk;
   private final Journal journal;
   private final SaveLoop saveLoop;
+  private final Retention retention;
   private final Duration interval;
   private final InstantSource trusted;
   private volatile boolean isEnabled;
@@ -45,6 +51,7 @@ final class RetentionSweep {
     this.disk = disk;
     this.journal = journal;
     this.saveLoop = saveLoop;
+    this.retention = retention;
     this.interval =
         Duration.ofDays(Math.clamp(retention.age().toDays(), MIN_INTERVAL_DAYS, MAX_INTERVAL_DAYS));
     this.trusted = trusted;
@@ -65,7 +72,7 @@ final class RetentionSweep {
       }
     }
     deleteCheckpoint();
-    last = save(trusted.instant());
+    last = save(trusted.instant(), "finished a sweep; the next one");
     readThrough = IDLE;
     return null;
   }
@@ -115,14 +122,20 @@ final class RetentionSweep {
   private Instant loadOr(Instant now) throws IOException {
     String text = DiskFiles.read(disk, FILE);
     try {
-      return text == null ? save(now) : Instant.parse(text.strip());
+      return text == null ? save(now, "the first sweep") : Instant.parse(text.strip());
     } catch (DateTimeParseException damaged) {
-      return save(now);
+      return save(now, "the first sweep");
     }
   }
 
-  private Instant save(Instant time) throws IOException {
+  /** Starts an interval, and announces the sweep at its end. */
+  private Instant save(Instant time, String sweep) throws IOException {
     DiskFiles.write(disk, FILE, time + "\n");
+    LocalDate due = LocalDate.ofInstant(time.plus(interval), ZoneOffset.UTC);
+    LOG.log(
+        Level.INFO,
+        "%s is due on %s, and erases link history beyond -history-days %s or -history-versions %s"
+            .formatted(sweep, due, retention.age().toDays(), retention.versions()));
     return time;
   }
 }

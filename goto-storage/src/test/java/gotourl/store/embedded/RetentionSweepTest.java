@@ -9,10 +9,12 @@ import gotourl.journal.DiskFiles;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
+import gotourl.support.LogLines;
 import gotourl.support.SimDisk;
 import gotourl.support.TestUsers;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,24 @@ class RetentionSweepTest {
 
     runAfterDays(30);
     assertErased();
+  }
+
+  @Test
+  void announcesTheFirstSweepAndLogsEachOne() throws Exception {
+    disk = new SimDisk(2);
+    clock.now = Instant.parse("2040-03-01T12:00:00Z");
+    try (LogLines log = LogLines.of(RetentionSweep.class)) {
+      restart();
+      runAfterDays(0);
+      restart();
+      runAfterDays(30);
+
+      String effect = ", and erases link history beyond -history-days 90 or -history-versions 20";
+      assertThat(log.lines())
+          .containsExactly(
+              "the first sweep is due on 2040-03-31" + effect,
+              "finished a sweep; the next one is due on 2040-04-30" + effect);
+    }
   }
 
   @Test
