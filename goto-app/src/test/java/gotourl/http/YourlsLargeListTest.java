@@ -23,6 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the statistics of the YOURLS API with more links than fit on one page of the store. */
 class YourlsLargeListTest {
@@ -99,16 +101,15 @@ class YourlsLargeListTest {
     assertThat(yourls.listed("limit=999999")).hasSize(300);
   }
 
-  @Test
-  void usesTheAggregatesOfALargeCluster() throws IOException {
+  @ParameterizedTest
+  @EnumSource(names = {"TOO_MANY_TO_SORT", "TIMEOUT"})
+  void usesTheAggregatesOfALargeCluster(LinkStore.Unlisted.Reason unsorted) throws IOException {
     TestServer.storeIn(() ->
         new ClusterLikeStore() {
           @Override
           public PendingPage list(ListRequest request) {
             return request.from().order() == ListRequest.Order.CREATED
-                ? PendingPage.of(
-                    new LinkStore.Unlisted(
-                        LinkStore.Unlisted.Reason.TOO_MANY_TO_SORT, Duration.ZERO))
+                ? PendingPage.of(new LinkStore.Unlisted(unsorted, Duration.ZERO))
                 : super.list(request);
           }
         });

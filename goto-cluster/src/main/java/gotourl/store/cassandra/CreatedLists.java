@@ -34,9 +34,6 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
   /** Roughly how many links can be read within the time limit. */
   private static final int MAX_UNINDEXED = 10_000;
 
-  private static final Unlisted TOO_MANY =
-      new Unlisted(Unlisted.Reason.TOO_MANY_TO_SORT, Duration.ZERO);
-
   /** The steps of sorting in each turn, which cost about as much as one step in the index. */
   private static final int SORT_STEPS = 3;
 
@@ -56,7 +53,7 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     LinkFilter filter = request.filter();
     boolean follows = isIndexed.getAsBoolean();
     if (!follows && lists.scansAll(filter) && size.getAsLong() > MAX_UNINDEXED) {
-      return TOO_MANY;
+      return new Unlisted(Unlisted.Reason.TOO_MANY_TO_SORT, Duration.ZERO);
     }
     int steps = filter.has(TextFilter.class) ? SEARCH_STEPS : SORT_STEPS;
     CandidateScan scan = follows && lists.scansAll(filter) ? null : lists.candidates(filter);
@@ -75,9 +72,7 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
         return page.page().withExactSearch(scan == null || scan.isExact());
       }
     }
-    return size.getAsLong() > MAX_UNINDEXED
-        ? TOO_MANY
-        : new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(1));
+    return new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(1));
   }
 
   /** Reads the links lazily and in page order, so that a full page rules out the remaining ones. */

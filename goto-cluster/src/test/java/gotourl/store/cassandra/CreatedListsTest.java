@@ -7,8 +7,10 @@ import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.PendingPage;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.StatementLog;
 import gotourl.support.CassandraKeyspaces;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,24 @@ class CreatedListsTest {
       assertThat(log.during(() -> Listings.page(store, first)))
           .filteredOn(sent -> sent.table().equals("numbers"))
           .hasSizeLessThan(60);
+    }
+  }
+
+  @Test
+  void aLargeClusterThatRunsOutOfTimeAsksForARetry() throws Exception {
+    ClusterAddress address = CassandraKeyspaces.empty(false);
+    try (var store =
+        CassandraStore.open(new StatementLog().open(address), TestStores.options(address, 1))) {
+      LinkLists lists =
+          assertThat(store)
+              .extracting("lists", InstanceOfAssertFactories.type(LinkLists.class))
+              .actual();
+      CreatedLists large = new CreatedLists(lists, () -> 1_000_000, () -> true);
+      PendingPage ended = new PendingPage();
+      ended.cancel(true); // This ends the search in the same way as its time limit.
+
+      assertThat(large.list(ListRequest.first(Order.CREATED, 3), ended))
+          .isEqualTo(new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(1)));
     }
   }
 

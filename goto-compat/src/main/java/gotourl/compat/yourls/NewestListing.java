@@ -75,11 +75,12 @@ final class NewestListing implements YourlsListing {
   private List<Link> read(long limit) throws ApiException {
     ListRequest request = new ListRequest(next.orElseThrow(), (int) limit, CountedLinks.LISTED);
     LinkStore.Listed listed = source.services().links().list(request).join();
-    // A large cluster can list links only in the order in which they were added.
+    // A cluster that cannot sort the links in time lists them in the order they were added.
     LinkStore.Page page =
         offset == 0
                 && listed instanceof Unlisted why
-                && why.reason() == Unlisted.Reason.TOO_MANY_TO_SORT
+                && (why.reason() == Unlisted.Reason.TOO_MANY_TO_SORT
+                    || (why.reason() == Unlisted.Reason.TIMEOUT && source.isCluster()))
             ? source.page(request.from(Cursor.start(Order.NEWEST)))
             : StoreFailures.orThrow(listed);
     List<Link> links = page.links();
