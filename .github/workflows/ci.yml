@@ -75,10 +75,30 @@ jobs:
         with:
           path: target/releases
           key: releases-${{ matrix.part }}-${{ hashFiles('**/DowngradeTest.java', '**/RollingUpgradeTest.java') }}
+      # In a container, $HOME is not the home directory that Maven uses.
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.m2
+            /root/.m2
+          key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml', '.mvn/wrapper/*') }}
+          restore-keys: maven-${{ matrix.part }}-
+      # Each run continues from the inputs of the last one. A cache never changes, so every run saves a new one.
+      - if: matrix.part == 'fuzz'
+        uses: actions/cache/restore@v5
+        with:
+          path: target/fuzz/*/corpus
+          key: fuzz-corpus-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: fuzz-corpus-
       - run: .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
           SEED: ${{ inputs.seed }}
+      - if: matrix.part == 'fuzz' && !cancelled()
+        uses: actions/cache/save@v5
+        with:
+          path: target/fuzz/*/corpus
+          key: fuzz-corpus-${{ github.run_id }}-${{ github.run_attempt }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
@@ -102,6 +122,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+          cache: maven
       - run: ./goto version
       - run: ./mvnw -B -ntp verify
       - if: failure()

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.logging.LogManager;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The class that Jazzer calls. It runs one target, and limits the cost of inputs and runs. */
@@ -27,6 +28,7 @@ public final class Driver {
 
   private static @Nullable FuzzTarget target;
   private static long startCpuNanos;
+  private static long knownInputs;
   private static long inputs;
 
   private Driver() {}
@@ -50,7 +52,9 @@ public final class Driver {
     for (int i = 0; i < seeds.size(); i++) {
       Files.write(DIRECTORY.resolve("corpus/seed-" + i), seeds.get(i));
     }
-    startCpuNanos = PROCESS.getProcessCpuTime();
+    try (Stream<Path> corpus = Files.list(DIRECTORY.resolve("corpus"))) {
+      knownInputs = corpus.count();
+    }
   }
 
   public static void fuzzerTestOneInput(byte[] input) throws Exception {
@@ -61,7 +65,10 @@ public final class Driver {
         throw new AssertionError("an input of " + input.length + " bytes has " + cost);
       }
     }
-    if (++inputs % 16 == 0) {
+    // A run first repeats its corpus, which would otherwise grow until it uses up all the time.
+    if (inputs++ <= knownInputs) {
+      startCpuNanos = PROCESS.getProcessCpuTime();
+    } else if (inputs % 16 == 0) {
       stopIfDone();
     }
   }
