@@ -66,8 +66,6 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <zxing.version>3.5.4</zxing.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
 
     <root.directory>${maven.multiModuleProjectDirectory}</root.directory>
     <!-- All modules build into this directory. The launch script and the linter use directories of their own. -->
@@ -328,7 +326,7 @@
     </profile>
     <profile>
       <!-- The Eclipse compiler builds the tests in half the time, because javac is slow to choose among the overloads
-           of assertThat. It runs inside Maven's JVM. The profile "lint" and the main source always use javac. -->
+           of assertThat. It runs inside Maven's JVM. The linter and the main source always use javac. -->
       <id>quick-test-compiler</id>
       <activation>
         <jdk>[25,26)</jdk>
@@ -358,74 +356,28 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw test-compile -Plint : checks the format, and compiles with all warnings, Error Prone and NullAway.
-           Error Prone needs the exports in .mvn/jvm.config. -->
-      <id>lint</id>
-      <properties>
-        <tests.compiler>javac</tests.compiler>
-      </properties>
+      <!-- Writes the class paths for .ci/lint. -->
+      <id>linter</id>
+      <modules>
+        <module>.ci/linter</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <phase>validate</phase>
+                <id>linter</id>
+                <phase>test-compile</phase>
                 <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- Classes from a build without this profile would count as up to date, and would not be checked. -->
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>clean</goal>
+                  <goal>build-classpath</goal>
                 </goals>
                 <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.outputDirectory}</directory>
-                    </fileset>
-                    <fileset>
-                      <directory>${project.build.testOutputDirectory}</directory>
-                    </fileset>
-                  </filesets>
+                  <excludeGroupIds>${project.groupId}</excludeGroupIds>
+                  <outputFile>${output.directory}/${project.artifactId}.classpath</outputFile>
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <showWarnings>true</showWarnings>
-              <failOnWarning>true</failOnWarning>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs combine.self="override">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-serial,-exports,-classfile,-path</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:UnusedVariable:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF</arg>
-              </compilerArgs>
-            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -19,12 +19,6 @@ lint_scripts() {
   fi
 }
 
-# Compiles into a separate directory, because other stages are using the classes. Error Prone runs long enough for the
-# optimizing JIT to pay off.
-lint_java() {
-  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test-compile -Plint,bench,fuzz,readers "-Doutput.directory=$PWD/target/lint"
-}
-
 # Runs the tests in goto-app/src/readers, which the other stages' build leaves out.
 reader_tests() {
   ./mvnw -B -ntp test -Preaders,slow "-Doutput.directory=$PWD/target/readers" ${SEED:+"-Dgotourl.seed=$SEED"} \

@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # Functions for the scripts in this directory. Source this file from the repository root.
 
+# shellcheck disable=SC2034 # It has the programs and results that all checkouts share.
+tool_cache=${XDG_CACHE_HOME:-$HOME/.cache}/goto-ci
+
 say() {
   printf '.ci/%s: %s\n' "${0##*/}" "$1" >&2
 }

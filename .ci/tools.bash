@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # common.bash sets $tool_cache.
 # Installs the programs that the checks need, and finds out which checks this machine can run.
 
 # Some tests need other programs. Each row lists a test tag, its Debian packages, and the commands that must exist.
@@ -25,7 +26,6 @@ tools=(
 # The tests with the tag s3 run against SeaweedFS and MinIO, which are installed from conda-forge.
 seaweedfs_version=4.18
 minio_version=2025.01.20.14.49.07
-tool_cache=${XDG_CACHE_HOME:-$HOME/.cache}/goto-ci
 export PATH=$PATH:$tool_cache/seaweedfs-$seaweedfs_version/bin:$tool_cache/minio-server-$minio_version/bin
 
 has_all() {

@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /bench]
+    directories: [/, /bench, /.ci/linter]
     schedule:
       interval: weekly
     groups:
