@@ -41,6 +41,13 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
   private static final Pattern ENCODED =
       Pattern.compile("(?i)[^:/?]*?:?%(3A|2F|3F)|[^=?]*\\?(?=[^=]*+$).*%3D");
 
+  /**
+   * Matches the start of a URL with only the necessary escapes, as in {@code ?a=1%26b=2}. A client
+   * that sends this leaves {@code /?=} as they are, so their escapes would be the URL's own.
+   */
+  private static final Pattern MINIMALLY_ENCODED =
+      Pattern.compile("(?i)(?!.*%(?:2F|3F|3D))[^?]*+\\?.*%26(?:(?!%26)[^=/?#])++=");
+
   /** Matches a plausible field name. */
   private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");
 
@@ -76,6 +83,8 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
     for (String field : fields.subList(at + 1, fields.size())) {
       mayContinue |= !field.isEmpty() && !isKnown(nameOf(field)) && continues(field, hasQuery);
     }
+    boolean isComplete =
+        hasQuery && at + 1 < fields.size() && MINIMALLY_ENCODED.matcher(url).lookingAt();
     boolean isAmbiguous = false;
     int end = at + 1;
     for (int i = end; i < fields.size(); i++) {
@@ -85,7 +94,7 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
       }
       String other = nameOf(field);
       boolean isOwn = isKnown(other) && field.equals(own.get(other));
-      if (isOwn || SECRETS.contains(other) || !continues(field, hasQuery)) {
+      if (isOwn || isComplete || SECRETS.contains(other) || !continues(field, hasQuery)) {
         isAmbiguous = !isOwn || (hasQuery && !required.contains(other));
         break;
       }

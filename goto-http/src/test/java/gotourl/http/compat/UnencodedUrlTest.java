@@ -2,6 +2,7 @@ package gotourl.http.compat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.fixture.RawClient.Response;
@@ -9,11 +10,16 @@ import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.handler.ApiOptions;
 import gotourl.http.message.Form;
+import gotourl.support.Seed;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -76,6 +82,12 @@ class UnencodedUrlTest {
           https://e.test/?a=1&KEY                    | https://e.test/?a=1                     | false | false
           https://e.test/?a=1&OWN                    | https://e.test/?a=1                     | true  | false
           https://e.test/?a%3D1%26b%3D2&client=x     | https://e.test/?a=1&b=2                 | false | false
+          https://e.test/?a=1%26b=2&client=x         | https://e.test/?a=1&b=2                 | true  | true
+          https://e.test/?a%26b[]=%2520&client=x&OWN | https://e.test/?a&b[]=%20               | true  | true
+          https://e.test/?q=R%26D&page=2             | https://e.test/?q=R%26D&page=2          | true  | true
+          https://e.test/R%26D?a=1&b=2               | https://e.test/R%26D?a=1&b=2            | true  | true
+          https://e.test/?to=a%3D1%26b%3D2&c=3       | https://e.test/?to=a%3D1%26b%3D2&c=3    | true  | true
+          https://e.test/?to=%2F%3Fa=1%26b=2&c=3     | https://e.test/?to=%2F%3Fa=1%26b=2&c=3  | true  | true
           https://e.test/a&b=2                       | https://e.test/a                        | true  | false
           https://e.test/view?doc=7&page=2           | https://e.test/view?doc=7&page=2        | true  | true
           e.test/?a&&b+c                             | https://e.test/?a&&b+c                  | true  | true
@@ -117,6 +129,37 @@ class UnencodedUrlTest {
     assertSaved(yourls, send(yourls, url + following), url + kept, warns);
   }
 
+  @Test
+  void aValidlyEncodedUrlIsSavedUnchanged() throws IOException {
+    Random random = new Random(Seed.next("encoded URLs"));
+    for (int round = 0; round < Seed.rounds(40, 2000); round++) {
+      String url =
+          "https://e.test/p"
+              + text(random)
+              + (random.nextInt(4) > 0 ? "?q" + text(random) : "")
+              + (random.nextInt(4) > 0 ? "" : "#f" + text(random));
+      String minimal =
+          url.replace("%", "%25").replace("&", "%26").replace("+", "%2B").replace("#", "%23");
+      String known = List.of("", "&KEY", "&format=json").get(random.nextInt(3));
+      for (Entrance entrance : ENTRANCES) {
+        String following = entrance.isAdd() ? known.replace("format=json", "code=") : known;
+        assertThat(target(send(entrance, minimal + following))).as("%s", entrance).isEqualTo(url);
+        assertSaved(
+            entrance, send(entrance, URLEncoder.encode(url, UTF_8) + "&client=x"), url, false);
+      }
+    }
+  }
+
+  private static String text(Random random) {
+    String[] parts =
+        "a b=1 & &c=2 &url= &title=t &code=c = + %26 %3D %2F %25 %20 %C3%A9 / ? : , ; https://b.test/"
+            .split(" ", -1);
+    return random
+        .ints(random.nextInt(6), 0, parts.length)
+        .mapToObj(i -> parts[i])
+        .collect(joining());
+  }
+
   private Response send(Entrance entrance, String sent) throws IOException {
     String credential = entrance.key.isEmpty() ? "" : entrance.key + "=" + key;
     String fields =
@@ -131,13 +174,15 @@ class UnencodedUrlTest {
         : accounts.server().get(entrance.path + "?" + fields, "Authorization: Bearer " + key);
   }
 
+  private String target(Response response) throws IOException {
+    Matcher shortUrl = SHORT_URL.matcher(response.body().replace("\\/", "/"));
+    assertThat(shortUrl.find()).as("%s", response.body()).isTrue();
+    return accounts.server().get(shortUrl.group(1)).one("Location");
+  }
+
   private void assertSaved(Entrance entrance, Response response, String saved, boolean warns)
       throws IOException {
-    Matcher shortUrl = SHORT_URL.matcher(response.body().replace("\\/", "/"));
-    assertThat(shortUrl.find()).as("%s: %s", entrance, response.body()).isTrue();
-    assertThat(accounts.server().get(shortUrl.group(1)).one("Location"))
-        .as("%s", entrance)
-        .isEqualTo(saved);
+    assertThat(target(response)).as("%s", entrance).isEqualTo(saved);
     assertThat(response.all("Goto-Warning"))
         .as("%s", entrance)
         .hasSize(warns ? 1 : 0)
