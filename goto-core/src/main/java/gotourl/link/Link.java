@@ -169,7 +169,7 @@ public record Link(
     return successor().map(List::of).orElseGet(this::otherKeys);
   }
 
-  Stream<LinkKey> allKeys() {
+  public Stream<LinkKey> allKeys() {
     return Stream.concat(Stream.of(key), otherKeys().stream());
   }
 

@@ -67,6 +67,13 @@ record AccessWarning(String message, Diagnostic diagnostic) {
         Code.OTHER_CREATION_TIME.of(code));
   }
 
+  static AccessWarning otherSpelling(String row, String link) {
+    return new AccessWarning(
+        "%s changes the link %s, which is spelled differently; if they are two links, the source needs a row for each"
+            .formatted(QuotedText.code(row), QuotedText.of(link)),
+        Code.OTHER_SPELLING.of(row, link));
+  }
+
   static AccessWarning notInSource(long count, List<String> names) {
     return new AccessWarning(
         "imported links that were not found in this source are kept (%s in total): %s"

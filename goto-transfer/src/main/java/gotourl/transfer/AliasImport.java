@@ -197,7 +197,8 @@ final class AliasImport implements AutoCloseable {
         link.origin().created().map(ImportOrigin::at).orElse(ImportOrigin.LOCAL),
         false,
         link.isExplicitlyPublic(),
-        link.details().asAliasOf(link.key().code()));
+        link.details().asAliasOf(link.key().code()),
+        key);
   }
 
   @Override

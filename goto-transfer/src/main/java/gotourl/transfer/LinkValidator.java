@@ -50,6 +50,7 @@ final class LinkValidator {
    * @param hasVisitsAsClicks whether past visits are imported as clicks, and so excluded from the
    *     visit total
    * @param isExplicitlyPublic whether the source states that the link is not private
+   * @param sourceKey the key as the row spells it, even if its link has another one here
    */
   record Valid(
       LinkKey key,
@@ -57,7 +58,8 @@ final class LinkValidator {
       ImportOrigin origin,
       boolean hasVisitsAsClicks,
       boolean isExplicitlyPublic,
-      RowLink details)
+      RowLink details,
+      LinkKey sourceKey)
       implements Result {
 
     Valid by(int author) {
@@ -91,7 +93,8 @@ final class LinkValidator {
 
     /** Returns the row for the key that its link has here. */
     Valid at(LinkKey other) {
-      return new Valid(other, content, origin, hasVisitsAsClicks, isExplicitlyPublic, details);
+      return new Valid(
+          other, content, origin, hasVisitsAsClicks, isExplicitlyPublic, details, sourceKey);
     }
 
     /** Returns a copy that lists these codes, as aliases if they are aliases in {@code source}. */
@@ -105,11 +108,18 @@ final class LinkValidator {
 
     Valid asChanged() {
       return new Valid(
-          key, content, origin, hasVisitsAsClicks, isExplicitlyPublic, details.asChanged());
+          key,
+          content,
+          origin,
+          hasVisitsAsClicks,
+          isExplicitlyPublic,
+          details.asChanged(),
+          sourceKey);
     }
 
     Valid withContent(LinkContent other) {
-      return new Valid(key, other, origin, hasVisitsAsClicks, isExplicitlyPublic, details);
+      return new Valid(
+          key, other, origin, hasVisitsAsClicks, isExplicitlyPublic, details, sourceKey);
     }
 
     /**
@@ -124,7 +134,8 @@ final class LinkValidator {
           origin,
           true,
           isExplicitlyPublic,
-          details);
+          details,
+          sourceKey);
     }
   }
 
@@ -236,7 +247,7 @@ final class LinkValidator {
             false,
             content.settings().movedTo().orElse(""));
     return new Valid(
-        key, content, link.origin(), false, link.access().isExplicitlyPublic(), details);
+        key, content, link.origin(), false, link.access().isExplicitlyPublic(), details, key);
   }
 
   private LinkMetadata metadata(NamedDomain domain, LinkKey key, SourceLink link)

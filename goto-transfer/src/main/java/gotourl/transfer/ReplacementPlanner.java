@@ -9,6 +9,8 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.Restriction;
+import gotourl.link.SeparatorRules;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -99,7 +101,9 @@ final class ReplacementPlanner {
         existing.content().hasSameContentAs(content)
             && existing.metadata().otherCodes().equals(content.metadata().otherCodes());
     Done done =
-        (isUnchanged ? Done.SAME.saved(existing, states) : replaced(link, existing, content))
+        (isUnchanged
+                ? Done.SAME.saved(existing, states)
+                : replaced(link, existing, content).with(spellingWarnings(link, existing)))
             .with(warnings);
     // If both sides have made the same change, only the baseline has to follow.
     ImportBaseline baseline = existing.metadata().baseline();
@@ -107,6 +111,18 @@ final class ReplacementPlanner {
         !isUnchanged || (!baseline.isNone() && !baseline.equals(content.metadata().baseline()));
     List<AccessWarning> lost = access.ofReplacing(existing, content.settings());
     return new Plan(Optional.of(content).filter(_ -> saves), done.with(lost));
+  }
+
+  /**
+   * Warns if the row has only another spelling of a code, which may be a new link in the source.
+   */
+  private List<AccessWarning> spellingWarnings(LinkValidator.Valid link, Link existing) {
+    LinkKey stated = link.sourceKey();
+    DomainList domains = store.domains().current();
+    return existing.allKeys().noneMatch(stated::equals)
+            && existing.allKeys().anyMatch(key -> SeparatorRules.areSimilar(domains, key, stated))
+        ? List.of(AccessWarning.otherSpelling(stated.code(), existing.key().code()))
+        : List.of();
   }
 
   /** Warns if a link does not get the privacy of its row, which may be in another domain. */

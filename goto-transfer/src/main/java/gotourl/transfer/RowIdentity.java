@@ -7,7 +7,6 @@ import gotourl.link.code.LinkKey;
 import gotourl.transfer.LinkValidator.Valid;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Decides whether a link was imported from an earlier state of a row. */
 final class RowIdentity {
@@ -20,7 +19,7 @@ final class RowIdentity {
   /** Returns the code that the link's row had, unless the creation times rule out this row. */
   static Optional<LinkKey> importedCode(Valid row, Link link) {
     ImportBaseline stored = link.metadata().baseline();
-    return Stream.concat(Stream.of(link.key()), link.otherKeys().stream())
+    return link.allKeys()
         .filter(key ->
             FieldChecksums.isOfRow(stored, key, ImportOrigin.LOCAL)
                 || (FieldChecksums.isOfRow(stored, key, ImportOrigin.at(link.created()))

@@ -356,9 +356,25 @@ class LinkMergeTest {
     load(KEEP, "code,url\nOnCall,http://t1/\nteam-notes,http://t1/\n");
     String file = "code,url\noncall,http://t2/\nteamnotes,http://t2/\n";
 
-    assertThat(load(UPDATE, file)).containsExactly("replaced", "replaced");
+    assertThat(load(UPDATE, file))
+        .containsExactly(
+            "replaced",
+            "other-spelling [oncall, OnCall]",
+            "replaced",
+            "other-spelling [teamnotes, team-notes]");
     assertThat(load(UPDATE, file)).containsExactly("same", "same");
     assertThat(link("OnCall").target()).isEqualTo("http://t2/");
+    assertThat(load(OnConflict.REPLACE, row("team_notes", "http://t3/")))
+        .containsExactly("replaced", "other-spelling [team_notes, team-notes]");
+  }
+
+  @Test
+  void anotherSpellingOfAPreviousCodeIsReportedToo() throws Exception {
+    load(KEEP, row("1a", "http://t1/"));
+    store.move(key("1a"), 1, key("b"), link("1a").content(), true).toCompletableFuture().join();
+
+    assertThat(load(UPDATE, row("1A", "http://t2/")))
+        .containsExactly("replaced", "other-spelling [1A, b]");
   }
 
   @Test

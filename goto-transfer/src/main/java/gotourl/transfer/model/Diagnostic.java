@@ -178,11 +178,18 @@ public record Diagnostic(Code code, List<String> values) {
 
     /** The values are the short code and the restrictions that end its link before the row's. */
     ENDS_EARLIER,
+    /** The value is text among short URLs that is read as a short code. */
+    BARE_CODE,
+    /** The values are the short code of a row, and that of the link which the row changes. */
+    OTHER_SPELLING,
+    /** The values are a mapping of columns, and the source and target that a row has with it. */
+    POSSIBLE_READING,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
     UNKNOWN_COLUMNS,
-    AMBIGUOUS_DATE;
+    AMBIGUOUS_DATE,
+    AMBIGUOUS_COLUMNS;
 
     public Diagnostic of(String... values) {
       return new Diagnostic(this, List.of(values));
