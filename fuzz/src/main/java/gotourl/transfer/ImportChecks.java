@@ -10,6 +10,7 @@ import gotourl.support.MemoryStore;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.file.ImportFormat;
+import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.file.TextOptions;
 import gotourl.transfer.model.Diagnostic;
@@ -74,7 +75,10 @@ public final class ImportChecks {
     try (SourceFile input = SourceFile.of(new ByteArrayInputStream(file))) {
       return input.isEmpty()
           ? List.of()
-          : read(input.source(ImportTask.format(input, "file", options), options.textOptions()));
+          : read(
+              input.source(
+                  ImportTask.format(input, "file", options, OwnUrls.NONE),
+                  options.textOptions(OwnUrls.NONE)));
     } catch (IOException | TransferException e) {
       assertClear(e.getMessage());
       return List.of();

@@ -17,7 +17,9 @@ import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
 import gotourl.link.url.RequestUrl;
+import gotourl.link.url.UrlParts;
 import gotourl.outbound.AddressPolicy;
 import gotourl.outbound.OutboundClient;
 import gotourl.server.SystemTrustStore;
@@ -26,6 +28,7 @@ import gotourl.transfer.ImportOption;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportTask;
 import gotourl.transfer.file.ImportFormat;
+import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
@@ -34,6 +37,7 @@ import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,7 +149,7 @@ final class CompareCommand implements Command {
                       .orElse(Simulation.of(api, List.of(old.orElseThrow())).getFirst().domain()),
                   "",
                   _ -> true)
-              : visitor -> read(configuration, input, terminal, reading, urls, visitor);
+              : visitor -> read(configuration, input, terminal, reading, api, urls, visitor);
       boolean isRepeatable = !input.at(0).equals("-") && !ImportCommandOptions.isUrl(input);
       boolean isSelection = input.has(SAMPLE) || input.has(TOP);
       if (isSelection) {
@@ -172,6 +176,7 @@ final class CompareCommand implements Command {
       CommandInput input,
       Terminal terminal,
       ImportOptions options,
+      ApiClient api,
       PublishedUrls urls,
       LinkRows.Visitor visitor)
       throws CommandException {
@@ -185,12 +190,13 @@ final class CompareCommand implements Command {
       try (InputStream in = ImportCommand.open(name, terminal);
           SourceFile file = SourceFile.of(in)) {
         if (!file.isEmpty()) {
-          ImportFormat format = ImportTask.format(file, name, options);
+          OwnUrls own = ownUrls(api);
+          ImportFormat format = ImportTask.format(file, name, options, own);
           if (format == ImportFormat.GOTO || format == ImportFormat.OUR_CSV) {
             urls.noteExpiryDates();
           }
           read(
-              file.source(format, options.textOptions()),
+              file.source(format, options.textOptions(own)),
               row -> {
                 // In the other formats, only a date shows that the file has a column for them.
                 if (LinkRows.linkOf(row)
@@ -207,6 +213,14 @@ final class CompareCommand implements Command {
     } catch (IOException e) {
       throw new CommandException("reading " + name + " failed: " + e.getMessage(), e);
     }
+  }
+
+  /** Asks for the server's hosts, so that a file is read as its import was. */
+  private static OwnUrls ownUrls(ApiClient api) throws CommandException {
+    UrlParts base = UrlParts.split(JsonTree.text(api.get("session").object(), "baseUrl"));
+    List<String> hosts = new ArrayList<>(List.of(base.host()));
+    api.get("domains").list("domains").forEach(domain -> hosts.add(JsonTree.text(domain, "name")));
+    return new OwnUrls(hosts, api.basePath());
   }
 
   private static Row withSite(Row row, ImportOptions options) {

@@ -143,6 +143,18 @@ class CompareCommandTest {
   }
 
   @Test
+  void pairsOfUrlsAreReadAsTheImportReadsThem() throws IOException {
+    String file = write(SITE + "food/menu.html,http://go.example/menu\n");
+    assertThat(server.run("import", file).code()).isZero();
+    serve("menu", "302 " + SITE + "food/menu.html");
+
+    Output output = compare(file);
+
+    assertThat(output.code()).as("%s", output).isZero();
+    assertThat(requests).singleElement().asString().endsWith("/menu");
+  }
+
+  @Test
   void matchingLinksNeedOneHeadRequestEachAndLeaveNoTrace() throws IOException {
     add("docs");
     add("ä");

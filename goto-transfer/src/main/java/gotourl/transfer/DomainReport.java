@@ -14,6 +14,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.transfer.HostOptions.Mode;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.Providers;
 import gotourl.transfer.model.ReportedNames;
 import gotourl.transfer.model.Row.RowPosition;
 import java.util.HashSet;

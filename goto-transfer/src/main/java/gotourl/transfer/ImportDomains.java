@@ -22,6 +22,7 @@ import gotourl.link.url.UrlTemplate;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.Providers;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SourceDomain;

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.transfer.file.ImportFormat;
+import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TextOptions;
 import gotourl.transfer.model.DomainChoice;
@@ -62,8 +63,9 @@ public record ImportOptions(
         format, onConflict, dryRun, domains, hosts, charset, zone, table, site, false);
   }
 
-  public TextOptions textOptions() {
-    return new TextOptions(charset, zone.orElse(ZoneOffset.UTC), table, site, zone.isEmpty());
+  public TextOptions textOptions(OwnUrls ownUrls) {
+    return new TextOptions(
+        charset, zone.orElse(ZoneOffset.UTC), table, site, zone.isEmpty(), ownUrls);
   }
 
   /** The policy for a row whose code already exists with a different target. */

@@ -64,7 +64,8 @@ public final class ImportOptionsParser {
                 DateOrder.named(choice(ImportOption.DATES, faults)),
                 Inactive.named(choice(ImportOption.INACTIVE, faults)).orElseThrow(),
                 choice(ImportOption.EXPIRY, faults).equals("end"),
-                TableOptions.ignored(text(ImportOption.COLUMNS))),
+                TableOptions.listed("ignore", text(ImportOption.COLUMNS)),
+                TableOptions.listed("prefer", text(ImportOption.COLUMNS))),
             site(faults),
             choice(ImportOption.VISITS, faults).equals("clicks"));
     return faults.isEmpty() ? new Valid(options) : new Invalid(faults);

@@ -13,6 +13,7 @@ import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.Settled.Done;
+import gotourl.transfer.model.AmbiguousColumnsException;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Report;
@@ -148,6 +149,9 @@ final class ImportRun implements CodeImport.Saver {
         last = row.position();
       }
     } catch (IOException e) {
+      if (e instanceof AmbiguousColumnsException ambiguous) {
+        ambiguous.readings().forEach(this::take);
+      }
       isComplete = false;
       saveWaiting(true);
       end();

@@ -2,10 +2,11 @@ package gotourl.transfer;
 
 import gotourl.concurrent.Retry.Pause;
 import gotourl.link.code.DomainKey;
-import gotourl.link.url.BasePath;
 import gotourl.transfer.file.ImportFormat;
+import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.ReadAhead;
 import gotourl.transfer.file.SourceFile;
+import gotourl.transfer.file.TextOptions;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.Report;
@@ -29,7 +30,7 @@ public final class ImportTask {
   private final ImportOptions options;
   private final BiFunction<ImportOptions, DomainChoice, ImportRun> begin;
   private final Pause pause;
-  private final BasePath basePath;
+  private final OwnUrls ownUrls;
   private volatile @Nullable ImportRun run;
   private volatile boolean isCancelled;
 
@@ -38,12 +39,12 @@ public final class ImportTask {
       ImportOptions options,
       BiFunction<ImportOptions, DomainChoice, ImportRun> begin,
       Pause pause,
-      BasePath basePath) {
+      OwnUrls ownUrls) {
     this.name = name;
     this.options = options;
     this.begin = begin;
     this.pause = pause;
-    this.basePath = basePath;
+    this.ownUrls = ownUrls;
   }
 
   /**
@@ -59,10 +60,10 @@ public final class ImportTask {
     if (input.isEmpty()) {
       return Report.NONE;
     }
-    ImportFormat format = format(input, name, options);
-    try (ReadAhead ahead = new ReadAhead(input.source(format, options.textOptions()))) {
+    ImportFormat format = format(input, name, options, ownUrls);
+    try (ReadAhead ahead = new ReadAhead(input.source(format, options.textOptions(ownUrls)))) {
       UnderstoodRows rows = new UnderstoodRows(ahead, format, options.format().isPresent());
-      Report report = run(BasePathSource.of(rows, format, basePath), format.defaultDomains());
+      Report report = run(BasePathSource.of(rows, format, ownUrls.path()), format.defaultDomains());
       // A crash of the original program can leave a data file with only a part of its first link.
       if (format != ImportFormat.GOB) {
         rows.requireAny(name);
@@ -97,27 +98,25 @@ public final class ImportTask {
   }
 
   /** Returns the given or detected format, or throws an exception that explains what to do. */
-  public static ImportFormat format(SourceFile input, String name, ImportOptions options)
-      throws IOException {
+  public static ImportFormat format(
+      SourceFile input, String name, ImportOptions options, OwnUrls ownUrls) throws IOException {
+    TextOptions text = options.textOptions(ownUrls);
     Optional<ImportFormat> given = options.format();
-    Optional<ImportFormat> found = given.isPresent() ? given : input.format(options.textOptions());
+    Optional<ImportFormat> found = given.isPresent() ? given : input.format(text);
     if (found.isEmpty()) {
-      throw unsupportedFormat(input, name, options);
+      throw unsupportedFormat(input, name, text);
     }
     return found.get();
   }
 
   private static TransferException unsupportedFormat(
-      SourceFile input, String name, ImportOptions options) throws IOException {
-    String reason = input.reason(options.textOptions());
+      SourceFile input, String name, TextOptions options) throws IOException {
+    String reason = input.reason(options);
     if (!reason.isEmpty()) {
       return new TransferException(name + " cannot be imported: " + reason, Code.UNSUPPORTED_FILE);
     }
     String table =
-        input
-            .tableFault(options.textOptions())
-            .map(fault -> "; when read as a table: " + fault)
-            .orElse("");
+        input.tableFault(options).map(fault -> "; when read as a table: " + fault).orElse("");
     return new TransferException(
         name
             + " is not in a supported import format"

@@ -18,6 +18,7 @@ import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.dryrun.OverlayStore;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.file.ImportFormat;
+import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.RowReport;
@@ -27,6 +28,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -137,6 +139,10 @@ public final class Transfer {
       int author,
       ChangeListener changes,
       Instant now) {
+    List<String> hosts =
+        store.domains().current().all().stream()
+            .map(domain -> domain.isDefault() ? base.host() : domain.name())
+            .toList();
     return new ImportTask(
         name,
         clicks.isPresent() ? options : options.withoutClicks(),
@@ -145,7 +151,7 @@ public final class Transfer {
                 ? onOverlay(own, choice, reports, author, now)
                 : run(own, choice, reports, author, changes, now, () -> {}),
         pause,
-        base.path());
+        new OwnUrls(hosts, base.path()));
   }
 
   /** Returns the next link number, which is higher than any used so far. */

@@ -36,6 +36,7 @@ class ImportOptionsParserTest {
                 Optional.of(DateOrder.DMY),
                 Inactive.SKIP,
                 true,
+                List.of(),
                 List.of()));
   }
 

@@ -8,6 +8,8 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +38,36 @@ final class ColumnCheck {
   ColumnCheck(TableHeader header, List<TableRow> first) {
     this.header = header;
     this.rows = first.stream().filter(row -> !row.isBlank()).toList();
+  }
+
+  /**
+   * How well the lines fit their layout when they are split at one separator.
+   *
+   * @param links the rows with a target; a cell that only resembles a header has fewer below it
+   * @param cells the cells that a mapping by number finds, because its columns are always the same
+   */
+  record Fit(long links, int columns, long cells) {
+    static final Fit NONE = new Fit(0, 0, 0);
+
+    boolean isBetterThan(Fit other) {
+      return Comparator.comparingLong(Fit::links)
+              .thenComparingInt(Fit::columns)
+              .thenComparingLong(Fit::cells)
+              .compare(this, other)
+          > 0;
+    }
+  }
+
+  Fit fit(boolean isNumbered) {
+    int last = Collections.max(header.indexes().values());
+    int shortUrl = index(TableColumn.SHORT_URL);
+    long cells =
+        count(row -> row.cells().size() > last)
+            + count(row -> shortUrl >= 0 && HeaderFinder.isUrl(row, shortUrl));
+    return new Fit(
+        header.hasHeader() && !isNumbered ? count(row -> isTarget(row.url(header.target()))) : 0,
+        header.indexes().size(),
+        isNumbered && 2 * cells > rows.size() ? cells : 0);
   }
 
   /** Returns the header with the roles that the values give to "link" and the code beside it. */
@@ -180,7 +212,7 @@ final class ColumnCheck {
   }
 
   /** Paths, URLs and patterns count as codes, because they show that the column is right. */
-  private static boolean isCode(String cell) {
+  static boolean isCode(String cell) {
     return cell.matches("(?s)[/^].*|[^\\s/]*/\\S*")
         || LinkKey.parse(new DomainKey(0, false), cell) instanceof LinkKey.Valid;
   }

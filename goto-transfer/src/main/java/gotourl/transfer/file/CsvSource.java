@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.file.ColumnCheck.Fit;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -56,6 +58,14 @@ final class CsvSource implements Source {
             .isPresent();
   }
 
+  /** Returns whether a mapping or a header makes the file a table, even if its cells have rules. */
+  static boolean isStatedTable(LookaheadBuffer window, TextOptions options) throws IOException {
+    return !options.table().columns().isEmpty()
+        || headerAt(window, options)
+            .filter(header -> header.rows() == 1 && header.hasCodes() && !header.isComment())
+            .isPresent();
+  }
+
   static boolean hasCommentAsHeaderAt(LookaheadBuffer window, TextOptions options)
       throws IOException {
     return headerAt(window, options).filter(TableHeader::isComment).isPresent();
@@ -64,6 +74,15 @@ final class CsvSource implements Source {
   /** Returns whether Goto wrote the file, in which case its domains come from a Goto server. */
   static boolean isOursAt(LookaheadBuffer window, TextOptions options) throws IOException {
     return headerAt(window, options).filter(TableHeader::isOurs).isPresent();
+  }
+
+  /** Returns the rules of a file, after the warning if their two URLs may be in the other order. */
+  static Source withOrderWarning(Source rules, LookaheadBuffer window, TextOptions options)
+      throws IOException {
+    byte[] head = window.head(LOOKAHEAD_BYTES);
+    Iterator<Row> warning =
+        source(head, new ByteArrayInputStream(head), options).orderWarning().stream().iterator();
+    return () -> warning.hasNext() ? warning.next() : rules.next();
   }
 
   private static Optional<TableHeader> headerAt(LookaheadBuffer window, TextOptions options)
@@ -88,25 +107,22 @@ final class CsvSource implements Source {
     }
   }
 
-  /** Chooses the separator that yields the most known columns. */
+  /** Chooses the separator that fits best. */
   private static TableSource source(byte[] head, InputStream whole, TextOptions options)
       throws IOException {
     Optional<Character> declaredSeparator = declaredSeparator(head, options);
     char best = declaredSeparator.orElse(SEPARATORS.charAt(0));
-    int most = 0;
+    Fit most = Fit.NONE;
     for (int i = 0; i < SEPARATORS.length() && declaredSeparator.isEmpty(); i++) {
       char each = SEPARATORS.charAt(i);
-      int columns =
-          new TableSource(table(new ByteArrayInputStream(head), options, each), options)
-              .header()
-              .map(found -> found.indexes().size())
-              .orElse(0);
-      if (columns > most) {
-        most = columns;
+      Fit fit =
+          new TableSource(table(new ByteArrayInputStream(head), options, each), options).fit();
+      if (fit.isBetterThan(most)) {
+        most = fit;
         best = each;
       }
     }
-    if (most == 0 && declaredSeparator.isEmpty()) {
+    if (most.equals(Fit.NONE) && declaredSeparator.isEmpty()) {
       best = widest(head, options).orElse(best);
     }
     Table table = table(whole, options, best);

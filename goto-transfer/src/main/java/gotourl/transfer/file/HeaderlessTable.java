@@ -93,7 +93,7 @@ enum HeaderlessTable {
       2,
       List.of(Cell.KEY, Cell.URL, Cell.ANY),
       Map.of(TableColumn.CODE, 0, TableColumn.TARGET, 1, TableColumn.TITLE, 2)),
-  /** A target, its short URL and an optional title. */
+  /** A target, its short URL and an optional title, unless {@link UrlPairs} decides otherwise. */
   TARGETS_FIRST(
       1,
       List.of(Cell.URL, Cell.ANY, Cell.TITLE),

@@ -119,7 +119,10 @@ public enum ImportFormat {
       case NGINX ->
           RedirectFile.NGINX.source(new WindowStream(window), head(window), options.site());
       case NETLIFY ->
-          RedirectFile.NETLIFY.source(new WindowStream(window), head(window), options.site());
+          CsvSource.withOrderWarning(
+              RedirectFile.NETLIFY.source(new WindowStream(window), head(window), options.site()),
+              window,
+              options);
       case OUR_CSV, CSV -> new CsvSource(new WindowStream(window), options);
       case YOURLS -> new SqlDump(new WindowStream(window), options);
       case APACHE ->
@@ -157,8 +160,8 @@ public enum ImportFormat {
       case JSON -> JsonTable.beginsAt(window, options.table());
       case WORKBOOK -> WorkbookSource.beginsWithPart(window.head(lookaheadBytes));
       case NETLIFY_TOML ->
-          options.table().columns().isEmpty()
-              && NetlifyTomlFormat.recognizes(window.head(lookaheadBytes), TableColumn::addsField);
+          NetlifyTomlFormat.recognizes(window.head(lookaheadBytes), TableColumn::addsField)
+              && !CsvSource.isStatedTable(window, options);
       case TOML ->
           JsonTable.hasLinks(TomlToJson.ofHead(window.head(lookaheadBytes)), options.table());
       case YAML ->
@@ -191,10 +194,9 @@ public enum ImportFormat {
     };
   }
 
-  /** A user who maps columns expects the file to be read as a table. */
   private static boolean isRedirectFile(
       RedirectFile kind, LookaheadBuffer window, TextOptions options) throws IOException {
-    return options.table().columns().isEmpty() && kind.recognizes(head(window));
+    return kind.recognizes(head(window)) && !CsvSource.isStatedTable(window, options);
   }
 
   private static String head(LookaheadBuffer window) throws IOException {

@@ -193,6 +193,30 @@ record TableHeader(
     return indexes.containsKey(TableColumn.TARGET);
   }
 
+  /** Returns the index of the target, which the header must have. */
+  int target() {
+    return Objects.requireNonNull(indexes.get(TableColumn.TARGET));
+  }
+
+  /** Returns the row's code or short URL for a message, or else its position. */
+  String sourceOf(TableRow row) {
+    return indexes.entrySet().stream()
+        .filter(column -> CODES.contains(column.getKey()))
+        .map(column -> row.url(column.getValue()))
+        .filter(cell -> !cell.isEmpty())
+        .findFirst()
+        .orElse(row.place().toString());
+  }
+
+  /** Returns a column's name for {@code -columns}, or its number if the name would not do. */
+  String reference(int index) {
+    String name = name(index);
+    return name.matches("\\p{L}[^=,\"$`!\\\\\\p{C}]{0,60}")
+            && names.stream().filter(name::equalsIgnoreCase).count() == 1
+        ? name
+        : Integer.toString(index + 1);
+  }
+
   /** Returns the latest {@link TableColumn#generation} among the names that are in use. */
   int generation() {
     return indexes.values().stream()

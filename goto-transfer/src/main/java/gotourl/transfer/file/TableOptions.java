@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,13 +20,15 @@ import java.util.stream.Stream;
  * @param inactive how to handle links that the source marks as deleted, disabled or similar
  * @param expiresAtEndOfDay whether an expiry date without a time includes that day
  * @param ignored the names or one-based numbers of the columns that are not read
+ * @param preferred those of the columns that replace a target to which they add parameters
  */
 public record TableOptions(
     Map<String, String> columns,
     Optional<DateOrder> dates,
     Inactive inactive,
     boolean expiresAtEndOfDay,
-    List<String> ignored) {
+    List<String> ignored,
+    List<String> preferred) {
 
   public static final TableOptions DEFAULT =
       new TableOptions(Map.of(), Optional.empty(), Inactive.AUTO);
@@ -36,8 +39,8 @@ public record TableOptions(
    */
   private static final Pattern BETWEEN = Pattern.compile(",(?=\\s*\\w+\\s*=)");
 
-  /** Matches the start of a mapping that names a column to ignore. */
-  private static final Pattern IGNORE = Pattern.compile("(?i)^\\s*ignore\\s*=(?=\\s*\\S)");
+  /** Matches the start of a mapping that names a column to ignore or prefer. */
+  private static final Pattern VERB = Pattern.compile("(?i)^\\s*(ignore|prefer)\\s*=(?=\\s*\\S)");
 
   /** How to handle links that are inactive in their source. */
   public enum Inactive {
@@ -58,7 +61,7 @@ public record TableOptions(
   }
 
   public TableOptions(Map<String, String> columns, Optional<DateOrder> dates, Inactive inactive) {
-    this(columns, dates, inactive, false, List.of());
+    this(columns, dates, inactive, false, List.of(), List.of());
   }
 
   /** Returns whether the user has chosen the column of the codes or short URLs. */
@@ -69,16 +72,36 @@ public record TableOptions(
 
   /** Returns whether the user ignores the column that has this name and zero-based index. */
   boolean ignores(String name, int index) {
-    return ignored.stream()
+    return has(ignored, name, index);
+  }
+
+  boolean prefers(String name, int index) {
+    return has(preferred, name, index);
+  }
+
+  private static boolean has(List<String> columns, String name, int index) {
+    return columns.stream()
         .anyMatch(each -> each.equalsIgnoreCase(name) || each.equals(Integer.toString(index + 1)));
   }
 
-  /** Returns the columns that a mapping such as {@code ignore=Visibility,ignore=4} ignores. */
-  public static List<String> ignored(String list) {
+  /**
+   * Returns the columns that a mapping such as {@code ignore=Visibility,ignore=4} has for a verb.
+   */
+  public static List<String> listed(String verb, String list) {
     return Stream.of(BETWEEN.split(list))
-        .filter(IGNORE.asPredicate())
-        .map(each -> IGNORE.matcher(each).replaceFirst("").strip())
+        .map(VERB::matcher)
+        .filter(each -> each.find() && each.group(1).equalsIgnoreCase(verb))
+        .map(each -> each.replaceFirst("").strip())
         .toList();
+  }
+
+  /** Returns the user's mapping with one more entry. */
+  String columnsWith(String entry) {
+    StringJoiner list = new StringJoiner(",");
+    columns.forEach((field, name) -> list.add(field + "=" + name));
+    ignored.forEach(name -> list.add("ignore=" + name));
+    preferred.forEach(name -> list.add("prefer=" + name));
+    return list.add(entry).toString();
   }
 
   boolean skipsInactive() {
@@ -93,7 +116,7 @@ public record TableOptions(
   public static Map<String, String> columns(String list) {
     Map<String, String> columns = new LinkedHashMap<>();
     for (String each : BETWEEN.split(list, -1)) {
-      if (IGNORE.matcher(each).find()) {
+      if (VERB.matcher(each).find()) {
         continue;
       }
       int sign = each.indexOf('=');
@@ -106,7 +129,7 @@ public record TableOptions(
           TableColumn.named(field, false)
               .orElseThrow(() ->
                   new IllegalArgumentException(
-                      "has an unknown field; use one of " + fields() + ", ignore"));
+                      "has an unknown field; use one of " + fields() + ", ignore, prefer"));
       if (columns.put(known.label(), column) != null) {
         throw new IllegalArgumentException("maps two columns to " + known.label());
       }

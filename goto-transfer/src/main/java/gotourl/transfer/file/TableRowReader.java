@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Turns the rows of a table into links. {@link TableColumn} parses the cells. An invalid cell that
@@ -47,6 +48,11 @@ final class TableRowReader {
           TableColumn.VALID_UNTIL, each -> each.withValidUntil(Optional.of(LinkSettings.MAX_TIME)),
           TableColumn.MAX_VISITS, each -> each.withMaxVisits(Integer.MAX_VALUE));
 
+  /**
+   * These words are no placeholders in other columns: a link that starts "TBD" must not go live.
+   */
+  private static final Pattern NO_URL_YET = Pattern.compile("(?i)tb[acd]|todo|pending|\\p{P}+");
+
   private final TextOptions options;
   private final RedirectRows pending;
   private final IgnoredColumns ignored;
@@ -54,8 +60,8 @@ final class TableRowReader {
   private final Optional<NumberedColumns> numbered;
   private final AssumedZone assumedZone = new AssumedZone();
 
-  /** The columns of short URLs in which any other text, such as "TBD", means that there is none. */
-  private final Set<TableColumn> onlyUrls = new HashSet<>();
+  /** The columns of short URLs that mostly have whole URLs, so that other text is suspect. */
+  private final Set<TableColumn> mostlyUrls = new HashSet<>();
 
   private boolean isKutt;
   private boolean hasCodes;
@@ -76,19 +82,16 @@ final class TableRowReader {
   void begin(TableHeader head, List<TableRow> sample) {
     isKutt = head.isKutt();
     hasCodes = head.hasCodes();
-    if (head.isOurs()) {
-      return;
-    }
     UrlColumns urls = new UrlColumns(sample);
     head.indexes()
         .forEach((column, index) -> {
-          if (TableColumn.SHORT_URLS.contains(column) && urls.hasShortUrls(index)) {
-            onlyUrls.add(column);
+          if (!head.isOurs()
+              && TableColumn.SHORT_URLS.contains(column)
+              && urls.hasShortUrls(index)) {
+            mostlyUrls.add(column);
           }
         });
-    if (head.hasTargets() && !options.table().columns().containsKey(TableColumn.TARGET.label())) {
-      targets.inspect(head, urls, ignored);
-    }
+    targets.inspect(head, urls, ignored);
   }
 
   /** Returns whether a row was a complete link, even one that is refused for its values. */
@@ -250,17 +253,30 @@ final class TableRowReader {
       return "";
     }
     int index = column.getValue();
-    String url = onlyUrls.contains(column.getKey()) ? row.url(index) : "";
+    String url = mostlyUrls.contains(column.getKey()) ? row.url(index) : "";
     if (!url.isEmpty() && !UrlColumns.SHORT_URL.matcher(url).matches()) {
+      if (!isBareCode(url, column.getKey(), link)) {
+        link.warn(
+            "ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
+        return "";
+      }
       link.warn(
-          "ignored " + QuotedText.of(url) + ", which is not a URL", Code.IGNORED_VALUE.of(url));
-      return "";
+          QuotedText.of(url) + " is not a URL, so it is read as a short code",
+          Code.BARE_CODE.of(url));
     }
-    link.cellIndex =
-        column.getKey() == TableColumn.TARGET ? targets.choose(row, head, index) : index;
+    link.cellIndex = column.getKey() == TableColumn.TARGET ? targets.choose(row, head) : index;
     String cell = cell(row, column.getKey(), link.cellIndex, head, link);
     read(column.getKey(), cell, link);
     return cell;
+  }
+
+  /** Returns whether text among short URLs is a code. It never overrules the column of codes. */
+  private static boolean isBareCode(String text, TableColumn column, TableLink link) {
+    return !CellText.isEmptyOrPlaceholder(text)
+        && !NO_URL_YET.matcher(text).matches()
+        && !text.contains("/")
+        && ColumnCheck.isCode(text)
+        && (column == TableColumn.SHORT_URL ? link.code.isEmpty() : !SourceValue.isFalse(text));
   }
 
   private static String cell(

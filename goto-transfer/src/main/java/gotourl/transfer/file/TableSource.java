@@ -2,6 +2,7 @@ package gotourl.transfer.file;
 
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.file.TableHeader.Layout;
+import gotourl.transfer.model.AmbiguousColumnsException;
 import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.Diagnostic;
@@ -12,10 +13,8 @@ import gotourl.transfer.model.Source;
 import gotourl.transfer.redirects.RedirectRows;
 import gotourl.transfer.redirects.RedirectRows.Precedence;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +44,8 @@ final class TableSource implements Source {
   private final Optional<NumberedColumns> numbered;
   private final TableRowReader reader;
 
-  /** The first rows, which were read to find the header. */
-  private final Deque<TableRow> ahead = new ArrayDeque<>();
-
-  /** Rows that were read ahead to find out whether dates start with the day or the month. */
-  private @Nullable SpooledRows spool;
+  private final TargetChoice targets;
+  private final RemainingRows remaining;
 
   /** Parsed rows and warnings that have yet to be returned. */
   private final RedirectRows pending;
@@ -62,7 +58,9 @@ final class TableSource implements Source {
 
   private RowPosition headerPlace = new RowPosition(RowPosition.Unit.LINE, 1);
   private int cells;
+  private int aheadChars;
   private @Nullable TableHeader header;
+  private @Nullable UrlPairs pairs;
 
   /** The error that ended reading. It is thrown after the rows that were held back. */
   private @Nullable IOException failure;
@@ -72,6 +70,7 @@ final class TableSource implements Source {
 
   private boolean hasBegun;
   private boolean hasSettled;
+  private boolean hasCheckedTargets;
   private boolean hasEnded;
   private boolean hasRows;
   private Optional<DateOrder> dates;
@@ -81,8 +80,9 @@ final class TableSource implements Source {
     this.options = options;
     this.pending = new RedirectRows(options.site(), Precedence.LONGEST_MATCH);
     this.numbered = NumberedColumns.of(options.table());
-    this.reader =
-        new TableRowReader(options, pending, ignored, new TargetChoice(this::warnAtHeader));
+    this.targets = new TargetChoice(options.table(), this::warnAtHeader);
+    this.reader = new TableRowReader(options, pending, ignored, targets);
+    this.remaining = new RemainingRows(table);
     this.dates = options.table().dates();
   }
 
@@ -95,9 +95,23 @@ final class TableSource implements Source {
     return Optional.ofNullable(header);
   }
 
+  ColumnCheck.Fit fit() throws IOException {
+    return header()
+        .map(head -> new ColumnCheck(head, sample).fit(numbered.isPresent()))
+        .orElse(ColumnCheck.Fit.NONE);
+  }
+
+  /** Returns the warning for pairs of URLs whose second ones look more like short URLs. */
+  Optional<Row> orderWarning() throws IOException {
+    return header().isPresent()
+            && pairs != null
+            && pairs.found().target() != pairs.header().target()
+        ? Optional.of(pairs.warning())
+        : Optional.empty();
+  }
+
   private void begin() throws IOException {
     List<TableRow> first = firstRows();
-    ahead.addAll(first);
     boolean isLastCutOff = table.endedWithinRow() && first.size() > 2 && numbered.isEmpty();
     List<TableRow> whole =
         first.stream()
@@ -114,6 +128,12 @@ final class TableSource implements Source {
       if (!options.table().mapsCodes()) {
         header = new ColumnCheck(header, body).resolveLink(placeOf(header, first), pending::add);
         header = new ColumnCheck(header, body).withoutTaggedTargets();
+      }
+      if (!header.hasHeader()
+          && numbered.isEmpty()
+          && header.indexes().containsKey(TableColumn.SHORT_URL)) {
+        pairs = new UrlPairs(header, body, options);
+        header = pairs.header();
       }
       applyHeader(header, first);
     } else if (numbered.isPresent() && !first.isEmpty()) {
@@ -156,9 +176,7 @@ final class TableSource implements Source {
   }
 
   private void applyHeader(TableHeader found, List<TableRow> first) {
-    for (int i = 0; i < found.rows(); i++) {
-      ahead.remove();
-    }
+    remaining.startWith(first.subList(found.rows(), first.size()));
     if (dates.isEmpty()) {
       dates = found.dates();
     }
@@ -193,16 +211,27 @@ final class TableSource implements Source {
     }
     if (!hasSettled && head.isPresent()) {
       hasSettled = true;
-      checkColumns(head.get());
-      for (TableRow row : List.copyOf(ahead)) {
-        detectDateOrder(row, head.get()); // Fail early, before any link is saved.
-      }
+      checkSample(head.get());
     }
+    Row row = poll(head);
+    if (row instanceof Row.Read && !hasCheckedTargets && targets.dependsOnLaterRows()) {
+      hasCheckedTargets = true;
+      remaining.lookAhead(later -> {
+        targets.check(later, layout(later, head.orElseThrow()).header());
+        return true;
+      });
+    }
+    return row;
+  }
+
+  private @Nullable Row poll(Optional<TableHeader> head) throws IOException {
     Row ready = pending.poll();
     try {
       return ready != null || head.isEmpty() || hasEnded || failure != null
           ? orFailure(ready)
           : readNext(head.get());
+    } catch (AmbiguousColumnsException e) {
+      throw e; // The rows that are held back must not be saved.
     } catch (IOException e) {
       failure = e;
       pending.end();
@@ -210,21 +239,30 @@ final class TableSource implements Source {
     }
   }
 
-  /** Reports columns whose values do not fit. If the user must choose, skips the whole table. */
-  private void checkColumns(TableHeader head) throws IOException {
-    List<TableRow> alike =
-        sample.stream().filter(row -> head.hasLinkColumnsOf(layout(row, head).header())).toList();
-    ColumnCheck check = new ColumnCheck(head, alike);
+  /** Reports what the first rows leave in doubt, and fails before any link is saved. */
+  private void checkSample(TableHeader head) throws IOException {
+    List<TableRow> rows = sample;
     sample = List.of();
-    if (!head.hasHeader() || head.isOurs() || options.table().mapsCodes()) {
-      return;
+    if (pairs != null) {
+      pending.add(pairs.warning());
     }
-    Optional<Row> doubt = check.checkSource(headerPlace);
-    doubt.ifPresentOrElse(pending::add, () -> check.checkValues(headerPlace).forEach(pending::add));
-    if (doubt.orElse(null) instanceof Row.Unreadable) {
-      while (nextRow() != null) {
-        // An SQL dump would take the remaining rows for another table.
+    if (head.hasHeader() && !head.isOurs() && !options.table().mapsCodes()) {
+      List<TableRow> alike =
+          rows.stream().filter(row -> head.hasLinkColumnsOf(layout(row, head).header())).toList();
+      ColumnCheck check = new ColumnCheck(head, alike);
+      Optional<Row> doubt = check.checkSource(headerPlace);
+      doubt.ifPresentOrElse(
+          pending::add, () -> check.checkValues(headerPlace).forEach(pending::add));
+      if (doubt.orElse(null) instanceof Row.Unreadable) {
+        while (remaining.next() != null) {
+          // An SQL dump would take the remaining rows for another table.
+        }
+        return;
       }
+    }
+    for (TableRow row : remaining.first()) {
+      targets.check(row, layout(row, head).header());
+      detectDateOrder(row, head);
     }
   }
 
@@ -238,7 +276,7 @@ final class TableSource implements Source {
   private @Nullable Row readNext(TableHeader head) throws IOException {
     Row ready = null;
     while (ready == null) {
-      TableRow row = nextRow();
+      TableRow row = remaining.next();
       if (row == null) {
         warnIfTruncated();
         if (hasRows && !reader.hasLinks() && head.hasHeader()) {
@@ -260,7 +298,11 @@ final class TableSource implements Source {
       detectDateOrder(row, head);
       if (!row.isBlank() && !(head.isRedirectList() && HeaderlessTable.isComment(row))) {
         hasRows = true;
-        reader.read(row, layout(row, head), dates);
+        Layout layout = layout(row, head);
+        if (!hasCheckedTargets) {
+          targets.check(row, layout.header());
+        }
+        reader.read(row, layout, dates);
       }
       ready = pending.poll();
     }
@@ -278,14 +320,6 @@ final class TableSource implements Source {
     Set<String> mapped = options.table().columns().keySet();
     return layouts.computeIfAbsent(
         filled, _ -> (filled.isEmpty() ? head : head.forObject(filled, mapped)).layout());
-  }
-
-  private @Nullable TableRow nextRow() throws IOException {
-    TableRow row = ahead.poll();
-    if (row == null && spool != null) {
-      row = spool.take();
-    }
-    return row == null ? table.next() : row;
   }
 
   private void warnIfTruncated() {
@@ -308,25 +342,13 @@ final class TableSource implements Source {
     if (date.isEmpty() || dates.isPresent()) {
       return;
     }
-    int chars = 0;
-    for (TableRow other : ahead) {
-      var _ = ambiguousDate(other, head);
-      chars += other.chars();
-    }
-    if (dates.isPresent()) {
-      return;
-    }
-    SpooledRows waiting = new SpooledRows();
-    spool = waiting;
-    while (dates.isEmpty()) {
-      TableRow other = chars < MAX_AHEAD_CHARS ? table.next() : null;
-      if (other == null) {
-        waiting.close();
-        throw new AmbiguousDateException(row.place(), date);
-      }
-      waiting.add(other);
-      chars += other.chars();
-      var _ = ambiguousDate(other, head);
+    remaining.lookAhead(later -> {
+      var _ = ambiguousDate(later, head);
+      aheadChars += later.chars();
+      return dates.isEmpty() && aheadChars < MAX_AHEAD_CHARS;
+    });
+    if (dates.isEmpty()) {
+      throw new AmbiguousDateException(row.place(), date);
     }
   }
 
@@ -354,8 +376,6 @@ final class TableSource implements Source {
 
   @Override
   public void close() throws IOException {
-    try (SpooledRows _ = spool) {
-      table.close();
-    }
+    remaining.close();
   }
 }

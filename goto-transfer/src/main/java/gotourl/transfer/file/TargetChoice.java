@@ -1,17 +1,27 @@
 package gotourl.transfer.file;
 
+import gotourl.link.url.UrlParts;
 import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.AmbiguousColumnsException;
+import gotourl.transfer.model.AmbiguousColumnsException.Reading;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Prefers a row's target with more query parameters to the plain one, and reports the choice. */
+/**
+ * Prefers a row's target with campaign parameters to the plain one. Any other parameter may be a
+ * secret or select another page, so only the user can prefer a column that adds one.
+ */
 final class TargetChoice {
 
   /** Matches the names of targets for some visitors or times, which often just add a query too. */
@@ -19,47 +29,127 @@ final class TargetChoice {
       Pattern.compile(
           "(?i)^(ios|iphone|apple|android|google$|mobile|geo\\b|split|targeting|old|previous)|variant|preview|expir|fallback");
 
+  private static final Predicate<String> IS_CAMPAIGN =
+      Pattern.compile("(?i)^(?:utm|mtm|pk)_").asPredicate();
+
+  private final TableOptions options;
   private final BiConsumer<String, Diagnostic> warnings;
+  private final List<Integer> preferred = new ArrayList<>();
   private final List<Integer> candidates = new ArrayList<>();
   private final Set<Integer> reported = new HashSet<>();
 
-  TargetChoice(BiConsumer<String, Diagnostic> warnings) {
+  /** The candidates that have added a campaign parameter. */
+  private final Set<Integer> withCampaigns = new HashSet<>();
+
+  /** The candidates that have added another parameter, with the error for their first such row. */
+  private final Map<Integer, AmbiguousColumnsException> withOthers = new HashMap<>();
+
+  TargetChoice(TableOptions options, BiConsumer<String, Diagnostic> warnings) {
+    this.options = options;
     this.warnings = warnings;
   }
 
-  /** Finds the candidates among the ignored columns, and marks the one that the sample uses. */
+  /** Finds the candidates among the ignored columns, and marks those that the sample uses. */
   void inspect(TableHeader head, UrlColumns sample, IgnoredColumns ignored) {
-    int target = head.indexes().getOrDefault(TableColumn.TARGET, -1);
-    if (!head.hasHeader() && head.indexes().containsKey(TableColumn.SHORT_URL)) {
-      report(head, target, "the other URLs look more like short URLs");
+    boolean mayGuess = !head.isOurs() && !options.columns().containsKey(TableColumn.TARGET.label());
+    for (int index : head.layout().ignored()) {
+      if (options.prefers(head.name(index), index)) {
+        preferred.add(index);
+      } else if (mayGuess
+          && !CONDITIONAL.matcher(head.name(index)).find()
+          && sample.mayTag(index, head.target())) {
+        candidates.add(index);
+      }
     }
-    head.layout().ignored().stream()
-        .filter(
-            index -> !CONDITIONAL.matcher(head.name(index)).find() && sample.mayTag(index, target))
-        .forEach(candidates::add);
-    candidates.stream()
-        .filter(index -> sample.tags(index, target))
-        .findFirst()
-        .ifPresent(ignored::use);
+    sample.rows().forEach(row -> ignored.use(best(row, head.target())));
+  }
+
+  /** Throws an exception once a column has added both campaign parameters and others. */
+  void check(TableRow row, TableHeader head) throws AmbiguousColumnsException {
+    if (candidates.isEmpty()
+        || !head.hasTargets()
+        || preferred(row, head.target()) != head.target()) {
+      return;
+    }
+    for (int index : candidates) {
+      List<String> added = UrlColumns.addedParameters(row, index, head.target());
+      if (added.isEmpty()) {
+        continue;
+      }
+      if (added.stream().anyMatch(IS_CAMPAIGN)) {
+        withCampaigns.add(index);
+      }
+      if (!added.stream().allMatch(IS_CAMPAIGN)) {
+        withOthers.computeIfAbsent(index, _ -> ambiguity(row, head, index, added));
+      }
+      if (withCampaigns.contains(index) && withOthers.containsKey(index)) {
+        throw withOthers.get(index);
+      }
+    }
+  }
+
+  /** Returns whether a later row can still make the target of a checked row ambiguous. */
+  boolean dependsOnLaterRows() {
+    return !withCampaigns.isEmpty() || !withOthers.isEmpty();
   }
 
   /** Returns the index of the cell with the row's target. */
-  int choose(TableRow row, TableHeader head, int plain) {
-    for (int index : candidates) {
-      if (UrlColumns.tags(row, index, plain)) {
-        report(head, index, "it adds a query to " + QuotedText.of(head.name(plain)));
+  int choose(TableRow row, TableHeader head) {
+    int index = best(row, head.target());
+    if (index != head.target() && candidates.contains(index) && reported.add(index)) {
+      warnings.accept(
+          "targets are read from the column %s, because it adds campaign parameters to %s; to choose another, pass -columns"
+              .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
+          Code.TARGET_COLUMN.of(head.name(index)));
+    }
+    return index;
+  }
+
+  private int preferred(TableRow row, int plain) {
+    for (int index : preferred) {
+      if (!UrlColumns.addedParameters(row, index, plain).isEmpty()) {
         return index;
       }
     }
     return plain;
   }
 
-  private void report(TableHeader head, int index, String reason) {
-    if (reported.add(index)) {
-      warnings.accept(
-          "targets are read from the column %s, because %s; to choose another, pass -columns"
-              .formatted(QuotedText.of(head.name(index)), reason),
-          Code.TARGET_COLUMN.of(head.name(index)));
+  private int best(TableRow row, int plain) {
+    int chosen = preferred(row, plain);
+    if (chosen != plain || candidates.isEmpty()) {
+      return chosen;
     }
+    Map<Integer, Set<String>> tagged = new HashMap<>();
+    for (int index : candidates) {
+      List<String> added = UrlColumns.addedParameters(row, index, plain);
+      if (!added.isEmpty() && added.stream().allMatch(IS_CAMPAIGN)) {
+        tagged.put(index, Set.copyOf(added.stream().map(UrlParts::decode).toList()));
+      }
+    }
+    // With one column for each channel, nothing says which of them the link is for.
+    return tagged.entrySet().stream()
+        .filter(each -> tagged.values().stream().allMatch(each.getValue()::containsAll))
+        .map(Map.Entry::getKey)
+        .max(Comparator.comparing(row::url))
+        .orElse(plain);
+  }
+
+  /** Omits the values of the other parameters, because reports are stored. */
+  private AmbiguousColumnsException ambiguity(
+      TableRow row, TableHeader head, int index, List<String> added) {
+    Set<String> others = Set.copyOf(added.stream().filter(IS_CAMPAIGN.negate()).toList());
+    StringBuilder shown = new StringBuilder();
+    for (String part : row.url(index).splitWithDelimiters("[?&#]", 0)) {
+      shown.append(others.contains(part) ? part.substring(0, part.indexOf('=') + 1) + "…" : part);
+    }
+    String column = head.reference(index);
+    String source = head.sourceOf(row);
+    return new AmbiguousColumnsException(
+        row.place(),
+        "the target is ambiguous, because the column %s adds both campaign parameters and others to %s"
+            .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
+        new Reading(
+            options.columnsWith("ignore=" + column), source, row.url(best(row, head.target()))),
+        new Reading(options.columnsWith("prefer=" + column), source, shown.toString()));
   }
 }

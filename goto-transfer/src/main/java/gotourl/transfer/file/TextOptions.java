@@ -20,21 +20,23 @@ public record TextOptions(
     ZoneId zone,
     TableOptions table,
     TargetSite site,
-    boolean assumesZone) {
+    boolean assumesZone,
+    OwnUrls ownUrls) {
 
   public static final TextOptions DEFAULT = new TextOptions(Optional.empty(), ZoneOffset.UTC);
 
   /** Returns these options for text that has already been converted to UTF-8. */
   TextOptions inUtf8() {
-    return new TextOptions(Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone);
+    return new TextOptions(
+        Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone, ownUrls);
   }
 
   TextOptions inZone(ZoneId stated) {
-    return new TextOptions(charset, stated, table, site, false);
+    return new TextOptions(charset, stated, table, site, false, ownUrls);
   }
 
   public TextOptions(Optional<Charset> charset, ZoneId zone, TableOptions table) {
-    this(charset, zone, table, TargetSite.NONE, false);
+    this(charset, zone, table, TargetSite.NONE, false, OwnUrls.NONE);
   }
 
   public TextOptions(Optional<Charset> charset, ZoneId zone) {

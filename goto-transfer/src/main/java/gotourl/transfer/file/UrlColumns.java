@@ -1,9 +1,12 @@
 package gotourl.transfer.file;
 
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.toSet;
+
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.file.Table.TableRow;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Tells from a table's first rows what kind of URLs a column holds, whatever its name. */
@@ -11,6 +14,9 @@ record UrlColumns(List<TableRow> rows) {
 
   /** Matches a path or a URL with an optional scheme, but no abbreviation such as "n/a". */
   static final Pattern SHORT_URL = Pattern.compile("(?s)(?!#?\\p{L}/\\p{L}\\b)\\S*/.*");
+
+  private static final Pattern DELIMITER = Pattern.compile("[?&#]");
+  private static final Pattern AROUND_PAGE = Pattern.compile("^https?://|/$");
 
   /** Returns whether the column has at least as many short URLs as possible bare codes. */
   boolean hasShortUrls(int column) {
@@ -41,16 +47,21 @@ record UrlColumns(List<TableRow> rows) {
   }
 
   boolean tags(int column, int target) {
-    return mayTag(column, target) && rows.stream().anyMatch(row -> tags(row, column, target));
+    return mayTag(column, target)
+        && rows.stream().anyMatch(row -> !addedParameters(row, column, target).isEmpty());
   }
 
-  /** Returns whether the cell is the row's target with more query parameters. */
-  static boolean tags(TableRow row, int column, int target) {
+  /**
+   * Returns what a cell adds to the query and fragment of the row's target, if that is all it does.
+   */
+  static List<String> addedParameters(TableRow row, int column, int target) {
     String url = row.url(column);
-    return url.contains("?")
-        && isSamePage(url, row.url(target))
-        && new HashSet<>(parts(url)).containsAll(parts(row.url(target)))
-        && parts(url).size() > parts(row.url(target)).size();
+    if (!url.contains("?") || !isSamePage(url, row.url(target))) {
+      return List.of();
+    }
+    Set<String> all = parts(url);
+    Set<String> own = parts(row.url(target));
+    return all.containsAll(own) ? all.stream().filter(not(own::contains)).toList() : List.of();
   }
 
   private static boolean isSamePage(String one, String other) {
@@ -58,12 +69,13 @@ record UrlColumns(List<TableRow> rows) {
   }
 
   private static String page(String url) {
-    return UrlParts.withoutQuery(url).replaceAll("^https?://|/$", "");
+    return AROUND_PAGE.matcher(UrlParts.withoutQuery(url)).replaceAll("");
   }
 
   /** Returns the parameters and the fragment, which a formula may have joined in any order. */
-  private static List<String> parts(String url) {
-    return List.of(url.substring(UrlParts.withoutQuery(url).length()).split("[?&#]"));
+  private static Set<String> parts(String url) {
+    String rest = url.substring(UrlParts.withoutQuery(url).length());
+    return DELIMITER.splitAsStream(rest).filter(not(String::isEmpty)).collect(toSet());
   }
 
   private List<String> cells(int column) {

@@ -1,5 +1,7 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.model.AmbiguousColumnsException;
+import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
@@ -75,6 +77,9 @@ final class WorkbookSource implements Source {
         close();
       }
       return row;
+    } catch (AmbiguousColumnsException | AmbiguousDateException e) {
+      close();
+      throw e;
     } catch (IOException e) {
       close();
       throw new IOException("the workbook cannot be read: " + e.getMessage(), e);

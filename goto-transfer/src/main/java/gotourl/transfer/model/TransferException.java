@@ -17,9 +17,11 @@ public final class TransferException extends RuntimeException {
   public TransferException(String message, Throwable cause) {
     super(message, cause);
     this.code =
-        cause instanceof AmbiguousDateException
-            ? Diagnostic.Code.AMBIGUOUS_DATE
-            : Diagnostic.Code.NONE;
+        switch (cause) {
+          case AmbiguousDateException _ -> Diagnostic.Code.AMBIGUOUS_DATE;
+          case AmbiguousColumnsException _ -> Diagnostic.Code.AMBIGUOUS_COLUMNS;
+          default -> Diagnostic.Code.NONE;
+        };
   }
 
   public Diagnostic.Code code() {

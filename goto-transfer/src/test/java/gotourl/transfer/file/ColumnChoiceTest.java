@@ -19,7 +19,7 @@ class ColumnChoiceTest {
   static List<String> rows(String file, String columns) throws IOException {
     ImportOptionsParser parser = new ImportOptionsParser();
     parser.set(ImportOption.COLUMNS, columns);
-    TextOptions options = ((Valid) parser.parse(false)).options().textOptions();
+    TextOptions options = ((Valid) parser.parse(false)).options().textOptions(OwnUrls.NONE);
     return AnyFile.rows(file.replace('\'', '"').getBytes(UTF_8), options).stream()
         .map(row -> row.replaceFirst("^line \\d+ ", ""))
         .filter(row -> !row.startsWith("warning: ignored columns"))

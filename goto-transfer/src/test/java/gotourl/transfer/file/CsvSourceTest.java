@@ -146,8 +146,8 @@ class CsvSourceTest {
             "line 3 b/c -> http://x/ [domain=s.example]",
             "line 4 warning: code \"ü++\": ignored the query \"?x=1#y\" of the short URL",
             "line 4 ü++ -> http://x/ [domain=s.example]",
-            "line 5 warning: ignored \"d\", which is not a URL",
-            "line 5  -> http://x/",
+            "line 5 warning: code \"d\": \"d\" is not a URL, so it is read as a short code",
+            "line 5 d -> http://x/",
             "line 6  -> http://x/ [domain=s.example]",
             "line 7 100% -> http://x/ [domain=s.example]");
   }

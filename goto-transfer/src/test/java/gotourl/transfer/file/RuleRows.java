@@ -28,7 +28,12 @@ final class RuleRows {
 
   private static final TextOptions OPTIONS =
       new TextOptions(
-          Optional.empty(), UTC, TableOptions.DEFAULT, new TargetSite("https://site.test"), false);
+          Optional.empty(),
+          UTC,
+          TableOptions.DEFAULT,
+          new TargetSite("https://site.test"),
+          false,
+          OwnUrls.NONE);
 
   private RuleRows() {}
 

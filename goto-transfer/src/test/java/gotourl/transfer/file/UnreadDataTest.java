@@ -142,7 +142,8 @@ class UnreadDataTest {
             ZoneOffset.UTC,
             new TableOptions(TableOptions.columns("aliases=also"), Optional.empty(), Inactive.AUTO),
             TextOptions.DEFAULT.site(),
-            false);
+            false,
+            OwnUrls.NONE);
     String json = "[{\"slug\":\"a\",\"url\":\"https://z.test\",\"also\":[\"b\",\"c\"]}]";
 
     assertThat(AnyFile.rows(json.getBytes(UTF_8), options))

@@ -21,7 +21,7 @@ class UrlColumnsTest {
   void linesThatSplitAlikeAreColumns(String separator) throws IOException {
     String url = "https://example.org/lunch?week=2";
     assertThat(read("https://go.test/menu" + separator + url)).contains("menu -> " + url);
-    assertThat(read(url + separator + "https://go.test/menu"))
+    assertThat(read(url + separator + "https://bit.ly/menu"))
         .contains("menu -> " + url, "the column \"1\"");
     assertThat(read(url + separator + "Our menu"))
         .contains(TargetCode.of(url) + " -> ", "Our menu");
@@ -54,41 +54,67 @@ class UrlColumnsTest {
         name
             + """
             ,Code,Destination
-            http://t/?u=1#top,a,http://t#top
-            http://t/?id=2&u=1,b,http://t/?id=2
+            http://t/?utm_id=1#top,a,http://t#top
+            http://t/?id=2&utm_id=1,b,http://t/?id=2
             ,c,http://t/c
             """;
     assertThat(read(file))
-        .contains("a -> http://t/?u=1#top", "b -> http://t/?id=2&u=1", "c -> http://t/c")
+        .contains("a -> http://t/?utm_id=1#top", "b -> http://t/?id=2&utm_id=1", "c -> http://t/c")
         .containsOnlyOnce(name);
-    assertThat(rows(file, "url=Destination")).noneMatch(row -> row.contains("u=1"));
-    assertThat(rows(file, "ignore=1")).noneMatch(row -> row.contains("u=1"));
+    assertThat(rows(file, "url=Destination")).noneMatch(row -> row.contains("utm_id=1"));
+    assertThat(rows(file, "ignore=1")).noneMatch(row -> row.contains("utm_id=1"));
   }
 
   @Test
   void aTargetForSomeVisitorsIsNotTheTaggedUrl() throws IOException {
-    assertThat(read("code,url,ios\na,http://t/,http://t/?app=1\n"))
-        .doesNotContain("app=1")
+    assertThat(read("code,url,ios\na,http://t/,http://t/?utm_medium=app\n"))
+        .doesNotContain("utm_medium=app")
         .contains("a -> http://t/");
   }
 
   @Test
   void aTaggedUrlCanComeLateOrBeAHyperlink() throws IOException {
-    assertThat(read("code,url,x\n" + "a,http://t/,\n".repeat(30) + "b,http://t/,http://t/?u=1\n"))
-        .contains("b -> http://t/?u=1");
+    assertThat(
+            read("code,url,x\n" + "a,http://t/,\n".repeat(30) + "b,http://t/,http://t/?utm_id=1\n"))
+        .contains("b -> http://t/?utm_id=1");
     Object[] names = {"code", "url", "x"};
-    Object[] cells = {"a", "http://t/", new Xlsx.Linked("Open", "http://t/?u=1")};
+    Object[] cells = {"a", "http://t/", new Xlsx.Linked("Open", "http://t/?utm_id=1")};
     assertThat(AnyFile.rows(new Xlsx().sheet("Links", names, cells).bytes()))
-        .contains("line 2 a -> http://t/?u=1")
+        .contains("line 2 a -> http://t/?utm_id=1")
         .noneMatch(row -> row.contains("ignored columns"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n/a", "TBD", "-", "#N/A", "pending"})
+  @ValueSource(strings = {"n/a", "TBD", "-", "#N/A", "pending", "tba", "TODO", "?", "not yet"})
   void aPlaceholderAmongShortUrlsIsAnEmptyCell(String cell) throws IOException {
     String file = "url,Short URL\nhttp://t/,http://s.test/x\nhttp://t/,go/y\nhttp://u/,";
     assertThat(rows(file + cell + "\n", "")).containsAll(rows(file + "\n", ""));
     assertThat(read(file + cell + "\n")).contains("y -> http://t/", '"' + cell + '"');
+  }
+
+  @Test
+  void aBareCodeAmongShortUrlsIsImportedWithAWarning() throws IOException {
+    assertThat(read("url,Short URL\nhttp://t/,http://s.test/x\nhttp://u/,wifi\n"))
+        .contains("wifi -> http://u/", "\"wifi\" is not a URL, so it is read as a short code");
+    assertThat(
+            read("url,Bitlink,Custom link\nhttp://t/,bit.ly/1,bit.ly/x\nhttp://u/,bit.ly/2,wifi\n"))
+        .contains("wifi -> http://u/");
+  }
+
+  @Test
+  void aRemarkAmongShortUrlsDoesNotReplaceTheCodeOfItsRow() throws IOException {
+    assertThat(read("code,url,Short URL\nx,http://t/,http://s.test/x\ny,http://u/,missing\n"))
+        .contains("y -> http://u/");
+    assertThat(
+            read("url,Bitlink,Custom link\nhttp://t/,bit.ly/1,bit.ly/x\nhttp://u/,bit.ly/2,no\n"))
+        .contains("2 -> http://u/");
+  }
+
+  @Test
+  void aStartDateThatIsStillOpenIsRefused() throws IOException {
+    assertThat(read("code,url,Start date\na,http://t/,TBD\n"))
+        .contains("refused")
+        .doesNotContain("->");
   }
 
   @Test

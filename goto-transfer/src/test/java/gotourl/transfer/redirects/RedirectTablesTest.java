@@ -161,7 +161,7 @@ class RedirectTablesTest {
         """;
     TableOptions end =
         new TableOptions(
-            Map.of(), Optional.empty(), TableOptions.Inactive.DISABLE, true, List.of());
+            Map.of(), Optional.empty(), TableOptions.Inactive.DISABLE, true, List.of(), List.of());
     TextOptions azores = new TextOptions(Optional.empty(), ZoneId.of("Atlantic/Azores"), end);
 
     assertThat(Imported.file(file))

@@ -1,11 +1,11 @@
-package gotourl.transfer;
+package gotourl.transfer.model;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The domains of hosted link shorteners, which their customers cannot point to another server. */
-final class Providers {
+public final class Providers {
 
   private static final Map<String, List<String>> DOMAINS =
       Map.ofEntries(
@@ -26,7 +26,7 @@ final class Providers {
   private Providers() {}
 
   /** Returns the name of the provider that has this normalized host or one of its parents. */
-  static Optional<String> of(String host) {
+  public static Optional<String> of(String host) {
     return DOMAINS.entrySet().stream()
         .filter(provider ->
             provider.getValue().stream()

@@ -1,0 +1,200 @@
+package gotourl.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import gotourl.support.Xlsx;
+import gotourl.transfer.model.TransferException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests which of the URLs in a row becomes its target, and when the user has to choose. */
+class TargetReadingTest {
+  private static final List<String> SEPARATORS = List.of(",", ";", "|", "\t");
+
+  /** More rows than an import holds back in memory. */
+  private static final String MANY_ROWS =
+      IntStream.range(0, 3000)
+          .mapToObj(i -> "n" + i + ",http://t/" + "x".repeat(1500) + "\n")
+          .collect(joining());
+
+  @ParameterizedTest
+  @ValueSource(strings = {"?admin=SECRET", "?lang=fr&w=80", "?edit", "?next=utm_source"})
+  void aColumnWithOtherParametersIsOnlyReported(String query) throws IOException {
+    String file = "code,url,Other\na,http://t/,http://t/" + query + "\n";
+    ImportServer server = ImportServer.with(file);
+
+    assertThat(server.redirects()).containsExactly("a http://t/");
+    assertThat(server.reported("ignored-setting")).containsExactly(List.of("Other", "1"));
+    assertThat(redirects(file.getBytes(UTF_8), "prefer=other"))
+        .containsExactly("a http://t/" + query);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"&utm_source=a", "&UTM_Source=a&", "&mtm_campaign=a&pk_kwd="})
+  void aColumnWithCampaignParametersIsTheTarget(String tags) throws IOException {
+    String file = "code,url,Admin,Tagged\na,PAGE,PAGE&key=SECRET,PAGE" + tags + "\n";
+
+    assertThat(ImportServer.with(file.replace("PAGE", "http://t/?id=1")).redirects())
+        .containsExactly("a http://t/?id=1" + tags);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "?utm_source=a, ?utm_source=b, ''",
+    "?utm_source=a, ?utm_source=a&utm_id=1, ?utm_source=a&utm_id=1",
+    "?utm_source=a b, ?utm_source=a%20b, ?utm_source=a%20b"
+  })
+  void ofTwoCampaignUrlsOnlyOneWithAllParametersWins(String one, String other, String saved)
+      throws IOException {
+    String file =
+        "code,url,A,B\na,http://t/,http://t/%1$s,http://t/%2$s\nb,http://t/,http://t/%2$s,http://t/%1$s\n"
+            .formatted(one, other);
+
+    assertThat(ImportServer.with(file).redirects())
+        .containsExactly("a http://t/" + saved, "b http://t/" + saved);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "?key=SECRET&utm_id=1, ''",
+    "?utm_id=1#SECRET, ''",
+    "?key=SECRET, ?utm_id=1",
+    "?utm_id=1, ?SECRET"
+  })
+  void aColumnWithBothKindsOfParametersHasTwoReadings(String one, String other) throws IOException {
+    String file =
+        "link,long_url,Other\ns.test/a,http://t/,http://t/%s\ns.test/b,http://t/,http://t/%s\ns.test/c,http://t/,\n"
+            .formatted(one, other);
+
+    assertThat(readings(file.getBytes(UTF_8), ""))
+        .containsExactly(
+            List.of("a http://t/", "b http://t/", "c http://t/"),
+            List.of("a http://t/" + one, "b http://t/" + other, "c http://t/"));
+  }
+
+  @Test
+  void theReadingsKeepTheUsersMappingInEveryFormat() throws IOException {
+    String url = "http://t/?key=SECRET&utm_id=1";
+    Object[] names = {"Word", "url", "Other"};
+    Object[] cells = {"a", "http://t/", new Xlsx.Linked("Open", url)};
+    for (byte[] file :
+        List.of(
+            new Xlsx().sheet("Links", names, cells).bytes(),
+            ("Word;url;a,b=c\na;http://t/;" + url).getBytes(UTF_8),
+            ("- Word: a\n  url: http://t/\n  other: " + url).getBytes(UTF_8))) {
+      assertThat(readings(file, "code=Word"))
+          .containsExactly(List.of("a http://t/"), List.of("a " + url));
+    }
+  }
+
+  @Test
+  void theLastRowOfALargeFileStopsItBeforeAnythingIsSaved() throws IOException {
+    String file =
+        "code,url,Tagged,created\na,http://t/,http://t/?utm_id=1,1/2/2024\n"
+            + MANY_ROWS
+            + "y,http://t/,,13/2/2024\nz,http://t/,http://t/?utm_id=2";
+    ImportServer server = ImportServer.with(file);
+
+    assertThat(server.redirects()).endsWith("y http://t/", "z http://t/?utm_id=2");
+    assertThat(server.reported("")).hasSize(3003);
+    assertThat(readings((file + "&key=SECRET").getBytes(UTF_8), "")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://old.example/a.php, https://www.new.example/b",
+    "https://old.example/a.php, https://en.new.example/b",
+    "https://old.example/a.php, https://m.new.example/b",
+    "https://old.example/a.php, https://www.brand.example/b"
+  })
+  void theFirstUrlIsTheSourceEvenIfTheSecondIsTidier(String first, String second)
+      throws IOException {
+    for (String separator : SEPARATORS) {
+      ImportServer server = ImportServer.with(pairs(first, separator, second));
+
+      assertThat(server.redirects()).containsExactly("a.php " + second);
+      assertThat(server.reported("target-column")).containsExactly(List.of("2"));
+      // Tabs make it a _redirects file.
+      assertThat(server.links().getFirst().settings().forwardsQuery())
+          .isEqualTo(separator.equals("\t"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://Brand.example/b", "https://tinyurl.com/b", "http://bit.ly/b"})
+  void aKnownHostMakesATidierSecondUrlTheSource(String second) throws IOException {
+    for (String separator : SEPARATORS) {
+      assertThat(
+              ImportServer.with(pairs("https://site.example/x/y", separator, second)).redirects())
+          .containsExactly("b https://site.example/x/y");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://go.site.example/a", "https://brand.example/a"})
+  void aShortUrlCanRedirectToAShorteningService(String first) throws IOException {
+    for (String separator : SEPARATORS) {
+      assertThat(ImportServer.with(first + separator + "https://bit.ly/b\n").redirects())
+          .containsExactly("a https://bit.ly/b");
+    }
+  }
+
+  @Test
+  void theReadingsOfPairsKeepTheirSeparator() throws IOException {
+    assertThat(
+            readings("https://site.example/x/1,2\thttps://go.site.example/b\n".getBytes(UTF_8), ""))
+        .containsExactly(
+            List.of("x/1,2 https://go.site.example/b"), List.of("b https://site.example/x/1,2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"go.site.example", "links.site.example", "s.site.example", "sit.ex", "go"})
+  void aSecondUrlOnAnUnknownShortDomainHasTwoReadings(String host) throws IOException {
+    for (String separator : SEPARATORS) {
+      String file = pairs("https://site.example/x/y", separator, "https://" + host + "/b");
+
+      assertThat(readings(file.getBytes(UTF_8), ""))
+          .containsExactly(
+              List.of("x/y https://" + host + "/b"), List.of("b https://site.example/x/y"));
+    }
+  }
+
+  /**
+   * Asserts that an import stops without saving, and returns the links of each option it offers.
+   */
+  private static List<List<String>> readings(byte[] file, String columns) throws IOException {
+    ImportServer server = new ImportServer();
+    TransferException stop =
+        catchThrowableOfType(
+            TransferException.class, () -> server.load(file, ImportServer.columns(columns)));
+    assertThat(server.links()).isEmpty();
+    assertThat(stop.code().word()).isEqualTo("ambiguous-columns");
+    List<List<String>> readings = new ArrayList<>();
+    for (List<String> values : server.reported("possible-reading")) {
+      assertThat(stop).hasMessageContaining("-columns \"" + values.getFirst() + '"');
+      assertThat(stop.getMessage() + values).doesNotContain("SECRET");
+      readings.add(redirects(file, values.getFirst()));
+    }
+    return readings;
+  }
+
+  /** Repeats a pair with www in its first URL, so that the first column has two hosts. */
+  private static String pairs(String first, String separator, String second) {
+    String line = first + separator + second + "\n";
+    return line + line.replaceFirst("//", "//www.");
+  }
+
+  private static List<String> redirects(byte[] file, String columns) throws IOException {
+    return new ImportServer().load(file, ImportServer.columns(columns)).redirects();
+  }
+}
