@@ -24,6 +24,10 @@ function nameColumns(/** @type {Event} */ event) {
   const named = [
     ...['code', 'url'].map((field) => [field, entered(field).trim()]),
     ...ignored.map((name) => ['ignore', name.trim()]),
+    // A chosen reading can have mappings for which the form has no field.
+    ...mappings().filter(
+      ([field = '']) => !form.elements.namedItem(field) && !(field === 'shortUrl' && entered('code')),
+    ),
   ];
   void setOption(
     'columns',
@@ -34,12 +38,14 @@ function nameColumns(/** @type {Event} */ event) {
   );
 }
 
+/** Returns the entries of that option, each as a field and a column. */
+const mappings = () => (state.options['columns'] ?? '').split(',').map((each) => each.split(/=(.*)/, 2));
+
 /** Returns the columns that the user has mapped to a field. */
 const columnCalled = (/** @type {string} */ field) =>
-  (state.options['columns'] ?? '')
-    .split(',')
-    .filter((each) => each.startsWith(`${field}=`))
-    .map((each) => each.slice(field.length + 1))
+  mappings()
+    .filter(([name]) => name === field)
+    .map(([, column]) => column)
     .join(', ');
 
 const column = (/** @type {'code' | 'url' | 'ignore'} */ field) => html`<label>${t.transfer.columns[field]}
@@ -141,7 +147,8 @@ export const requiredOptions = () => (requestedOptions().length > 0 ? form(reque
  */
 export function options(/** @type {{withDomain: boolean}} */ { withDomain }) {
   const { areOptionsOpen, dryRun } = state;
-  const isNeeded = !!dryRun && !hasLinks(dryRun) && requestedOptions().length === 0;
+  const isNeeded =
+    !!dryRun && !hasLinks(dryRun) && dryRun.code !== 'ambiguous-columns' && requestedOptions().length === 0;
   const others = Object.keys(FIELDS).filter(
     (name) =>
       !requestedOptions().includes(name) && (name !== 'zone' || zone !== 'UTC') && (name !== 'domain' || withDomain),

@@ -70,8 +70,15 @@ function verdict(/** @type {Job} */ dryRun) {
   if (dryRun.code === 'ambiguous-date') {
     return html`${head(t.transfer.ambiguous, '')}${requiredOptions()}`;
   }
+  if (dryRun.code === 'ambiguous-columns') {
+    const readings = state.report.rows.filter(({ code }) => code === 'possible-reading');
+    return html`${head(t.transfer.chooseReading, '')}${readings.map(readingButton)}`;
+  }
   return hasLinks(dryRun) ? found(dryRun) : nothingFound(dryRun);
 }
+
+const readingButton = (/** @type {Api.JobRow} */ row) => html`<button type="button" class="quiet reading"
+  @click=${() => setOption('columns', row.values?.[0] ?? '')}>${t.transfer.rowMessage({ ...row, row: '' })}</button>`;
 
 function nothingFound(/** @type {Job} */ dryRun) {
   const isEmpty = dryRun.state === 'done' && dryRun.done === 0;

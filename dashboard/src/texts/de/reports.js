@@ -145,6 +145,9 @@ export const CODES = {
     'Die Datei enthält nur einen Teil einer längeren Liste. Alle Seiten müssen in einer Datei stehen.',
   'file-truncated': () => 'Die Datei endet zu früh. Möglicherweise fehlen Links.',
   'target-column': (name) => `Die Ziel-URLs werden aus der Spalte ${quoted(name)} gelesen.`,
+  'bare-code': (code) => `${quoted(code)} ist keine URL und wird als Kurzcode gelesen.`,
+  'other-spelling': ([row, link]) => `Die Zeile mit „${row}“ ändert den Link „${link}“, der anders geschrieben wird.`,
+  'possible-reading': ([, source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'Die Datei hat keine Spalte mit Kurzcodes. Jeder Link erhält einen neuen Kurzcode.',
   'unknown-charset': () =>
     'Die Datei ist nicht in UTF-8 kodiert. Wählen Sie die Zeichenkodierung aus, falls Umlaute oder andere Zeichen falsch aussehen.',
@@ -153,6 +156,7 @@ export const CODES = {
     'Dieses Dateiformat wird nicht unterstützt, oder seine Felder wurden nicht erkannt. Speichern Sie die Links als CSV oder Excel-Arbeitsmappe (.xlsx).',
   'unknown-columns': () =>
     'Die Spalten wurden nicht erkannt. Geben Sie an, welche den Kurzcode und welche die Ziel-URL enthält.',
+  'ambiguous-columns': () => 'Die Spalten lassen sich auf zwei Arten lesen. Wählen Sie eine davon aus.',
   'ambiguous-date': () => 'Ein Datum ist mehrdeutig. Wählen Sie aus, ob der Tag oder der Monat zuerst steht.',
 };
 

@@ -88,6 +88,7 @@ export const transfer = {
     clicksReady: ['Klick bereit zum Import', 'Klicks bereit zum Import'],
     nothingNew: 'Nichts Neues zu importieren',
     noLinks: 'Keine Links in dieser Datei gefunden',
+    chooseReading: 'Lesart der Datei auswählen',
     ambiguous: 'Datumsformat auswählen',
     truncated:
       'Die Datei konnte nicht bis zum Ende gelesen werden. Nur die Zeilen vor dem Fehler können importiert werden.',

@@ -134,6 +134,10 @@ const CODES = {
   'partial-list': () => 'The file is only part of a longer list. Put all pages into one file.',
   'file-truncated': () => 'The file ends too early. Some links may be missing.',
   'target-column': (name) => `Destination URLs are read from the column ${quoted(name)}.`,
+  'bare-code': (code) => `${quoted(code)} is not a URL, so it is read as a short code.`,
+  'other-spelling': ([row, link]) =>
+    `The row with ${quoted([row ?? ''])} changes the link ${quoted([link ?? ''])}, which is spelled differently.`,
+  'possible-reading': ([, source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
   'unknown-charset': () =>
     'The file is not encoded in UTF-8. Select its character encoding if some characters look wrong.',

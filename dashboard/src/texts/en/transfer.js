@@ -79,6 +79,7 @@ export const transfer = {
     clicksReady: ['click ready to import', 'clicks ready to import'],
     nothingNew: 'Nothing new to import',
     noLinks: 'No links found in this file',
+    chooseReading: 'Select how to read this file',
     ambiguous: 'Select a date format',
     truncated: 'The file could not be read to the end. Only the rows before the error can be imported.',
     emptyFile: 'The file is empty.',

@@ -141,6 +141,9 @@ export const CODES = {
     'El archivo solo contiene parte de una lista más larga. Todas las páginas deben estar en un archivo.',
   'file-truncated': () => 'El archivo está incompleto. Puede que falten enlaces.',
   'target-column': (name) => `Las URL de destino se leen de la columna ${quoted(name)}.`,
+  'bare-code': (code) => `${quoted(code)} no es una URL, así que se lee como código corto.`,
+  'other-spelling': ([row, link]) => `La fila con «${row}» modifica el enlace «${link}», que se escribe de otra forma.`,
+  'possible-reading': ([, source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'El archivo no tiene una columna de códigos cortos. Cada enlace recibe uno nuevo.',
   'unknown-charset': () =>
     'El archivo no está codificado en UTF-8. Selecciona su codificación si las tildes u otros caracteres se ven mal.',
@@ -149,6 +152,7 @@ export const CODES = {
     'Este formato de archivo no es compatible o no se han reconocido sus campos. Guarda los enlaces como CSV o como libro de Excel (.xlsx).',
   'unknown-columns': () =>
     'No se han reconocido las columnas. Indica cuál contiene el código corto y cuál la URL de destino.',
+  'ambiguous-columns': () => 'Las columnas se pueden leer de dos formas. Selecciona una.',
   'ambiguous-date': () => 'Hay una fecha ambigua. Indica si va primero el día o el mes.',
 };
 

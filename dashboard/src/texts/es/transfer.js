@@ -85,6 +85,7 @@ export const transfer = {
     clicksReady: forms('clic listo para importar', 'clics listos para importar'),
     nothingNew: 'No hay nada nuevo que importar',
     noLinks: 'No se han encontrado enlaces en este archivo',
+    chooseReading: 'Selecciona cómo leer este archivo',
     ambiguous: 'Selecciona un formato de fecha',
     truncated: 'No se ha podido leer el archivo hasta el final. Solo se pueden importar las filas anteriores al error.',
     emptyFile: 'El archivo está vacío.',

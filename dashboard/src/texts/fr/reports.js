@@ -144,6 +144,9 @@ export const CODES = {
     'Le fichier ne contient qu’une partie de la liste. Regroupez toutes les pages dans un seul fichier.',
   'file-truncated': () => 'Le fichier se termine prématurément. Il peut manquer des liens.',
   'target-column': (name) => `Les URL de destination sont lues dans la colonne ${quoted(name)}.`,
+  'bare-code': (code) => `La valeur ${quoted(code)} n’est pas une URL. Elle est lue comme un code court.`,
+  'other-spelling': ([row, link]) => `La ligne avec « ${row} » modifie le lien « ${link} », qui s’écrit différemment.`,
+  'possible-reading': ([, source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'Le fichier n’a pas de colonne de codes courts. Chaque lien reçoit un nouveau code court.',
   'unknown-charset': () =>
     'Le fichier n’est pas encodé en UTF-8. Sélectionnez son encodage si certains caractères s’affichent mal.',
@@ -152,6 +155,7 @@ export const CODES = {
     'Ce format de fichier n’est pas pris en charge, ou ses champs n’ont pas été reconnus. Enregistrez les liens en CSV ou dans un classeur Excel (.xlsx).',
   'unknown-columns': () =>
     'Les colonnes n’ont pas été reconnues. Indiquez celles du code court et de l’URL de destination.',
+  'ambiguous-columns': () => 'Les colonnes peuvent être lues de deux façons. Sélectionnez-en une.',
   'ambiguous-date': () => 'Une date est ambiguë. Indiquez si le jour ou le mois vient en premier.',
 };
 

@@ -87,6 +87,7 @@ export const transfer = {
     clicksReady: forms('clic à importer', 'clics à importer'),
     nothingNew: 'Rien de nouveau à importer',
     noLinks: 'Aucun lien trouvé dans ce fichier',
+    chooseReading: 'Sélectionnez comment lire ce fichier',
     ambiguous: 'Sélectionnez un format de date',
     truncated:
       'Le fichier n’a pas pu être lu jusqu’au bout. Seules les lignes précédant l’erreur peuvent être importées.',

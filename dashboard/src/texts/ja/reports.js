@@ -137,6 +137,9 @@ export const CODES = {
   'partial-list': () => 'このファイルはリストの一部のみです。すべてのページを 1 つのファイルにまとめてください。',
   'file-truncated': () => 'ファイルが途中で終わっています。一部のリンクが欠けている可能性があります。',
   'target-column': (name) => `リンク先URLは列${quoted(name)}から読み込まれます。`,
+  'bare-code': (code) => `${quoted(code)}はURLではないため、短縮コードとして読み込まれます。`,
+  'other-spelling': ([row, link]) => `「${row}」の行は、表記が異なるリンク「${link}」を変更します。`,
+  'possible-reading': ([, source, target]) => `${source} → ${target}`,
   'generated-codes': () => '短縮コードの列がないため、リンクごとにコードが自動生成されます。',
   'unknown-charset': () =>
     'ファイルの文字コードがUTF-8ではありません。文字化けしている場合は、文字コードを選択してください。',
@@ -144,6 +147,7 @@ export const CODES = {
   'unsupported-file': () =>
     '対応していないファイル形式か、項目を認識できませんでした。リンクをCSVまたはExcelブック（.xlsx）で保存してください。',
   'unknown-columns': () => '列を認識できませんでした。短縮コードとリンク先URLの列を指定してください。',
+  'ambiguous-columns': () => '列の読み込み方法が2通りあります。どちらかを選択してください。',
   'ambiguous-date': () => '月と日を判別できない日付があります。日付の形式を選択してください。',
 };
 

@@ -74,6 +74,7 @@ export const transfer = {
     clicksReady: { other: '#件のクリックをインポートできます' },
     nothingNew: '新しくインポートするものはありません',
     noLinks: 'このファイルにはリンクが見つかりません',
+    chooseReading: 'ファイルの読み込み方法を選択してください',
     ambiguous: '日付の形式を選択してください',
     truncated: 'ファイルを最後まで読み込めませんでした。エラーより前の行だけをインポートできます。',
     emptyFile: 'ファイルが空です。',

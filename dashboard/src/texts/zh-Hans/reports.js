@@ -113,11 +113,15 @@ export const CODES = {
   'partial-list': () => '此文件只是列表的一部分。请将所有分页合并到一个文件中。',
   'file-truncated': () => '文件不完整，可能缺少部分链接。',
   'target-column': (name) => `目标网址从${quoted(name)}列读取。`,
+  'bare-code': (code) => `${quoted(code)}不是网址，因此将作为短码读取。`,
+  'other-spelling': ([row, link]) => `“${row}”所在的行会更改写法不同的链接“${link}”。`,
+  'possible-reading': ([, source, target]) => `${source} → ${target}`,
   'generated-codes': () => '文件中没有短码列。每个链接都会获得新短码。',
   'unknown-charset': () => '文件不是 UTF-8 编码。如果出现乱码，请选择其字符编码。',
 
   'unsupported-file': () => '不支持此文件格式，或无法识别其字段。请将链接另存为 CSV 或 Excel 工作簿（.xlsx）。',
   'unknown-columns': () => '无法识别各列。请指定短码列和目标网址列。',
+  'ambiguous-columns': () => '这些列有两种读取方式。请选择其中一种。',
   'ambiguous-date': () => '日期有歧义。请选择日在前还是月在前。',
 };
 

@@ -61,6 +61,7 @@ export const transfer = {
     clicksReady: { other: '可导入 # 次点击' },
     nothingNew: '没有可导入的新内容',
     noLinks: '此文件中未找到链接',
+    chooseReading: '请选择此文件的读取方式',
     ambiguous: '请选择日期格式',
     truncated: '无法完整读取文件，只能导入出错位置之前的行。',
     emptyFile: '文件是空的。',
