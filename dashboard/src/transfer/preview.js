@@ -78,7 +78,7 @@ function verdict(/** @type {Job} */ dryRun) {
 }
 
 const readingButton = (/** @type {Api.JobRow} */ row) => html`<button type="button" class="quiet reading"
-  @click=${() => setOption('columns', row.values?.[0] ?? '')}>${t.transfer.rowMessage({ ...row, row: '' })}</button>`;
+  @click=${() => setOption(row.values?.[0] ?? '', row.values?.[1] ?? '')}>${t.transfer.rowMessage({ ...row, row: '' })}</button>`;
 
 function nothingFound(/** @type {Job} */ dryRun) {
   const isEmpty = dryRun.state === 'done' && dryRun.done === 0;

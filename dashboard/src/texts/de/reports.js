@@ -147,7 +147,7 @@ export const CODES = {
   'target-column': (name) => `Die Ziel-URLs werden aus der Spalte ${quoted(name)} gelesen.`,
   'bare-code': (code) => `${quoted(code)} ist keine URL und wird als Kurzcode gelesen.`,
   'other-spelling': ([row, link]) => `Die Zeile mit „${row}“ ändert den Link „${link}“, der anders geschrieben wird.`,
-  'possible-reading': ([, source, target]) => `${source} → ${target}`,
+  'possible-reading': ([, , source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'Die Datei hat keine Spalte mit Kurzcodes. Jeder Link erhält einen neuen Kurzcode.',
   'unknown-charset': () =>
     'Die Datei ist nicht in UTF-8 kodiert. Wählen Sie die Zeichenkodierung aus, falls Umlaute oder andere Zeichen falsch aussehen.',

@@ -137,7 +137,7 @@ const CODES = {
   'bare-code': (code) => `${quoted(code)} is not a URL, so it is read as a short code.`,
   'other-spelling': ([row, link]) =>
     `The row with ${quoted([row ?? ''])} changes the link ${quoted([link ?? ''])}, which is spelled differently.`,
-  'possible-reading': ([, source, target]) => `${source} → ${target}`,
+  'possible-reading': ([, , source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
   'unknown-charset': () =>
     'The file is not encoded in UTF-8. Select its character encoding if some characters look wrong.',

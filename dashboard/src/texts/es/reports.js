@@ -143,7 +143,7 @@ export const CODES = {
   'target-column': (name) => `Las URL de destino se leen de la columna ${quoted(name)}.`,
   'bare-code': (code) => `${quoted(code)} no es una URL, así que se lee como código corto.`,
   'other-spelling': ([row, link]) => `La fila con «${row}» modifica el enlace «${link}», que se escribe de otra forma.`,
-  'possible-reading': ([, source, target]) => `${source} → ${target}`,
+  'possible-reading': ([, , source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'El archivo no tiene una columna de códigos cortos. Cada enlace recibe uno nuevo.',
   'unknown-charset': () =>
     'El archivo no está codificado en UTF-8. Selecciona su codificación si las tildes u otros caracteres se ven mal.',

@@ -146,7 +146,7 @@ export const CODES = {
   'target-column': (name) => `Les URL de destination sont lues dans la colonne ${quoted(name)}.`,
   'bare-code': (code) => `La valeur ${quoted(code)} n’est pas une URL. Elle est lue comme un code court.`,
   'other-spelling': ([row, link]) => `La ligne avec « ${row} » modifie le lien « ${link} », qui s’écrit différemment.`,
-  'possible-reading': ([, source, target]) => `${source} → ${target}`,
+  'possible-reading': ([, , source, target]) => `${source} → ${target}`,
   'generated-codes': () => 'Le fichier n’a pas de colonne de codes courts. Chaque lien reçoit un nouveau code court.',
   'unknown-charset': () =>
     'Le fichier n’est pas encodé en UTF-8. Sélectionnez son encodage si certains caractères s’affichent mal.',

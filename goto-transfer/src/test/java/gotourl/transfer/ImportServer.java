@@ -37,8 +37,17 @@ final class ImportServer {
   }
 
   static ImportOptions columns(String mapping) {
+    return option("columns", mapping);
+  }
+
+  static ImportOptions option(String name, String value) {
     ImportOptionsParser parser = new ImportOptionsParser();
-    parser.set(ImportOption.COLUMNS, mapping);
+    parser.set(
+        ImportOption.ALL.stream()
+            .filter(each -> each.parameter().equals(name))
+            .findFirst()
+            .orElseThrow(),
+        value);
     return ((ImportOptionsParser.Valid) parser.parse(false)).options();
   }
 

@@ -3,6 +3,7 @@ package gotourl.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gotourl.support.Xlsx;
@@ -66,6 +67,7 @@ class TargetReadingTest {
   @ParameterizedTest
   @CsvSource({
     "?key=SECRET&utm_id=1, ''",
+    "?utm_id=1;key=SECRET, ''",
     "?utm_id=1#SECRET, ''",
     "?key=SECRET, ?utm_id=1",
     "?utm_id=1, ?SECRET"
@@ -149,6 +151,48 @@ class TargetReadingTest {
   }
 
   @Test
+  void pagesOfManySitesBesideOneHostHaveTwoReadings() throws IOException {
+    String file =
+        "https://docs.one.test/d/1,HOST/a\nhttps://two.test/d/2,HOST/b\nhttps://three.test/d/3,HOST/c\n";
+
+    assertThat(readings(file.replace("HOST", "https://mybrand.test").getBytes(UTF_8), ""))
+        .hasSize(2);
+    assertThat(ImportServer.with(file.replace("HOST", "https://www.new.test")).redirects())
+        .startsWith("d/1 https://www.new.test/a");
+  }
+
+  @Test
+  void aWildcardStatesWhichUrlIsTheSource() throws IOException {
+    assertThat(
+            ImportServer.with(pairs("https://old.test/blog/*", "\t", "https://new.de/:splat"))
+                .contents())
+        .containsOnlyKeys("blog");
+  }
+
+  @Test
+  void anAmbiguousRedirectsFileCanKeepItsFormat() {
+    assertThatThrownBy(() -> ImportServer.with("https://old.test/a.php\thttps://new.de/a\n"))
+        .hasMessageContaining("use -from \"netlify\" or -columns");
+  }
+
+  @Test
+  void aMappingByNumberPrefersCommas() throws IOException {
+    assertThat(redirects("http://t/,a,w|x|y|z\n".getBytes(UTF_8), "url=1,code=2,tags=3,title=4"))
+        .containsExactly("a http://t/");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'a':{'url':'http://t/p','admin':'http://t/p?key=SECRET'}}",
+        "{'shortUrl':'http://s.test/a','longUrl':'http://t/p','admin':'http://t/p?SECRET'}"
+      })
+  void aLongerUrlDoesNotTurnASingleLinkIntoAMap(String json) throws IOException {
+    assertThat(ImportServer.with(json.replace('\'', '"')).redirects())
+        .containsExactly("a http://t/p");
+  }
+
+  @Test
   void theReadingsOfPairsKeepTheirSeparator() throws IOException {
     assertThat(
             readings("https://site.example/x/1,2\thttps://go.site.example/b\n".getBytes(UTF_8), ""))
@@ -181,9 +225,12 @@ class TargetReadingTest {
     assertThat(stop.code().word()).isEqualTo("ambiguous-columns");
     List<List<String>> readings = new ArrayList<>();
     for (List<String> values : server.reported("possible-reading")) {
-      assertThat(stop).hasMessageContaining("-columns \"" + values.getFirst() + '"');
+      assertThat(stop).hasMessageContaining("-%s \"%s\"", values.get(0), values.get(1));
       assertThat(stop.getMessage() + values).doesNotContain("SECRET");
-      readings.add(redirects(file, values.getFirst()));
+      readings.add(
+          new ImportServer()
+              .load(file, ImportServer.option(values.get(0), values.get(1)))
+              .redirects());
     }
     return readings;
   }

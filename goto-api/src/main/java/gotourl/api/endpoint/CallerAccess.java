@@ -146,7 +146,7 @@ public final class CallerAccess {
 
   /**
    * Returns a guard for one write, which takes over only URLs of links that the caller may read.
-   * Without the read scope, it takes over only those of the caller's own links.
+   * Without the read scope, it takes over only URLs of the caller's own links.
    */
   public UrlGuard guard(boolean isDryRun) {
     return withinLimits.guard(mayRead() ? LinkFilter.ALL : ownLinks(), isDryRun);

@@ -43,10 +43,10 @@ public record UrlField(String name, Set<String> required, Set<String> optional) 
 
   /**
    * Matches the start of a URL with only the necessary escapes, as in {@code ?a=1%26b=2}. A client
-   * that sends this leaves {@code /?=} as they are, so their escapes would be the URL's own.
+   * that sends this leaves a question mark as it is, so an escaped one belongs to a nested URL.
    */
   private static final Pattern MINIMALLY_ENCODED =
-      Pattern.compile("(?i)(?!.*%(?:2F|3F|3D))[^?]*+\\?.*%26(?:(?!%26)[^=/?#])++=");
+      Pattern.compile("(?i)(?!.*%3F)[^?]*+\\?.*%26(?:(?!%26|%3D)[^=/?#])++=");
 
   /** Matches a plausible field name. */
   private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");

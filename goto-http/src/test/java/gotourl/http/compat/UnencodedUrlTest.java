@@ -84,6 +84,7 @@ class UnencodedUrlTest {
           https://e.test/?a%3D1%26b%3D2&client=x     | https://e.test/?a=1&b=2                 | false | false
           https://e.test/?a=1%26b=2&client=x         | https://e.test/?a=1&b=2                 | true  | true
           https://e.test/?a%26b[]=%2520&client=x&OWN | https://e.test/?a&b[]=%20               | true  | true
+          https://e.test/?a=x%2Fy%26b=2&client=x     | https://e.test/?a=x/y&b=2               | true  | true
           https://e.test/?q=R%26D&page=2             | https://e.test/?q=R%26D&page=2          | true  | true
           https://e.test/R%26D?a=1&b=2               | https://e.test/R%26D?a=1&b=2            | true  | true
           https://e.test/?to=a%3D1%26b%3D2&c=3       | https://e.test/?to=a%3D1%26b%3D2&c=3    | true  | true

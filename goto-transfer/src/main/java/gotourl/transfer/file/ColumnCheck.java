@@ -8,7 +8,6 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +58,9 @@ final class ColumnCheck {
   }
 
   Fit fit(boolean isNumbered) {
-    int last = Collections.max(header.indexes().values());
     int shortUrl = index(TableColumn.SHORT_URL);
     long cells =
-        count(row -> row.cells().size() > last)
+        count(row -> header.indexes().size() > 1 && row.cells().size() > 1)
             + count(row -> shortUrl >= 0 && HeaderFinder.isUrl(row, shortUrl));
     return new Fit(
         header.hasHeader() && !isNumbered ? count(row -> isTarget(row.url(header.target()))) : 0,

@@ -10,6 +10,7 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class IgnoredColumns {
   private final BitSet dropped = new BitSet();
   private final Map<String, Long> links = new LinkedHashMap<>();
 
+  /** How to use each field that adds parameters to a target. */
+  private final Map<String, String> remedies = new HashMap<>();
+
   static boolean isUrlOrTrue(String value) {
     return value.contains("://") || YES_OR_URL.matcher(value).matches();
   }
@@ -50,6 +54,15 @@ final class IgnoredColumns {
       dropped.set(index, dropped.get(index) || !(value.isEmpty() || value.equals(link.target)));
       if (isUrlOrTrue(value) && !link.hasUrl(value) && !DESCRIPTIVE.matcher(name).find()) {
         fields.add(name.replaceFirst("\\b\\.\\b.*", "")); // geo.DE and geo.FR are one field.
+        TableHeader head = layout.header();
+        if (!remedies.containsKey(name)
+            && head.hasTargets()
+            && !UrlColumns.addedParameters(row, index, head.target()).isEmpty()) {
+          remedies.put(
+              name,
+              "; to use it as the target, pass -columns "
+                  + QuotedText.of("prefer=" + head.reference(index)));
+        }
       }
     }
     fields.forEach(field -> links.merge(field, 1L, Long::sum));
@@ -76,8 +89,11 @@ final class IgnoredColumns {
         warnings.accept(
             new Row.Warning(
                 place,
-                "%s may redirect differently, because the field %s is not imported"
-                    .formatted(Plural.of(count, "link"), QuotedText.of(field)),
+                "%s may redirect differently, because the field %s is not imported%s"
+                    .formatted(
+                        Plural.of(count, "link"),
+                        QuotedText.of(field),
+                        remedies.getOrDefault(field, "")),
                 Code.IGNORED_SETTING.of(field, count.toString()))));
   }
 }

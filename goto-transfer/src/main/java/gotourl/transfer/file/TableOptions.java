@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param inactive how to handle links that the source marks as deleted, disabled or similar
  * @param expiresAtEndOfDay whether an expiry date without a time includes that day
  * @param ignored the names or one-based numbers of the columns that are not read
- * @param preferred those of the columns that replace a target to which they add parameters
+ * @param preferred the columns that replace a target to which they add parameters
  */
 public record TableOptions(
     Map<String, String> columns,

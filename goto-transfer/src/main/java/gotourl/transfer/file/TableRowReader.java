@@ -51,7 +51,8 @@ final class TableRowReader {
   /**
    * These words are no placeholders in other columns: a link that starts "TBD" must not go live.
    */
-  private static final Pattern NO_URL_YET = Pattern.compile("(?i)tb[acd]|todo|pending|\\p{P}+");
+  private static final Pattern NO_URL_YET =
+      Pattern.compile("(?i)t\\.?b\\.?[acd]\\.?|n\\.a\\.?|todo|pending|\\p{P}+");
 
   private final TextOptions options;
   private final RedirectRows pending;

@@ -132,7 +132,7 @@ final class TableSource implements Source {
       if (!header.hasHeader()
           && numbered.isEmpty()
           && header.indexes().containsKey(TableColumn.SHORT_URL)) {
-        pairs = new UrlPairs(header, body, options);
+        pairs = new UrlPairs(header, body, table instanceof TabTable, options);
         header = pairs.header();
       }
       applyHeader(header, first);

@@ -139,7 +139,7 @@ final class TargetChoice {
       TableRow row, TableHeader head, int index, List<String> added) {
     Set<String> others = Set.copyOf(added.stream().filter(IS_CAMPAIGN.negate()).toList());
     StringBuilder shown = new StringBuilder();
-    for (String part : row.url(index).splitWithDelimiters("[?&#]", 0)) {
+    for (String part : UrlColumns.DELIMITER.splitWithDelimiters(row.url(index), 0)) {
       shown.append(others.contains(part) ? part.substring(0, part.indexOf('=') + 1) + "…" : part);
     }
     String column = head.reference(index);
@@ -149,7 +149,10 @@ final class TargetChoice {
         "the target is ambiguous, because the column %s adds both campaign parameters and others to %s"
             .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
         new Reading(
-            options.columnsWith("ignore=" + column), source, row.url(best(row, head.target()))),
-        new Reading(options.columnsWith("prefer=" + column), source, shown.toString()));
+            "columns",
+            options.columnsWith("ignore=" + column),
+            source,
+            row.url(best(row, head.target()))),
+        new Reading("columns", options.columnsWith("prefer=" + column), source, shown.toString()));
   }
 }

@@ -15,7 +15,7 @@ record UrlColumns(List<TableRow> rows) {
   /** Matches a path or a URL with an optional scheme, but no abbreviation such as "n/a". */
   static final Pattern SHORT_URL = Pattern.compile("(?s)(?!#?\\p{L}/\\p{L}\\b)\\S*/.*");
 
-  private static final Pattern DELIMITER = Pattern.compile("[?&#]");
+  static final Pattern DELIMITER = Pattern.compile("[?&#]|;(?=\\w++=)");
   private static final Pattern AROUND_PAGE = Pattern.compile("^https?://|/$");
 
   /** Returns whether the column has at least as many short URLs as possible bare codes. */

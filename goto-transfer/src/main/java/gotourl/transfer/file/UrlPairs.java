@@ -1,11 +1,14 @@
 package gotourl.transfer.file;
 
+import static java.util.stream.Collectors.joining;
+
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.model.AmbiguousColumnsException;
 import gotourl.transfer.model.AmbiguousColumnsException.Reading;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.Providers;
 import gotourl.transfer.model.Row;
+import gotourl.transfer.redirects.RedirectFile;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,13 +21,14 @@ import java.util.regex.Pattern;
  * tidier second one may be a short URL or a page of a new site, so its host decides.
  *
  * @param found the layout that the form of the URLs suggests
+ * @param hasTabs whether tabs separate the cells, as they can in a {@code _redirects} file
  */
-record UrlPairs(TableHeader found, List<TableRow> rows, TextOptions options) {
+record UrlPairs(TableHeader found, List<TableRow> rows, boolean hasTabs, TextOptions options) {
 
   /** Matches hosts such as go.example.com and exm.pl, but not en.example.com or m.example.com. */
   private static final Pattern SHORT_DOMAIN =
       Pattern.compile(
-          "(?:[a-ln-z]|go|to|qr|li?nks?|short|url|click)(?:\\..*)?|[^.]{1,5}\\...|.*\\.(?:link|click|ly|to)");
+          "(?:[a-ln-z]|go|to|qr|li?nks?|short|kurz|url|click)(?:\\..*)?|[^.]{1,5}\\...|.*\\.(?:link|click|ly|to)");
 
   /** Returns the layout to read the table with, if it is not ambiguous. */
   TableHeader header() {
@@ -53,8 +57,8 @@ record UrlPairs(TableHeader found, List<TableRow> rows, TextOptions options) {
     int target = header().target();
     return new Row.Warning(
         rows.getFirst().place(),
-        "targets are read from the column \"%s\"; if it has the short URLs, pass -columns %s"
-            .formatted(target + 1, reading(row, 1 - target).columns()),
+        "targets are read from the column \"%s\"; if it has the short URLs, pass %s"
+            .formatted(target + 1, reading(row, 1 - target).flag()),
         Code.TARGET_COLUMN.of(found.name(target)));
   }
 
@@ -66,7 +70,17 @@ record UrlPairs(TableHeader found, List<TableRow> rows, TextOptions options) {
     return found.target() == 0
         && !isReversed()
         && !most(0, options.ownUrls()::contains)
-        && most(1, url -> isShortUrl(url) || SHORT_DOMAIN.matcher(host(url)).matches());
+        && rows.stream().noneMatch(row -> row.url(0).endsWith("/*"))
+        && (most(1, url -> isShortUrl(url) || SHORT_DOMAIN.matcher(host(url)).matches())
+            || (sites(0) > 2 && !most(1, url -> host(url).startsWith("www."))));
+  }
+
+  /** Counts the unrelated hosts. Short links lead to many sites, but a site has few old domains. */
+  private long sites(int column) {
+    return urls(column).stream()
+        .map(url -> List.of(host(url).split("\\.", -1)).reversed().stream().limit(2).toList())
+        .distinct()
+        .count();
   }
 
   private boolean isShortUrl(String url) {
@@ -74,9 +88,11 @@ record UrlPairs(TableHeader found, List<TableRow> rows, TextOptions options) {
   }
 
   private boolean most(int column, Predicate<String> test) {
-    List<String> urls =
-        rows.stream().map(row -> row.url(column)).filter(UrlPairs::hasHost).toList();
-    return 2 * urls.stream().filter(test).count() > urls.size();
+    return 2 * urls(column).stream().filter(test).count() > urls(column).size();
+  }
+
+  private List<String> urls(int column) {
+    return rows.stream().map(row -> row.url(column)).filter(UrlPairs::hasHost).toList();
   }
 
   private static boolean hasHost(String url) {
@@ -88,10 +104,17 @@ record UrlPairs(TableHeader found, List<TableRow> rows, TextOptions options) {
   }
 
   private Reading reading(TableRow row, int target) {
+    String lines =
+        rows.stream().map(each -> String.join("\t", each.cells())).collect(joining("\n"));
+    if (target == 1 && hasTabs && RedirectFile.NETLIFY.recognizes(lines)) {
+      // Read as a table, its links would not forward the query.
+      return new Reading("from", ImportFormat.NETLIFY.word(), row.url(0), row.url(1));
+    }
     boolean hasTitles =
         found.indexes().containsKey(TableColumn.TITLE)
             && rows.stream().anyMatch(each -> each.cells().size() > 2);
     return new Reading(
+        "columns",
         "shortUrl=%s,url=%s%s".formatted(2 - target, target + 1, hasTitles ? ",title=3" : ""),
         row.url(1 - target),
         row.url(target));

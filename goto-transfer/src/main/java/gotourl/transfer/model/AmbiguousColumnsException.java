@@ -8,15 +8,19 @@ import java.util.List;
 /** Thrown if the columns of a table can be read in two ways, between which the user must choose. */
 public final class AmbiguousColumnsException extends IOException {
 
-  /** A value for {@code -columns}, and the link that a row becomes with it. */
-  public record Reading(String columns, String source, String target) {
+  /** An import option with its value, and the link that a row becomes with it. */
+  public record Reading(String option, String value, String source, String target) {
+
+    public String flag() {
+      return "-" + option + " " + QuotedText.of(value);
+    }
 
     private Row at(RowPosition position) {
       return new Row.Warning(
           position,
-          "with -columns %s, %s redirects to %s"
-              .formatted(QuotedText.of(columns), QuotedText.of(source), QuotedText.of(target)),
-          Code.POSSIBLE_READING.of(columns, source, target));
+          "with %s, %s redirects to %s"
+              .formatted(flag(), QuotedText.of(source), QuotedText.of(target)),
+          Code.POSSIBLE_READING.of(option, value, source, target));
     }
   }
 
@@ -24,9 +28,7 @@ public final class AmbiguousColumnsException extends IOException {
 
   public AmbiguousColumnsException(
       RowPosition position, String reason, Reading one, Reading other) {
-    super(
-        "%s: %s; use -columns %s or -columns %s"
-            .formatted(position, reason, QuotedText.of(one.columns), QuotedText.of(other.columns)));
+    super("%s: %s; use %s or %s".formatted(position, reason, one.flag(), other.flag()));
     this.readings = List.of(one.at(position), other.at(position));
   }
 

@@ -180,9 +180,11 @@ public record Diagnostic(Code code, List<String> values) {
     ENDS_EARLIER,
     /** The value is text among short URLs that is read as a short code. */
     BARE_CODE,
-    /** The values are the short code of a row, and that of the link which the row changes. */
+    /** The values are the row's short code and the changed link's short code. */
     OTHER_SPELLING,
-    /** The values are a mapping of columns, and the source and target that a row has with it. */
+    /**
+     * The values are an import option, its value, and the source and target that a row has with it.
+     */
     POSSIBLE_READING,
 
     // Reasons why a file cannot be imported.

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the maps in a JSON document: objects whose keys are short codes, and whose values are
@@ -120,9 +122,19 @@ public final class JsonMaps {
 
   private boolean isMap(Map<?, ?> object) {
     long urls = object.values().stream().filter(JsonMaps::isTarget).count();
+    // A URL that adds a query to the object's "url", as an admin link does, is a further field of
+    // that link.
+    String own =
+        Stream.of("longUrl", "url", "target", "destination")
+            .map(object::get)
+            .filter(JsonMaps::isTarget)
+            .map(String::valueOf)
+            .findFirst()
+            .orElse(null);
     long urlsOfCodes =
         object.entrySet().stream()
             .filter(entry -> isTarget(entry.getValue()) && !isField(entry.getKey()))
+            .filter(entry -> own == null || !addsQuery(String.valueOf(entry.getValue()), own))
             .count();
     if (isLink(object)) {
       // Codes such as "source" and "website" are also the names of a link's fields.
@@ -142,7 +154,11 @@ public final class JsonMaps {
         && (2 * entries > object.size() || (2 * entries == object.size() && !hasTarget(object)));
   }
 
-  private static boolean isTarget(Object value) {
+  private static boolean addsQuery(String url, String base) {
+    return url.startsWith(base + (base.contains("?") ? "&" : "?"));
+  }
+
+  private static boolean isTarget(@Nullable Object value) {
     return value instanceof String text && TARGET.matcher(text.strip()).lookingAt();
   }
 

@@ -66,6 +66,14 @@ class UrlColumnsTest {
   }
 
   @Test
+  void theWarningAboutOtherParametersSaysHowToUseThem() throws IOException {
+    assertThat(AnyFile.rows("code,url,Partner\na,http://t/,http://t/?ref=1\n"))
+        .last()
+        .asString()
+        .endsWith("pass -columns \"prefer=Partner\"");
+  }
+
+  @Test
   void aTargetForSomeVisitorsIsNotTheTaggedUrl() throws IOException {
     assertThat(read("code,url,ios\na,http://t/,http://t/?utm_medium=app\n"))
         .doesNotContain("utm_medium=app")
@@ -85,7 +93,10 @@ class UrlColumnsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n/a", "TBD", "-", "#N/A", "pending", "tba", "TODO", "?", "not yet"})
+  @ValueSource(
+      strings = {
+        "n/a", "TBD", "-", "#N/A", "pending", "tba", "t.b.d.", "N.A.", "TODO", "?", "not yet"
+      })
   void aPlaceholderAmongShortUrlsIsAnEmptyCell(String cell) throws IOException {
     String file = "url,Short URL\nhttp://t/,http://s.test/x\nhttp://t/,go/y\nhttp://u/,";
     assertThat(rows(file + cell + "\n", "")).containsAll(rows(file + "\n", ""));
