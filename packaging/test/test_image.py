@@ -37,7 +37,7 @@ class WorkflowTest(unittest.TestCase):
         for workflow in WORKFLOWS.iterdir():
             for action, version in re.findall(r"uses: (\S+)@v(\d+)", workflow.read_text()):
                 with self.subTest(workflow=workflow.name, action=action):
-                    self.assertGreaterEqual(int(version), MINIMUM_VERSIONS[action])
+                    self.assertGreaterEqual(int(version), MINIMUM_VERSIONS["/".join(action.split("/")[:2])])
 
     def test_full_workflow_has_a_job_for_every_part(self):
         [parts] = re.findall(r"^all_parts=\((.*)\)$", Path(".ci/run").read_text(), re.MULTILINE)
