@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.HttpReply;
 import gotourl.cli.client.ServerAccess;
 import gotourl.cli.client.ServerClient;
 import gotourl.cli.client.ServerLocator;
@@ -217,9 +218,15 @@ final class CompareCommand implements Command {
 
   /** Asks for the server's hosts, so that a file is read as its import was. */
   private static OwnUrls ownUrls(ApiClient api) throws CommandException {
-    UrlParts base = UrlParts.split(JsonTree.text(api.get("session").object(), "baseUrl"));
-    List<String> hosts = new ArrayList<>(List.of(base.host()));
-    api.get("domains").list("domains").forEach(domain -> hosts.add(JsonTree.text(domain, "name")));
+    List<String> hosts = new ArrayList<>();
+    Optional<HttpReply> session = api.find("session", 403, 404);
+    if (session.isPresent()) {
+      hosts.add(UrlParts.split(JsonTree.text(session.get().object(), "baseUrl")).host());
+    }
+    Optional<HttpReply> domains = api.find("domains", 403, 404);
+    if (domains.isPresent()) {
+      domains.get().list("domains").forEach(domain -> hosts.add(JsonTree.text(domain, "name")));
+    }
     return new OwnUrls(hosts, api.basePath());
   }
 

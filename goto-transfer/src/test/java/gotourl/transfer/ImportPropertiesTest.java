@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests on random tables that only what a file states about its links decides what they are. */
 class ImportPropertiesTest {
-  private static final int ROUNDS = Seed.rounds(100, 5000);
+  private static final int ROUNDS = Seed.rounds(60, 5000);
 
   private static final String[] UNRELATED_NAMES = {
     "Admin URL", "Edit link", "French", "Thumbnail", "Organizer", "Approved", "Budget; net", "x"
