@@ -133,19 +133,19 @@ browserTest('an ambiguous date asks for the date format', async ({ page, server 
 });
 
 browserTest('a file with two readings offers both', async ({ page, server }) => {
-  const tagged = 'https://example.org/sale?ref=7&utm_source=mail';
+  const tagged = 'https://example.org/deal?ref=7&utm_source=mail';
   await choose(
     page,
-    'sale.csv',
-    `code,url,Partner\nsale,https://example.org/sale,${tagged}\nb,https://example.org/b,\n`,
+    'deal.csv',
+    `code,url,Partner\ndeal,https://example.org/deal,${tagged}\nplain,https://example.org/b,\n`,
   );
   await heading(page, 'Select how to read this file').waitFor();
-  await page.getByRole('button', { name: 'sale → https://example.org/sale', exact: true }).waitFor();
-  await page.getByRole('button', { name: 'sale → https://example.org/sale?ref=…&utm_source=mail' }).click();
+  await page.getByRole('button', { name: 'deal → https://example.org/deal', exact: true }).waitFor();
+  await page.getByRole('button', { name: 'deal → https://example.org/deal?ref=…&utm_source=mail' }).click();
   await heading(page, '2 links ready to import').waitFor();
   await startImport(page);
   await heading(page, '2 links imported').waitFor();
-  assert.equal((await server.call('GET', 'links/sale')).longUrl, tagged);
+  assert.equal((await server.call('GET', 'links/deal')).longUrl, tagged);
 });
 
 browserTest('an unsupported or empty file is reported', async ({ page }) => {
