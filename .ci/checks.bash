@@ -60,7 +60,7 @@ tagged_tests() {
 
 # Runs the slow tests that a change to any part of the code can break.
 main_slow_tests() {
-  tagged_tests main 'main & !long' -Dtests.forks=1 -Dtests.jit=-XX:TieredStopAtLevel=1
+  tagged_tests main 'main & !long' -Dtests.forks=2 -Dtests.jit=-XX:TieredStopAtLevel=1
 }
 
 # Usage: long_tests NAME REGEX
