@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
+import gotourl.io.EmptyDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +73,42 @@ class EmptyDirectoriesTest {
     Files.writeString(target.resolve("blocklist.txt"), "evil.example");
 
     assertThat(errorOf(Use.START)).isEmpty();
+  }
+
+  @Test
+  void theAdviceForOtherLinksWorksOnAMountPoint() throws Exception {
+    try (CliTestServer server = new CliTestServer(dir.resolve("new"))) {
+      assertThat(server.run("add", "https://example.org/other").code()).isZero();
+    }
+
+    restoreAsAdvised();
+  }
+
+  @Test
+  void theAdviceForOtherFilesWorksOnAMountPoint() throws Exception {
+    Files.writeString(target.resolve("letter.txt"), "Dear Ada");
+
+    restoreAsAdvised();
+  }
+
+  /** Follows a refusal's advice without renaming the target directory or writing outside it. */
+  private void restoreAsAdvised() throws Exception {
+    String refusal = errorOf(Use.RESTORE);
+    Matcher named =
+        Pattern.compile(Pattern.quote(target.toRealPath() + "/") + "[^ ,;]+").matcher(refusal);
+    assertThat(named.find()).as("a subdirectory is named in: %s", refusal).isTrue();
+    List<String> names = EmptyDirectory.names(target);
+    Path old = Files.createDirectory(Path.of(named.group()));
+    for (String name : names) {
+      Files.move(target.resolve(name), old.resolve(name));
+    }
+
+    try (CliTestServer restored = start("new", dir.resolve("replica"))) {
+      assertThat(restored.run("list").out().toString())
+          .contains("https://example.org/")
+          .doesNotContain("/other");
+    }
+    assertThat(EmptyDirectory.names(old)).hasSameElementsAs(names);
   }
 
   /** Uses the target directory, and returns the error message or an empty string. */

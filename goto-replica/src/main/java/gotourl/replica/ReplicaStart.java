@@ -73,7 +73,9 @@ public final class ReplicaStart {
 
     /** Returns the ways on after a refusal, starting with the one that keeps the most data. */
     String advice(Path data) {
-      String restore = "move " + data + " aside and start again, which restores the replica";
+      String restore =
+          "move the files in %s aside into a new hidden directory, such as %s, and start again, which restores the replica"
+              .formatted(data, data.resolve(".old"));
       String giveUp = "; to give up what only the replica has, use a new URL as -replica";
       return switch (this) {
         case SAME_OR_DIRECTORY_AHEAD ->
@@ -252,8 +254,8 @@ public final class ReplicaStart {
         EmptyDirectory.firstOther(EmptyDirectory.names(data), OWN_FILES::contains);
     if (other.isPresent() && !isInterrupted(data)) {
       throw ReplicaException.refused(
-          "%s has no links, but contains other files, such as \"%s\"; move them aside, or restore into a new or empty directory"
-              .formatted(data, other.get()));
+          "%s has no links, but contains other files, such as \"%s\"; move them into a new hidden directory, such as %s, or restore into a new or empty directory"
+              .formatted(data, other.get(), data.resolve(".old")));
     }
   }
 
