@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gotourl.io.FileOwner;
+import gotourl.replica.Replica;
 import gotourl.server.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -73,11 +74,19 @@ class FileOwnerTest {
     Path lock = Files.createFile(data.resolve("LOCK"));
     assignToService(lock);
     assertThat(FileOwner.explainDenial(data, new AccessDeniedException(lock.toString())))
-        .isEqualTo(lock + " is owned by nobody, but this process runs as root");
+        .isEqualTo(lock + " is owned by nobody, but this process runs as root (user ID 0)");
     assertThat(
             FileOwner.explainDenial(data, new AccessDeniedException(data.resolve("x").toString())))
         .as("a file that could not be made")
-        .isEqualTo(data + " is owned by nobody, but this process runs as root");
+        .isEqualTo(data + " is owned by nobody, but this process runs as root (user ID 0)");
+  }
+
+  @Test
+  void anInaccessibleReplicaIsReportedWithItsOwnerAndTheCurrentUser() {
+    Path lock = data.resolve("LOCK");
+    assertThat(Replica.reason(new AccessDeniedException(lock.toString())))
+        .isEqualTo(
+            lock + ": " + data + " is owned by nobody, but this process runs as root (user ID 0)");
   }
 
   private static void run(String... words) {

@@ -62,9 +62,18 @@ public final class FileOwner {
               : System.getProperty("user.name");
       return owner.equals(user)
           ? "permission denied"
-          : existing + " is owned by " + owner + ", but this process runs as " + user;
+          : existing + " is owned by " + owner + ", but this process runs as " + withId(user);
     } catch (IOException unknown) {
       return "permission denied";
     }
+  }
+
+  /** Adds the process's user ID, because a container's host does not know the user's name. */
+  private static String withId(String user) throws IOException {
+    if (!Files.exists(PROCESS)) {
+      return user;
+    }
+    String id = Integer.toUnsignedString((Integer) Files.getAttribute(PROCESS, "unix:uid"));
+    return user.equals(id) ? "user ID " + id : user + " (user ID " + id + ")";
   }
 }

@@ -158,19 +158,20 @@ public record StoreBackup(long bytes, int segments, Instant time) {
               "cannot write a backup to " + target + ": " + refused.getMessage(), refused);
       case AccessDeniedException denied ->
           new OpenException(
-              "cannot copy "
-                  + source
-                  + " to "
-                  + target
-                  + ": "
-                  + FileOwner.explainDenial(Path.of(denied.getFile()).resolveSibling(""), denied),
-              denied);
+              "cannot copy " + source + " to " + target + ": " + explain(denied), denied);
       default -> new OpenException("cannot copy " + source + " to " + target + ": " + reason(e), e);
     };
   }
 
+  private static String explain(AccessDeniedException denied) {
+    return FileOwner.explainDenial(Path.of(denied.getFile()).resolveSibling(""), denied);
+  }
+
   /** Describes an I/O error, adding the reason that a file system exception's message may lack. */
   public static String reason(IOException e) {
+    if (e instanceof AccessDeniedException denied) {
+      return denied.getFile() + ": " + explain(denied);
+    }
     if (e instanceof FileSystemException named) {
       String reason = named.getReason() == null ? e.getClass().getSimpleName() : named.getReason();
       return String.join(": ", List.of(String.valueOf(named.getFile()), reason));
