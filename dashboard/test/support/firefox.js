@@ -94,6 +94,9 @@ export function firefoxTests({ flags = [], prepare } = {}) {
     server = await Goto.start(...flags);
     await prepare?.(server);
     await mkdir(downloads());
+    // Firefox refuses to run as root if HOME belongs to another user, as it does in a job's container on GitHub.
+    const home = join(server.directory, 'home');
+    await mkdir(home);
     await once(deadEnd.listen(0, '127.0.0.1'), 'listening');
     browser = await puppeteer.launch({
       browser: 'firefox',
@@ -102,7 +105,7 @@ export function firefoxTests({ flags = [], prepare } = {}) {
       defaultViewport: { width: 1280, height: 900 },
       // Release builds of Firefox ignore the preference services.settings.server unless this variable is set. OFFLINE
       // sets that preference to stop Firefox from downloading remote settings.
-      env: { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' },
+      env: { ...process.env, HOME: home, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' },
       extraPrefsFirefox: {
         ...OFFLINE,
         ...proxyAt(/** @type {import('node:net').AddressInfo} */ (deadEnd.address()).port),
