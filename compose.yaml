@@ -1,6 +1,7 @@
 # docker compose up -d                                        builds the image once, and starts the server on port 3000
 # docker compose exec goto goto add https://example.com/      adds a link
 # docker compose exec goto cat /data/admin-secret             prints the admin secret for remote access
+# docs/run/docker.md covers proxies, files, backups and upgrades. Behind a proxy, do not leave port 3000 public.
 
 services:
   goto:
@@ -25,7 +26,7 @@ services:
       start_period: 60s
 
     # Continuous backup: add these to "environment". With an empty volume, the server restores the replica and takes it
-    # over, so stop the old container first. Omit the endpoint for Amazon S3. See docs/run/platforms.md.
+    # over, so stop the old container first. Omit the endpoint for Amazon S3. See docs/run/docker.md.
     #
     #   GOTO_REPLICA: s3://bucket/goto
     #   GOTO_REPLICA_ENDPOINT: https://s3.example.com

@@ -2,6 +2,7 @@
 # docker run -d --name goto -p 3000:3000 -v goto-data:/data -e GOTO_HOST=https://go.example goto
 # docker exec goto goto add https://example.com/
 # For HTTPS, replace -p 3000:3000 with: -p 80:80 -p 443:443 -e GOTO_HTTP=:3000 -e GOTO_HTTPS=:443 -e GOTO_ACME=EMAIL
+# docs/run/docker.md covers proxies, files, backups and upgrades.
 
 # The bundled Java runtime needs a C library at least as new as the one in the build stage, so both images are based on
 # the same Ubuntu release. BASE_IMAGE also needs Bash and useradd.

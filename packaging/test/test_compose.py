@@ -28,6 +28,30 @@ class SingleServerTest(unittest.TestCase):
         self.assertEqual(load_services("compose.yaml")["goto"]["stop_grace_period"], "30s")
 
 
+class DockerGuideTest(unittest.TestCase):
+    EXAMPLES = re.findall(r"```yaml\n(.*?)```", Path("docs/run/docker.md").read_text(), re.DOTALL)
+
+    @staticmethod
+    def merge(example):
+        command = ["docker-compose", "-f", "compose.yaml", "-f", "-", "config", "--format", "json"]
+        return json.loads(subprocess.check_output(command, input=example, text=True))
+
+    def test_every_example_is_valid_and_changes_the_server(self):
+        self.assertTrue(self.EXAMPLES)
+        original = load_services("compose.yaml")["goto"]
+        for example in self.EXAMPLES:
+            with self.subTest(example=example):
+                self.assertNotEqual(self.merge(example)["services"]["goto"], original)
+
+    def test_proxy_example_trusts_its_network_and_replaces_the_public_port(self):
+        [project] = [self.merge(example) for example in self.EXAMPLES if "GOTO_TRUST_PROXY" in example]
+        server = project["services"]["goto"]
+        [network] = project["networks"]["default"]["ipam"]["config"]
+        self.assertEqual(server["environment"]["GOTO_TRUST_PROXY"], network["subnet"])
+        [public] = load_services("compose.yaml")["goto"]["ports"]
+        self.assertEqual([port for port in server["ports"] if port != public], [{**public, "host_ip": "127.0.0.1"}])
+
+
 class ClusterTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
