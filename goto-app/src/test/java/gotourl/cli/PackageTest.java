@@ -27,10 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("package")
 class PackageTest {
 
-  private static final String VERSION = "0.of-a-test";
+  private static final String RELEASE = "0.of-a-test";
+  private static final String VERSION = RELEASE + "+20261101.000000.a464f94";
   private static final String INSTANT = "2026-11-01T00:00:00Z";
   private static final Path HOME = Path.of("target", "goto-" + VERSION);
-  private static final Path ARCHIVE = Path.of("target", "goto-" + VERSION + ".tar.gz");
+  private static final Path ARCHIVE = Path.of("target", "goto-" + RELEASE + ".tar.gz");
 
   /**
    * The maximum size of the unpacked package, without its startup caches. The Cassandra driver and
@@ -69,6 +70,12 @@ class PackageTest {
     build();
     assertThat(Files.readAllBytes(ARCHIVE)).isEqualTo(archive);
     assertThat(Files.readAllBytes(debian())).isEqualTo(debian);
+  }
+
+  @Test
+  void aReleaseUnpacksToADirectoryWithoutTheCommitInItsName() throws Exception {
+    unpack();
+    assertThat(dir.toFile().list()).containsExactly("goto-" + RELEASE);
   }
 
   @Test
@@ -114,7 +121,7 @@ class PackageTest {
   }
 
   private Path home() {
-    return dir.resolve(HOME.getFileName());
+    return dir.resolve("goto-" + RELEASE);
   }
 
   private String goTo() {
