@@ -82,7 +82,17 @@ final class CsvSource implements Source {
     byte[] head = window.head(LOOKAHEAD_BYTES);
     Iterator<Row> warning =
         source(head, new ByteArrayInputStream(head), options).orderWarning().stream().iterator();
-    return () -> warning.hasNext() ? warning.next() : rules.next();
+    return new Source() {
+      @Override
+      public @Nullable Row next() throws IOException {
+        return warning.hasNext() ? warning.next() : rules.next();
+      }
+
+      @Override
+      public void close() throws IOException {
+        rules.close();
+      }
+    };
   }
 
   private static Optional<TableHeader> headerAt(LookaheadBuffer window, TextOptions options)

@@ -49,7 +49,7 @@ final class TableRowReader {
           TableColumn.MAX_VISITS, each -> each.withMaxVisits(Integer.MAX_VALUE));
 
   /**
-   * These words are no placeholders in other columns: a link that starts "TBD" must not go live.
+   * These words are not placeholders in other columns: a link that starts "TBD" must not go live.
    */
   private static final Pattern NO_URL_YET =
       Pattern.compile("(?i)t\\.?b\\.?[acd]\\.?|n\\.a\\.?|todo|pending|\\p{P}+");

@@ -103,9 +103,7 @@ final class TableSource implements Source {
 
   /** Returns the warning for pairs of URLs whose second ones look more like short URLs. */
   Optional<Row> orderWarning() throws IOException {
-    return header().isPresent()
-            && pairs != null
-            && pairs.found().target() != pairs.header().target()
+    return header().isPresent() && pairs != null && pairs.isSwapped()
         ? Optional.of(pairs.warning())
         : Optional.empty();
   }
@@ -244,6 +242,7 @@ final class TableSource implements Source {
     List<TableRow> rows = sample;
     sample = List.of();
     if (pairs != null) {
+      pairs.requireUnambiguous();
       pending.add(pairs.warning());
     }
     if (head.hasHeader() && !head.isOurs() && !options.table().mapsCodes()) {

@@ -2,6 +2,7 @@ package gotourl.transfer.file;
 
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.AddedParameters;
 import gotourl.transfer.model.AmbiguousColumnsException;
 import gotourl.transfer.model.AmbiguousColumnsException.Reading;
 import gotourl.transfer.model.Diagnostic;
@@ -139,7 +140,7 @@ final class TargetChoice {
       TableRow row, TableHeader head, int index, List<String> added) {
     Set<String> others = Set.copyOf(added.stream().filter(IS_CAMPAIGN.negate()).toList());
     StringBuilder shown = new StringBuilder();
-    for (String part : UrlColumns.DELIMITER.splitWithDelimiters(row.url(index), 0)) {
+    for (String part : AddedParameters.DELIMITER.splitWithDelimiters(row.url(index), 0)) {
       shown.append(others.contains(part) ? part.substring(0, part.indexOf('=') + 1) + "…" : part);
     }
     String column = head.reference(index);

@@ -1,12 +1,11 @@
 package gotourl.transfer.file;
 
-import static java.util.function.Predicate.not;
-import static java.util.stream.Collectors.toSet;
+import static gotourl.transfer.model.AddedParameters.isSamePage;
 
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.AddedParameters;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Tells from a table's first rows what kind of URLs a column holds, whatever its name. */
@@ -14,9 +13,6 @@ record UrlColumns(List<TableRow> rows) {
 
   /** Matches a path or a URL with an optional scheme, but no abbreviation such as "n/a". */
   static final Pattern SHORT_URL = Pattern.compile("(?s)(?!#?\\p{L}/\\p{L}\\b)\\S*/.*");
-
-  static final Pattern DELIMITER = Pattern.compile("[?&#]|;(?=\\w++=)");
-  private static final Pattern AROUND_PAGE = Pattern.compile("^https?://|/$");
 
   /** Returns whether the column has at least as many short URLs as possible bare codes. */
   boolean hasShortUrls(int column) {
@@ -51,31 +47,8 @@ record UrlColumns(List<TableRow> rows) {
         && rows.stream().anyMatch(row -> !addedParameters(row, column, target).isEmpty());
   }
 
-  /**
-   * Returns what a cell adds to the query and fragment of the row's target, if that is all it does.
-   */
   static List<String> addedParameters(TableRow row, int column, int target) {
-    String url = row.url(column);
-    if (!url.contains("?") || !isSamePage(url, row.url(target))) {
-      return List.of();
-    }
-    Set<String> all = parts(url);
-    Set<String> own = parts(row.url(target));
-    return all.containsAll(own) ? all.stream().filter(not(own::contains)).toList() : List.of();
-  }
-
-  private static boolean isSamePage(String one, String other) {
-    return !page(one).isEmpty() && page(one).equals(page(other));
-  }
-
-  private static String page(String url) {
-    return AROUND_PAGE.matcher(UrlParts.withoutQuery(url)).replaceAll("");
-  }
-
-  /** Returns the parameters and the fragment, which a formula may have joined in any order. */
-  private static Set<String> parts(String url) {
-    String rest = url.substring(UrlParts.withoutQuery(url).length());
-    return DELIMITER.splitAsStream(rest).filter(not(String::isEmpty)).collect(toSet());
+    return AddedParameters.of(row.url(column), row.url(target));
   }
 
   private List<String> cells(int column) {

@@ -19,20 +19,52 @@ import java.util.regex.Pattern;
 /**
  * The first rows of a table with two URLs per line and no header. The first URL is the source. A
  * tidier second one may be a short URL or a page of a new site, so its host decides.
- *
- * @param found the layout that the form of the URLs suggests
- * @param hasTabs whether tabs separate the cells, as they can in a {@code _redirects} file
  */
-record UrlPairs(TableHeader found, List<TableRow> rows, boolean hasTabs, TextOptions options) {
+final class UrlPairs {
 
   /** Matches hosts such as go.example.com and exm.pl, but not en.example.com or m.example.com. */
   private static final Pattern SHORT_DOMAIN =
       Pattern.compile(
           "(?:[a-ln-z]|go|to|qr|li?nks?|short|kurz|url|click)(?:\\..*)?|[^.]{1,5}\\...|.*\\.(?:link|click|ly|to)");
 
+  private enum Order {
+    AS_FOUND,
+    SWAPPED,
+    AMBIGUOUS
+  }
+
+  private final TableHeader found;
+  private final List<TableRow> rows;
+  private final boolean hasTabs;
+  private final TextOptions options;
+  private final Order order;
+
+  /**
+   * Decides which URL is the source.
+   *
+   * @param found the layout that the form of the URLs suggests
+   * @param hasTabs whether tabs separate the cells, as they can in a {@code _redirects} file
+   */
+  UrlPairs(TableHeader found, List<TableRow> rows, boolean hasTabs, TextOptions options) {
+    this.found = found;
+    this.rows = rows;
+    this.hasTabs = hasTabs;
+    this.options = options;
+    if (found.target() == 1 || isReversed()) {
+      order = Order.AS_FOUND;
+    } else {
+      order = isAmbiguous() ? Order.AMBIGUOUS : Order.SWAPPED;
+    }
+  }
+
+  /** Returns whether the targets are the URLs that look more like short URLs. */
+  boolean isSwapped() {
+    return order == Order.SWAPPED;
+  }
+
   /** Returns the layout to read the table with, if it is not ambiguous. */
   TableHeader header() {
-    if (found.target() == 1 || isReversed() || isAmbiguous()) {
+    if (!isSwapped()) {
       return found;
     }
     Map<TableColumn, Integer> indexes = new TreeMap<>(found.indexes());
@@ -40,25 +72,31 @@ record UrlPairs(TableHeader found, List<TableRow> rows, boolean hasTabs, TextOpt
     return new TableHeader(indexes, List.of(), 0, false);
   }
 
-  /** Returns the warning that says how the table is read. */
-  Row warning() throws AmbiguousColumnsException {
-    TableRow row =
-        rows.stream()
-            .filter(each -> hasHost(each.url(0)) && hasHost(each.url(1)))
-            .findFirst()
-            .orElse(rows.getFirst());
-    if (isAmbiguous()) {
+  void requireUnambiguous() throws AmbiguousColumnsException {
+    if (order == Order.AMBIGUOUS) {
+      TableRow row = example();
       throw new AmbiguousColumnsException(
           row.place(),
           "either of the two URLs can be the short URL",
           reading(row, 1),
           reading(row, 0));
     }
+  }
+
+  private TableRow example() {
+    return rows.stream()
+        .filter(each -> hasHost(each.url(0)) && hasHost(each.url(1)))
+        .findFirst()
+        .orElse(rows.getFirst());
+  }
+
+  /** Returns the warning that says how the table is read. */
+  Row warning() {
     int target = header().target();
     return new Row.Warning(
         rows.getFirst().place(),
         "targets are read from the column \"%s\"; if it has the short URLs, pass %s"
-            .formatted(target + 1, reading(row, 1 - target).flag()),
+            .formatted(target + 1, reading(example(), 1 - target).flag()),
         Code.TARGET_COLUMN.of(found.name(target)));
   }
 
@@ -68,7 +106,6 @@ record UrlPairs(TableHeader found, List<TableRow> rows, boolean hasTabs, TextOpt
 
   private boolean isAmbiguous() {
     return found.target() == 0
-        && !isReversed()
         && !most(0, options.ownUrls()::contains)
         && rows.stream().noneMatch(row -> row.url(0).endsWith("/*"))
         && (most(1, url -> isShortUrl(url) || SHORT_DOMAIN.matcher(host(url)).matches())

@@ -1,5 +1,6 @@
 package gotourl.transfer.redirects;
 
+import gotourl.transfer.model.AddedParameters;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,7 +135,8 @@ public final class JsonMaps {
     long urlsOfCodes =
         object.entrySet().stream()
             .filter(entry -> isTarget(entry.getValue()) && !isField(entry.getKey()))
-            .filter(entry -> own == null || !addsQuery(String.valueOf(entry.getValue()), own))
+            .filter(entry ->
+                own == null || AddedParameters.of(String.valueOf(entry.getValue()), own).isEmpty())
             .count();
     if (isLink(object)) {
       // Codes such as "source" and "website" are also the names of a link's fields.
@@ -152,10 +154,6 @@ public final class JsonMaps {
     // Exactly half is enough for an object without a target field, which cannot be a link.
     return urlsOfCodes + links > 0
         && (2 * entries > object.size() || (2 * entries == object.size() && !hasTarget(object)));
-  }
-
-  private static boolean addsQuery(String url, String base) {
-    return url.startsWith(base + (base.contains("?") ? "&" : "?"));
   }
 
   private static boolean isTarget(@Nullable Object value) {
