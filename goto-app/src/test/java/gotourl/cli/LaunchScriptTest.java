@@ -17,9 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +47,13 @@ class LaunchScriptTest {
   void createSourceTree() throws IOException {
     tree = Files.createDirectories(dir.resolve("a tree"));
     Files.copy(Path.of("goto"), tree.resolve("goto"), StandardCopyOption.COPY_ATTRIBUTES);
+    // The script reads about memory from these files, so that this machine's does not matter.
+    Files.writeString(
+        tree.resolve("goto"),
+        Files.readString(tree.resolve("goto"))
+            .replace("/proc/meminfo", "'" + dir.resolve("meminfo") + "'")
+            .replace("/proc/self/cgroup", "'" + dir.resolve("cgroup") + "'")
+            .replace("/sys/fs/cgroup", "'" + dir.resolve("groups") + "'"));
     fakeMaven("echo new >$out/goto.jar");
     for (String source : SOURCES) {
       Path file = tree.resolve(source);
@@ -252,8 +262,7 @@ class LaunchScriptTest {
             line -> assertThat(line).isEqualTo("goto: fetching Maven"),
             line -> assertThat(line).isEqualTo("goto: fetching libraries and build tools"),
             line -> assertThat(line).isEqualTo("goto: compiling"),
-            line -> assertThat(line).isEqualTo("goto: packing target/goto.jar"),
-            line -> assertThat(line).isEqualTo("goto: preparing quick starts, once"));
+            line -> assertThat(line).isEqualTo("goto: packing target/goto.jar"));
   }
 
   @Test
@@ -342,16 +351,14 @@ class LaunchScriptTest {
     Files.delete(target.resolve(CACHE));
     Files.writeString(target.resolve("goto-tree-java-24-T.aot"), "of another JVM");
     Files.writeString(target.resolve("goto-tree-commands-java-24-T.aot"), "of another JVM");
-    GotoProcess first = run(jdk("right", "25"), dir);
-    assertThat(first.err().all()).containsExactly("goto: preparing quick starts, once");
+    assertThat(run(jdk("right", "25"), dir).err().all()).isEmpty();
     assertThat(target.resolve(CACHE)).content().startsWith("trained");
-    assertThat(first.out().all())
+    Files.delete(target.resolve("goto-prepare.log"));
+    assertThat(run(jdk("right", "25"), dir).out().all())
         .singleElement()
         .asString()
         .contains(" -XX:AOTCache=" + target.resolve(CACHE) + " ");
-    assertThat(names(target))
-        .containsExactlyInAnyOrder("goto.jar", CACHE, COMMANDS_CACHE, "goto-prepare.log");
-    assertThat(run(jdk("right", "25"), dir).err().all()).isEmpty();
+    assertThat(names(target)).containsExactlyInAnyOrder("goto.jar", CACHE, COMMANDS_CACHE);
   }
 
   @Test
@@ -359,8 +366,7 @@ class LaunchScriptTest {
     Files.delete(tree.resolve("target").resolve(CACHE));
     run(jdk("right", "25"), dir);
     String training = Files.readString(tree.resolve("target").resolve(CACHE));
-    assertThat(training)
-        .contains("-XX:+ExitOnOutOfMemoryError", "-Xmx77m -Dx=y", "goto.jar rehearse ");
+    assertThat(training).contains("-XX:+ExitOnOutOfMemoryError", "-Xmx77m", "goto.jar rehearse ");
     String work = training.substring(training.indexOf(" rehearse ") + 10).strip();
     assertThat(Path.of(work).getParent()).doesNotExist();
     assertThat(work).endsWith("/data");
@@ -385,32 +391,32 @@ class LaunchScriptTest {
   @Test
   void theCacheIsRebuiltForANewerJar() throws Exception {
     age(tree.resolve("target").resolve(CACHE), 60);
-    assertThat(run(jdk("right", "25"), dir).err().all())
-        .containsExactly("goto: preparing quick starts, once");
+    run(jdk("right", "25"), dir);
     assertThat(tree.resolve("target").resolve(CACHE)).content().startsWith("trained");
   }
 
   @Test
-  void aCacheFailurePrintsOneLineAndIsNotRetried() throws Exception {
+  void onlyPrepareRetriesAFailedCache() throws Exception {
     Files.delete(tree.resolve("target").resolve(CACHE));
     Path jdk = jdk("right", "25");
     script(
         jdk.resolve("bin/java"),
         "case \"$*\" in *rehearse*) echo why >&2; exit 1;; esac; echo started \"$@\"");
-    GotoProcess first = run(jdk, dir);
-    assertThat(first.err().all())
-        .satisfiesExactly(
-            line -> assertThat(line).isEqualTo("goto: preparing quick starts, once"),
-            line -> assertThat(line).contains("starts will take longer", "goto-prepare.log"));
-    assertThat(tree.resolve("target/goto-prepare.log")).hasContent("why\nwhy");
-    GotoProcess second = run(jdk, dir);
-    assertThat(second.err().all()).isEmpty();
-    assertThat(first.out().all()).isEqualTo(second.out().all());
-    assertThat(second.out().all())
-        .singleElement()
-        .asString()
+    Path log = tree.resolve("target/goto-prepare.log");
+    run(jdk, dir);
+    assertThat(log).hasContent("why\nwhy");
+    Files.delete(log);
+
+    assertThat(run(jdk, dir).out().all().getFirst())
         .startsWith("started ")
         .doesNotContain("AOTCache");
+    assertThat(log).doesNotExist();
+
+    try (GotoProcess prepare = launch(List.of(), jdk, dir, "prepare")) {
+      assertThat(prepare.exitCode()).isEqualTo(1);
+      assertThat(prepare.err().all().getLast())
+          .contains("starts will take longer", "goto-prepare.log");
+    }
   }
 
   @Test
@@ -551,8 +557,63 @@ class LaunchScriptTest {
   }
 
   @Test
-  void aCommandWithoutACacheCreatesItInTheBackground() throws Exception {
+  @EnabledOnOs(OS.LINUX)
+  void backgroundTrainingTakesNothingThatTheServerNeeds() throws Exception {
+    Files.delete(tree.resolve("target").resolve(CACHE));
+    Path jdk = jdk("right", "25");
+    script(
+        jdk.resolve("bin/java"),
+        "echo \"$(nice) oom=$(cat /proc/self/oom_score_adj) $NOTIFY_SOCKET $(readlink /dev/fd/3) $*\"");
+    List<String> supervisor =
+        List.of("sh", "-c", "NOTIFY_SOCKET=supervisor exec \"$@\" 3>listener", "sh");
+
+    try (GotoProcess launch = launch(supervisor, jdk, dir, "serve")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst()).contains("supervisor", "listener", "-Dx=y");
+    }
+    awaitBackgroundCache();
+
+    assertThat(tree.resolve("target/goto-prepare.log"))
+        .content()
+        .containsPattern("^1\\d oom=1000 ")
+        .doesNotContain("supervisor", "listener", "-Dx=y");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400000, 0::/a/b, a/b/memory.max, max, false",
+    "900000, 0::/a/b, a/b/memory.max, max, true",
+    "900000, 0::/a/b, a/memory.max, 268435456, false",
+    "900000, 0::/a/b, a/memory.max, 1073741824, true",
+    "900000, 0::/, memory.high, 536870912, false",
+    "900000, 4:memory:/docker/a, memory/memory.limit_in_bytes, 268435456, false",
+    "900000, 4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, true"
+  })
+  void backgroundTrainingNeedsSpareMemory(
+      int availableKilobytes, String group, String file, String limit, boolean trains)
+      throws Exception {
+    Files.delete(tree.resolve("target").resolve(CACHE));
+    Files.writeString(dir.resolve("meminfo"), "MemAvailable: " + availableKilobytes + " kB\n");
+    Files.writeString(dir.resolve("cgroup"), "5:cpu:/\n" + group + "\n");
+    Path limitFile = dir.resolve("groups").resolve(file);
+    Files.createDirectories(Objects.requireNonNull(limitFile.getParent()));
+    Files.writeString(limitFile, limit + "\n");
+
+    try (GotoProcess launch = launchWith(List.of(), jdk("right", "25"), "serve")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst()).endsWith(" serve");
+      assertThat(launch.err().all().toString().contains("too little memory")).isEqualTo(!trains);
+    }
+    awaitBackgroundCache();
+
+    assertThat(Files.exists(tree.resolve("target").resolve(CACHE))).isEqualTo(trains);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"serve", "list"})
+  void missingCachesAreCreatedInTheBackground(String command) throws Exception {
     Path target = tree.resolve("target");
+    Files.delete(target.resolve(CACHE));
     Files.delete(target.resolve(COMMANDS_CACHE));
     Path jdk = jdk("right", "25");
     // The fake java does not finish the startup cache until this file exists. The test creates the
@@ -563,7 +624,7 @@ class LaunchScriptTest {
         """
         for word in "$@"; do
           case $word in
-            -XX:AOTCacheOutput=*)
+            -XX:AOTCache=*/.new.*)
               for i in $(seq 600); do [ -e '%s' ] && break; sleep 0.1; done
               echo trained >"${word#*=}"
               exit ;;
@@ -572,7 +633,7 @@ class LaunchScriptTest {
         echo started "$@"
         """
             .formatted(ended));
-    try (GotoProcess launch = launch(List.of(), jdk, dir, "get", "x")) {
+    try (GotoProcess launch = launch(List.of(), jdk, dir, command)) {
       assertThat(launch.exitCode()).isZero();
       assertThat(launch.err().all()).isEmpty();
       assertThat(launch.out().all()).singleElement().asString().doesNotContain("AOTCache");
@@ -580,7 +641,7 @@ class LaunchScriptTest {
     assertThat(target.resolve(COMMANDS_CACHE)).doesNotExist();
     Files.createFile(ended);
     awaitBackgroundCache();
-    try (GotoProcess launch = launch(List.of(), jdk, dir, "get", "x")) {
+    try (GotoProcess launch = launch(List.of(), jdk, dir, command)) {
       assertThat(launch.exitCode()).isZero();
       assertThat(launch.out().all()).singleElement().asString().contains("-XX:AOTCache=");
     }
@@ -600,6 +661,7 @@ class LaunchScriptTest {
     }
     awaitBackgroundCache();
     assertThat(half).doesNotExist();
+    assertThat(target.resolve(COMMANDS_CACHE)).isNotEmptyFile();
   }
 
   @Test
@@ -630,6 +692,16 @@ class LaunchScriptTest {
           permissions.startsWith("rw")
               ? started.resolve("lib").resolve(name)
               : dir.resolve(".cache/goto").resolve(name);
+      try (GotoProcess prepare =
+          GotoProcess.of(
+              command(
+                  GotoProcess.OBEYING_PERMISSIONS,
+                  home.resolve("bin/goto"),
+                  dir,
+                  dir,
+                  "prepare"))) {
+        assertThat(prepare.exitCode()).isZero();
+      }
       try (GotoProcess launch =
           GotoProcess.of(
               command(
@@ -655,13 +727,10 @@ class LaunchScriptTest {
     Files.writeString(script, Files.readString(script).replace("wanted=25", "wanted=" + version));
   }
 
-  private void awaitBackgroundCache() {
-    Path target = tree.resolve("target");
+  @AfterEach
+  void awaitBackgroundCache() {
     Eventually.until(
-        "the cache is complete",
-        () ->
-            Files.exists(target.resolve(COMMANDS_CACHE))
-                && Files.notExists(target.resolve(".preparing")));
+        "the training has ended", () -> Files.notExists(tree.resolve("target/.preparing")));
   }
 
   /** Replaces {@code mvnw} with a script that logs its call and then runs these commands. */
@@ -686,6 +755,7 @@ class LaunchScriptTest {
   private GotoProcess run(Path javaHome, Path onPath) throws Exception {
     try (GotoProcess launch = launch(javaHome, onPath)) {
       assertThat(launch.exitCode()).isZero();
+      awaitBackgroundCache();
       return launch;
     }
   }
@@ -748,7 +818,9 @@ class LaunchScriptTest {
         """
         for word in "$@"; do
           case $word in
-            -XX:AOTCacheOutput=*) echo trained "$@" >"${word#*=}"; exit ;;
+            -XX:AOTConfiguration=*) record=${word#*=} ;;
+            rehearse) echo trained "$@" >"$record"; exit ;;
+            -XX:AOTCache=*/.new.*) cp "$record" "${word#*=}"; exit ;;
           esac
         done
         """
