@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.api.Api;
+import gotourl.cli.client.LocalTls;
 import gotourl.cli.command.CommandLineParser;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
@@ -25,19 +26,22 @@ import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * A training run for the JVM's ahead-of-time cache. It starts a server, adds links, restarts the
- * server, follows the links, and sends unusual requests and API calls. The launch script runs it as
- * the hidden command {@code goto rehearse DIR}, where DIR is an empty temporary directory. {@code
- * goto rehearse DIR commands} also runs common commands, for the cache that commands use.
+ * server, follows the links with and without TLS, and sends unusual requests and API calls. The
+ * launch script runs it as the hidden command {@code goto rehearse DIR}, where DIR is an empty
+ * temporary directory. {@code goto rehearse DIR commands} also runs common commands, for the cache
+ * that commands use.
  *
  * <p>Every start loads all classes in its cache, which costs time and memory. The server's training
- * should therefore cover only what every server uses, and what would delay an event loop if it had
+ * should therefore cover only what most servers use, and what would delay an event loop if it had
  * to be loaded from the jar.
  *
  * <p>{@code PackageTest} fails if a start loads any of Goto's classes from outside the cache. In
@@ -56,10 +60,10 @@ final class AotTraining {
   private static final int ROUNDS = 3;
 
   /**
-   * The time limit for training, which the user's first start waits for. A failed training is not
-   * repeated, so the limit must also suit a slow or busy machine.
+   * The time limit for training. A failed training is not repeated, so the limit must also suit a
+   * low priority on a slow or busy machine.
    */
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(5);
 
@@ -128,12 +132,12 @@ final class AotTraining {
     try {
       AotTraining training = new AotTraining(freePort(), Path.of(args[1]));
       Thread.ofPlatform().daemon().start(() -> haltAfterTimeout(terminal));
-      training.run(terminal);
+      training.run(terminal, !hasCommands(args));
       if (hasCommands(args)) {
         training.runCommands();
       }
       return ExitCode.DONE;
-    } catch (IOException | CommandException e) {
+    } catch (IOException | GeneralSecurityException | CommandException e) {
       terminal.printError(WORD + ": " + e.getMessage());
       return ExitCode.FAILED;
     } catch (InterruptedException e) {
@@ -152,12 +156,16 @@ final class AotTraining {
     }
   }
 
-  private void run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+  private void run(Terminal terminal, boolean withTls)
+      throws GeneralSecurityException, CommandException, IOException, InterruptedException {
     List<String> keys = new ArrayList<>();
-    try (ServerAssembly _ = ServerAssembly.start(configuration(), terminal)) {
+    try (ServerAssembly _ = ServerAssembly.start(configuration(words), terminal)) {
       for (int i = 0; i < LINKS; i++) {
         keys.add(add(TARGET + i));
       }
+    }
+    if (withTls) {
+      visitOverTls(terminal, keys.getFirst());
     }
     Thread server = Thread.ofPlatform().daemon().start(() -> Main.run(terminal, Map.of(), words));
     awaitListening(server);
@@ -167,6 +175,22 @@ final class AotTraining {
       exchange(request);
     }
     callApi(keys.getFirst());
+  }
+
+  private void visitOverTls(Terminal terminal, String code)
+      throws CommandException, GeneralSecurityException, IOException {
+    Path pem = Files.writeString(directory.resolve("training.pem"), TrainingCertificate.create());
+    Configuration secure =
+        configuration(
+            "-https=127.0.0.1:" + address.getPort(),
+            "-tls-cert=" + pem,
+            "-tls-key=" + pem,
+            "-file=" + directory);
+    SSLSocketFactory client = LocalTls.context().getSocketFactory();
+    try (ServerAssembly _ = ServerAssembly.start(secure, terminal);
+        Socket socket = client.createSocket(connect(), "localhost", address.getPort(), true)) {
+      expect(REDIRECT, socket, "GET /" + code + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    }
   }
 
   /** Calls the API, because an event loop builds the route table for the first call. */
@@ -240,7 +264,7 @@ final class AotTraining {
 
   /**
    * Follows a link as a browser does. Loading these classes from the jar would hold up the first
-   * hundreds of visitors in a crowd. HTTP/2 needs no TLS here, and so no certificate.
+   * hundreds of visitors in a crowd.
    */
   private void visitOverHttp2(String code) throws IOException, CommandException {
     // HPACK: GET and http by their index, and then :path, :authority and user-agent as literals.
@@ -303,7 +327,7 @@ final class AotTraining {
     return socket;
   }
 
-  private Configuration configuration() throws CommandException {
+  private static Configuration configuration(String... words) throws CommandException {
     Map<Setting, String> flags =
         ((CommandLineParser.Run) CommandLineParser.parse(Main.COMMANDS, words)).flags();
     return switch (Configuration.load(flags, Map.of())) {

@@ -5,14 +5,20 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
+import io.netty.handler.ssl.OpenSslServerSessionContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 public enum Tls {
@@ -46,6 +52,12 @@ public enum Tls {
   /** The system property that stops TLS 1.2 clients from renegotiating repeatedly with the JDK. */
   private static final String REJECT_RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
+  /**
+   * The type of the key stores in memory. The default type would protect the key with thousands of
+   * rounds of PBKDF2, under an empty password.
+   */
+  private static final String KEY_STORE = "JKS";
+
   private final String displayName;
   private final SslProvider provider;
 
@@ -72,9 +84,12 @@ public enum Tls {
     if (this == JDK && System.getProperty(REJECT_RENEGOTIATION) == null) {
       System.setProperty(REJECT_RENEGOTIATION, "true");
     }
+    requireInOrder(identity.chain());
     X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
     SslContextBuilder builder =
         SslContextBuilder.forServer(identity.privateKey(), chain)
+            .keyStoreType(KEY_STORE)
+            .trustManager(withoutAuthorities())
             .sslProvider(provider)
             .protocols(VERSIONS)
             .ciphers(SUITES, SupportedCipherSuiteFilter.INSTANCE)
@@ -90,7 +105,39 @@ public enum Tls {
       // event loop anyway.
       builder.option(OpenSslContextOption.USE_TASKS, false);
     }
-    return builder.build();
+    SslContext context = builder.build();
+    if (context.sessionContext() instanceof OpenSslServerSessionContext sessions) {
+      // Netty ties sessions to a custom trust manager, so a new certificate would end them.
+      sessions.setSessionIdContext("goto".getBytes(StandardCharsets.US_ASCII));
+    }
+    return context;
+  }
+
+  private static void requireInOrder(List<X509Certificate> chain) throws SSLException {
+    for (int i = 1; i < chain.size(); i++) {
+      if (!chain
+          .get(i - 1)
+          .getIssuerX500Principal()
+          .equals(chain.get(i).getSubjectX500Principal())) {
+        throw new SSLException(
+            "certificate %d is not the issuer of certificate %d; put each certificate before its issuer"
+                .formatted(i + 1, i));
+      }
+    }
+  }
+
+  /** The server asks for no client certificates, so it need not load the system's authorities. */
+  private static TrustManagerFactory withoutAuthorities() throws SSLException {
+    try {
+      KeyStore empty = KeyStore.getInstance(KEY_STORE);
+      empty.load(null, null);
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(empty);
+      return trust;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new SSLException(e);
+    }
   }
 
   /** The protocols offered inside TLS, in order of preference; selected by ALPN (RFC 7301). */

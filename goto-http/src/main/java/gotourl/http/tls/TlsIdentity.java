@@ -50,7 +50,8 @@ record TlsIdentity(PrivateKey privateKey, List<X509Certificate> chain) {
   private static TlsIdentity of(
       List<X509Certificate> chain, String chainSource, PrivateKey privateKey, String keySource)
       throws InvalidCertificateException {
-    if (!matches(privateKey, chain.getFirst().getPublicKey())) {
+    if (!BoringSslKeys.accepts(privateKey, chain.getFirst())
+        && !matches(privateKey, chain.getFirst().getPublicKey())) {
       boolean fitsAnother = chain.stream().anyMatch(c -> matches(privateKey, c.getPublicKey()));
       throw new InvalidCertificateException(
           "the private key in "

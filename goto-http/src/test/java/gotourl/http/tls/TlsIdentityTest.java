@@ -2,12 +2,14 @@ package gotourl.http.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gotourl.http.fixture.TestCertificate;
 import gotourl.http.tls.Certificate.CertificateFiles;
 import gotourl.http.tls.Certificate.InvalidCertificateException;
 import gotourl.support.LogLines;
 import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,6 +181,32 @@ class TlsIdentityTest {
         files.chain(),
         EC.bundle().getCertificatePathPEM() + other.bundle().getCertificatePathPEM());
     refused("matches a certificate that is not the first in " + files.chain());
+  }
+
+  @Test
+  void aChainInTheWrongOrderCannotBeServed() throws IOException {
+    EC.write(files);
+    Files.writeString(
+        files.chain(), EC.bundle().getCertificatePathPEM() + unrelated().getCertificatePathPEM());
+
+    assertThatThrownBy(() -> Certificate.open(files, "localhost", Tls.best(), Instant.now()))
+        .hasMessageContaining("certificate 2 is not the issuer of certificate 1");
+  }
+
+  private static X509Bundle unrelated() {
+    return TestCertificate.of(TestCertificate.usual().subject("CN=unrelated")).bundle();
+  }
+
+  @Test
+  void boringSslAcceptsOnlyTheCertificatesOwnKey() {
+    assumeTrue(Tls.best() == Tls.BORINGSSL);
+    List<X509Bundle> all = List.of(EC.bundle(), RSA.bundle(), unrelated());
+    for (X509Bundle one : all) {
+      assertThat(all)
+          .filteredOn(
+              each -> BoringSslKeys.accepts(one.getKeyPair().getPrivate(), each.getCertificate()))
+          .containsExactly(one);
+    }
   }
 
   @Test
