@@ -210,7 +210,11 @@ final class EventLoopContext {
     }
   }
 
-  /** Closes the connections that have no request in progress. */
+  boolean awaitsFirstRequest() {
+    return connections.stream().anyMatch(TimedConnection::awaitsFirstRequest);
+  }
+
+  /** Closes the connections that have had a request, and have none in progress. */
   void closeIdle() {
     for (TimedConnection connection : new ArrayList<>(connections)) {
       connection.closeIdle();
@@ -246,10 +250,13 @@ final class EventLoopContext {
     /** Closes the connection if one of its timeouts has expired. */
     void tick(long nowNanos);
 
+    /** Clients repeat a request that fails on a used connection, but not the first one. */
+    boolean awaitsFirstRequest();
+
     default void drain() {}
 
-    /** Closes the connection gracefully, unless a request is in progress. */
-    void closeIdle();
+    /** Closes the connection gracefully if it is between two requests. */
+    default void closeIdle() {}
 
     void abort();
   }

@@ -33,6 +33,8 @@ final class EventLoops implements AutoCloseable {
   /** By then, a background thread has linked the system call, which would block an event loop. */
   private static final Duration AFTER_STARTUP = Duration.ofSeconds(2);
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
   private final EventLoopGroup group;
   private final IdentityHashMap<EventExecutor, EventLoopContext> contexts = new IdentityHashMap<>();
   private volatile boolean closing;
@@ -112,6 +114,23 @@ final class EventLoops implements AutoCloseable {
 
   List<RequestStats> stats() {
     return contexts.values().stream().map(EventLoopContext::stats).toList();
+  }
+
+  /** Waits for a moment at which every connection has begun a request, or for the timeout. */
+  void awaitFirstRequests(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (deadline - System.nanoTime() > 0 && awaitsFirstRequest()) {
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private boolean awaitsFirstRequest() throws InterruptedException {
+    for (var loop : contexts.entrySet()) {
+      if (loop.getKey().submit(loop.getValue()::awaitsFirstRequest).sync().getNow()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -511,8 +511,13 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   }
 
   @Override
+  public boolean awaitsFirstRequest() {
+    return phase == Phase.FRESH;
+  }
+
+  @Override
   public void closeIdle() {
-    if (phase == Phase.IDLE || phase == Phase.FRESH) {
+    if (phase == Phase.IDLE) {
       closeGracefully(context());
     }
   }
@@ -545,7 +550,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
     account.hold(heldBytes(ctx));
     switch (phase) {
       case FRESH -> {
-        if (nanos > limits.header().toNanos()) {
+        if (nanos > limits.firstRequest(loop.draining()).toNanos()) {
           stats.closed(RequestStats.CloseReason.SILENT);
           closeGracefully(ctx);
         }

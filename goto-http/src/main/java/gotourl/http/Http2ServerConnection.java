@@ -80,10 +80,12 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
   private final StallDetector stall = new StallDetector();
   private final ConnectionMemory.Account codecAccount;
   private final IdleConnections.Entry idle;
-  private final long openedNanos;
 
   private Phase phase = Phase.OPEN;
   private long probedNanos;
+
+  /** When the client was told of the shutdown. */
+  private long drainedNanos;
 
   /** The number of closed streams when the connection last became idle. */
   private long streamsWhenIdle;
@@ -108,8 +110,7 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
     this.resetLimiter = resetLimiter;
     this.loop = loop;
     this.limits = limits;
-    this.openedNanos = loop.nowNanos();
-    this.probedNanos = openedNanos;
+    this.probedNanos = loop.nowNanos();
     this.floodGuard = floodGuard;
     this.codecAccount = loop.memory().open();
     this.idle = loop.idle().track(this::tryCloseNow);
@@ -123,9 +124,6 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
     super.handlerAdded(ctx);
     loop.opened(this);
     updateIdle();
-    if (loop.draining()) {
-      drain();
-    }
   }
 
   @Override
@@ -171,6 +169,9 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
     discardSomeReadBytes();
     flush(ctx);
     loop.stats().endRead();
+    if (loop.draining()) {
+      drain();
+    }
     closeIfDone();
     updateIdle();
     limitMemory(ctx);
@@ -355,8 +356,15 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
   }
 
   @Override
+  public boolean awaitsFirstRequest() {
+    return phase == Phase.OPEN && connection().remote().lastStreamCreated() == 0;
+  }
+
+  /** Announces the shutdown, but not before the first request, which the client would give up. */
+  @Override
   public void drain() {
-    if (phase == Phase.OPEN) {
+    if (phase == Phase.OPEN && !awaitsFirstRequest() && !connection().goAwaySent()) {
+      drainedNanos = loop.nowNanos();
       // Requests in transit are still served. closeIdle sends the final GOAWAY later.
       goAway(Integer.MAX_VALUE);
       try {
@@ -369,7 +377,9 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
 
   @Override
   public void closeIdle() {
-    end();
+    if (!awaitsFirstRequest()) {
+      end();
+    }
   }
 
   @Override
@@ -461,16 +471,17 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
   }
 
   private boolean isIdle(long nowNanos) {
-    boolean isFresh = connection().remote().lastStreamCreated() == 0;
-    Duration usual = isFresh ? limits.header() : limits.idle();
+    Duration usual = awaitsFirstRequest() ? limits.firstRequest(loop.draining()) : limits.idle();
     Duration timeout = codecAccount.shouldReleaseIfIdle() ? limits.tick() : usual;
     return connection().numActiveStreams() == 0
         && nowNanos - requests.lastNanos() > timeout.toNanos();
   }
 
-  /** Returns whether a connection that was opened during shutdown has used up its grace period. */
+  /** Returns whether the grace period for requests in transit has ended during a shutdown. */
   private boolean isOverdue(long nowNanos) {
-    return loop.draining() && nowNanos - openedNanos > limits.drainGrace().toNanos();
+    return loop.draining()
+        && connection().goAwaySent()
+        && nowNanos - drainedNanos > limits.drainGrace().toNanos();
   }
 
   private ChannelHandlerContext context() {

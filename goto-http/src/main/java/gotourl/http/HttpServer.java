@@ -405,19 +405,24 @@ public final class HttpServer implements AutoCloseable {
    * Shuts down gracefully. Stops accepting connections, finishes requests that are in progress or
    * in transit, and waits for all connections to close. Any that remain after the timeout are
    * aborted.
+   *
+   * <p>First, it waits for the first request of each connection. It keeps accepting meanwhile, so
+   * that a connection that stays silent does not keep other visitors out.
    */
   public void drain(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     probes.stop();
-    // Drain the event loops first, so that no response offers keep-alive after the listeners have
-    // closed.
-    loops.drain(limits.drainGrace());
-    stopAccepting();
     try {
+      loops.awaitFirstRequests(timeout.minus(limits.firstRequest(true)));
+      // The event loops are drained first, so that no response offers keep-alive after the
+      // listeners have closed.
+      loops.drain(limits.drainGrace());
+      stopAccepting();
       if (!limiter.awaitEmpty(Duration.ofNanos(deadline - System.nanoTime()))) {
         loops.closeConnections();
       }
     } catch (InterruptedException e) {
+      stopAccepting();
       loops.closeConnections();
       Thread.currentThread().interrupt();
     }

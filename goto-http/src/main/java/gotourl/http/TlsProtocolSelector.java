@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
   private final EventLoopContext loop;
   private final IdleConnections.Entry idle;
   private final long sinceNanos;
-  private final long timeoutNanos;
+  private final ConnectionLimits limits;
   private Peer peer;
   private @Nullable ChannelHandlerContext channel;
   private @Nullable TlsConnectionCloser closer;
@@ -52,7 +53,7 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
     this.loop = loop;
     this.idle = loop.idle().track(this::closeSilent);
     this.sinceNanos = loop.nowNanos();
-    this.timeoutNanos = limits.header().toNanos();
+    this.limits = limits;
   }
 
   /** Updates the peer with the real client address from a PROXY protocol header. */
@@ -156,14 +157,16 @@ public final class TlsProtocolSelector extends ChannelInboundHandlerAdapter
 
   @Override
   public void tick(long nowNanos) {
-    if (nowNanos - sinceNanos > timeoutNanos) {
+    boolean isSilent = limiter == null;
+    Duration timeout = isSilent ? limits.firstRequest(loop.draining()) : limits.header();
+    if (nowNanos - sinceNanos > timeout.toNanos()) {
       abort();
     }
   }
 
   @Override
-  public void closeIdle() {
-    abort();
+  public boolean awaitsFirstRequest() {
+    return true;
   }
 
   private boolean closeSilent() {

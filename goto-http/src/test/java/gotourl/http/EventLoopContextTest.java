@@ -123,7 +123,9 @@ class EventLoopContextTest {
     }
 
     @Override
-    public void closeIdle() {}
+    public boolean awaitsFirstRequest() {
+      return false;
+    }
 
     @Override
     public void abort() {}

@@ -14,7 +14,8 @@ import java.time.Duration;
  * @param idle the maximum time between requests, which is about how long browsers keep idle
  *     connections
  * @param linger how long the server keeps reading after its last write, because closing with unread
- *     bytes would reset the connection and destroy the response
+ *     bytes would reset the connection and destroy the response. It is also the time for a first
+ *     request once a stopping server has closed its listeners.
  * @param drainGrace how long an idle connection stays open during shutdown for a request in transit
  * @param tick how often each event loop checks its connections, which is the resolution of all
  *     timeouts
@@ -73,4 +74,9 @@ public record ConnectionLimits(
 
   /** The listen backlog, which the operating system caps at somaxconn. */
   public static final int BACKLOG = 4096;
+
+  /** Returns how long a new connection may stay silent. */
+  public Duration firstRequest(boolean isDraining) {
+    return isDraining ? linger : header;
+  }
 }

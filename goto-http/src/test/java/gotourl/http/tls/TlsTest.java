@@ -241,11 +241,11 @@ class TlsTest {
   }
 
   @Test
-  void anIncompleteHandshakeDoesNotDelayShutdown() throws IOException {
+  void aStalledHandshakeEndsWithTheShutdownTimeout() throws IOException {
     try (TestServer server = server();
         Socket socket = RawClient.connect(server.address())) {
       socket.getOutputStream().write(HexFormat.of().parseHex("16030100c8010000c40303"));
-      server.server().drain(LONG);
+      server.server().drain(SHORT);
       try {
         assertThat(socket.getInputStream().readAllBytes()).isEmpty();
       } catch (SocketException reset) {
