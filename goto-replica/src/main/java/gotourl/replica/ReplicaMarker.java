@@ -56,7 +56,7 @@ public final class ReplicaMarker implements Closeable {
   private record Copied(String origin, long position, Instant time) {}
 
   private final Path data;
-  private final Disk disk;
+  private final ReservedFile states;
   private final DirectoryLock lock;
   private Phase phase = Phase.NEW;
   private List<String> ids = List.of();
@@ -66,9 +66,9 @@ public final class ReplicaMarker implements Closeable {
 
   private @Nullable Copied copied;
 
-  private ReplicaMarker(Path data, Disk disk, DirectoryLock lock) {
+  private ReplicaMarker(Path data, Path directory, DirectoryLock lock) {
     this.data = data;
-    this.disk = disk;
+    this.states = new ReservedFile(directory, FILE);
     this.lock = lock;
   }
 
@@ -84,7 +84,7 @@ public final class ReplicaMarker implements Closeable {
     Disk disk = FileDisk.openExisting(directory);
     ReplicaMarker marker;
     try {
-      marker = new ReplicaMarker(data, disk, DirectoryLock.acquire(directory));
+      marker = new ReplicaMarker(data, directory, DirectoryLock.acquire(directory));
     } catch (DirectoryLock.HeldException e) {
       throw new IOException(
           "process " + e.pid() + " is already copying this data directory to it", e);
@@ -243,10 +243,20 @@ public final class ReplicaMarker implements Closeable {
     if (copied != null) {
       lines.add(COPIED + copied.origin + " " + copied.position + " " + copied.time);
     }
-    DiskFiles.write(disk, FILE, String.join("\n", lines) + "\n");
+    try {
+      states.write(String.join("\n", lines) + "\n");
+    } catch (IOException e) {
+      throw unwritable(data, e);
+    }
     phase = nextPhase;
     segment = nextSegment;
     ids = nextIds;
+  }
+
+  /** Returns an error that cannot be mistaken for one of the replica's storage. */
+  static IOException unwritable(Path data, IOException cause) {
+    return new IOException(
+        "cannot write to the data directory " + data + ": " + Replica.reason(cause), cause);
   }
 
   @Override

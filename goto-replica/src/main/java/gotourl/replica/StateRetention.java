@@ -46,7 +46,11 @@ record StateRetention(Path data, int keptDays, InstantSource trusted) {
       }
     }
     if (!saved.contentEquals(lines)) {
-      DiskFiles.write(disk, file, lines.toString());
+      try {
+        DiskFiles.write(disk, file, lines.toString());
+      } catch (IOException e) {
+        throw ReplicaMarker.unwritable(data, e);
+      }
     }
     return expired;
   }
