@@ -14,18 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClickPurgeTask implements Maintenance.Task {
 
-  /**
-   * The number of maintenance rounds to skip after a failure, which amounts to ten seconds. Retries
-   * are expensive because they rewrite files.
-   */
-  private static final int SKIPPED_TURNS = 40;
-
   /** The purged link numbers whose clicks may not have been deleted yet. */
   private final Set<Long> waiting;
 
   private volatile @Nullable ClickStore clicks;
   private volatile boolean hasClickFiles;
-  private int turnsToSkip;
 
   /** Creates the task. The caller must ensure that the link table has been fully recovered. */
   ClickPurgeTask(LinkTable links) {
@@ -55,10 +48,7 @@ final class ClickPurgeTask implements Maintenance.Task {
     Set<Long> now = Set.copyOf(waiting);
     if (store == null && !hasClickFiles) {
       waiting.removeAll(now);
-    } else if (turnsToSkip > 0) {
-      turnsToSkip--;
     } else if (store != null && !now.isEmpty()) {
-      turnsToSkip = SKIPPED_TURNS;
       try {
         var _ =
             store.purge(
@@ -67,7 +57,6 @@ final class ClickPurgeTask implements Maintenance.Task {
         return; // The server is shutting down. The next start will repeat the purge.
       }
       waiting.removeAll(now);
-      turnsToSkip = 0;
     }
   }
 }

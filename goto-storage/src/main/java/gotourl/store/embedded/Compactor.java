@@ -63,11 +63,6 @@ final class Compactor {
    */
   private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * The limit of the exponential backoff after failures, in maintenance rounds (about a minute).
-   */
-  private static final int MAX_SKIPPED_TURNS = 256;
-
   private final StoreTables tables;
   private final Segments segments;
   private final SealedSegments sealed;
@@ -84,8 +79,6 @@ final class Compactor {
   private volatile @Nullable Work work;
 
   private final ThreadCounters bytes = new ThreadCounters(2);
-  private int skippedTurns;
-  private int turnsToSkip;
 
   private static final class Work {
     final Reason reason;
@@ -140,10 +133,6 @@ final class Compactor {
     if (!journal.isSettled()) {
       return; // The disk was unwritable at startup. Do not modify files before the first save.
     }
-    if (turnsToSkip > 0) {
-      turnsToSkip--;
-      return;
-    }
     long begin = System.nanoTime();
     try {
       long stepBegin = begin;
@@ -153,12 +142,7 @@ final class Compactor {
           break;
         }
       }
-      if (work == null) { // Reading can succeed for several turns before writing fails again.
-        skippedTurns = 0;
-      }
     } catch (IOException | RuntimeException | Error e) {
-      skippedTurns = Math.min(MAX_SKIPPED_TURNS, Math.max(1, 2 * skippedTurns));
-      turnsToSkip = skippedTurns;
       if (!isDropping()) {
         discardWork();
       }

@@ -24,7 +24,7 @@ final class Maintenance {
     /**
      * Performs any pending work. It must return quickly, because closing the store waits for it.
      *
-     * @throws IOException if the disk fails; the next round tries again
+     * @throws IOException if the disk fails; a later round tries again
      */
     void perform() throws IOException;
   }
@@ -40,6 +40,17 @@ final class Maintenance {
   /** The minimum pause, which gives the save loop time to run the work that a task has queued. */
   private static final long MIN_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** The limit of the backoff, which is about a minute. */
+  private static final int MAX_SKIPPED_ROUNDS = 256;
+
+  /**
+   * The pause of a task that has failed, since each attempt may fill a disk that saves need. One
+   * good round does not reset it, because a task can read for several rounds before it writes.
+   */
+  private record Backoff(int skippedRounds, long lastSkipped) {}
+
+  private final Map<Task, Backoff> backoffs = new ConcurrentHashMap<>();
+  private long round;
   private final List<Task> tasks;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final BackgroundLoop loop = new BackgroundLoop();
@@ -87,7 +98,13 @@ final class Maintenance {
   }
 
   void maintainOnce() {
+    round++;
+    backoffs.values().removeIf(backoff -> round > backoff.lastSkipped + MAX_SKIPPED_ROUNDS);
     for (Task task : tasks) {
+      Backoff backoff = backoffs.get(task);
+      if (backoff != null && round <= backoff.lastSkipped) {
+        continue;
+      }
       try {
         task.perform();
         failing.remove(task);
@@ -97,11 +114,13 @@ final class Maintenance {
         if (!e.toString().equals(failing.put(task, e.toString()))) {
           LOG.log(Level.WARNING, "maintenance failed and will be retried: " + e, traceOf(e));
         }
+        int skipped = backoff == null ? 1 : Math.min(MAX_SKIPPED_ROUNDS, 2 * backoff.skippedRounds);
+        backoffs.put(task, new Backoff(skipped, round + skipped));
       }
     }
   }
 
-  /** Returns the error if the task failed in its last round. Thread-safe. */
+  /** Returns the error if the task failed in its last attempt. Thread-safe. */
   Optional<String> failure(Task task) {
     return Optional.ofNullable(failing.get(task));
   }

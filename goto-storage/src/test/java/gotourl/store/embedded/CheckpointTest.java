@@ -250,7 +250,9 @@ class CheckpointTest {
           link -> assertThat(store.peek(link.key())).isEqualTo(new LinkStore.Peek.Found(link)));
     }
     disk.heal();
-    store.maintenance().maintainOnce();
+    for (int turn = 0; turn < 3; turn++) { // The backoff skips two rounds.
+      store.maintenance().maintainOnce();
+    }
     assertThat(disk.bytes(CheckpointFile.NAME)).isNotEqualTo(checkpoint());
     disk.crash();
     assertAllIsThere(disk, now, "after a full disk");
