@@ -111,6 +111,11 @@ final class ReplicaHead {
     return state != null && !state.writer().equals(writer);
   }
 
+  /** Returns whether the next commit supersedes a server that is not known to have stopped. */
+  synchronized boolean replacesWriter() {
+    return state != null && !List.of(writer, ReplicaState.STOPPED, "").contains(state.writer());
+  }
+
   Optional<Instant> copyTime() {
     return marker.copyTime();
   }

@@ -277,6 +277,12 @@ public final class Replicator implements AutoCloseable {
   private void connect() throws IOException {
     if (!writer.isConnected()) {
       writer.connect();
+      if (head.replacesWriter()) {
+        LOG.log(
+            Level.WARNING,
+            "the replica %s has a new writer: this server takes over from another machine, container or directory; if that server is still running, it will reject changes"
+                .formatted(replica.location()));
+      }
     }
   }
 

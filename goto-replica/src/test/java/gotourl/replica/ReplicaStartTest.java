@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.journal.FileDisk;
 import gotourl.journal.IncompleteMarker;
+import gotourl.support.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +203,29 @@ class ReplicaStartTest {
     }
 
     assertThat(outcome(b)).isEqualTo("[0, 1]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, killed, false", "b, stopped, false", "b, killed, true"})
+  void aCopyLogsThatItReplacesAWriterThatMayBeRunning(String name, String writer, boolean isLogged)
+      throws Exception {
+    Machine original = started(a, 1);
+    if (writer.equals("killed")) {
+      original.kill();
+    } else {
+      original.stop();
+    }
+    Machine.copy(a, b);
+    ReplicaStart start = ReplicaStart.prepare(a.resolveSibling(name), replica);
+
+    try (LogLines log = LogLines.of(Replicator.class)) {
+      try (Replicator replicator = Replicator.open(a.resolveSibling(name), replica, 3, () -> now)) {
+        assertThat(replicator.tryStart(start, () -> {})).isTrue();
+      }
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("has a new writer"))
+          .hasSize(isLogged ? 1 : 0);
+    }
   }
 
   @Test
