@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The background work of an embedded store, such as purges, compaction and checkpoints. */
 public final class StoreMaintenance {
@@ -26,6 +27,7 @@ public final class StoreMaintenance {
   private final SecondaryIndexBuilder indexing;
   private final Maintenance.Task compaction = this::compact;
   private final Maintenance maintenance;
+  private volatile BooleanSupplier isCompactionPostponed = () -> false;
 
   StoreMaintenance(
       StoreTables tables,
@@ -66,6 +68,11 @@ public final class StoreMaintenance {
    */
   public void enableSweeps() {
     compactor.sweep().enable();
+  }
+
+  /** Leaves the segments as they are while a condition holds, unless a purge is pending. */
+  public void postponeCompactionWhile(BooleanSupplier condition) {
+    isCompactionPostponed = condition;
   }
 
   /** Runs one round, for a store without a maintenance thread. */
@@ -118,7 +125,9 @@ public final class StoreMaintenance {
   }
 
   private void compact() throws IOException {
-    compactor.perform(maintenance::rest);
+    if (!isCompactionPostponed.getAsBoolean() || isPurging()) {
+      compactor.perform(maintenance::rest);
+    }
   }
 
   void writeCheckpoint() {

@@ -263,6 +263,23 @@ class CompactorTest {
   }
 
   @Test
+  void aPostponedCompactionRunsOnlyForAPurge() throws Exception {
+    EmbeddedStore store = open(Retention.DEFAULT);
+    for (int start = 0; start < 10; start++) {
+      add(store, "k" + start, "http://a/");
+      store.close();
+      store = open(Retention.DEFAULT);
+    }
+    store.maintenance().postponeCompactionWhile(() -> true);
+    settle(store);
+    assertThat(segments()).isGreaterThan(10);
+
+    save(store, store.purge(key("k0")));
+    settle(store);
+    assertThat(store.maintenance().isPurging()).isFalse();
+  }
+
+  @Test
   @Tag("slow")
   void manyStartsLeaveFewFiles() throws Exception {
     EmbeddedStore store = open(Retention.DEFAULT);
