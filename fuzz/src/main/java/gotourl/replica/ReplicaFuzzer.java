@@ -130,7 +130,7 @@ final class ReplicaFuzzer extends CombinedTarget {
         List<String> gaps;
         try {
           gaps = ReplicaDownload.to(backup, replica, replica.days().stream().findAny(), false);
-          new LocalFiles(directory, replica).restore(state, false, marker);
+          new LocalFiles(directory, replica).restore(state, false, List.of(), marker);
         } catch (IOException e) {
           assertThat(Replica.reason(e)).isNotBlank();
           return;

@@ -14,10 +14,8 @@ import gotourl.server.CopyStatus;
 import gotourl.server.CopyStatusFiles;
 import gotourl.server.DataDirectory;
 import gotourl.server.ReloadOnSignal;
+import gotourl.server.RunningServer;
 import gotourl.server.ServerAssembly;
-import gotourl.server.ServerEndpoint;
-import gotourl.server.ServerFile;
-import gotourl.server.ShutdownHook;
 import gotourl.server.Watchdog;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -27,8 +25,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** {@code goto} and {@code goto serve}: runs the server. */
 final class ServeCommand implements Command {
@@ -63,42 +59,6 @@ final class ServeCommand implements Command {
   }
 
   /**
-   * Writes the file that tells local commands how to reach the server. Returns {@code null} if no
-   * listener is suitable or the write fails.
-   */
-  private static @Nullable ServerFile announce(
-      Configuration configuration, List<Listener> listeners) {
-    Optional<ServerEndpoint> endpoint =
-        ServerEndpoint.ofThisMachine(listeners, configuration.base());
-    try {
-      return endpoint.isEmpty()
-          ? null
-          : ServerFile.write(
-              configuration.store().directory(), endpoint.get(), configuration.base());
-    } catch (IOException e) {
-      log()
-          .log(
-              Level.WARNING,
-              "local commands will need the -server flag to find this server: " + e.getMessage());
-      return null;
-    }
-  }
-
-  /**
-   * Deletes the server file. If the deletion fails, other commands ignore the leftover file because
-   * it is no longer locked.
-   */
-  private static void withdraw(@Nullable ServerFile file) {
-    if (file != null) {
-      try {
-        file.close();
-      } catch (IOException e) {
-        log().log(Level.WARNING, ServerFile.NAME + " cannot be deleted: " + e.getMessage());
-      }
-    }
-  }
-
-  /**
    * Checks that the ports are free, so that a failed start creates no data directory or admin
    * secret. It does not listen, because a client that waits for the port would connect too early.
    */
@@ -119,6 +79,14 @@ final class ServeCommand implements Command {
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
+    return start(configuration, terminal).run();
+  }
+
+  /**
+   * Starts the server and announces it. Nothing here may keep an assembly alive after a restart.
+   */
+  private static RunningServer start(Configuration configuration, Terminal terminal)
+      throws CommandException {
     List<String> hints =
         configuration.cluster().isPresent()
             ? List.of()
@@ -130,14 +98,8 @@ final class ServeCommand implements Command {
     if (Files.notExists(configuration.store().directory())) {
       requireFree(configuration.http().listeners());
     }
-    ServerAssembly wiring = ServerAssembly.start(configuration, terminal);
-    ServerFile file = announce(configuration, wiring.listeners());
-    ShutdownHook stop =
-        ShutdownHook.onSignal(() -> {
-          supervisor.stopping();
-          withdraw(file);
-          wiring.close();
-        });
+    RunningServer server = new RunningServer(configuration, terminal, supervisor, hangup);
+    ServerAssembly wiring = server.assembly();
     hints.forEach(hint -> log().log(Level.WARNING, hint));
     if (configuration.http().isOpenWithoutLimit()) {
       log()
@@ -172,8 +134,6 @@ final class ServeCommand implements Command {
               terminal.printError(
                   "Open " + link + " to manage links (single use, valid for ten minutes)"));
     }
-    supervisor.ready();
-    hangup.started(wiring.reloadable());
-    return stop.await();
+    return server;
   }
 }

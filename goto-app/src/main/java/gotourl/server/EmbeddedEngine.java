@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
@@ -78,7 +79,7 @@ record EmbeddedEngine(
     EmbeddedEngine plain = null;
     try {
       plain = open(configuration);
-      replica.attach(plain.trustedClock);
+      replica.attach(plain.links, plain.trustedClock);
       return new EmbeddedEngine(
           plain.links,
           plain.directory,
@@ -114,6 +115,13 @@ record EmbeddedEngine(
   public boolean tryBeginServing(Configuration configuration, ApiKeyService secrets)
       throws CommandException {
     return replica.isEmpty() || replica.get().tryStart(configuration, secrets, links);
+  }
+
+  @Override
+  public Future<Void> restartRequest() {
+    return replica.isEmpty()
+        ? StorageEngine.super.restartRequest()
+        : replica.get().restartRequest();
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +29,7 @@ public final class ReloadOnSignal {
    */
   record Part(String name, Runnable reload) {}
 
-  private final CompletableFuture<List<Part>> reloadable = new CompletableFuture<>();
+  private final CompletableFuture<Supplier<List<Part>>> reloadable = new CompletableFuture<>();
   private final SystemdNotifier supervisor;
   private final ReloadRequest request = ReloadRequest.in(System.getenv("RUNTIME_DIRECTORY"));
 
@@ -57,12 +58,12 @@ public final class ReloadOnSignal {
   }
 
   /** Signals that startup is complete, and sets the components to reload. */
-  public void started(List<Part> parts) {
+  void started(Supplier<List<Part>> parts) {
     reloadable.complete(parts);
   }
 
   private void handle() {
-    List<Part> parts = reloadable.join();
+    List<Part> parts = reloadable.join().get();
     if (parts.isEmpty() && !supervisor.isEnabled() && hasTerminal) {
       System.exit(ExitCode.DONE);
     }

@@ -22,6 +22,7 @@ import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreBackup;
 import gotourl.text.Plural;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a data directory to its replica, and the replica to the server's monitoring. */
@@ -44,6 +46,9 @@ public final class ReplicaSetup implements AutoCloseable {
 
   /** The lag from which the health check warns, as it does for a standby. */
   private static final Duration MAX_LAG = Duration.ofMinutes(1);
+
+  /** How long compaction waits for the replica, since compacted segments cannot be compared. */
+  private static final Duration MAX_COMPACTION_DELAY = Duration.ofHours(1);
 
   private static final String SAME_DEVICE =
       "on the same device as the data directory, so one failure can destroy both; check that its disk is mounted";
@@ -112,9 +117,14 @@ public final class ReplicaSetup implements AutoCloseable {
   }
 
   /** Prepares the monitoring. Call it once the data directory is open. */
-  void attach(InstantSource trusted) throws CommandException {
+  void attach(EmbeddedStore store, InstantSource trusted) throws CommandException {
     try {
-      replicator = Replicator.open(data, replica, days, trusted);
+      Replicator opened = Replicator.open(data, replica, days, trusted);
+      replicator = opened;
+      long deadline = System.nanoTime() + MAX_COMPACTION_DELAY.toNanos();
+      store
+          .maintenance()
+          .postponeCompactionWhile(() -> opened.isUndecided() && System.nanoTime() - deadline < 0);
     } catch (IOException e) {
       throw failure(replica.location(), e);
     }
@@ -123,13 +133,9 @@ public final class ReplicaSetup implements AutoCloseable {
   /** See {@link StorageEngine#tryBeginServing}. */
   boolean tryStart(Configuration configuration, ApiKeyService secrets, EmbeddedStore store)
       throws CommandException {
-    Runnable superseded =
-        () -> {
-          store.refuseChanges();
-          LOG.log(Level.ERROR, takeover());
-        };
+    Runnable superseded = () -> LOG.log(Level.ERROR, takeover());
     try {
-      if (!replicator().tryStart(start, superseded)) {
+      if (!replicator().tryStart(start, store::refuseChanges, superseded)) {
         return false;
       }
     } catch (IOException e) {
@@ -141,6 +147,10 @@ public final class ReplicaSetup implements AutoCloseable {
     }
     finishRestore(configuration, secrets, store);
     return true;
+  }
+
+  Future<Void> restartRequest() {
+    return replicator().restartRequest();
   }
 
   private String takeover() {
@@ -184,12 +194,11 @@ public final class ReplicaSetup implements AutoCloseable {
     try {
       replicator().acknowledgeRestore();
     } catch (IOException e) {
-      LOG.log(
-          Level.WARNING, "cannot record the restore in the data directory: " + Replica.reason(e));
+      LOG.log(Level.WARNING, "cannot record the restore: " + Replica.reason(e));
     }
   }
 
-  /** Only a takeover is a failure, because links are still served and saved otherwise. */
+  /** Fails only if changes are rejected, and that may not end without an operator. */
   Check check() {
     Replicator.Status status = replicator().status();
     String name = replica.location().toString();
@@ -198,6 +207,12 @@ public final class ReplicaSetup implements AutoCloseable {
     if (status.isSuperseded()) {
       verdict = Verdict.FAIL;
       message = takeover();
+    } else if (status.isCatchingUp()) {
+      verdict = status.problems().isEmpty() ? Verdict.WARN : Verdict.FAIL;
+      message =
+          "changes are rejected until this server has caught up with the replica "
+              + name
+              + (status.problems().isEmpty() ? "" : ": " + String.join("; ", status.problems()));
     } else if (!status.problems().isEmpty()) {
       message =
           "the replica "
@@ -240,7 +255,7 @@ public final class ReplicaSetup implements AutoCloseable {
     return Objects.requireNonNull(replicator, "not started");
   }
 
-  /** Uploads the rest. Close the stores first. */
+  /** Uploads the rest, or catches up with the replica. Close the stores first. */
   @Override
   public void close() {
     try (replica) {
@@ -248,6 +263,10 @@ public final class ReplicaSetup implements AutoCloseable {
         replicator.close();
       }
     } catch (IOException e) {
+      if (restartRequest().isDone()) {
+        throw new UncheckedIOException(
+            "cannot restore " + data + " from " + replica.location() + ": " + Replica.reason(e), e);
+      }
       LOG.log(Level.WARNING, "cannot close the replica: " + Replica.reason(e));
     }
   }

@@ -24,6 +24,8 @@ import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
@@ -73,6 +75,11 @@ public interface StorageEngine extends AutoCloseable {
   default boolean tryBeginServing(Configuration configuration, ApiKeyService secrets)
       throws CommandException {
     return true;
+  }
+
+  /** Completes if the engine must be closed and opened again to serve newer data. */
+  default Future<Void> restartRequest() {
+    return new CompletableFuture<>();
   }
 
   /** Loads the stored certificates without ordering new ones. */

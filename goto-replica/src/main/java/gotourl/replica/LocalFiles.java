@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Compares a locked data directory with its replica, and restores its files. */
 record LocalFiles(Path data, Replica replica) {
@@ -29,27 +30,49 @@ record LocalFiles(Path data, Replica replica) {
   private static final String WEBHOOK_INSTALLATION = "webhooks/installation";
 
   /**
-   * Makes the directory equal to a state. It downloads only the extents that the directory lacks,
-   * and replaces no file until it has all of them.
+   * Downloads the extents of a state that the directory lacks, and returns the files that differ.
+   * It replaces nothing, so a server may be running.
+   *
+   * @param staged the result of an earlier call, which is not downloaded again
    */
-  void restore(ReplicaState state, boolean onlyJournal, ReplicaMarker marker) throws IOException {
-    Set<String> paths = new HashSet<>();
+  List<ReplicaFile> stage(ReplicaState state, boolean onlyJournal, List<ReplicaFile> staged)
+      throws IOException {
     List<ReplicaFile> changed = new ArrayList<>();
+    List<ReplicaFile> missing = new ArrayList<>();
+    Set<String> kept = new HashSet<>();
     for (ReplicaFile file : ReplicaDownload.requireComplete(state).files(onlyJournal)) {
-      paths.add(file.path());
-      if (!has(file) || size(file) != file.size()) {
+      if (staged.contains(file)) {
         changed.add(file);
+        kept.add(file.path());
+      } else if (!has(file) || size(file) != file.size()) {
+        changed.add(file);
+        missing.add(file);
       }
     }
-    Path staging = data.resolve(ReplicaMarker.DIRECTORY).resolve("download");
-    ReplicaDownload.deleteFiles(staging, _ -> true);
+    ReplicaDownload.deleteFiles(staging(), path -> !kept.contains(path));
     try {
-      ReplicaDownload.write(changed, this::fetch, staging);
+      ReplicaDownload.write(missing, this::fetch, staging());
     } catch (IOException e) {
-      ReplicaDownload.deleteFiles(staging, _ -> true);
+      discardStaged();
       throw e;
     }
+    return changed;
+  }
 
+  void discardStaged() throws IOException {
+    ReplicaDownload.deleteFiles(staging(), _ -> true);
+  }
+
+  private Path staging() {
+    return data.resolve(ReplicaMarker.DIRECTORY).resolve("download");
+  }
+
+  /** Makes the directory equal to a state. It replaces no file until it has staged all of them. */
+  void restore(
+      ReplicaState state, boolean onlyJournal, List<ReplicaFile> staged, ReplicaMarker marker)
+      throws IOException {
+    List<ReplicaFile> changed = stage(state, onlyJournal, staged);
+    Set<String> paths = state.files().stream().map(ReplicaFile::path).collect(Collectors.toSet());
     Disk top = FileDisk.openExisting(data);
     IncompleteMarker.begin(top);
     Files.deleteIfExists(data.resolve(WEBHOOK_INSTALLATION));
@@ -59,7 +82,7 @@ record LocalFiles(Path data, Replica replica) {
     for (ReplicaFile file : changed) {
       Path target = data.resolve(file.path());
       ClickDisk.createDirectories(target.resolveSibling(""));
-      AtomicFile.rename(staging.resolve(file.path()), target);
+      AtomicFile.rename(staging().resolve(file.path()), target);
     }
     ReplicaDownload.deleteFiles(
         data, path -> !paths.contains(path) && (!onlyJournal || JournalFiles.isListed(path)));

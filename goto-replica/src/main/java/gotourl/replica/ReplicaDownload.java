@@ -146,14 +146,23 @@ public final class ReplicaDownload {
             while (pending.size() < MAX_PENDING && !remaining.isEmpty()) {
               pending.add(readers.submit(remaining.remove()));
             }
-            out.append(ByteBuffer.wrap(await(pending.remove())));
+            append(out, await(pending.remove()), path);
           }
-          out.append(ByteBuffer.wrap(file.tailBytes()));
+          append(out, file.tailBytes(), path);
           out.sync();
         }
       }
     }
     sync(directory);
+  }
+
+  /** Names the file in an error, so that a full disk is not mistaken for a full bucket. */
+  private static void append(Disk.Appender out, byte[] bytes, Path path) throws IOException {
+    try {
+      out.append(ByteBuffer.wrap(bytes));
+    } catch (IOException e) {
+      throw new IOException("cannot write " + path + ": " + Replica.reason(e), e);
+    }
   }
 
   static void sync(Path directory) throws IOException {

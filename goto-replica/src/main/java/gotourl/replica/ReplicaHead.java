@@ -148,7 +148,7 @@ final class ReplicaHead {
     return current();
   }
 
-  private static IOException missing() {
+  static IOException missing() {
     return new IOException(
         "it has disappeared; check the bucket or the mount, or stop the server and delete \""
             + ReplicaMarker.DIRECTORY

@@ -9,6 +9,7 @@ import gotourl.journal.Journal;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.JournalFiles;
 import gotourl.replica.ReplicaMarker.Phase;
+import gotourl.store.clicks.ClickCarryOver;
 import gotourl.store.embedded.LastChange;
 import gotourl.store.embedded.StoreBackup;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what a starting server does with its data directory and its replica. {@link #prepare}
  * leaves the replica unchanged, so a start that fails before {@link #finish} affects no other
- * server.
+ * server. A server that had to start without comparing decides later, in {@link #prepareCatchUp}.
  */
 public final class ReplicaStart {
 
@@ -99,6 +103,10 @@ public final class ReplicaStart {
   private final LocalFiles files;
   private Contents contents = Contents.DIVERGED;
   private Action action = Action.WRITE;
+  private boolean onlyJournal;
+  private @Nullable ClickCarryOver clicks;
+  private Optional<LastChange> comparedChange = Optional.empty();
+  private List<ReplicaFile> staged = List.of();
 
   /** The replica's state, or null if it is new, or was written before and is unreachable. */
   private @Nullable ReplicaState state;
@@ -129,38 +137,100 @@ public final class ReplicaStart {
     ReplicaStart start = new ReplicaStart(data.toRealPath(), replica);
     try (DirectoryLock _ = DirectoryLock.acquire(data);
         ReplicaMarker marker = ReplicaMarker.open(data, replica.location())) {
-      start.decide(marker);
+      start.decideAndRestore(marker);
     }
     return start;
   }
 
-  private void decide(ReplicaMarker marker) throws IOException {
-    boolean isNew = marker.phase() == Phase.NEW || !hasJournal();
+  private void decideAndRestore(ReplicaMarker marker) throws IOException {
     ReplicaState found =
-        (isNew ? replica.head() : headIfReachable()).map(Replica.Versioned::state).orElse(null);
-    state = found;
+        (isFirstUse(marker) ? replica.head() : headIfReachable())
+            .map(Replica.Versioned::state)
+            .orElse(null);
     if (found == null) {
       marker.requireLastSegment();
       action = marker.phase() == Phase.SUPERSEDED ? Action.REFUSE : Action.WRITE;
+      clicks = isReadOnly() || isFirstUse(marker) ? null : new ClickCarryOver(data, Instant.now());
       return;
     }
+    decide(found, marker);
+    if (action == Action.RESTORE) {
+      logRestore();
+      files.restore(found, onlyJournal, List.of(), marker);
+    }
+  }
+
+  private boolean isFirstUse(ReplicaMarker marker) throws IOException {
+    return marker.phase() == Phase.NEW || !hasJournal();
+  }
+
+  private void logRestore() {
+    LOG.log(Level.INFO, "restoring " + data + " from " + replica.location());
+  }
+
+  private void decide(ReplicaState found, ReplicaMarker marker) throws IOException {
+    state = found;
     boolean isOwn = marker.hasWritten(found);
     // A server that has been superseded has gone on counting clicks, which a restore would lose.
     boolean hasStopped = marker.phase() != Phase.SUPERSEDED && !found.mayHaveOtherWriter(data);
     contents = compare(found, marker);
     action = isOwn ? contents.ifOwn : hasStopped ? contents.ifStopped : contents.ifRunning;
-    if (action == Action.REFUSE && (isNew || isOwn)) {
+    if (action == Action.REFUSE && (isFirstUse(marker) || isOwn)) {
       throw ReplicaException.refused(
           (isOwn
                   ? "it has changes that this data directory has lost; "
                   : "it was written from another data directory; ")
               + advice());
     }
-    if (action == Action.RESTORE) {
-      LOG.log(Level.INFO, "restoring " + data + " from " + replica.location());
-      // The writer's own clicks and audit events are newer than their copies.
-      boolean onlyJournal = isOwn && contents == Contents.REPLICA_AHEAD;
-      files.restore(found, onlyJournal, marker);
+    // The writer's own clicks and audit events are newer than their copies.
+    onlyJournal = isOwn && contents == Contents.REPLICA_AHEAD;
+  }
+
+  /**
+   * Decides without a timeout, and downloads what the directory lacks. The server may be running,
+   * but must reject changes. Unless it {@link #isReadOnly}, {@link #catchUp} comes next.
+   */
+  void prepareCatchUp(ReplicaMarker marker) throws IOException {
+    ReplicaState found;
+    do {
+      found = currentState();
+      comparedChange = LastChange.in(disk);
+      decide(found, marker);
+      if (action != Action.RESTORE) {
+        files.discardStaged();
+        staged = List.of();
+        return;
+      }
+      logRestore();
+      staged = files.stage(found, onlyJournal, List.of());
+    } while (!found.equals(currentState()));
+  }
+
+  private ReplicaState currentState() throws IOException {
+    return replica.head().orElseThrow(ReplicaHead::missing).state();
+  }
+
+  /**
+   * Puts the download in place once the stores are closed, and keeps the clicks since the start.
+   * The next start is then an ordinary restart, whose first commit is the takeover.
+   */
+  void catchUp(ReplicaMarker marker) throws IOException {
+    ReplicaState found = Objects.requireNonNull(state, "not compared");
+    try (DirectoryLock _ = DirectoryLock.acquire(data)) {
+      if (!LastChange.in(disk).equals(comparedChange)) { // A save may have been in the queue.
+        decide(found, marker);
+      }
+      if (action == Action.RESTORE && onlyJournal) {
+        files.restore(found, true, staged, marker);
+      } else if (action == Action.RESTORE) {
+        Objects.requireNonNull(clicks, "compared at the start")
+            .keepAcross(() -> files.restore(found, false, staged, marker));
+      }
+      files.discardStaged();
+      if (!isReadOnly()) {
+        marker.adopt(found);
+        marker.enter(nextPhase());
+      }
     }
   }
 
@@ -272,6 +342,12 @@ public final class ReplicaStart {
     return (isReadOnly() ? contents : Contents.DIVERGED).advice(data);
   }
 
+  private Phase nextPhase() {
+    return action == Action.RESTORE || StoreBackup.timeOf(data).isPresent()
+        ? Phase.RESTORED
+        : Phase.WRITING;
+  }
+
   /**
    * Takes the replica over if that was decided. Call it when nothing else can fail.
    *
@@ -282,11 +358,7 @@ public final class ReplicaStart {
     if (state == null || action == Action.WRITE) {
       return true;
     }
-    Phase next =
-        action == Action.RESTORE || StoreBackup.timeOf(data).isPresent()
-            ? Phase.RESTORED
-            : Phase.WRITING;
-    if (head.tryTakeOver(state, next)) {
+    if (head.tryTakeOver(state, nextPhase())) {
       return true;
     }
     if (contents == Contents.EMPTY_DIRECTORY) {

@@ -15,7 +15,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -45,6 +47,9 @@ public final class Replicator implements AutoCloseable {
   private static final Duration SCAN_INTERVAL = Duration.ofHours(1);
   private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(8);
 
+  /** Each attempt to catch up may download the whole replica again. */
+  private static final Duration MAX_CATCH_UP_PAUSE = Duration.ofMinutes(5);
+
   /** How long a start waits for its first upload, so that the status does not begin with a lag. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(1);
 
@@ -61,10 +66,22 @@ public final class Replicator implements AutoCloseable {
    *     overdue.
    * @param problems why uploads are failing, and what is damaged
    * @param isSuperseded whether another server has taken over, which ends the replication
+   * @param isCatchingUp whether changes are rejected while the start's decision is repeated
    * @param isUnfinished whether the first upload is still running
    */
   public record Status(
-      Duration lag, List<String> problems, boolean isSuperseded, boolean isUnfinished) {}
+      Duration lag,
+      List<String> problems,
+      boolean isSuperseded,
+      boolean isCatchingUp,
+      boolean isUnfinished) {}
+
+  private enum Role {
+    WRITER,
+    /** The server has started without comparing, and has then found a state that is not its own. */
+    CATCHING_UP,
+    SUPERSEDED
+  }
 
   private interface Step {
     /** Does some work, and returns the time from its start to the next call. */
@@ -76,26 +93,33 @@ public final class Replicator implements AutoCloseable {
    */
   private final class Task {
     private final Step step;
+    private final Duration maxRetryPause;
     private volatile @Nullable String failure;
     private Duration retryPause = POLL_INTERVAL;
     private long dueNanos = System.nanoTime();
 
     Task(Step step) {
+      this(step, MAX_RETRY_PAUSE);
+    }
+
+    Task(Step step, Duration maxRetryPause) {
       this.step = step;
+      this.maxRetryPause = maxRetryPause;
     }
 
     void run() {
       long began = System.nanoTime();
       try {
         dueNanos = began + step.run().toNanos();
-        if (failure != null) {
+        if (failure != null && role == Role.WRITER) {
           LOG.log(Level.INFO, "the replica " + replica.location() + " is updated again");
         }
         failure = null;
         retryPause = POLL_INTERVAL;
       } catch (IOException e) {
         if (e instanceof ReplicaException refusal && refusal.isSuperseded()) {
-          supersede();
+          failure = null;
+          foundOtherState();
         } else {
           failed(Replica.reason(e), null);
         }
@@ -113,7 +137,7 @@ public final class Replicator implements AutoCloseable {
       }
       failure = reason;
       dueNanos = System.nanoTime() + retryPause.toNanos();
-      retryPause = Collections.min(List.of(retryPause.multipliedBy(2), MAX_RETRY_PAUSE));
+      retryPause = Collections.min(List.of(retryPause.multipliedBy(2), maxRetryPause));
     }
 
     long waitNanos() {
@@ -132,6 +156,8 @@ public final class Replicator implements AutoCloseable {
           new Task(this::uploadLargeFile),
           new Task(this::scan),
           new Task(this::deleteUnused));
+  private final Task catchUp = new Task(this::prepareCatchUp, MAX_CATCH_UP_PAUSE);
+  private final CompletableFuture<Void> restartRequest = new CompletableFuture<>();
   private final Thread linksThread =
       Thread.ofPlatform().daemon().name("goto-replica").unstarted(this::runLinks);
   private final Thread othersThread =
@@ -140,9 +166,10 @@ public final class Replicator implements AutoCloseable {
   private final CountDownLatch contacted = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile List<String> damage = List.of();
-  private volatile boolean isSuperseded;
+  private volatile Role role = Role.WRITER;
   private volatile boolean isFinished;
-  private boolean hasCompared;
+  private @Nullable ReplicaStart start;
+  private Runnable refuseChanges = () -> {};
   private Runnable onSuperseded = () -> {};
 
   private Replicator(
@@ -200,14 +227,18 @@ public final class Replicator implements AutoCloseable {
    * Finishes the start, and starts the threads. A replica that this directory has written before
    * may be unreachable.
    *
+   * @param refuseChanges called on any thread when the server must stop accepting changes
    * @param superseded called once, on any thread, if another server has taken over the replica
    * @return false if the start must be repeated, see {@link ReplicaStart#finish}
    * @throws IOException if a replica that is new to this directory cannot be used
    */
-  public boolean tryStart(ReplicaStart start, Runnable superseded) throws IOException {
+  public boolean tryStart(ReplicaStart start, Runnable refuseChanges, Runnable superseded)
+      throws IOException {
     onSuperseded = superseded;
-    hasCompared = start.hasCompared();
+    this.refuseChanges = refuseChanges;
+    this.start = start;
     if (start.isReadOnly()) {
+      refuseChanges.run();
       supersede();
       return true;
     }
@@ -223,6 +254,20 @@ public final class Replicator implements AutoCloseable {
     return true;
   }
 
+  private ReplicaStart start() {
+    return Objects.requireNonNull(start, "not started");
+  }
+
+  /** Completes when the server must close its stores and this object, and start again. */
+  public Future<Void> restartRequest() {
+    return restartRequest;
+  }
+
+  /** Returns whether the directory may still have to be compared with the replica. Thread-safe. */
+  public boolean isUndecided() {
+    return !writer.ownsReplica() && role != Role.SUPERSEDED;
+  }
+
   public Status status() {
     Instant time =
         Collections.min(List.of(writer.linksTime(), writer.othersTime().plus(OTHERS_INTERVAL)));
@@ -231,19 +276,20 @@ public final class Replicator implements AutoCloseable {
     return new Status(
         lag.isNegative() ? Duration.ZERO : lag,
         Stream.concat(failures(), damage.stream()).toList(),
-        isSuperseded,
+        role == Role.SUPERSEDED,
+        role == Role.CATCHING_UP,
         marker.isUnfinished());
   }
 
   private Stream<String> failures() {
-    return Stream.concat(Stream.of(links), others.stream())
+    return Stream.concat(Stream.of(links, catchUp), others.stream())
         .map(task -> task.failure)
         .filter(Objects::nonNull)
         .distinct();
   }
 
   private boolean isRunning() {
-    return closing.getCount() > 0 && !isSuperseded;
+    return closing.getCount() > 0 && role == Role.WRITER;
   }
 
   private void repeat(List<Task> tasks) {
@@ -261,7 +307,7 @@ public final class Replicator implements AutoCloseable {
     contacted.countDown();
     repeat(List.of(links));
     Task last = new Task(this::finish);
-    for (int i = 0; i < MAX_FINAL_ATTEMPTS && !isFinished && !isSuperseded; i++) {
+    for (int i = 0; i < MAX_FINAL_ATTEMPTS && !isFinished && role == Role.WRITER; i++) {
       LockSupport.parkNanos(last.waitNanos());
       last.run();
     }
@@ -272,6 +318,35 @@ public final class Replicator implements AutoCloseable {
       await(closing, POLL_INTERVAL);
     }
     repeat(others);
+    while (role == Role.CATCHING_UP && closing.getCount() > 0 && !restartRequest.isDone()) {
+      catchUp.run();
+      await(closing, Duration.ofNanos(catchUp.waitNanos()));
+    }
+  }
+
+  private Duration prepareCatchUp() throws IOException {
+    try {
+      start().prepareCatchUp(marker);
+    } catch (IOException e) {
+      throw new IOException(
+          "the data directory must catch up with it first, which failed: "
+              + Replica.reason(e)
+              + (e instanceof DamagedObjectException damage
+                  ? "; " + damage.advice(replica.location())
+                  : ""),
+          e);
+    }
+    synchronized (this) {
+      if (closing.getCount() == 0) {
+        return Duration.ZERO; // The marker is no longer locked, and the next start decides.
+      }
+      if (start().isReadOnly()) {
+        supersede();
+      } else {
+        restartRequest.complete(null);
+      }
+    }
+    return Duration.ZERO;
   }
 
   private void connect() throws IOException {
@@ -338,19 +413,29 @@ public final class Replicator implements AutoCloseable {
     return Duration.ZERO;
   }
 
-  private synchronized void supersede() {
-    if (!isSuperseded) {
-      isSuperseded = true;
-      onSuperseded.run();
-      try {
-        if (hasCompared || writer.ownsReplica()) { // Otherwise the next start decides.
-          marker.enter(Phase.SUPERSEDED);
-        }
-      } catch (IOException e) {
-        LOG.log(
-            Level.WARNING,
-            "cannot record the takeover in the data directory: " + Replica.reason(e));
-      }
+  private synchronized void foundOtherState() {
+    if (role != Role.WRITER) {
+      return;
+    }
+    refuseChanges.run();
+    if (start().hasCompared() || writer.ownsReplica()) {
+      supersede();
+    } else {
+      LOG.log(
+          Level.WARNING,
+          "the replica %s has a state that this data directory did not write, so changes are rejected while the two are compared"
+              .formatted(replica.location()));
+      role = Role.CATCHING_UP;
+    }
+  }
+
+  private void supersede() {
+    role = Role.SUPERSEDED;
+    onSuperseded.run();
+    try {
+      marker.enter(Phase.SUPERSEDED);
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot record the takeover: " + Replica.reason(e));
     }
   }
 
@@ -362,14 +447,19 @@ public final class Replicator implements AutoCloseable {
     }
   }
 
-  /** Uploads the rest, for a limited time. Close the data directory's stores first. */
+  /**
+   * Uploads the rest for a limited time, or catches up after a {@link #restartRequest}. Close the
+   * data directory's stores first.
+   */
   @Override
   public void close() throws IOException {
-    closing.countDown();
+    synchronized (this) {
+      closing.countDown();
+    }
     try (marker) {
       if (linksThread.getState() != Thread.State.NEW) {
         linksThread.join(STOP_TIMEOUT);
-        if (!isFinished && !isSuperseded) {
+        if (!isFinished && role == Role.WRITER) {
           LOG.log(
               Level.WARNING,
               "the last upload to %s did not finish, so changes since %s and clicks since %s are only in the data directory"
@@ -381,6 +471,9 @@ public final class Replicator implements AutoCloseable {
       }
       if (!linksThread.isAlive()) {
         writer.close();
+      }
+      if (restartRequest.isDone()) {
+        start().catchUp(marker);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

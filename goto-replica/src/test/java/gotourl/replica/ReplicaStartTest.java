@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,24 +186,6 @@ class ReplicaStartTest {
     }
   }
 
-  @Test
-  void aSnapshotThatStartsDuringAnOutageIsBroughtUpToDateAtItsNextStart() throws Exception {
-    Machine server = started(a, 1);
-    Machine.copy(a, b);
-    server.add(1, 2);
-    server.stop();
-    storage.fails = () -> true;
-    ReplicaStart start = ReplicaStart.prepare(b, replica);
-    storage.fails = () -> false;
-    CountDownLatch superseded = new CountDownLatch(1);
-    try (Replicator replicator = Replicator.open(b, replica, 3, () -> now)) {
-      assertThat(replicator.tryStart(start, superseded::countDown)).isTrue();
-      superseded.await();
-    }
-
-    assertThat(outcome(b)).isEqualTo("[0, 1]");
-  }
-
   @ParameterizedTest
   @CsvSource({"a, killed, false", "b, stopped, false", "b, killed, true"})
   void aCopyLogsThatItReplacesAWriterThatMayBeRunning(String name, String writer, boolean isLogged)
@@ -220,7 +201,7 @@ class ReplicaStartTest {
 
     try (LogLines log = LogLines.of(Replicator.class)) {
       try (Replicator replicator = Replicator.open(a.resolveSibling(name), replica, 3, () -> now)) {
-        assertThat(replicator.tryStart(start, () -> {})).isTrue();
+        assertThat(replicator.tryStart(start, () -> {}, () -> {})).isTrue();
       }
       assertThat(log.lines())
           .filteredOn(line -> line.contains("has a new writer"))

@@ -1,0 +1,81 @@
+package gotourl.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.cli.CliTestServer;
+import gotourl.config.Setting;
+import gotourl.support.GotoProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts a server on an older snapshot, and mounts its replica only afterwards. */
+@Tag("process")
+class RunningServerTest {
+
+  private final Path directory;
+  private final Path snapshot;
+  private final Path replica;
+  private final Path unmounted;
+  private final Path blocklist;
+
+  RunningServerTest(@TempDir Path directory) throws Exception {
+    this.directory = directory;
+    snapshot = directory.resolve("snapshot");
+    replica = directory.resolve("replica");
+    blocklist = Files.writeString(directory.resolve("blocklist"), "blocked.example\n");
+    Path data = directory.resolve("data");
+    create(data, "older");
+    try (Stream<Path> files = Files.walk(data)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, snapshot.resolve(data.relativize(file)));
+      }
+    }
+    create(data, "newer");
+    unmounted = Files.move(replica, directory.resolve("unmounted"));
+  }
+
+  @Test
+  void commandsAndSignalsReachTheRestartedServer() throws Exception {
+    try (GotoProcess server = serve()) {
+      Files.move(unmounted, replica);
+
+      assertThat(server.err().await(line -> line.matches(".*(restarted|taken over).*")))
+          .contains("restarted");
+      assertThat(
+              CliTestServer.run("", Map.of("GOTO_FILE", snapshot.toString()), "rm", "newer").code())
+          .isZero();
+      server.signal("HUP").err().await(line -> line.contains("SIGHUP: reloaded"));
+      assertThat(server.terminate().exitCode()).isZero();
+      assertThat(snapshot.resolve(ServerFile.NAME)).doesNotExist();
+    }
+  }
+
+  @Test
+  void aFailedRestartEndsTheProcessWithAnError() throws Exception {
+    try (GotoProcess server = serve()) {
+      Files.delete(blocklist);
+      Files.move(unmounted, replica);
+
+      assertThat(server.err().await(line -> line.matches("goto: .*|.*taken over.*")))
+          .contains("blocklist");
+      assertThat(server.exitCode()).isOne();
+    }
+  }
+
+  private void create(Path data, String code) throws Exception {
+    try (AssembledServer server =
+        new AssembledServer(data, "embedded", Map.of(Setting.REPLICA, replica.toString()))) {
+      server.create(code, "");
+    }
+  }
+
+  private GotoProcess serve() throws Exception {
+    return GotoProcess.serve(
+        directory, "-file=" + snapshot, "-replica=" + replica, "-blocklist=" + blocklist);
+  }
+}
