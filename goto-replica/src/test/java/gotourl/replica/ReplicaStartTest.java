@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.journal.FileDisk;
 import gotourl.journal.IncompleteMarker;
+import gotourl.support.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,22 +186,27 @@ class ReplicaStartTest {
     }
   }
 
-  @Test
-  void aSnapshotThatStartsDuringAnOutageIsBroughtUpToDateAtItsNextStart() throws Exception {
-    Machine server = started(a, 1);
-    Machine.copy(a, b);
-    server.add(1, 2);
-    server.stop();
-    storage.fails = () -> true;
-    ReplicaStart start = ReplicaStart.prepare(b, replica);
-    storage.fails = () -> false;
-    CountDownLatch superseded = new CountDownLatch(1);
-    try (Replicator replicator = Replicator.open(b, replica, 3, () -> now)) {
-      assertThat(replicator.tryStart(start, superseded::countDown)).isTrue();
-      superseded.await();
+  @ParameterizedTest
+  @CsvSource({"a, killed, false", "b, stopped, false", "b, killed, true"})
+  void aCopyLogsThatItReplacesAWriterThatMayBeRunning(String name, String writer, boolean isLogged)
+      throws Exception {
+    Machine original = started(a, 1);
+    if (writer.equals("killed")) {
+      original.kill();
+    } else {
+      original.stop();
     }
+    Machine.copy(a, b);
+    ReplicaStart start = ReplicaStart.prepare(a.resolveSibling(name), replica);
 
-    assertThat(outcome(b)).isEqualTo("[0, 1]");
+    try (LogLines log = LogLines.of(Replicator.class)) {
+      try (Replicator replicator = Replicator.open(a.resolveSibling(name), replica, 3, () -> now)) {
+        assertThat(replicator.tryStart(start, () -> {}, () -> {})).isTrue();
+      }
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("has a new writer"))
+          .hasSize(isLogged ? 1 : 0);
+    }
   }
 
   @Test
