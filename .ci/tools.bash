@@ -11,6 +11,7 @@ tools=(
   'proxies nginx,apache2,haproxy,caddy,varnish,python3 nginx,apache2,haproxy,caddy,varnishd,python3' # reverse proxies
   'h2      python3-h2                          /usr/bin/python3' # a client that shows each frame
   'acme    pebble                              pebble,pebble-challtestsrv' # issues certificates
+  'systemd systemd                             systemd-socket-activate,systemd-analyze' # pass sockets and check units
   'debian  dpkg                                dpkg'       # installs our package
   'monitoring prometheus,logrotate             promtool,logrotate' # check the alert rules and log rotation
   'curl    curl                                curl'       # runs the manual's examples

@@ -8,6 +8,7 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ControllingTerminal;
 import gotourl.console.Terminal;
+import gotourl.http.InheritedSockets;
 import gotourl.http.Listener;
 import gotourl.http.SystemdNotifier;
 import gotourl.server.CopyStatus;
@@ -24,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** {@code goto} and {@code goto serve}: runs the server. */
@@ -62,18 +64,34 @@ final class ServeCommand implements Command {
    * Checks that the ports are free, so that a failed start creates no data directory or admin
    * secret. It does not listen, because a client that waits for the port would connect too early.
    */
-  static void requireFree(List<Listener> listeners) throws CommandException {
+  static void requireFree(List<Listener> listeners, InheritedSockets inherited)
+      throws CommandException {
     for (Listener listener : listeners) {
       if (listener.address() instanceof InetSocketAddress address) {
         try (Socket socket = new Socket()) {
           socket.setReuseAddress(true); // Ignores connections in TIME_WAIT.
-          socket.bind(address);
+          if (!inherited.contains(address)) {
+            socket.bind(address);
+          }
         } catch (IOException e) {
           throw new CommandException(
               "cannot listen on " + listener.text() + ": " + e.getMessage(), e);
         }
       }
     }
+  }
+
+  private static List<Listener> allListeners(Configuration configuration) {
+    List<Listener> all = new ArrayList<>(configuration.http().listeners());
+    Listener challenges = configuration.certificates().listener();
+    if (challenges != null) {
+      all.add(challenges);
+    }
+    InetSocketAddress admin = configuration.monitoring().admin();
+    if (admin != null) {
+      all.add(new Listener(Listener.Kind.PLAIN, admin));
+    }
+    return all;
   }
 
   @Override
@@ -95,10 +113,16 @@ final class ServeCommand implements Command {
     Watchdog.start();
     ReloadOnSignal hangup = ReloadOnSignal.install(supervisor);
     supervisor.status("opening " + configuration.store().directory());
-    if (Files.notExists(configuration.store().directory())) {
-      requireFree(configuration.http().listeners());
+    RunningServer server;
+    try (InheritedSockets sockets = InheritedSockets.of(System.getenv())) {
+      sockets.requireServedBy(allListeners(configuration));
+      if (Files.notExists(configuration.store().directory())) {
+        requireFree(configuration.http().listeners(), sockets);
+      }
+      server = new RunningServer(configuration, sockets, terminal, supervisor, hangup);
+    } catch (IOException e) {
+      throw new CommandException(String.valueOf(e.getMessage()), e);
     }
-    RunningServer server = new RunningServer(configuration, terminal, supervisor, hangup);
     ServerAssembly wiring = server.assembly();
     hints.forEach(hint -> log().log(Level.WARNING, hint));
     if (configuration.http().isOpenWithoutLimit()) {

@@ -11,6 +11,7 @@ import gotourl.click.ClickStore;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.http.HttpServer;
+import gotourl.http.InheritedSockets;
 import gotourl.http.redirect.RedirectServices;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
@@ -47,6 +48,7 @@ final class HttpSetup {
   /** Binds the HTTP server. {@code rings} is {@code null} if clicks are not recorded. */
   static HttpServer bind(
       Configuration configuration,
+      InheritedSockets sockets,
       Links links,
       AccessServices services,
       @Nullable SingleSignOn signOn,
@@ -59,6 +61,7 @@ final class HttpSetup {
     try {
       return HttpServer.bind(
           configuration.http(),
+          sockets,
           links.engine.links(),
           links.shortener,
           links.redirects,

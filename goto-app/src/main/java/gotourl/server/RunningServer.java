@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
+import gotourl.http.InheritedSockets;
 import gotourl.http.Listener;
 import gotourl.http.SystemdNotifier;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class RunningServer {
   /** Starts the server, and returns once it accepts connections. */
   public RunningServer(
       Configuration configuration,
+      InheritedSockets sockets,
       Terminal terminal,
       SystemdNotifier supervisor,
       ReloadOnSignal hangup)
@@ -46,7 +48,7 @@ public final class RunningServer {
     this.terminal = terminal;
     this.supervisor = supervisor;
     this.hangup = hangup;
-    assemble();
+    assemble(sockets);
     hook = ShutdownHook.onSignal(this::stop);
   }
 
@@ -69,7 +71,11 @@ public final class RunningServer {
       return hook.await();
     } catch (UncheckedIOException e) {
       throw new CommandException(String.valueOf(e.getMessage()), e);
-    } catch (InterruptedException | ExecutionException | RuntimeException | LinkageError e) {
+    } catch (IOException
+        | InterruptedException
+        | ExecutionException
+        | RuntimeException
+        | LinkageError e) {
       throw new CommandException("cannot restart the server: " + e, e);
     } finally {
       var _ = hook.tryRemove(); // The hook would replace the exit code.
@@ -77,17 +83,19 @@ public final class RunningServer {
   }
 
   /** Returns false if the server has been stopped. */
-  private synchronized boolean tryRestart() throws CommandException {
+  private synchronized boolean tryRestart() throws CommandException, IOException {
     if (isStopped) {
       return false;
     }
     LOG.log(Level.INFO, "restarting to continue from the replica");
-    try {
-      close();
-    } finally {
-      assembly = null;
+    try (InheritedSockets sockets = assembly().keepSockets()) {
+      try {
+        close();
+      } finally {
+        assembly = null;
+      }
+      assemble(sockets);
     }
-    assemble();
     LOG.log(Level.INFO, "restarted");
     return true;
   }
@@ -98,8 +106,8 @@ public final class RunningServer {
     close();
   }
 
-  private void assemble() throws CommandException {
-    assembly = ServerAssembly.start(configuration, terminal);
+  private void assemble(InheritedSockets sockets) throws CommandException {
+    assembly = ServerAssembly.start(configuration, sockets, terminal);
     file = announce(configuration, assembly.listeners());
   }
 

@@ -10,6 +10,7 @@ import gotourl.config.OutboundSettings;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.http.HttpServer;
+import gotourl.http.InheritedSockets;
 import gotourl.http.Listener;
 import gotourl.http.redirect.RedirectServices;
 import gotourl.link.LinkStore;
@@ -23,6 +24,7 @@ import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.transfer.Jobs;
 import gotourl.webhook.Webhooks;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -109,10 +111,16 @@ public final class ServerAssembly implements AutoCloseable {
    */
   public static ServerAssembly start(Configuration configuration, Terminal terminal)
       throws CommandException {
+    return start(configuration, InheritedSockets.NONE, terminal);
+  }
+
+  static ServerAssembly start(
+      Configuration configuration, InheritedSockets sockets, Terminal terminal)
+      throws CommandException {
     Thread.ofPlatform().daemon().name("goto-prepare").start(HttpServer::prepare);
     for (int attempt = 0; attempt < MAX_STARTS; attempt++) {
       try {
-        return assemble(configuration, terminal);
+        return assemble(configuration, sockets, terminal);
       } catch (OutdatedException e) {
         System.getLogger("gotourl.cli")
             .log(System.Logger.Level.INFO, "the replica has changed during the start");
@@ -124,7 +132,8 @@ public final class ServerAssembly implements AutoCloseable {
   /** Unwinds a start for which {@link StorageEngine#tryBeginServing} has returned false. */
   private static final class OutdatedException extends Exception {}
 
-  private static ServerAssembly assemble(Configuration configuration, Terminal terminal)
+  private static ServerAssembly assemble(
+      Configuration configuration, InheritedSockets sockets, Terminal terminal)
       throws CommandException, OutdatedException {
     StorageEngine engine = StorageEngine.openForServer(configuration);
     Webhooks webhooks =
@@ -174,6 +183,7 @@ public final class ServerAssembly implements AutoCloseable {
         HttpServer http =
             HttpSetup.bind(
                 configuration,
+                sockets,
                 new HttpSetup.Links(
                     engine, clicks, shortener, policy, redirectServices, outbound, webhooks),
                 services,
@@ -278,6 +288,10 @@ public final class ServerAssembly implements AutoCloseable {
 
   StorageEngine engine() {
     return engine;
+  }
+
+  InheritedSockets keepSockets() throws IOException {
+    return http.keepSockets();
   }
 
   public List<Listener> listeners() {

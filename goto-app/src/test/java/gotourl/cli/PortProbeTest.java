@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import gotourl.console.CommandException;
+import gotourl.http.InheritedSockets;
 import gotourl.http.Listener;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -104,6 +105,7 @@ class PortProbeTest {
   }
 
   private static void probe(SocketAddress address) throws CommandException {
-    ServeCommand.requireFree(List.of(new Listener(Listener.Kind.PLAIN, address)));
+    ServeCommand.requireFree(
+        List.of(new Listener(Listener.Kind.PLAIN, address)), InheritedSockets.NONE);
   }
 }

@@ -9,7 +9,6 @@ import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -57,7 +56,7 @@ final class AdminListener {
     AdminListener listener = new AdminListener(pages, loops, limits, limiter);
     ListenerBinder.Bound bound =
         binder.bind(new Listener(Listener.Kind.PLAIN, listen), limiter, listener::admit);
-    limiter.open(List.of(bound.channel()));
+    limiter.open(bound.channels());
     return bound;
   }
 

@@ -197,7 +197,7 @@ public final class HttpServer implements AutoCloseable {
                     untrustedProxies),
             options.base().path(),
             handlers.router()::prefetch);
-    this.binder = new ListenerBinder(platform.transport(), loops.group());
+    this.binder = new ListenerBinder(platform.transport(), loops.group(), platform.sockets());
     this.refusals = RefusalLog.start(loops.stats());
     Router router = handlers.router();
     int hsts = options.hstsSeconds();
@@ -234,7 +234,7 @@ public final class HttpServer implements AutoCloseable {
 
   /** Starts accepting connections. */
   public void accept() {
-    limiter.open(bound.stream().map(ListenerBinder.Bound::channel).toList());
+    limiter.open(bound.stream().flatMap(each -> each.channels().stream()).toList());
   }
 
   private void bind(Listener listener, PipelineInitializer pipelines) throws IOException {
@@ -268,12 +268,13 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
-  /** The transport and TLS implementation that the platform offers. */
-  record Platform(Transport transport, Tls tls) {
+  /** The transport, the TLS implementation and the sockets that the platform offers. */
+  record Platform(Transport transport, Tls tls, InheritedSockets sockets) {
 
-    static Platform best(Options options) {
+    static Platform best(Options options, InheritedSockets sockets) {
       // The native TLS library is loaded only if it is needed.
-      return new Platform(Transport.best(), options.certificate() == null ? Tls.JDK : Tls.best());
+      return new Platform(
+          Transport.best(), options.certificate() == null ? Tls.JDK : Tls.best(), sockets);
     }
   }
 
@@ -291,6 +292,7 @@ public final class HttpServer implements AutoCloseable {
    */
   public static HttpServer bind(
       Options options,
+      InheritedSockets sockets,
       LinkStore store,
       Shortener shortener,
       RedirectServices services,
@@ -307,7 +309,7 @@ public final class HttpServer implements AutoCloseable {
         api,
         ConnectionLimits.STANDARD,
         loops,
-        Platform.best(options),
+        Platform.best(options, sockets),
         log,
         clicks,
         acme);
@@ -366,6 +368,21 @@ public final class HttpServer implements AutoCloseable {
   /** Returns the listeners with their actual ports, in the configured order. */
   public List<Listener> listeners() {
     return bound.stream().map(ListenerBinder.Bound::listener).toList();
+  }
+
+  /**
+   * Returns sockets that stay open after this server is closed, for a successor in this process.
+   * Without epoll, there are none.
+   */
+  public InheritedSockets keepSockets() throws IOException {
+    List<ListeningSocket> kept = new ArrayList<>();
+    for (ListenerBinder.Bound each : bound) {
+      kept.addAll(each.copySockets());
+    }
+    if (admin != null) {
+      kept.addAll(admin.copySockets());
+    }
+    return new InheritedSockets(kept);
   }
 
   /** Returns a warning for the operator if most visits come through a proxy that is not trusted. */

@@ -4,13 +4,19 @@ import gotourl.http.message.ConnectionLimits;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.UnixChannel;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 final class ListenerBinder {
@@ -24,15 +30,34 @@ final class ListenerBinder {
 
   private final Transport transport;
   private final EventLoopGroup group;
+  private final InheritedSockets inherited;
 
-  ListenerBinder(Transport transport, EventLoopGroup group) {
+  ListenerBinder(Transport transport, EventLoopGroup group, InheritedSockets inherited) {
+    this.inherited = inherited;
     this.transport = transport;
     this.group = group;
   }
 
-  record Bound(Listener listener, Channel channel) {
+  record Bound(Listener listener, List<Channel> channels) {
+
+    List<ListeningSocket> copySockets() throws IOException {
+      List<ListeningSocket> copies = new ArrayList<>();
+      for (Channel channel : channels) {
+        // Netty deletes the file of a Unix socket that it has bound, so a copy would be
+        // unreachable.
+        if (channel instanceof UnixChannel unix
+            && !(channel.localAddress() instanceof DomainSocketAddress)) {
+          copies.add(new ListeningSocket(unix.fd().intValue(), listener.address()).copy());
+        }
+      }
+      return copies;
+    }
 
     void close() {
+      channels.forEach(Bound::close);
+    }
+
+    private static void close(Channel channel) {
       if (channel.isOpen()) {
         channel.close().awaitUninterruptibly();
         // The limiter hands accepted connections to their event loops in a later task.
@@ -42,7 +67,8 @@ final class ListenerBinder {
   }
 
   /**
-   * Binds a listener. It accepts nothing until {@link ConnectionLimiter#open} is called.
+   * Binds a listener, or takes over its inherited sockets. It accepts nothing until {@link
+   * ConnectionLimiter#open} is called.
    *
    * @param admit called with each new connection, on its event loop
    * @throws IOException if the address cannot be bound; the message is for the operator
@@ -50,17 +76,20 @@ final class ListenerBinder {
   Bound bind(Listener listener, ConnectionLimiter limiter, Consumer<Channel> admit)
       throws IOException {
     try {
+      List<Channel> channels = new ArrayList<>();
+      for (ListeningSocket socket : inherited.at(listener.address())) {
+        ServerChannel channel = socket.newChannel();
+        ChannelFactory<ServerChannel> factory = () -> channel;
+        channels.add(await(bootstrap(limiter, admit).channelFactory(factory).register()));
+      }
+      if (!channels.isEmpty()) {
+        return new Bound(listener, channels);
+      }
       if (listener.address() instanceof UnixDomainSocketAddress path) {
         SocketFile.removeStale(path);
       }
-      ChannelFuture future =
-          bootstrap(listener, limiter, admit)
-              .bind(transport.toNative(listener.address()))
-              .awaitUninterruptibly();
-      if (!future.isSuccess()) {
-        throw asIoException(future.cause());
-      }
-      return bound(listener, future.channel());
+      ServerBootstrap bootstrap = transport.prepare(bootstrap(limiter, admit), listener.address());
+      return bound(listener, await(bootstrap.bind(transport.toNative(listener.address()))));
     } catch (IOException e) {
       throw new IOException("cannot listen on " + listener.text() + ": " + reason(e), e);
     }
@@ -76,9 +105,9 @@ final class ListenerBinder {
 
   private static Bound bound(Listener listener, Channel channel) throws IOException {
     if (!(listener.address() instanceof UnixDomainSocketAddress path)) {
-      return new Bound(new Listener(listener.kind(), channel.localAddress()), channel);
+      return new Bound(new Listener(listener.kind(), channel.localAddress()), List.of(channel));
     }
-    Bound bound = new Bound(listener, channel);
+    Bound bound = new Bound(listener, List.of(channel));
     try {
       SocketFile.restrict(path);
       return bound;
@@ -88,10 +117,8 @@ final class ListenerBinder {
     }
   }
 
-  private ServerBootstrap bootstrap(
-      Listener listener, ConnectionLimiter limiter, Consumer<Channel> admit) {
-    return transport
-        .prepare(new ServerBootstrap(), listener.address())
+  private ServerBootstrap bootstrap(ConnectionLimiter limiter, Consumer<Channel> admit) {
+    return new ServerBootstrap()
         .group(group)
         .handler(limiter)
         .option(ChannelOption.AUTO_READ, false)
@@ -107,7 +134,10 @@ final class ListenerBinder {
             });
   }
 
-  private static IOException asIoException(Throwable cause) {
-    return cause instanceof IOException io ? io : new IOException(cause);
+  private static Channel await(ChannelFuture future) throws IOException {
+    if (!future.awaitUninterruptibly().isSuccess()) {
+      throw future.cause() instanceof IOException io ? io : new IOException(future.cause());
+    }
+    return future.channel();
   }
 }

@@ -1,5 +1,7 @@
 package gotourl.http;
 
+import static gotourl.http.CLibrary.call;
+import static gotourl.http.CLibrary.function;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -9,7 +11,6 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
@@ -50,39 +51,16 @@ final class UnixDatagram {
       address.set(JAVA_SHORT, 0, AF_UNIX);
       address.asSlice(Short.BYTES).copyFrom(MemorySegment.ofArray(path));
       MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, message);
-      MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
       int socket =
-          (int) check((int) SOCKET.invokeExact(errno, (int) AF_UNIX, SOCK_DGRAM, 0), errno);
+          (int) call(errno -> (int) SOCKET.invokeExact(errno, (int) AF_UNIX, SOCK_DGRAM, 0));
       try {
-        check(
+        call(errno ->
             (long)
                 SEND_TO.invokeExact(
-                    errno, socket, bytes, bytes.byteSize(), MSG_DONTWAIT, address, addressBytes),
-            errno);
+                    errno, socket, bytes, bytes.byteSize(), MSG_DONTWAIT, address, addressBytes));
       } finally {
-        int _ = (int) CLOSE.invokeExact(errno, socket);
+        call(errno -> (int) CLOSE.invokeExact(errno, socket));
       }
-    } catch (IOException | RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new AssertionError("a C function cannot throw", e);
     }
-  }
-
-  private static long check(long result, MemorySegment errno) throws IOException {
-    if (result < 0) {
-      // On Linux the captured state consists of errno alone.
-      throw new IOException("errno " + errno.get(JAVA_INT, 0));
-    }
-    return result;
-  }
-
-  @SuppressWarnings("restricted") // the jar's manifest and the launch script enable native access
-  private static MethodHandle function(String name, FunctionDescriptor descriptor) {
-    Linker linker = Linker.nativeLinker();
-    return linker.downcallHandle(
-        linker.defaultLookup().findOrThrow(name),
-        descriptor,
-        Linker.Option.captureCallState("errno"));
   }
 }

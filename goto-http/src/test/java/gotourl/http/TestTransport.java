@@ -86,7 +86,7 @@ public enum TestTransport {
       @Nullable AccessLog log,
       @Nullable ClickRings clicks,
       HttpServer.Acme acme) {
-    Platform platform = new Platform(transport, tls == null ? Tls.JDK : tls);
+    Platform platform = new Platform(transport, tls == null ? Tls.JDK : tls, InheritedSockets.NONE);
     HttpServer bound =
         HttpServer.bind(
             options, store, shortener, services, api, limits, 2, platform, log, clicks, acme);

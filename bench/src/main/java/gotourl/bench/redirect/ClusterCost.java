@@ -3,6 +3,7 @@ package gotourl.bench.redirect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.http.HttpServer;
+import gotourl.http.InheritedSockets;
 import gotourl.http.Listener;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.ApiOptions;
@@ -208,6 +209,7 @@ public final class ClusterCost {
                 false,
                 new ApiOptions(false, false, Set.of()),
                 PublicOptions.NONE),
+            InheritedSockets.NONE,
             store,
             new Shortener(store, policy, new Shortener.Options(7, true)),
             new RedirectServices(
