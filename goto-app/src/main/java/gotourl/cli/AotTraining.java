@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.api.Api;
-import gotourl.cli.client.LocalTls;
 import gotourl.cli.command.CommandLineParser;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
@@ -31,17 +30,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * A training run for the JVM's ahead-of-time cache. It starts a server, adds links, restarts the
- * server, follows the links with and without TLS, and sends unusual requests and API calls. The
- * launch script runs it as the hidden command {@code goto rehearse DIR}, where DIR is an empty
- * temporary directory. {@code goto rehearse DIR commands} also runs common commands, for the cache
- * that commands use.
+ * server, follows the links, and sends unusual requests and API calls. The launch script runs it as
+ * the hidden command {@code goto rehearse DIR}, where DIR is an empty temporary directory. {@code
+ * goto rehearse DIR commands} also runs common commands, for the cache that commands use. With
+ * {@code https} instead, it also starts a server with TLS.
  *
  * <p>Every start loads all classes in its cache, which costs time and memory. The server's training
- * should therefore cover only what most servers use, and what would delay an event loop if it had
+ * should therefore cover only what every server uses, and what would delay an event loop if it had
  * to be loaded from the jar.
  *
  * <p>{@code PackageTest} fails if a start loads any of Goto's classes from outside the cache. In
@@ -53,6 +51,7 @@ final class AotTraining {
   private static final String WORD = "rehearse";
 
   private static final String WITH_COMMANDS = "commands";
+  private static final String WITH_HTTPS = "https";
 
   private static final int LINKS = 20;
 
@@ -118,11 +117,12 @@ final class AotTraining {
   }
 
   static boolean isRequested(String... args) {
-    return (args.length == 2 || hasCommands(args)) && args[0].equals(WORD);
+    return (args.length == 2 || has(WITH_COMMANDS, args) || has(WITH_HTTPS, args))
+        && args[0].equals(WORD);
   }
 
-  private static boolean hasCommands(String... args) {
-    return args.length == 3 && args[2].equals(WITH_COMMANDS);
+  private static boolean has(String part, String... args) {
+    return args.length == 3 && args[2].equals(part);
   }
 
   /**
@@ -132,8 +132,8 @@ final class AotTraining {
     try {
       AotTraining training = new AotTraining(freePort(), Path.of(args[1]));
       Thread.ofPlatform().daemon().start(() -> haltAfterTimeout(terminal));
-      training.run(terminal, !hasCommands(args));
-      if (hasCommands(args)) {
+      training.run(terminal, has(WITH_HTTPS, args));
+      if (has(WITH_COMMANDS, args)) {
         training.runCommands();
       }
       return ExitCode.DONE;
@@ -165,7 +165,7 @@ final class AotTraining {
       }
     }
     if (withTls) {
-      visitOverTls(terminal, keys.getFirst());
+      beginTlsHandshake(terminal);
     }
     Thread server = Thread.ofPlatform().daemon().start(() -> Main.run(terminal, Map.of(), words));
     awaitListening(server);
@@ -177,19 +177,19 @@ final class AotTraining {
     callApi(keys.getFirst());
   }
 
-  private void visitOverTls(Terminal terminal, String code)
+  private void beginTlsHandshake(Terminal terminal)
       throws CommandException, GeneralSecurityException, IOException {
-    Path pem = Files.writeString(directory.resolve("training.pem"), TrainingCertificate.create());
+    Path pem = Files.writeString(directory.resolve("training.pem"), TrainingTls.certificate());
     Configuration secure =
         configuration(
             "-https=127.0.0.1:" + address.getPort(),
             "-tls-cert=" + pem,
             "-tls-key=" + pem,
             "-file=" + directory);
-    SSLSocketFactory client = LocalTls.context().getSocketFactory();
-    try (ServerAssembly _ = ServerAssembly.start(secure, terminal);
-        Socket socket = client.createSocket(connect(), "localhost", address.getPort(), true)) {
-      expect(REDIRECT, socket, "GET /" + code + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    try (ServerAssembly _ = ServerAssembly.start(secure, terminal)) {
+      if (!exchange(TrainingTls.CLIENT_HELLO).contains(TrainingTls.HOST)) {
+        throw new CommandException("expected the certificate in a TLS handshake");
+      }
     }
   }
 

@@ -22,7 +22,7 @@ class AotTrainingTest {
   @TempDir Path dir;
 
   @ParameterizedTest
-  @CsvSource({"rehearse d, 20 links", "rehearse d commands, 21 links"})
+  @CsvSource({"rehearse d https, 20 links", "rehearse d commands, 21 links"})
   @Tag("slow")
   void trainingRestartsTheServerSendsRequestsAndStopsCleanly(String words, String links)
       throws Exception {

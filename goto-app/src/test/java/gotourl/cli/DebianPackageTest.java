@@ -91,7 +91,7 @@ class DebianPackageTest {
     assertThat(run("id", "-nG", "goto")).containsExactly("goto");
     assertThat(Files.readAllLines(SETTINGS))
         .allMatch(line -> line.isEmpty() || line.startsWith("#"));
-    assertThat(run("find", LIBRARY.toString(), "-name", "*.aot", "-size", "+1M")).hasSize(2);
+    assertThat(run("find", LIBRARY.toString(), "-name", "*.aot", "-size", "+1M")).hasSize(3);
     assertThat(run("dpkg", "--verify", "goto")).isEmpty();
   }
 
@@ -147,7 +147,7 @@ class DebianPackageTest {
 
     assertThat(run("dpkg-query", "-W", "-f", "${Version}", "goto")).containsExactly(NEW);
     assertThat(SETTINGS).hasContent(SETTING);
-    assertThat(run("find", LIBRARY.toString(), "-name", "*.aot", "-size", "+1M")).hasSize(2);
+    assertThat(run("find", LIBRARY.toString(), "-name", "*.aot", "-size", "+1M")).hasSize(3);
     try (GotoProcess server = ServiceUnit.installed().start(Map.of())) {
       assertThat(target(server.address(), "docs")).isEqualTo("https://example.com/docs");
       assertThat(server.terminate().exitCode()).isZero();

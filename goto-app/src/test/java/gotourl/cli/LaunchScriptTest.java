@@ -37,6 +37,8 @@ class LaunchScriptTest {
 
   private static final String COMMANDS_CACHE = "goto-tree-commands-java-25-T.aot";
 
+  private static final String HTTPS_CACHE = "goto-tree-https-java-25-T.aot";
+
   private static final List<String> SOURCES =
       List.of("pom.xml", "goto-app/pom.xml", "goto-app/src/main/A.java", "dashboard/src/a.js");
 
@@ -65,7 +67,7 @@ class LaunchScriptTest {
     Files.createDirectories(tree.resolve("target"));
     Files.writeString(tree.resolve("target/goto.jar"), "old");
     age(tree.resolve("target/goto.jar"), 50);
-    for (String cache : List.of(CACHE, COMMANDS_CACHE)) {
+    for (String cache : List.of(CACHE, COMMANDS_CACHE, HTTPS_CACHE)) {
       // The caches are backdated, because Bash 3.2 compares file times in whole seconds. A cache
       // from the current second would not count as older than a new jar.
       age(Files.writeString(tree.resolve("target").resolve(cache), "a cache"), 40);
@@ -358,7 +360,8 @@ class LaunchScriptTest {
         .singleElement()
         .asString()
         .contains(" -XX:AOTCache=" + target.resolve(CACHE) + " ");
-    assertThat(names(target)).containsExactlyInAnyOrder("goto.jar", CACHE, COMMANDS_CACHE);
+    assertThat(names(target))
+        .containsExactlyInAnyOrder("goto.jar", CACHE, COMMANDS_CACHE, HTTPS_CACHE);
   }
 
   @Test
@@ -404,7 +407,7 @@ class LaunchScriptTest {
         "case \"$*\" in *rehearse*) echo why >&2; exit 1;; esac; echo started \"$@\"");
     Path log = tree.resolve("target/goto-prepare.log");
     run(jdk, dir);
-    assertThat(log).hasContent("why\nwhy");
+    assertThat(log).hasContent("why\nwhy\nwhy");
     Files.delete(log);
 
     assertThat(run(jdk, dir).out().all().getFirst())
@@ -432,6 +435,21 @@ class LaunchScriptTest {
     } finally {
       Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "X=, -https :443, true",
+    "GOTO_HTTPS=:443, serve, true",
+    "X=, -config https.conf, true",
+    "X=, -https-redirect :80, false",
+    "GOTO_HTTPS=:443, list, false"
+  })
+  void onlyAServerWithHttpsLoadsTheTlsClasses(String variable, String words, boolean loads)
+      throws Exception {
+    Files.writeString(dir.resolve("https.conf"), "https = :443\n");
+    assertThat(javaArguments(List.of(variable), words).toString().contains(HTTPS_CACHE))
+        .isEqualTo(loads);
   }
 
   @Test

@@ -96,7 +96,7 @@ class PackageTest {
     assertThat(run(dir, goTo(), "prepare")).isEmpty();
     try (Stream<Path> files = Files.list(home().resolve("lib"))) {
       assertThat(files.filter(file -> file.toString().endsWith(".aot")))
-          .hasSize(2)
+          .hasSize(3)
           .allSatisfy(cache -> assertThat(cache).isNotEmptyFile());
     }
     try (GotoProcess server =

@@ -15,7 +15,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** The TLS settings for a server on this machine. */
-public final class LocalTls {
+final class LocalTls {
 
   private LocalTls() {}
 
@@ -31,7 +31,7 @@ public final class LocalTls {
   /**
    * Returns a TLS context that accepts any certificate, for use only with a server on this machine.
    */
-  public static SSLContext context() throws CommandException {
+  static SSLContext context() throws CommandException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, new TrustManager[] {new AnyCertificate()}, new SecureRandom());
