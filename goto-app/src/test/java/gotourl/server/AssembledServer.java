@@ -99,6 +99,15 @@ final class AssembledServer implements AutoCloseable {
         body.replace('\'', '"'));
   }
 
+  /** Sends a POST request to any path. Single quotes in the body stand for double quotes. */
+  Reply post(String path, String headers, String body) throws IOException {
+    return send(
+        assembly.listeners().getFirst(),
+        "POST " + path,
+        "Host: localhost\r\n" + headers,
+        body.replace('\'', '"'));
+  }
+
   /** Creates a link to {@code https://example.com/CODE}. */
   void create(String code, String moreFields) throws IOException {
     String body =

@@ -15,6 +15,7 @@ import gotourl.api.message.Privilege;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
 import gotourl.json.JsonTree;
+import gotourl.link.ReuseRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,11 +75,16 @@ public final class NativeClient {
    */
   public ApiRequest step() {
     return new InnerRequest(
-        request, steps::set, "GET", List.of(), List.of(), Map.of(), new byte[0]);
+        request, steps::set, "GET", List.of(), List.of(), Map.of(), new byte[0], Optional.empty());
   }
 
   public NativeReply get(List<String> path, List<Parameter> parameters) {
     return call("GET", path, parameters, Map.of(), null);
+  }
+
+  /** Creates a link, or returns one that matches the rule with status 200. */
+  public NativeReply createLink(Object fields, Optional<ReuseRule> reuse) {
+    return call("POST", List.of("links"), List.of(), Map.of(), fields, reuse);
   }
 
   /**
@@ -93,13 +99,23 @@ public final class NativeClient {
       List<Parameter> parameters,
       Map<String, String> headers,
       @Nullable Object body) {
+    return call(method, path, parameters, headers, body, Optional.empty());
+  }
+
+  private NativeReply call(
+      String method,
+      List<String> path,
+      List<Parameter> parameters,
+      Map<String, String> headers,
+      @Nullable Object body,
+      Optional<ReuseRule> reuse) {
     byte[] bytes = body == null ? new byte[0] : JsonTree.write(body).getBytes(UTF_8);
     ApiResponse response =
         api.handleAs(
             credential,
             current,
             new InnerRequest(
-                request, request::whenGivenUp, method, path, parameters, headers, bytes));
+                request, request::whenGivenUp, method, path, parameters, headers, bytes, reuse));
     response.fields().stream()
         .filter(field -> field.name().equals(ApiResponse.WARNING))
         .forEach(warnings::add);
@@ -126,7 +142,8 @@ public final class NativeClient {
       List<String> segments,
       List<Parameter> parameters,
       Map<String, String> headers,
-      byte[] body)
+      byte[] body,
+      Optional<ReuseRule> reuse)
       implements ApiRequest {
     @Override
     public String header(String name) {

@@ -1,58 +1,57 @@
 package gotourl.link;
 
-import gotourl.owner.Owner;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Options for adding a link.
  *
  * @param idempotencyKey the idempotency key, which keeps a repeated request from creating a second
  *     link
- * @param reuses whether an equal existing link may be returned instead of a new one
+ * @param reuse which existing link may be returned instead of a new one
  * @param origin the number, version, timestamps and visit count that an imported link keeps
  * @param isGenerated whether the code was generated rather than chosen or imported
- * @param reusesUnowned whether that link may also be one without an owner
  */
 public record AddOptions(
     Optional<IdempotencyKey> idempotencyKey,
-    boolean reuses,
+    Optional<ReuseRule> reuse,
     ImportOrigin origin,
-    boolean isGenerated,
-    boolean reusesUnowned) {
+    boolean isGenerated) {
 
   /** The default options, which always create a new link. */
   public static final AddOptions DEFAULT = new AddOptions(Optional.empty(), false);
 
   public AddOptions(Optional<IdempotencyKey> idempotencyKey, boolean reuses) {
-    this(idempotencyKey, reuses, ImportOrigin.LOCAL, false, false);
+    this(
+        idempotencyKey,
+        reuses ? Optional.of(ReuseRule.IDENTICAL) : Optional.empty(),
+        ImportOrigin.LOCAL,
+        false);
   }
 
   public static AddOptions from(ImportOrigin origin) {
-    return new AddOptions(Optional.empty(), false, origin, false, false);
+    return new AddOptions(Optional.empty(), Optional.empty(), origin, false);
   }
 
   AddOptions forGeneratedCode() {
-    return new AddOptions(idempotencyKey, reuses, origin, true, reusesUnowned);
+    return new AddOptions(idempotencyKey, reuse, origin, true);
   }
 
-  /** Lets a link that was created before there were owners be reused too. */
-  public AddOptions alsoReusingUnowned() {
-    return reuses ? new AddOptions(idempotencyKey, true, origin, isGenerated, true) : this;
+  public boolean reuses() {
+    return reuse.isPresent();
   }
 
-  /** Returns the contents that an existing link may have to be reused, best first. */
-  public List<LinkContent> reusable(LinkContent requested) {
-    if (!reuses) {
-      return List.of();
-    }
-    return reusesUnowned && !requested.metadata().owner().isNone()
-        ? List.of(requested, requested.withMetadata(requested.metadata().withOwner(Owner.NONE)))
-        : List.of(requested);
+  public AddOptions reusing(ReuseRule rule) {
+    return new AddOptions(idempotencyKey, Optional.of(rule), origin, isGenerated);
+  }
+
+  /** Changes the rule, if these options have one. */
+  public AddOptions changingReuse(UnaryOperator<ReuseRule> change) {
+    return reuses() ? reusing(change.apply(reuse.orElseThrow())) : this;
   }
 
   /** Returns whether these options always create a new link, never returning an existing one. */
   public boolean alwaysCreates() {
-    return idempotencyKey.isEmpty() && !reuses;
+    return idempotencyKey.isEmpty() && !reuses();
   }
 }

@@ -112,6 +112,11 @@ public record LinkMetadata(
     return hasFetchedText() ? withFetchedTitle(Optional.empty()) : this;
   }
 
+  /** Returns the title, or an empty string if it was fetched. */
+  public String typedTitle() {
+    return hasFetchedText() ? "" : title;
+  }
+
   boolean hasFetchedText() {
     return fetchedTitle.isPresent() && !title.isEmpty();
   }

@@ -230,9 +230,14 @@ public final class LinkService {
     return access.visible(link);
   }
 
-  /** Returns the accessible links of {@link LinkStore#findReusable}. */
-  public List<Link> findReusable(int domain, LinkContent content) {
-    return await(store.findReusable(domain, content)).stream().filter(this::canAccess).toList();
+  /** Returns a rule that accepts the accessible links of the requested owner or without one. */
+  public ReuseRule reuseRule(ReuseRule.Equality equality) {
+    return new ReuseRule(equality, true, access.filter(), "");
+  }
+
+  /** Returns the result of {@link LinkStore#findReusable} if it is accessible. */
+  public Optional<Link> findReusable(int domain, LinkContent content, ReuseRule rule) {
+    return await(store.findReusable(domain, content, rule)).filter(this::canAccess);
   }
 
   /** Returns an object that computes the state of any link as of the current time. */

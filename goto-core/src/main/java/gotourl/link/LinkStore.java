@@ -219,12 +219,10 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   Reuse reuse();
 
   /**
-   * Returns a few candidates from the {@link #reuse} index, oldest first. They include the links of
-   * this domain that differ from the content only in title, note, tags and imported visits, unless
-   * there are many. An engine may add other links with the same target and owner. An index that is
-   * not ready can miss any link.
+   * Returns the link that an add with this rule would reuse. This also works while the store
+   * rejects changes. An index that is not {@linkplain #reuse ready} can miss any link.
    */
-  CompletionStage<List<Link>> findReusable(int domain, LinkContent content);
+  CompletionStage<Optional<Link>> findReusable(int domain, LinkContent content, ReuseRule rule);
 
   /** Finds the link that was created with this idempotency key. */
   CompletionStage<Recalled> recall(IdempotencyKey idempotencyKey);

@@ -16,7 +16,7 @@ public interface LinkWrites {
    * Creates a link with the next number and version 1, if its key is free. The request's {@link
    * IdempotencyKey} is remembered for {@link IdempotencyKey#RETENTION}, even across restarts. While
    * the table of idempotency keys is full, requests with a new idempotency key fail. If the options
-   * allow reuse and the {@link LinkStore#reuse} index is ready, an identical existing link is
+   * allow reuse and the {@link LinkStore#reuse} index is ready, a link that matches their rule is
    * returned instead of a new one.
    */
   CompletionStage<LinkStore.Added> add(LinkKey key, LinkContent content, AddOptions options);

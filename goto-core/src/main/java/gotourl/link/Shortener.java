@@ -154,10 +154,7 @@ public final class Shortener implements AutoCloseable {
     if (options.reuses()) {
       added = added.thenCompose(outcome -> reusingByAlias(outcome, accepted, options));
     }
-    // With a fetched title, the link would no longer match the next identical request.
-    return options.reuses() && accepted.metadata().title().isEmpty()
-        ? added
-        : requestingTitle(added);
+    return requestingTitle(added);
   }
 
   /** Looks for an identical link behind a taken alias, since no other link can have that alias. */
@@ -224,12 +221,17 @@ public final class Shortener implements AutoCloseable {
     };
   }
 
-  /** Compares a link with a request. If the request has no title, the link's may be fetched. */
-  public boolean isReusable(Link link, LinkContent requested, AddOptions options) {
+  /**
+   * Compares a request with the link that has its code or alias. A request without a title matches
+   * any title while titles are fetched, because not every release has marked the fetched ones.
+   */
+  private boolean isReusable(Link link, LinkContent requested, AddOptions options) {
     boolean ignoresTitle = titles.isEnabled() && requested.metadata().title().isEmpty();
-    LinkMetadata metadata = ignoresTitle ? link.metadata().withTitle("") : link.metadata();
-    return options.reusable(requested).stream()
-        .anyMatch(link.content().withMetadata(metadata)::isReusableFor);
+    LinkContent wanted =
+        ignoresTitle
+            ? requested.withMetadata(requested.metadata().withTitle(link.metadata().title()))
+            : requested;
+    return options.reuse().filter(rule -> rule.matches(link, wanted)).isPresent();
   }
 
   private CompletionStage<Shortened> requestingTitle(CompletionStage<Shortened> adding) {

@@ -9,6 +9,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.link.ReuseRule;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
@@ -150,8 +151,9 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
-    return store.findReusable(domain, content);
+  public CompletionStage<Optional<Link>> findReusable(
+      int domain, LinkContent content, ReuseRule rule) {
+    return store.findReusable(domain, content, rule);
   }
 
   @Override

@@ -15,6 +15,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.link.ReuseRule;
 import gotourl.link.SeparatorRules;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator;
@@ -29,6 +30,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -241,11 +243,9 @@ public class MemoryStore implements TestStore {
       LinkKey key, LinkContent draft, AddOptions manner) {
     if (refusing == null && manner.reuses() && reuse == Reuse.READY) {
       Optional<Link> equal =
-          manner.reusable(draft).stream()
-              .flatMap(content ->
-                  byKey.values().stream().filter(link -> link.content().isReusableFor(content)))
-              .filter(link -> link.key().domain() == key.domain())
-              .findFirst();
+          findReusable(key.domain(), draft, manner.reuse().orElseThrow())
+              .toCompletableFuture()
+              .join();
       if (equal.isPresent()) {
         return CompletableFuture.completedFuture(new Existing(equal.get()));
       }
@@ -274,12 +274,12 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+  public synchronized CompletionStage<Optional<Link>> findReusable(
+      int domain, LinkContent content, ReuseRule rule) {
     return CompletableFuture.completedFuture(
         byNumber.values().stream()
-            .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
-            .filter(link -> link.owner().equals(content.metadata().owner()))
-            .toList());
+            .filter(link -> link.key().domain() == domain && rule.matches(link, content))
+            .min(Comparator.comparing(link -> link.owner().isNone())));
   }
 
   @Override

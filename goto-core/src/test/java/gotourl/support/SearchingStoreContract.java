@@ -21,6 +21,8 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.link.ReuseRule;
+import gotourl.link.ReuseRule.Equality;
 import gotourl.link.Tags;
 import gotourl.link.TextFilter;
 import gotourl.link.code.LinkKey;
@@ -117,11 +119,25 @@ public abstract class SearchingStoreContract extends OwnerContract {
         added(store.add(key("b"), wanted.withMetadata(wanted.metadata().withTitle("Title"))));
     added(store.add(key("c"), ownedBy(Owner.NONE).withTarget(wanted.target())));
     int domain = titled.key().domain();
+    var rule = new ReuseRule(Equality.SETTINGS, false, LinkFilter.ALL, "");
 
-    assertThat(join(store.findReusable(domain, wanted))).containsExactly(titled);
-    assertThat(join(store.findReusable(domain + 1, wanted))).isEmpty();
+    assertThat(join(store.findReusable(domain, wanted, rule))).contains(titled);
+    assertThat(join(store.findReusable(domain + 1, wanted, rule))).isEmpty();
     saved(store.replace(titled.key(), 1, wanted.withTarget("https://example.org/other")));
-    assertThat(join(store.findReusable(domain, wanted))).isEmpty();
+    assertThat(join(store.findReusable(domain, wanted, rule))).isEmpty();
+  }
+
+  @Test
+  void onlyAFetchedTitleMatchesARequestWithoutOne() {
+    Link link = awaitReuse();
+    LinkMetadata fetched = link.metadata().withTitleFrom(link.target(), "Fetched", 2);
+    Link titled = saved(store.replace(link.key(), 1, link.content().withMetadata(fetched)));
+    LinkContent typed = link.content().withMetadata(fetched.asTyped());
+
+    assertThat(join(store.add(key("b"), link.content(), REUSING))).isEqualTo(new Existing(titled));
+    assertThat(join(store.add(key("b"), typed, REUSING))).isEqualTo(new Existing(titled));
+    saved(store.replace(link.key(), 2, typed));
+    assertThat(join(store.add(key("b"), link.content(), REUSING))).isInstanceOf(Saved.class);
   }
 
   @Test
@@ -143,11 +159,11 @@ public abstract class SearchingStoreContract extends OwnerContract {
     LinkContent unowned = ownedBy(Owner.NONE).withTarget(annas.target());
     Link old = added(store.add(key("old"), unowned, REUSING));
 
-    assertThat(join(store.add(key("b"), annas, REUSING.alsoReusingUnowned())))
+    assertThat(join(store.add(key("b"), annas, REUSING.changingReuse(ReuseRule::orUnowned))))
         .isEqualTo(new Existing(old));
 
     Link own = added(store.add(key("b"), annas, REUSING));
-    assertThat(join(store.add(key("c"), annas, REUSING.alsoReusingUnowned())))
+    assertThat(join(store.add(key("c"), annas, REUSING.changingReuse(ReuseRule::orUnowned))))
         .isEqualTo(new Existing(own));
   }
 

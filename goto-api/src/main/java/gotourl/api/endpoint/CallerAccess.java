@@ -1,8 +1,5 @@
 package gotourl.api.endpoint;
 
-import static gotourl.concurrent.Blocking.await;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
@@ -10,7 +7,6 @@ import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.FieldError;
 import gotourl.click.ClickStore;
-import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.Allowance;
 import gotourl.link.Link;
@@ -23,7 +19,6 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
-import gotourl.link.LinkStore.Existing;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.TagName;
@@ -42,7 +37,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -351,28 +345,14 @@ public final class CallerAccess {
       CodeFormat format,
       AddOptions options) {
     checkNewLink(domain, content);
-    Function<AddOptions, CompletionStage<Shortened>> add =
-        each ->
-            code == null
-                ? shortener.shortenAccepted(domain, content, format, each, guard(false))
-                : shortener.shortenAccepted(domain, content, code, each);
-    if (mayRead() || !options.reuses()) {
-      return add.apply(options);
-    }
-    return add.apply(options)
-        .thenCompose(outcome ->
-            outcome instanceof Existing(Link found) && found.author() != author()
-                ? Blocking.start(() ->
-                    withinLimits.findReusable(domain.number(), content).stream()
-                        .filter(link ->
-                            code == null
-                                && link.author() == author()
-                                && shortener.isReusable(link, content, options))
-                        .findFirst()
-                        .<Shortened>map(Existing::new)
-                        .orElseGet(() ->
-                            await(add.apply(new AddOptions(options.idempotencyKey(), false)))))
-                : completedFuture(outcome));
+    AddOptions allowed =
+        mayRead()
+            ? options
+            : options.changingReuse(
+                rule -> rule.within(LinkFilter.of(new LinkFilter.SavedBy(Set.of(author())))));
+    return code == null
+        ? shortener.shortenAccepted(domain, content, format, allowed, guard(false))
+        : shortener.shortenAccepted(domain, content, code, allowed);
   }
 
   /** Throws for a link that the handler should have refused with an error for the client. */

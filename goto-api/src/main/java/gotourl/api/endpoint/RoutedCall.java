@@ -11,6 +11,7 @@ import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.json.JsonType;
+import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
 import gotourl.link.redirect.SimulatedVisit;
 import gotourl.link.url.RequestUrl;
@@ -178,6 +179,11 @@ public final class RoutedCall implements ApiRequest {
   @Override
   public Privilege privilege() {
     return request.privilege();
+  }
+
+  @Override
+  public Optional<ReuseRule> reuse() {
+    return request.reuse();
   }
 
   @Override

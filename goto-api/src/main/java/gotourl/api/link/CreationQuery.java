@@ -27,10 +27,10 @@ final class CreationQuery {
           """
           If true and an identical link exists, that link is returned with status 200. A single \
           server needs the setting -reuse-index. All fields except archived are compared, including \
-          the owner and a fetched title, but shortCode only if the request has one. If an editor or \
-          admin names no owner, a link without an owner matches too. A key without the read scope \
-          reuses only links that it has saved. Only the first 16 links with the same target are \
-          compared. Of several identical requests at once, only one creates a link.\
+          the owner, but shortCode only if the request has one. A fetched title also matches a request \
+          without a title. If an editor or admin names no owner, a link without an owner matches too. \
+          A key without the read scope reuses only links that it has saved. \
+          Of several identical requests at once, only one creates a link.\
           """,
           JsonType.FLAG.withDefault(false));
 
@@ -61,6 +61,9 @@ final class CreationQuery {
   private CreationQuery() {}
 
   static AddOptions read(RoutedCall call) throws ApiException {
+    if (call.reuse().isPresent()) {
+      return AddOptions.DEFAULT.reusing(call.reuse().get());
+    }
     boolean reuses = reuses(call);
     return new AddOptions(isDryRun(call) ? Optional.empty() : retryKey(call, reuses), reuses);
   }

@@ -13,6 +13,7 @@ import gotourl.link.Domains;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Passwords;
+import gotourl.link.ReuseRule;
 import gotourl.link.SeparatorRules;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.UrlGuard;
@@ -65,7 +66,7 @@ final class LinkCreation {
         input,
         input.domain == null ? access.links().domain() : input.domain,
         body.get(LinkField.EXTRA_PATH.label()) != null,
-        acceptsUnowned ? options.alsoReusingUnowned() : options);
+        acceptsUnowned ? options.changingReuse(ReuseRule::orUnowned) : options);
   }
 
   /** Returns the {@linkplain SeparatorRules#conflictKey conflict keys} of the code and aliases. */

@@ -1,6 +1,7 @@
 package gotourl.api.message;
 
 import gotourl.access.RemoteUser;
+import gotourl.link.ReuseRule;
 import gotourl.link.redirect.SimulatedVisit;
 import gotourl.link.url.RequestUrl;
 import java.util.List;
@@ -95,6 +96,14 @@ public interface ApiRequest {
   /** Returns the rank that was passed to {@link #admit}, or else the lowest one. */
   default Privilege privilege() {
     return Privilege.READER;
+  }
+
+  /**
+   * Returns the rule by which a compatibility API wants a link to be reused. Unlike the parameter
+   * {@code reuse}, it lets a link be created while the index is not ready.
+   */
+  default Optional<ReuseRule> reuse() {
+    return Optional.empty();
   }
 
   record Parameter(String name, String value) {}

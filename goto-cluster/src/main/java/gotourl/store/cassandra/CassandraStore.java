@@ -14,6 +14,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.link.ReuseRule;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.UnreachableException;
@@ -471,8 +472,13 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
-    return readIfLoaded(() -> reuse.candidates(domain, content));
+  public CompletionStage<Optional<Link>> findReusable(
+      int domain, LinkContent content, ReuseRule rule) {
+    return readIfLoaded(() ->
+        Optional.of(content)
+            .filter(tags::hasAll)
+            .flatMap(tags::intern)
+            .flatMap(numbered -> reuse.find(domain, numbered, rule)));
   }
 
   @Override

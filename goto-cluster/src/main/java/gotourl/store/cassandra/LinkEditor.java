@@ -27,6 +27,7 @@ import gotourl.store.cassandra.session.CassandraSession;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, changes and deletes links. All methods make blocking queries. */
@@ -85,12 +86,12 @@ final class LinkEditor {
     if (interned.isEmpty()) {
       return TOO_MANY_TAGS;
     }
+    Supplier<Link> newLink = () -> newLink(key, interned.get(), options.origin());
     LinkReuse.Creation creation =
-        (claim, precondition) ->
-            create(newLink(key, interned.get(), options.origin()), options, claim, precondition);
-    return options.reuses()
-        ? reuse.add(key, interned.get(), options, creation)
-        : creation.create(UUID.randomUUID(), _ -> true);
+        (link, claim, precondition) -> create(link, options, claim, precondition);
+    return options.reuse().isPresent()
+        ? reuse.add(key, interned.get(), options.reuse().get(), newLink, creation)
+        : creation.create(newLink.get(), UUID.randomUUID(), _ -> true);
   }
 
   private Added create(Link link, AddOptions options, UUID claim, Precondition precondition) {

@@ -1,11 +1,11 @@
 package gotourl.store.cassandra;
 
-import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ReuseRule;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.ReuseClaims.Holder;
@@ -14,14 +14,15 @@ import gotourl.store.cassandra.session.CassandraSession;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Adds a link unless the {@link ReuseTable} has an identical one. All methods make blocking
- * queries.
+ * Adds a link unless the {@link ReuseTable} or the {@link ReuseAnswers} have a matching one. All
+ * methods make blocking queries.
  *
  * <p>Of several identical requests, only the one that has claimed the content's hash may create a
  * link. If it holds the claim for too long, another request first ensures that its write can no
@@ -39,7 +40,7 @@ final class LinkReuse {
 
   /** Creates the link with a write that has the ID {@code claim}. */
   interface Creation {
-    Added create(UUID claim, Precondition precondition);
+    Added create(Link link, UUID claim, Precondition precondition);
   }
 
   private final ReuseTable table;
@@ -59,21 +60,34 @@ final class LinkReuse {
     this.byNumber = byNumber;
   }
 
-  List<Link> candidates(int domain, LinkContent content) {
-    return table.candidates(ReuseTable.hash(domain, content)).stream()
-        .flatMap(number -> byNumber.apply(number).stream())
-        .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
-        .filter(link -> link.owner().equals(content.metadata().owner()))
-        .toList();
+  /**
+   * Returns the link that this request has got before, or else a matching one, which it remembers.
+   */
+  Optional<Link> find(int domain, LinkContent content, ReuseRule rule) {
+    Predicate<Link> matches = link -> link.key().domain() == domain && rule.matches(link, content);
+    long request = ReuseAnswers.hash(domain, content, rule);
+    Optional<Link> found = table.answers().find(request).flatMap(byNumber::apply).filter(matches);
+    if (found.isEmpty()) {
+      found =
+          rule.byOwner(content).stream()
+              .flatMap(each -> table.candidates(ReuseTable.hash(domain, each)).stream())
+              .flatMap(number -> byNumber.apply(number).stream())
+              .filter(matches)
+              .findFirst();
+      found.ifPresent(link -> table.answers().remember(request, link.number()));
+    }
+    return found;
   }
 
-  /** Returns an identical link in the key's domain, or else the outcome of {@code creation}. */
-  Added add(LinkKey key, LinkContent content, AddOptions options, Creation creation) {
-    Request request = new Request(key, content, creation);
+  /**
+   * Returns a matching link in the key's domain, or else the outcome of creating {@code newLink}.
+   */
+  Added add(
+      LinkKey key, LinkContent content, ReuseRule rule, Supplier<Link> newLink, Creation creation) {
+    Request request = new Request(key, content, rule, newLink, creation);
     // Identical requests on this server queue here instead of contending for the claim.
-    return options.reusable(content).stream()
-        .flatMap(reusable -> new Request(key, reusable, creation).existing().stream())
-        .findFirst()
+    return request
+        .existing()
         .orElseGet(() -> locks.withLock(key.withCode(request.hash.toString()), request::run));
   }
 
@@ -81,30 +95,36 @@ final class LinkReuse {
 
     private final LinkKey key;
     private final LinkContent content;
+    private final ReuseRule rule;
+    private final Supplier<Link> newLink;
     private final Creation creation;
     private final UUID hash;
     private final UUID id = UUID.randomUUID();
     private final long begin = System.nanoTime();
 
-    Request(LinkKey key, LinkContent content, Creation creation) {
+    Request(
+        LinkKey key,
+        LinkContent content,
+        ReuseRule rule,
+        Supplier<Link> newLink,
+        Creation creation) {
       this.key = key;
       this.content = content;
+      this.rule = rule;
+      this.newLink = newLink;
       this.creation = creation;
       hash = ReuseTable.hash(key.domain(), content);
     }
 
     Optional<Added> existing() {
-      for (long number : table.candidates(hash)) {
-        Link link = byNumber.apply(number).orElse(null);
-        if (link != null && isIdentical(link)) {
-          return Optional.of(new Existing(link));
-        }
-      }
-      return Optional.empty();
+      return find(key.domain(), content, rule).map(Existing::new);
     }
 
-    private boolean isIdentical(Link link) {
-      return link.key().domain() == key.domain() && link.content().isReusableFor(content);
+    /** Remembers the link first, so that a repetition finds it even if this server dies. */
+    private Added create() {
+      Link link = newLink.get();
+      table.answers().remember(ReuseAnswers.hash(key.domain(), content, rule), link.number());
+      return creation.create(link, id, head -> claims.tryRenew(hash, id, head));
     }
 
     Added run() {
@@ -140,8 +160,7 @@ final class LinkReuse {
 
     /** Uses the claim. An exception keeps it, because the write may still be applied. */
     private Added createIfMissing() {
-      Added added =
-          existing().orElseGet(() -> creation.create(id, head -> claims.tryRenew(hash, id, head)));
+      Added added = existing().orElseGet(this::create);
       try {
         claims.release(hash, id);
       } catch (UnreachableException e) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import gotourl.concurrent.Blocking;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -52,12 +53,14 @@ final class ReuseTable {
   private static final List<LinkField> LATER_FIELDS = LinkField.PRIVATE.laterFields();
 
   private final CassandraSession session;
+  private final ReuseAnswers answers;
   private final PreparedQuery insert;
   private final PreparedQuery delete;
   private final PreparedQuery read;
 
   ReuseTable(CassandraSession session) {
     this.session = session;
+    answers = new ReuseAnswers(session);
     String row = " WHERE hash = :hash AND shard = :shard AND slot = :slot";
     insert =
         session.prepare("UPDATE reusable_links USING TIMESTAMP :time SET number = :number" + row);
@@ -68,6 +71,10 @@ final class ReuseTable {
         session.prepare(
             "SELECT number FROM reusable_links WHERE hash = :hash AND shard IN (%s) PER PARTITION LIMIT %d"
                 .formatted(shards, MAX_CANDIDATES));
+  }
+
+  ReuseAnswers answers() {
+    return answers;
   }
 
   static UUID hash(Link link) {
@@ -154,18 +161,28 @@ final class ReuseTable {
   /** Deletes the row of the previous version, after the next one has been saved. */
   void settle(Link before, Link next) {
     if (!hash(before).equals(hash(next))) {
-      deleteAsync(before);
+      deleteRowAsync(before);
     }
   }
 
-  /** Deletes the row of a version that is gone, or that could not be added. */
+  /** Deletes the rows of a link that is gone, or that could not be added. */
   void deleteAsync(Link link) {
+    deleteRowAsync(link);
+    CleanUp.start(() ->
+        Blocking.start(() -> {
+          answers.forget(link.number());
+          return link;
+        }));
+  }
+
+  private void deleteRowAsync(Link link) {
     CleanUp.start(session, () -> bind(delete, hash(link), link.number(), 2L * link.version() + 1));
   }
 
-  /** Deletes the row of a purged link, whichever version wrote it. */
+  /** Deletes the rows of a purged link, whichever version wrote them. */
   void erase(UUID hash, long number) {
     session.run(bind(delete, hash, number, LAST_STEP));
+    answers.forget(number);
   }
 
   /** Binds the row of a link. {@code step} orders the writes for that link. */

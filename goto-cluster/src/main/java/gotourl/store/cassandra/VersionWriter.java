@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new link takes one compare-and-set and four writes, or five with a custom code. A link that
  * expires, is in the trash or is crawlable takes one more write. Reuse adds two compare-and-sets,
- * and two reads of 16 small partitions each.
+ * two writes, and two lookups in 17 small partitions each.
  */
 record VersionWriter(
     LinkPartition links,

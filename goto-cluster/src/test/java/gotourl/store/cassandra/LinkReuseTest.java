@@ -12,11 +12,13 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.ReuseRule;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.TestSessions;
 import gotourl.support.CassandraKeyspaces;
+import gotourl.support.Eventually;
 import gotourl.support.TagCounts;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,6 +111,20 @@ class LinkReuseTest {
     Link created = ((Saved) reuse(content)).link();
 
     assertThat(reuse(content)).isEqualTo(new Existing(created));
+  }
+
+  @Test
+  void theAnswerToARequestIsDeletedWithItsLinkOnly() {
+    LinkContent content = LinkContent.to("http://answered/");
+    long request = ReuseAnswers.hash(0, content, ReuseRule.IDENTICAL);
+    Link edited = replace(((Saved) reuse(content)).link(), LinkContent.to("http://edited/"));
+    Link current = ((Saved) reuse(content)).link();
+
+    table.erase(ReuseTable.hash(edited), edited.number());
+    assertThat(table.answers().find(request)).contains(current.number());
+
+    join(here.remove(current.key(), 1));
+    Eventually.until("the answer is deleted", () -> table.answers().find(request).isEmpty());
   }
 
   @Test

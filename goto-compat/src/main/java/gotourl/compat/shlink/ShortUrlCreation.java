@@ -13,6 +13,7 @@ import gotourl.api.message.Problem;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
+import gotourl.link.ReuseRule;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.LinkKey;
 import java.security.SecureRandom;
@@ -68,19 +69,20 @@ final class ShortUrlCreation {
     Optional<String> domain = body.text("domain");
     domain.ifPresent(name -> fields.put("domain", name));
     Optional<ShortUrlName> slug = putCode(body, fields).map(code -> new ShortUrlName(code, domain));
-    if (body.flag("findIfExists").orElse(false) && call.allows(Scope.READ)) {
-      Optional<Link> existing = ExistingLinks.find(call, body, slug);
+    Optional<ReuseRule> reuse = ExistingLinks.rule(call, body, slug.isPresent());
+    if (reuse.isPresent()) {
+      Optional<Link> existing = ExistingLinks.find(call, body, slug, reuse.get());
       if (existing.isPresent()) {
         return ShortUrlJson.of(List.of(existing.get()), call.services()).findFirst().orElseThrow();
       }
     }
-    NativeReply reply = post(call, fields);
+    NativeReply reply = call.client().createLink(fields, reuse);
     if (domain.isPresent() && failsOnlyForDomain(reply) && call.allows(Scope.ADMIN)) {
       ShlinkDomainsResource.add(call, domain.get());
-      reply = post(call, fields);
+      reply = call.client().createLink(fields, reuse);
     }
     if (slug.isPresent() && reply.is(Problem.CODE_TAKEN) && tryRelease(call, slug.get())) {
-      reply = post(call, fields);
+      reply = call.client().createLink(fields, reuse);
     }
     if (slug.isPresent() && reply.is(Problem.CODE_TAKEN)) {
       throw slug.get().taken();
@@ -94,10 +96,6 @@ final class ShortUrlCreation {
         .onlyDomain()
         .map(domain -> body.with("domain", domain.isDefault() ? null : domain.name()))
         .orElse(body);
-  }
-
-  private static NativeReply post(ShlinkCall call, Map<String, @Nullable Object> fields) {
-    return call.send("POST", List.of("links"), fields);
   }
 
   /** Adds the custom code, which it returns, or else the format of a generated code. */

@@ -18,6 +18,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.link.ReuseRule;
 import gotourl.link.StillIndexingException;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeBatch;
@@ -278,10 +279,11 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+  public CompletionStage<Optional<Link>> findReusable(
+      int domain, LinkContent content, ReuseRule rule) {
     ReuseIndex reuse = tables.secondary().reuse();
     return CompletableFuture.completedFuture(
-        reuse == null ? List.of() : reuse.candidates(domain, content));
+        reuse == null ? Optional.empty() : reuse.find(domain, content, rule));
   }
 
   @Override

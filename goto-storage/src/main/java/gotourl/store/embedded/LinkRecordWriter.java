@@ -10,6 +10,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.LinkKeyHash.HashedKey;
@@ -158,13 +159,14 @@ final class LinkRecordWriter {
       return new Unsaved(Unsaved.Cause.RETRY_KEYS_FULL, RETRY_AFTER_FORGETTING);
     }
     ReuseIndex reuse = tables.secondary().reuse();
-    for (LinkContent reusable : options.reusable(content)) {
-      Link equal = reuse == null ? null : reuse.find(key.domain(), reusable);
-      if (equal != null) {
-        return new Existing(equal);
-      }
-    }
-    return null;
+    ReuseRule rule = options.reuse().orElse(null);
+    return reuse == null || rule == null
+        ? null
+        : reuse
+            .find(key.domain(), content, rule)
+            .or(() -> reuse.findUnsaved(key.domain(), content, rule))
+            .map(Existing::new)
+            .orElse(null);
   }
 
   /** Creates a link with the current time and the next number. */
@@ -218,10 +220,10 @@ final class LinkRecordWriter {
    *
    * @param requested the requested content with tag names, since new tags are not in any table yet
    */
-  void offerForReuse(LinkContent requested, Link link) {
+  void offerForReuse(LinkContent requested, Link link, AddOptions options) {
     ReuseIndex reuse = tables.secondary().reuse();
     if (reuse != null) {
-      reuse.addUnsaved(requested, link);
+      reuse.addUnsaved(link, requested, options.reuse().orElse(ReuseRule.IDENTICAL));
     }
   }
 

@@ -72,7 +72,7 @@ abstract class NewLinkSave extends StoreSave<Added> {
     number = link.number();
     createdMillis = link.created().toEpochMilli();
     position = at;
-    recordWriter.offerForReuse(content, link);
+    recordWriter.offerForReuse(content, link, options);
     decided(new Saved(link));
   }
 
@@ -91,7 +91,7 @@ abstract class NewLinkSave extends StoreSave<Added> {
       tables().links().add(hash(), number, position);
       tables().similar().add(similar, number);
       tables().similar().addSpelling(key, number);
-      tables().secondary().added(key.domain(), content, number, createdMillis, options);
+      tables().secondary().added(key, content, number, createdMillis, options);
     }
   }
 

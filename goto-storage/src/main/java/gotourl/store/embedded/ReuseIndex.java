@@ -2,52 +2,57 @@ package gotourl.store.embedded;
 
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.ReuseRule;
+import gotourl.link.code.LinkKey;
 import gotourl.link.code.SipHash;
-import gotourl.owner.Owner;
 import gotourl.store.embedded.index.LinkKeyIndex;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An index from the hash of a target and owner to the link numbers that have them, so that an add
- * can reuse an identical link. It is a {@link LinkKeyIndex} that stores link numbers instead of
- * positions, at 10 to 12.5 bytes per link. Each candidate is verified, so outdated entries are
- * harmless.
+ * can reuse a link. It is a {@link LinkKeyIndex} that stores link numbers instead of positions, at
+ * 10 to 12.5 bytes per link. Each candidate is verified, so outdated entries are harmless.
  *
- * <p>It is filled in the background after the store opens, and finds nothing until then. The save
- * loop and the background task write to it under a lock, and only the save loop reads it without.
+ * <p>If a target has many links, each further one is stored under the first hash with room in each
+ * of its {@linkplain ReuseKeys chains}. A lookup thus compares few links, and still finds one that
+ * differs from thousands of others only in a tag.
+ *
+ * <p>It is filled in the background after the store opens, and can miss any link until then.
  */
 final class ReuseIndex {
 
-  /**
-   * The maximum number of links with the same target to compare. If a target has more links than
-   * this, they usually differ in their settings, and comparing thousands of links would delay other
-   * saves.
-   */
+  /** The most links under the hash of one target. Comparing thousands would delay other saves. */
   static final int MAX_CANDIDATES = 16;
 
+  /** The most links under one hash of a chain. More than one allows for collisions. */
+  private static final int MAX_PER_STEP = 4;
+
   private final LinkKeyIndex index = new LinkKeyIndex();
-  private final SipHash hash;
+  private final ReuseKeys keys;
   private final LongFunction<@Nullable Link> links;
-  private final ReentrantLock writing = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean isBuilt;
 
-  /** The links of the current batch, by domain and content. Only the save loop uses it. */
-  private final Map<Content, Link> unsaved = new HashMap<>();
+  /** The links of the current batch, by domain and compared fields. Only the save loop uses it. */
+  private final Map<Content, List<Unsaved>> unsaved = new HashMap<>();
 
-  private record Content(int domain, LinkContent content) {}
+  private record Content(int domain, LinkContent compared) {}
+
+  /** A new link and its request, whose tags have names before they are in any table. */
+  private record Unsaved(Link link, LinkContent requested) {}
 
   /** Creates an empty index, given a secret hash seed and a function that finds links by number. */
-  ReuseIndex(byte[] seed, LongFunction<@Nullable Link> links) {
-    this.hash = new SipHash(seed);
+  ReuseIndex(byte[] seed, TagTable tags, LongFunction<@Nullable Link> links) {
+    this.keys = new ReuseKeys(new SipHash(seed), tags);
     this.links = links;
   }
 
@@ -65,102 +70,105 @@ final class ReuseIndex {
     return index.bytes();
   }
 
-  void add(LinkContent content, long number) {
-    writing.lock();
+  void add(LinkKey key, LinkContent content, long number) {
+    lock.lock();
     try {
-      long hashed = hash(content);
-      int[] seen = {0};
-      long known =
-          index.find(
-              hashed, position -> position == position(number) || ++seen[0] == MAX_CANDIDATES);
-      if (known == LinkKeyIndex.NONE) {
-        index.add(hashed, position(number));
+      if (!tryAdd(keys.ofTarget(content), MAX_CANDIDATES, number)) {
+        for (long[] chain : keys.ofLink(key.domain(), key.code(), content)) {
+          for (long hash : chain) {
+            if (tryAdd(hash, MAX_PER_STEP, number)) {
+              break;
+            }
+          }
+        }
       }
     } finally {
-      writing.unlock();
+      lock.unlock();
     }
   }
 
-  void remove(LinkContent content, long number) {
-    writing.lock();
+  /** Returns false if the hash has no room for the link. */
+  private boolean tryAdd(long hash, int limit, long number) {
+    int[] seen = {0};
+    long found = index.find(hash, position -> position == position(number) || ++seen[0] == limit);
+    if (found == LinkKeyIndex.NONE) {
+      index.add(hash, position(number));
+    }
+    return seen[0] < limit;
+  }
+
+  /** Records a change. A new link has a null {@code from}, and a deleted link a null {@code to}. */
+  void change(@Nullable Link from, @Nullable Link to) {
+    lock.lock();
     try {
-      boolean _ = index.remove(hash(content), position(number));
+      if (from != null && !index.remove(keys.ofTarget(from.content()), position(from.number()))) {
+        for (long[] chain : keys.ofLink(from.key().domain(), from.key().code(), from.content())) {
+          for (long hash : chain) {
+            boolean _ = index.remove(hash, position(from.number()));
+          }
+        }
+      }
+      if (to != null) {
+        add(to.key(), to.content(), to.number());
+      }
     } finally {
-      writing.unlock();
+      lock.unlock();
     }
   }
 
   /** Adds a link from the current batch that is not saved yet. Only the save loop may call this. */
-  void addUnsaved(LinkContent requested, Link link) {
-    unsaved.putIfAbsent(content(link.key().domain(), requested), link);
+  void addUnsaved(Link link, LinkContent requested, ReuseRule rule) {
+    unsaved
+        .computeIfAbsent(
+            new Content(link.key().domain(), rule.equality().compared(requested)),
+            _ -> new ArrayList<>(1))
+        .add(new Unsaved(link, requested));
   }
 
   void clearUnsaved() {
     unsaved.clear();
   }
 
-  private static Content content(int domain, LinkContent content) {
-    return new Content(
-        domain, content.withoutAuthor().withMetadata(content.metadata().withArchived(false)));
+  /** Finds a link of the current batch. Only the save loop may call this. */
+  Optional<Link> findUnsaved(int domain, LinkContent requested, ReuseRule rule) {
+    return rule.byOwner(rule.equality().compared(requested)).stream()
+        .flatMap(each -> unsaved.getOrDefault(new Content(domain, each), List.of()).stream())
+        .filter(each -> rule.matches(each.link.withContent(each.requested), requested))
+        .map(Unsaved::link)
+        .findFirst();
   }
 
-  /**
-   * Returns a link in this domain that has the given content, ignoring the author. Returns null if
-   * there is no such link. Only the save loop may call this method.
-   */
-  @Nullable Link find(int domain, LinkContent content) {
-    Link decided = unsaved.get(content(domain, content));
-    if (decided != null) {
-      return decided;
+  /** Returns the oldest saved link among the candidates of the best owner. Thread-safe. */
+  Optional<Link> find(int domain, LinkContent requested, ReuseRule rule) {
+    for (LinkContent content : rule.byOwner(requested)) {
+      for (long number :
+          candidates(keys.ofTarget(content), keys.ofRequest(domain, content, rule))) {
+        Link link = links.apply(number);
+        if (link != null && link.key().domain() == domain && rule.matches(link, content)) {
+          return Optional.of(link);
+        }
+      }
     }
-    Link[] found = {null};
-    long position =
-        index.find(
-            hash(content),
-            candidate -> {
-              Link link = links.apply(number(candidate));
-              boolean fits =
-                  link != null
-                      && link.key().domain() == domain
-                      && link.content().isReusableFor(content);
-              if (fits) {
-                found[0] = link;
-              }
-              return fits;
-            });
-    return position == LinkKeyIndex.NONE ? null : found[0];
+    return Optional.empty();
   }
 
-  /** Returns the links in this domain with the content's target and owner. Thread-safe. */
-  List<Link> candidates(int domain, LinkContent content) {
+  private SortedSet<Long> candidates(long target, long[] chain) {
     SortedSet<Long> numbers = new TreeSet<>();
-    writing.lock();
+    LinkKeyIndex.Candidate collect =
+        position -> {
+          numbers.add(number(position));
+          return false;
+        };
+    lock.lock();
     try {
-      long _ =
-          index.find(
-              hash(content),
-              position -> numbers.add(number(position)) && numbers.size() == MAX_CANDIDATES);
+      long _ = index.find(target, collect);
+      for (long hash : chain) {
+        long _ = index.find(hash, collect);
+      }
     } finally {
-      writing.unlock();
+      lock.unlock();
     }
-    return numbers.stream()
-        .flatMap(number -> Stream.ofNullable(links.apply(number)))
-        .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
-        .filter(link -> link.owner().equals(content.metadata().owner()))
-        .toList();
-  }
-
-  /** Includes the owner, so that any number of users can each reuse their link to one target. */
-  private long hash(LinkContent content) {
-    Owner owner = content.metadata().owner();
-    String text = owner.isNone() ? content.target() : content.target() + ' ' + owner.text();
-    return hash.hash(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Returns whether two versions of a link have the same index entry. */
-  static boolean isSameEntry(Link one, Link other) {
-    return one.target().equals(other.target())
-        && one.metadata().owner().equals(other.metadata().owner());
+    return numbers;
   }
 
   /** Offsets a link number for storage in a {@link LinkKeyIndex}, which cannot store 0. */

@@ -67,7 +67,7 @@ final class SecondaryIndexBuilder implements Maintenance.Task {
             similar.add(similar.entry(link.key()), number);
             similar.addSpelling(link.key(), number);
             if (reuse != null) {
-              reuse.add(link.content(), number);
+              reuse.add(link.key(), link.content(), number);
             }
           }
         },

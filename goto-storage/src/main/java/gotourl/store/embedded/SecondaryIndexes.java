@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.code.LinkKey;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +33,19 @@ final class SecondaryIndexes {
   }
 
   /** Enables the index of targets. Call it before other threads see the table. */
-  ReuseIndex indexTargets(byte[] seed, LongFunction<@Nullable Link> links) {
-    ReuseIndex created = new ReuseIndex(seed, links);
+  ReuseIndex indexTargets(byte[] seed, TagTable tags, LongFunction<@Nullable Link> links) {
+    ReuseIndex created = new ReuseIndex(seed, tags, links);
     reuse = created;
     return created;
   }
 
   void added(
-      int ofDomain, LinkContent content, long number, long createdMillis, AddOptions options) {
+      LinkKey key, LinkContent content, long number, long createdMillis, AddOptions options) {
     if (reuse != null) {
-      reuse.add(content, number);
+      reuse.add(key, content, number);
     }
     if (content.settings().crawlable()) {
-      crawlable.put(ofDomain, number, true);
+      crawlable.put(key.domain(), number, true);
     }
     if (options.idempotencyKey().isPresent()) {
       retries.put(new RetryTable.Entry(options.idempotencyKey().get(), number, createdMillis));
@@ -54,14 +55,8 @@ final class SecondaryIndexes {
   /** Records a change. A new link has a null {@code from}, and a deleted link a null {@code to}. */
   void changed(@Nullable Link from, @Nullable Link to) {
     crawlable.changed(from, to);
-    if (reuse == null || (from != null && to != null && ReuseIndex.isSameEntry(from, to))) {
-      return;
-    }
-    if (from != null) {
-      reuse.remove(from.content(), from.number());
-    }
-    if (to != null) {
-      reuse.add(to.content(), to.number());
+    if (reuse != null) {
+      reuse.change(from, to);
     }
   }
 }

@@ -62,7 +62,8 @@ final class StoreTables {
 
   /** Enables the index of targets. Call it before other threads see the tables. */
   ReuseIndex indexTargets() {
-    return secondary.indexTargets(links.keyHash().seed(), number -> links.byNumber().link(number));
+    return secondary.indexTargets(
+        links.keyHash().seed(), auxiliary().tags(), number -> links.byNumber().link(number));
   }
 
   /** Returns the crawlable links of this domain, newest first. The stream is not thread-safe. */

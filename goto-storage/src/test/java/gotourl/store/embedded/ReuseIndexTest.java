@@ -12,8 +12,11 @@ import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Reuse;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.ReuseRule;
 import gotourl.support.SimDisk;
 import gotourl.support.TagCounts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -84,15 +87,46 @@ class ReuseIndexTest {
   }
 
   @Test
-  void onlyALimitedNumberOfLinksWithTheSameTargetAreCompared() throws Exception {
-    EmbeddedStore store = open();
-    int count = 10 * ReuseIndex.MAX_CANDIDATES;
+  void eachOfManyLinksWithOneTargetIsFoundAfterEditsAndARestart() throws Exception {
+    EmbeddedStore first = open();
+    int count = 5 * ReuseIndex.MAX_CANDIDATES;
     for (int i = 0; i < count; i++) {
-      saved(store, store.add(key("k" + i), titled(i), AddOptions.DEFAULT));
+      saved(first, first.add(key("k" + i), titled(-1)));
+      var _ = first.replace(key("k" + i), 1, titled(i));
+      first.saveOnce();
     }
-    assertThat(saved(store, store.add(key("x"), titled(0), REUSING))).isInstanceOf(Existing.class);
-    assertThat(saved(store, store.add(key("y"), titled(count - 1), REUSING)))
-        .isInstanceOf(Saved.class);
+    assertFindsAll(first, count);
+    first.close();
+
+    EmbeddedStore second = open();
+    second.maintenance().maintainOnce();
+    assertFindsAll(second, count);
+  }
+
+  private static void assertFindsAll(EmbeddedStore store, int count) {
+    for (int i = 0; i < count; i++) {
+      assertThat(saved(store, store.add(key("x"), titled(i), REUSING)))
+          .isInstanceOf(Existing.class);
+    }
+  }
+
+  @Test
+  void aLookupComparesFewLinks() {
+    List<Long> compared = new ArrayList<>();
+    ReuseIndex index =
+        new ReuseIndex(
+            new byte[16],
+            new TagTable(),
+            number -> {
+              compared.add(number);
+              return null;
+            });
+    for (int i = 0; i < 10_000; i++) {
+      index.add(key("k" + i), titled(i), i);
+    }
+
+    assertThat(index.find(0, titled(5_000), ReuseRule.IDENTICAL)).isEmpty();
+    assertThat(compared).contains(5_000L).hasSizeLessThan(2 * ReuseIndex.MAX_CANDIDATES);
   }
 
   private static LinkContent titled(int i) {
@@ -102,10 +136,10 @@ class ReuseIndexTest {
 
   @Test
   void usesAboutTwelveBytesPerLink() throws Exception {
-    ReuseIndex index = new ReuseIndex(new byte[16], number -> (Link) null);
+    ReuseIndex index = new ReuseIndex(new byte[16], new TagTable(), number -> (Link) null);
     int count = 1_000_000;
     for (int i = 0; i < count; i++) {
-      index.add(LinkContent.to("http://a/" + i), i);
+      index.add(key("a"), LinkContent.to("http://a/" + i), i);
     }
     assertThat(index.bytes() / (double) count).isBetween(8.0, 14.0);
   }

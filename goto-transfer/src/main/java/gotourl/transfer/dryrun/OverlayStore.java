@@ -16,6 +16,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.link.ReuseRule;
 import gotourl.link.SeparatorRules;
 import gotourl.link.TagStore;
 import gotourl.link.UnreachableException;
@@ -379,7 +380,8 @@ public final class OverlayStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+  public CompletionStage<Optional<Link>> findReusable(
+      int domain, LinkContent content, ReuseRule rule) {
     throw notInImports();
   }
 
