@@ -369,7 +369,8 @@ class LaunchScriptTest {
     Files.delete(tree.resolve("target").resolve(CACHE));
     run(jdk("right", "25"), dir);
     String training = Files.readString(tree.resolve("target").resolve(CACHE));
-    assertThat(training).contains("-XX:+ExitOnOutOfMemoryError", "-Xmx77m", "goto.jar rehearse ");
+    assertThat(training)
+        .contains("-XX:+ExitOnOutOfMemoryError", "-Xmx77m -Dx=y", "goto.jar rehearse ");
     String work = training.substring(training.indexOf(" rehearse ") + 10).strip();
     assertThat(Path.of(work).getParent()).doesNotExist();
     assertThat(work).endsWith("/data");
@@ -587,14 +588,14 @@ class LaunchScriptTest {
 
     try (GotoProcess launch = launch(supervisor, jdk, dir, "serve")) {
       assertThat(launch.exitCode()).isZero();
-      assertThat(launch.out().all().getFirst()).contains("supervisor", "listener", "-Dx=y");
+      assertThat(launch.out().all().getFirst()).contains("supervisor", "listener");
     }
     awaitBackgroundCache();
 
     assertThat(tree.resolve("target/goto-prepare.log"))
         .content()
         .containsPattern("^1\\d oom=1000 ")
-        .doesNotContain("supervisor", "listener", "-Dx=y");
+        .doesNotContain("supervisor", "listener");
   }
 
   @ParameterizedTest
@@ -620,7 +621,7 @@ class LaunchScriptTest {
     try (GotoProcess launch = launchWith(List.of(), jdk("right", "25"), "serve")) {
       assertThat(launch.exitCode()).isZero();
       assertThat(launch.out().all().getFirst()).endsWith(" serve");
-      assertThat(launch.err().all().toString().contains("too little memory")).isEqualTo(!trains);
+      assertThat(launch.err().all().toString().contains("lack of memory")).isEqualTo(!trains);
     }
     awaitBackgroundCache();
 
@@ -680,6 +681,31 @@ class LaunchScriptTest {
     awaitBackgroundCache();
     assertThat(half).doesNotExist();
     assertThat(target.resolve(COMMANDS_CACHE)).isNotEmptyFile();
+  }
+
+  @Test
+  void aKilledCacheBuildIsRestartedAtOnce() throws Exception {
+    Path target = tree.resolve("target");
+    Files.delete(target.resolve(CACHE));
+    Files.writeString(
+        Files.createDirectory(target.resolve(".preparing")).resolve("pid"),
+        Integer.MAX_VALUE + "\n");
+
+    run(jdk("right", "25"), dir);
+
+    assertThat(target.resolve(CACHE)).isNotEmptyFile();
+  }
+
+  @Test
+  void noSecondJvmIsStartedWithOptionsThatOpenAPort() throws Exception {
+    Files.delete(tree.resolve("target").resolve(CACHE));
+    List<String> jmx = List.of("GOTO_JAVA_OPTS=-Dcom.sun.management.jmxremote.port=1");
+
+    try (GotoProcess launch = launchWith(jmx, jdk("right", "25"), "serve")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.err().all().getLast()).contains("goto prepare");
+    }
+    assertThat(names(tree.resolve("target"))).doesNotContain(".preparing", CACHE);
   }
 
   @Test
