@@ -552,7 +552,11 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
       case FRESH -> {
         if (nanos > limits.firstRequest(loop.draining()).toNanos()) {
           stats.closed(RequestStats.CloseReason.SILENT);
-          closeGracefully(ctx);
+          if (loop.draining()) {
+            abort(); // There is no response to linger for.
+          } else {
+            closeGracefully(ctx);
+          }
         }
       }
       case IDLE -> {

@@ -430,7 +430,8 @@ public final class HttpServer implements AutoCloseable {
     long deadline = System.nanoTime() + timeout.toNanos();
     probes.stop();
     try {
-      loops.awaitFirstRequests(timeout.minus(limits.firstRequest(true)));
+      // The last connection that is accepted needs time for its request, and for closing.
+      loops.awaitFirstRequests(timeout.minus(limits.firstRequest(true)).minus(limits.linger()));
       // The event loops are drained first, so that no response offers keep-alive after the
       // listeners have closed.
       loops.drain(limits.drainGrace());

@@ -90,6 +90,7 @@ public final class Jobs {
   }
 
   private final JobStore store;
+  private volatile boolean isStopping;
   private final InstantSource clock;
   private volatile @Nullable Webhooks webhooks;
   private final Map<Long, Job> running = new ConcurrentHashMap<>();
@@ -228,6 +229,9 @@ public final class Jobs {
   /** Registers a new job, and deletes the oldest jobs if there are too many. */
   public synchronized Job begin(Kind kind, String what, int author, Work work)
       throws BusyException, IOException {
+    if (isStopping) {
+      throw new BusyException("the server is shutting down");
+    }
     boolean isFirstByAdmin =
         work.isByAdmin() && running.values().stream().noneMatch(job -> job.work.isByAdmin());
     if (running.size() >= MAX_RUNNING && !isFirstByAdmin) {
@@ -292,8 +296,9 @@ public final class Jobs {
     }
   }
 
-  /** Cancels all jobs when the server shuts down. */
+  /** Cancels all jobs and refuses new ones, because the server shuts down. */
   public void cancelAll() {
+    isStopping = true;
     store.beginShutdown();
     running.keySet().forEach(this::cancel);
   }

@@ -92,6 +92,15 @@ class JobsTest {
   }
 
   @Test
+  void aStoppingServerBeginsNoImport() {
+    Jobs jobs = jobs();
+    jobs.cancelAll();
+
+    assertThatThrownBy(() -> run(jobs, rows(GOOD))).isInstanceOf(Jobs.BusyException.class);
+    assertThat(store.size()).isZero();
+  }
+
+  @Test
   void theHistoryShowsWhoseImportCreatedOrChangedALink() throws Exception {
     LinkContent anna = LinkContent.to("http://anna/").withAuthor(3);
     MemoryStore other = new MemoryStore();
