@@ -688,6 +688,29 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       public String message() {
         return message;
       }
+
+      /** Returns whether this server may save the same change after a short pause. */
+      public boolean isTemporary() {
+        return switch (this) {
+          case QUEUE_FULL, DISK, UNREACHABLE, UNCONFIRMED, CONFLICTS -> true;
+          case DAMAGE,
+              NEWER_VERSION,
+              RETRY_KEYS_FULL,
+              DOMAIN,
+              DOUBLE_REMOVAL,
+              TOO_LARGE,
+              TOO_MANY_TAGS,
+              DOCUMENTS_FULL,
+              SUPERSEDED,
+              CLOSED ->
+              false;
+        };
+      }
+
+      /** Returns whether the store refuses this particular change, so that a job can skip it. */
+      public boolean isRefusal() {
+        return !isTemporary() && this != SUPERSEDED && this != CLOSED;
+      }
     }
   }
 }

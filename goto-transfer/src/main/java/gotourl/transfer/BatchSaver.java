@@ -58,7 +58,7 @@ final class BatchSaver {
 
     @Override
     public @Nullable Duration retryDelay(Replaced outcome) {
-      if (outcome instanceof Unsaved unsaved && !SaveRetry.isRefusal(unsaved)) {
+      if (outcome instanceof Unsaved unsaved && !unsaved.cause().isRefusal()) {
         job.throwIfCancelled();
         return SaveRetry.delay(unsaved);
       }
@@ -77,7 +77,7 @@ final class BatchSaver {
     public void finish(Replaced outcome) {
       switch (outcome) {
         case LinkStore.Saved(Link saved) -> changes.settled(Outcome.REPLACED, saved);
-        case Unsaved unsaved when !SaveRetry.isRefusal(unsaved) ->
+        case Unsaved unsaved when !unsaved.cause().isRefusal() ->
             throw job.stopped(unsaved.message());
         default -> changes.settled(Outcome.TAKEN, null);
       }

@@ -105,7 +105,7 @@ final class ImportPipeline implements AutoCloseable {
             reportOutcome();
           }
         }
-        case NotSaved(Unsaved unsaved, Done _) when SaveRetry.isRefusal(unsaved) ->
+        case NotSaved(Unsaved unsaved, Done _) when unsaved.cause().isRefusal() ->
             finish(
                 new Done(Outcome.REFUSED, QuotedText.code(row.code()) + ": " + unsaved.message()));
         case NotSaved failed when !isStopping -> {

@@ -24,29 +24,9 @@ public final class SaveRetry {
   /** Returns the pause that a store asks for, or null if it has saved, refused or been closed. */
   public static @Nullable Duration delay(Object outcome) {
     return switch (outcome) {
-      case Unsaved unsaved
-          when !isRefusal(unsaved)
-              && unsaved.cause() != Unsaved.Cause.CLOSED
-              && unsaved.cause() != Unsaved.Cause.SUPERSEDED ->
-          unsaved.retryAfter();
+      case Unsaved unsaved when unsaved.cause().isTemporary() -> unsaved.retryAfter();
       case CredentialStore.Unsaved unsaved -> unsaved.retryAfter();
       default -> null;
-    };
-  }
-
-  /** Returns whether the store refuses this particular change, so that a job can skip it. */
-  static boolean isRefusal(Unsaved unsaved) {
-    return switch (unsaved.cause()) {
-      case QUEUE_FULL, DISK, UNREACHABLE, UNCONFIRMED, CONFLICTS, SUPERSEDED, CLOSED -> false;
-      case DAMAGE,
-          NEWER_VERSION,
-          RETRY_KEYS_FULL,
-          DOMAIN,
-          DOUBLE_REMOVAL,
-          TOO_LARGE,
-          TOO_MANY_TAGS,
-          DOCUMENTS_FULL ->
-          true;
     };
   }
 }

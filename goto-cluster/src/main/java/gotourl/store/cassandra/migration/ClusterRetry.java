@@ -10,7 +10,6 @@ import gotourl.link.UnreachableException;
 import gotourl.transfer.SaveRetry;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,9 +18,6 @@ import java.util.function.Supplier;
 public final class ClusterRetry {
 
   private static final Retry RETRY = SaveRetry.with(Thread::sleep);
-
-  private static final Set<Unsaved.Cause> TEMPORARY =
-      Set.of(Unsaved.Cause.UNREACHABLE, Unsaved.Cause.UNCONFIRMED, Unsaved.Cause.QUEUE_FULL);
 
   private ClusterRetry() {}
 
@@ -74,9 +70,9 @@ public final class ClusterRetry {
         RETRY.repeat(
             await(save.get()),
             previous -> await(again.apply(previous)),
-            (last, _) -> isRejection(last) ? null : SaveRetry.delay(last));
+            (last, _) -> SaveRetry.delay(last));
     return switch (outcome) {
-      case Unsaved unsaved when isRejection(unsaved) ->
+      case Unsaved unsaved when !unsaved.cause().isTemporary() ->
           throw new TransferException("the cluster rejected the write: " + unsaved.message());
       case Unsaved unsaved ->
           throw new UnreachableException(unsaved.message(), unsaved.retryAfter());
@@ -84,9 +80,5 @@ public final class ClusterRetry {
           throw new UnreachableException(unsaved.reason(), unsaved.retryAfter());
       default -> outcome;
     };
-  }
-
-  private static boolean isRejection(Object outcome) {
-    return outcome instanceof Unsaved unsaved && !TEMPORARY.contains(unsaved.cause());
   }
 }
