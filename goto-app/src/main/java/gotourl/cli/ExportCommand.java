@@ -22,6 +22,8 @@ import gotourl.transfer.export.ExportOption;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -83,10 +85,16 @@ final class ExportCommand implements Command {
       throws CommandException {
     ExportOptions options = options(input);
     String name = input.first();
-    Optional<ServerAccess> server = new ServerLocator(configuration).findForData();
+    ServerLocator locator = new ServerLocator(configuration);
+    Optional<ServerAccess> server = locator.findForData();
     if (server.isPresent()) {
       new RemoteExport(server.get(), options, ResultPrinter.of(terminal, input)).run(name);
       return ExitCode.DONE;
+    }
+    Path directory = configuration.store().directory();
+    Optional<String> hint = Files.isDirectory(directory) ? Optional.empty() : locator.loginHint();
+    if (hint.isPresent()) {
+      throw new CommandException(directory + " is not a directory; " + hint.get());
     }
     try (OfflineData data = OfflineData.openExisting(configuration)) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());

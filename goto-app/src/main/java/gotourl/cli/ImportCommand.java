@@ -91,7 +91,7 @@ final class ImportCommand implements Command {
       throw CommandException.usageError("\"goto import\" requires FILE or -from-data DIR");
     }
     ImportOptions options = ImportCommandOptions.options(input);
-    Optional<ServerAccess> server = new ServerLocator(configuration).findForData();
+    Optional<ServerAccess> server = new ServerLocator(configuration).findForImport(terminal);
     if (server.isPresent()) {
       new RemoteImport(server.get(), input, terminal).run(configuration);
       return ExitCode.DONE;

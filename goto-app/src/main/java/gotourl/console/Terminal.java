@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -189,6 +190,21 @@ public record Terminal(
       char[] typed = console.readPassword("%s: ", name);
       return typed == null ? "" : new String(typed);
     }
+    return readLine(name);
+  }
+
+  /** Asks a question that has no safe default. */
+  public boolean confirm(String question) throws CommandException {
+    err.print(encodable(oneLine(question), err) + " [y/n] ");
+    err.flush();
+    return switch (readLine("answer").strip().toLowerCase(Locale.ROOT)) {
+      case "y", "yes" -> true;
+      case "n", "no" -> false;
+      default -> throw CommandException.usageError("nothing was changed; answer y or n");
+    };
+  }
+
+  private String readLine(String name) throws CommandException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try {
       // Read byte by byte, so that the input after this line remains for the next reader.

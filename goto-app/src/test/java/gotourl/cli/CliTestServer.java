@@ -182,8 +182,7 @@ public final class CliTestServer implements AutoCloseable {
     return run(0, input, environment, words);
   }
 
-  private static Output run(
-      int columns, String input, Map<String, String> environment, String... words) {
+  static Output run(int columns, String input, Map<String, String> environment, String... words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal any = terminal(out, err, input);

@@ -6,16 +6,21 @@ import gotourl.access.ApiKey;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
+import gotourl.support.GotoProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code goto login} and {@code goto logout}. */
 class LoginCommandTest {
@@ -99,6 +104,54 @@ class LoginCommandTest {
           .startsWith("goto: " + file() + " cannot be");
     }
     assertThat(file()).hasContent("{\"https://go.example\":");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"y, 0, (at http://", "n, 0, (in goto-data)", "maybe, 2, answer y or n"})
+  void aTerminalIsAskedBeforeAnImportPassesOverTheLogin(String answer, int code, String result)
+      throws IOException {
+    run(newSecret("admin"), "login", server.url());
+
+    Output said =
+        CliTestServer.run(
+            80,
+            answer + "\n",
+            Map.of("XDG_CONFIG_HOME", dir.resolve("config").toString()),
+            "import",
+            "-dry-run",
+            links());
+
+    assertThat(said.code()).isEqualTo(code);
+    assertThat(said.toString()).contains(result);
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("slow")
+  void aScriptStillImportsLocallyButEachStepNamesTheLogin() throws Exception {
+    run(newSecret("admin"), "login", server.url());
+    String advice = "-server " + server.url();
+
+    assertThat(inOwnDirectory(1, "export", "-")).contains("is not a directory", advice);
+    assertThat(inOwnDirectory(0, "import", links(), "-file=other")).doesNotContain(advice);
+    assertThat(inOwnDirectory(0, "import", links())).contains("warning", advice);
+    assertThat(server.run("list").out()).isEmpty();
+    String itself = "-http=" + server.url().substring("http://".length());
+    assertThat(inOwnDirectory(1, "list", itself)).contains(advice);
+  }
+
+  private String links() throws IOException {
+    return Files.writeString(dir.resolve("links.csv"), "code,url\na,https://example.org/")
+        .toString();
+  }
+
+  /** Returns the standard error of a command in the test's directory. */
+  private String inOwnDirectory(int code, String... words) throws Exception {
+    try (GotoProcess command =
+        GotoProcess.start(List.of("env", "XDG_CONFIG_HOME=" + dir.resolve("config")), dir, words)) {
+      assertThat(command.exitCode()).as("%s", command.err().all()).isEqualTo(code);
+      return command.err().all().toString();
+    }
   }
 
   private String newSecret(String scopes) {

@@ -15,13 +15,24 @@ import java.util.Optional;
  * @param advice a phrase for error messages that explains how to provide an API key
  * @param isTemporary whether a missing API key is a temporary failure because the server is not
  *     running yet
+ * @param alternative a phrase that names another server, for the error if this one is not running
  */
 public record ServerAccess(
     ServerEndpoint endpoint,
     BaseUrl base,
     Optional<KnownSecret> secret,
     String advice,
-    boolean isTemporary) {
+    boolean isTemporary,
+    Optional<String> alternative) {
+
+  public ServerAccess(
+      ServerEndpoint endpoint,
+      BaseUrl base,
+      Optional<KnownSecret> secret,
+      String advice,
+      boolean isTemporary) {
+    this(endpoint, base, secret, advice, isTemporary, Optional.empty());
+  }
 
   /**
    * An API key for one server.

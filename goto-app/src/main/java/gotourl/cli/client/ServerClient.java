@@ -166,7 +166,8 @@ public final class ServerClient implements AutoCloseable {
   CommandException explained(IOException e, OutboundRequest request) {
     return switch (Causes.find(e, SSLException.class).map(IOException.class::cast).orElse(e)) {
       case Unreachable _ ->
-          CommandException.temporary("cannot connect to " + root + "; " + SERVER_HINT, e);
+          CommandException.temporary(
+              "cannot connect to " + root + "; " + access.alternative().orElse(SERVER_HINT), e);
       case OutboundException failure when failure.kind() == Kind.DNS ->
           CommandException.temporary(
               "cannot resolve the host name of " + root + "; " + SERVER_HINT, e);

@@ -6,6 +6,7 @@ import gotourl.config.ClientSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.OperatingSystemUser;
+import gotourl.console.Terminal;
 import gotourl.link.url.BaseUrl;
 import gotourl.server.AdminApiKey;
 import gotourl.server.ServerEndpoint;
@@ -42,6 +43,7 @@ public final class ServerLocator {
   private final ClientSettings client;
   private final Optional<ApiKey> adminSecret;
   private final Path directory;
+  private final boolean hasCluster;
 
   public ServerLocator(Configuration configuration) {
     this(configuration, configuration.store().directory());
@@ -52,6 +54,7 @@ public final class ServerLocator {
     this.client = configuration.client();
     this.adminSecret = configuration.adminSecret();
     this.directory = directory;
+    this.hasCluster = configuration.cluster().isPresent();
   }
 
   /** Finds the server for a command that always needs one. */
@@ -88,6 +91,52 @@ public final class ServerLocator {
     return client.named().isPresent() && !client.directorySource().winsOver(client.serverSource())
         ? Optional.of(named(client.named().get()))
         : findOnDirectory();
+  }
+
+  /**
+   * Works like {@link #findForData}, but does not let an import create the default directory
+   * without mentioning a saved login. Only a person's answer sends it there, so that scripts stay
+   * local.
+   */
+  public Optional<ServerAccess> findForImport(Terminal terminal) throws CommandException {
+    Optional<ServerAccess> server = findForData();
+    Optional<BaseUrl> login =
+        server.isPresent() || Files.exists(directory) ? Optional.empty() : unusedLogin();
+    if (login.isEmpty()) {
+      return server;
+    }
+    if (!terminal.isInteractive().getAsBoolean()) {
+      terminal.printError(
+          "goto: warning: this import uses the new local directory "
+              + directory
+              + "; "
+              + hint(login.get()));
+      return server;
+    }
+    String question =
+        "You are logged in to %s. Import there instead of into the new local directory %s?"
+            .formatted(login.get().url(), directory);
+    return terminal.confirm(question) ? Optional.of(loggedIn(login.get())) : server;
+  }
+
+  /** Returns how to use a saved login instead of the default directory, if there is one. */
+  public Optional<String> loginHint() {
+    return unusedLogin().map(ServerLocator::hint);
+  }
+
+  private static String hint(BaseUrl login) {
+    return "to use your saved login, add -server " + login.url();
+  }
+
+  private Optional<BaseUrl> unusedLogin() {
+    try {
+      return client.isDirectoryGiven() || hasCluster || logins().isEmpty()
+          ? Optional.empty()
+          : logins().get().last();
+    } catch (CommandException damaged) {
+      // A command that works without the login must not fail over it. The others report the damage.
+      return Optional.empty();
+    }
   }
 
   /**
@@ -182,15 +231,17 @@ public final class ServerLocator {
 
   private ServerAccess unknown() {
     ServerEndpoint endpoint = new ServerEndpoint.Named(client.host());
+    Optional<String> hint = loginHint();
     boolean isWithheld = client.secret().isPresent();
     String remedy =
         isWithheld
             ? ", and the API key in GOTO_SECRET_FILE or GOTO_SECRET is only sent to a "
                 + "server that you specify; add -server "
                 + endpoint.text()
-            : "; specify its data directory with -file DIR, or " + login(endpoint);
+            : "; specify its data directory with -file DIR, or "
+                + hint.orElseGet(() -> login(endpoint));
     return new ServerAccess(
-        endpoint, client.host(), Optional.empty(), whyNotRunning() + remedy, isWithheld);
+        endpoint, client.host(), Optional.empty(), whyNotRunning() + remedy, isWithheld, hint);
   }
 
   /**
