@@ -139,7 +139,7 @@ public final class DomainRules {
   }
 
   /** Returns whether a domain serves links of the default domain besides its own. */
-  static boolean borrows(DomainList domains, int number, BaseUrl base) {
+  public static boolean borrows(DomainList domains, int number, BaseUrl base) {
     return domains.servesDefaultLinks(number) || isAtMainHost(domains, number, base);
   }
 

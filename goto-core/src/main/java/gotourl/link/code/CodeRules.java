@@ -117,6 +117,17 @@ final class CodeRules {
         || (code.startsWith(TOUCH_ICON) && code.endsWith(TOUCH_ICON_END));
   }
 
+  /** Returns whether a lenient lookup of a site file can reach a link with this code. */
+  static boolean resemblesSiteFile(String code) {
+    String bare = bare(code);
+    return SITE_FILES.stream().map(CodeRules::bare).anyMatch(bare::equals)
+        || (bare.startsWith(bare(TOUCH_ICON)) && bare.endsWith(TOUCH_ICON_END));
+  }
+
+  private static String bare(String code) {
+    return TextNormalizer.fold(code).replaceAll("[-_\\x{FE0E}\\x{FE0F}]", "");
+  }
+
   /** Returns whether the first segment of this path is reserved for the server. */
   static boolean isReserved(String path) {
     int slash = path.indexOf('/');

@@ -109,6 +109,11 @@ public final class LinkKey implements Comparable<LinkKey> {
     return CodeRules.isSiteFile(path);
   }
 
+  /** Returns whether this code is a {@linkplain #isSiteFile site file} in any spelling. */
+  public boolean resemblesSiteFile() {
+    return CodeRules.resemblesSiteFile(code());
+  }
+
   /** Returns whether this path is reserved for the server or a well-known protocol. */
   public static boolean isReserved(String path) {
     return CodeRules.isReserved(path);

@@ -71,6 +71,11 @@ final class AddAuthorization {
     }
   }
 
+  /** Returns whether the client is neither known nor trusted for being on this machine. */
+  boolean isStranger(Request request) {
+    return mode == AddMode.OPEN && identify(request).isEmpty();
+  }
+
   boolean isOff() {
     return mode == AddMode.OFF;
   }

@@ -62,6 +62,7 @@ final class AddPage {
   /** Creates the links of anonymous visitors. */
   private final Shortener shortener;
 
+  private final StrangerCodes strangerCodes;
   private final Page form;
   private final Page ready;
   private final Histogram nanos;
@@ -73,11 +74,13 @@ final class AddPage {
       AddAuthorization authorization,
       BaseUrl base,
       Shortener shortener,
+      StrangerCodes strangerCodes,
       Site site,
       Histogram nanos) {
     this.authorization = authorization;
     this.base = base;
     this.shortener = shortener;
+    this.strangerCodes = strangerCodes;
     this.form = Page.of("add", site);
     this.ready = Page.of("ready", site);
     this.nanos = nanos;
@@ -189,6 +192,12 @@ final class AddPage {
   }
 
   private HandlerResult addAnonymously(Request request, Entry entry, long began) {
+    if (!entry.code.isEmpty()) {
+      Optional<Notice> refusal = strangerCodes.refusal(entry.code);
+      if (refusal.isPresent() && authorization.isStranger(request)) {
+        return refuse(request, refusal.get(), entry);
+      }
+    }
     long client = authorization.clientId(request);
     long wait = authorization.anonymousLinks().spend(client);
     if (wait > 0) {

@@ -82,7 +82,14 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
     AddAuthorization addAuthorization =
         new AddAuthorization(
             options.add(), options.forPublic().addLimit(), api, options.base(), store.domains());
-    AddPage add = new AddPage(addAuthorization, options.base(), shortener, site, addNanos);
+    AddPage add =
+        new AddPage(
+            addAuthorization,
+            options.base(),
+            shortener,
+            new StrangerCodes(store.domains(), options.base(), redirects),
+            site,
+            addNanos);
     HealthProbes probes = new HealthProbes(store::isReady);
     RobotsPage robots =
         new RobotsPage(

@@ -9,7 +9,9 @@ import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
+import gotourl.http.handler.AddMode;
 import gotourl.http.handler.ApiOptions;
+import gotourl.http.redirect.UnknownCodeOptions;
 import gotourl.json.JsonTree;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
@@ -263,6 +265,44 @@ class UrlGuardTest {
     create("", "'shortCode': 'Menu', 'domain': 'c19.example'");
 
     assertThat(server.get("/add?url=https://b.example/&code=menu").status()).isEqualTo(409);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEFAULT, https://old.example/{path}, pricing, 409",
+    "DEFAULT, https://old.example/?id={1}, pricing, 409",
+    "shop.example, https://old.example/{path}, pricing, 409",
+    "other.example, https://old.example/{path}, pricing, 200",
+    "DEFAULT, https://old.example/{path}, '', 200",
+    "DEFAULT, https://old.example/, pricing, 200",
+    "DEFAULT, https://old.example/, apple-app-site-association, 409",
+    "DEFAULT, https://old.example/, Apple_App_Site_Association, 409",
+    "DEFAULT, https://old.example/, APPLE-touch-icon-120x120.png, 409",
+    "DEFAULT, https://old.example/, ads, 200"
+  })
+  void onlyAStrangerCannotTakeAUrlThatADomainAnswersWithoutALink(
+      String domain, String fallback, String code, int status) throws IOException {
+    api.send("POST", "/-/api/v1/domains", json("{'name': 'other.example'}"), JSON);
+    String change = json("{'unknownRedirect': '%s'}".formatted(fallback));
+    assertThat(api.send("PATCH", "/-/api/v1/domains/" + domain, change, JSON).status())
+        .isEqualTo(200);
+    String add = "/add?url=https://b.example/&code=" + code;
+
+    assertThat(server.get(add).status()).isEqualTo(status);
+    if (status == 409) {
+      assertThat(server.get(add, "Authorization: Bearer " + secrets.of(Scope.CREATE)).status())
+          .isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OPEN, 409", "LOCAL, 200"})
+  void theServersOwnFallbackIsKeptFromStrangersToo(AddMode mode, int status) throws IOException {
+    var forwarding =
+        new UnknownCodeOptions(Optional.empty(), Optional.of("https://old.example/{path}"));
+    try (TestServer other = new TestServer(Setup.USUAL.add(mode).unknown(forwarding))) {
+      assertThat(other.get("/add?url=https://b.example/&code=pricing").status()).isEqualTo(status);
+    }
   }
 
   @Test
