@@ -38,12 +38,12 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
     <netty.version>4.2.22.Final</netty.version>
-    <icu4j.version>78.1</icu4j.version>
-    <jackson.version>3.2.4</jackson.version>
+    <icu4j.version>79.1</icu4j.version>
+    <jackson.version>3.3.0</jackson.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <tomlj.version>2.2.0</tomlj.version>
-    <swagger-ui.version>5.34.1</swagger-ui.version>
+    <swagger-ui.version>5.35.1</swagger-ui.version>
     <lit-html.version>3.3.1</lit-html.version>
     <record-builder.version>47</record-builder.version>
     <uplot.version>1.6.30</uplot.version>
@@ -52,7 +52,7 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <acme4j.version>4.0.0</acme4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <cassandra-driver.version>4.19.3</cassandra-driver.version>
+    <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <caffeine.version>3.3.1</caffeine.version>
     <httpclient.version>5.6.5</httpclient.version>
     <jsoup.version>1.24.1</jsoup.version>
@@ -106,6 +106,13 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>

@@ -100,7 +100,6 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <version>${jackson.version}</version>
     </dependency>
     <!-- The API documentation page. The jar includes only two of its files and a license. -->
     <dependency>
