@@ -33,11 +33,32 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
     return new LinkContent(target, LinkSettings.NONE, LinkMetadata.EMPTY, NO_AUTHOR);
   }
 
+  /** A URL that a link can redirect to. The text of a template includes its placeholders. */
+  public record Url(Kind kind, String text) {
+    public enum Kind {
+      TARGET,
+      RULE,
+      EXPIRED,
+      TEMPLATE
+    }
+  }
+
+  /** Returns every URL that the link can redirect to, whatever its state is. */
+  public List<Url> urls() {
+    List<Url> urls = new ArrayList<>();
+    urls.add(new Url(Url.Kind.TARGET, target));
+    settings.rules().rules().forEach(rule -> urls.add(new Url(Url.Kind.RULE, rule.target())));
+    settings.expiredUrl().ifPresent(url -> urls.add(new Url(Url.Kind.EXPIRED, url)));
+    settings.template().ifPresent(each -> urls.add(new Url(Url.Kind.TEMPLATE, each.text())));
+    return urls;
+  }
+
   public int footprint() {
     int bytes = MIN_FOOTPRINT + target.length() + settings.rules().footprint();
     bytes += settings.preview().footprint();
     bytes += settings.expiredUrl().map(url -> Footprint.of(url)).orElse(0);
     bytes += settings.template().map(template -> Footprint.of(template.text())).orElse(0);
+    bytes += settings.password().map(hash -> Footprint.of(hash.text())).orElse(0);
     bytes += Footprint.of(metadata.title()) + Footprint.of(metadata.note());
     bytes += metadata.owner().isNone() ? 0 : Footprint.of(metadata.owner().text());
     for (TagName tag : metadata.tags().names()) {

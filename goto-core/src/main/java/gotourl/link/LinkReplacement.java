@@ -9,7 +9,6 @@ import gotourl.link.url.UrlTemplate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +54,7 @@ public record LinkReplacement(LinkService links, LinkFilter selection, UrlReplac
 
   /** Returns all URLs of a link that a replacement can change. */
   public static List<String> urlsOf(Link link) {
-    return Stream.of(
-            Stream.of(link.target()),
-            link.settings().otherTargets(),
-            link.settings().template().stream().map(UrlTemplate::text))
-        .flatMap(each -> each)
-        .toList();
+    return link.content().urls().stream().map(LinkContent.Url::text).toList();
   }
 
   /** Rewrites the URLs of one link, and remembers the first change and the first error. */

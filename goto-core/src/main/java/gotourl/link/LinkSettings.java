@@ -1,7 +1,6 @@
 package gotourl.link;
 
 import gotourl.link.code.CodeReference;
-import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlTemplate;
@@ -10,7 +9,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The settings that decide whether and how a link redirects. Nearly all links have none and share
@@ -156,11 +154,6 @@ public record LinkSettings(
   /** Returns whether {@link #confirmsVisit} takes effect. */
   public boolean requiresConfirmation() {
     return confirmsVisit && hasVisitLimit();
-  }
-
-  /** Returns the complete URLs that can replace the link's own target. A template is not one. */
-  public Stream<String> otherTargets() {
-    return Stream.concat(rules.rules().stream().map(Rule::target), expiredUrl.stream());
   }
 
   public boolean hasExpiredAt(Instant at) {

@@ -4,7 +4,7 @@ import gotourl.link.url.HostSet;
 import gotourl.link.url.TargetHost;
 import java.util.List;
 
-/** Selects links that have a target or a template on a host or its subdomains. */
+/** Selects links that have one of their {@link LinkContent#urls} on a host or its subdomains. */
 public final class TargetHostFilter implements LinkFilter.Condition {
 
   private final TargetHost host;
@@ -24,9 +24,7 @@ public final class TargetHostFilter implements LinkFilter.Condition {
 
   @Override
   public boolean isMetBy(Link link) {
-    return hosts.covers(link.target())
-        || link.settings().template().filter(each -> hosts.covers(each.origin())).isPresent()
-        || link.settings().otherTargets().anyMatch(hosts::covers);
+    return link.content().urls().stream().anyMatch(url -> hosts.covers(url.text()));
   }
 
   @Override

@@ -203,13 +203,7 @@ public final class UrlGuard {
             && after.key().equals(before.key())
             && before.metadata().otherCodes().containsAll(after.metadata().otherCodes())
             && !isWider(before, after);
-    boolean keepsTargets =
-        after.target().equals(before.target())
-            && after
-                .settings()
-                .otherTargets()
-                .toList()
-                .equals(before.settings().otherTargets().toList());
+    boolean keepsTargets = after.content().urls().equals(before.content().urls());
     if (after.settings().trashed() || (keepsUrls && keepsTargets)) {
       return Verdict.ALLOWED;
     }

@@ -8,6 +8,7 @@ import gotourl.api.message.ApiTypes;
 import gotourl.api.message.Problem;
 import gotourl.json.InvalidValueException;
 import gotourl.link.Link;
+import gotourl.link.LinkContent.Url;
 import gotourl.link.PasswordHash;
 import gotourl.link.Passwords;
 import gotourl.link.Tags;
@@ -103,7 +104,12 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
   }
 
   private UrlPolicy.Checked checkOtherTarget(String url) {
-    return check(url, link -> link.settings().otherTargets().anyMatch(url::equals));
+    return check(
+        url,
+        link ->
+            link.content().urls().stream()
+                .filter(each -> each.kind() == Url.Kind.RULE || each.kind() == Url.Kind.EXPIRED)
+                .anyMatch(each -> each.text().equals(url)));
   }
 
   static String password(String password) throws InvalidValueException {

@@ -201,9 +201,7 @@ final class Labels {
         .template()
         .ifPresent(
             template -> addWords(labels, SearchWords.ofPath(template.text()), MAX_PATH_LABELS));
-    addHost(labels, link.target());
-    link.settings().template().ifPresent(template -> addHost(labels, template.origin()));
-    link.settings().otherTargets().forEach(target -> addHost(labels, target));
+    link.content().urls().forEach(url -> addHost(labels, url.text()));
     WithImportedVisits.THRESHOLDS.stream()
         .filter(threshold -> threshold <= link.metadata().importedVisits())
         .forEach(threshold -> labels.add(imported(threshold)));

@@ -3,11 +3,9 @@ package gotourl.store.cassandra;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.Link;
-import gotourl.link.LinkMetadata;
+import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.LinkKey;
-import gotourl.link.rule.Condition.ConditionText;
-import gotourl.link.rule.Rule.RuleText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +32,8 @@ final class LinkCache {
   /** The measured size of an entry and its link, excluding strings, rounded up. */
   private static final int ENTRY_BYTES = 400;
 
-  /** The size of an optional part such as a rule or condition, excluding strings. */
-  private static final int PART_BYTES = 100;
+  /** The part of a link's footprint that {@link #ENTRY_BYTES} already covers. */
+  private static final int EMPTY_LINK_BYTES = LinkContent.to("").footprint();
 
   /** The head of entries from a snapshot. No partition has it, so no write can build on them. */
   private static final UUID RESTORED = UUID.randomUUID();
@@ -76,28 +74,9 @@ final class LinkCache {
 
   private static int weight(LinkKey key, Entry entry) {
     Link link = entry.state.link();
-    return ENTRY_BYTES + key.code().length() + (link == null ? 0 : bytes(link));
-  }
-
-  private static int bytes(Link link) {
-    LinkMetadata metadata = link.metadata();
-    int bytes = link.target().length() + metadata.title().length() + 2 * metadata.note().length();
-    bytes += PART_BYTES * metadata.otherCodes().size();
-    bytes += link.settings().preview().footprint();
-    bytes += link.settings().expiredUrl().map(url -> PART_BYTES + url.length()).orElse(0);
-    bytes += link.settings().template().map(each -> PART_BYTES + each.text().length()).orElse(0);
-    bytes += link.settings().password().map(hash -> PART_BYTES + hash.text().length()).orElse(0);
-    for (RuleText rule : link.settings().rules().texts()) {
-      bytes += PART_BYTES + rule.target().length();
-      for (ConditionText condition : rule.conditions()) {
-        bytes += PART_BYTES + length(condition.name()) + length(condition.value());
-      }
-    }
-    return bytes;
-  }
-
-  private static int length(@Nullable String text) {
-    return text == null ? 0 : text.length();
+    return ENTRY_BYTES
+        + key.code().length()
+        + (link == null ? 0 : link.footprint() - EMPTY_LINK_BYTES);
   }
 
   /** Returns the cached result, and starts a refresh if the entry is about to expire. */

@@ -2,6 +2,7 @@ package gotourl.link.field;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
@@ -17,6 +18,19 @@ class LinkFieldTest {
 
   private static final List<LinkField> SIMPLE =
       LinkField.ALL.stream().filter(LinkField::isSimple).toList();
+
+  @Test
+  void everyRedirectingFieldIsAmongTheUrlsOfALink() {
+    String url = "https://b.example/{1}";
+    assertThat(LinkField.SIMPLE)
+        .filteredOn(field ->
+            field.type().equals(ValueType.target()) || field.type().equals(ValueType.template()))
+        .isNotEmpty()
+        .allSatisfy(field ->
+            assertThat(field.restore(LinkContent.to("https://a.example/"), url).urls())
+                .extracting(LinkContent.Url::text)
+                .contains(url));
+  }
 
   @Test
   void settingAFieldChangesOnlyThatFieldAndNullRestoresTheDefault() {
