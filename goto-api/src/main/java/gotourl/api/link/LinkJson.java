@@ -170,14 +170,16 @@ final class LinkJson {
                             : view.values().get(row, view.link()));
             case ALL_FORMER_CODES ->
                 link.optional(name, type(row), view -> view.values().get(row, view.link()));
-            case ARCHIVED, CONFIRM_VISIT, EXPIRED_URL ->
-                link.optional(
-                    name,
-                    type(row),
-                    view -> row.getUnlessDefault(view.link().settings(), view.link().metadata()));
             case CLICKS ->
                 link.field(name, CLICK_COUNTS.readOnly(), view -> view).doc(row.description());
-            default -> link.field(name, type(row), view -> view.values().get(row, view.link()));
+            default ->
+                row.isOmittedByDefault()
+                    ? link.optional(
+                        name,
+                        type(row),
+                        view ->
+                            row.getUnlessDefault(view.link().settings(), view.link().metadata()))
+                    : link.field(name, type(row), view -> view.values().get(row, view.link()));
           };
     }
     return link;

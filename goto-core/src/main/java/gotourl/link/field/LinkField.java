@@ -353,6 +353,14 @@ public enum LinkField {
     return accessor != null;
   }
 
+  /**
+   * Returns whether API responses omit the field while it has its default. This holds for every
+   * simple field after {@link #PRIVATE}, so a new field changes no response until it is used.
+   */
+  public boolean isOmittedByDefault() {
+    return isSimple() && compareTo(PRIVATE) > 0;
+  }
+
   /** Returns the field's value, or null if it is unset. */
   public @Nullable Object get(LinkSettings settings, LinkMetadata metadata) {
     return Objects.requireNonNull(accessor, label).get(settings, metadata, type);
