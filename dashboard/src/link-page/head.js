@@ -170,9 +170,14 @@ function notice(/** @type {Draft} */ draft) {
   if (broken && !movedTo) {
     const texts = t.link.broken;
     const reason = broken.reason === 'status' ? texts.status(broken.status ?? 0) : texts.reasons[broken.reason];
+    const { expiredUrl } = draft.link;
+    const checked =
+      expiredUrl && (state === 'expired' || state === 'used-up')
+        ? html`<br>${t.common.labelled(t.fields.expiredUrl.label, expiredUrl)}`
+        : nothing;
     return warning(
       'broken',
-      html`<strong>${texts.title}</strong> ${reason} ${texts.since(day(broken.since), moment(broken.checkedAt))}`,
+      html`<strong>${texts.title}</strong> ${reason} ${texts.since(day(broken.since), moment(broken.checkedAt))}${checked}`,
       texts.fix,
       html`<a class="button quiet" href=${tabUrl('edit')}>${texts.fix}</a>
         <button type="button" class="quiet" title=${texts.dismissHint} @click=${handler(dismissMark, draft)}>${texts.dismiss}</button>`,

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.link.LinkSettings.ExtraPath;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongToIntFunction;
@@ -80,6 +81,21 @@ public enum LinkState {
 
     public boolean redirects(Link link) {
       return of(link).redirects(link.settings());
+    }
+
+    /** Turns a link that now redirects to its expired URL into an active link to that URL. */
+    public Link withExpiredUrlAsTarget(Link link) {
+      LinkSettings settings = link.settings();
+      if (settings.expiredUrl().isEmpty() || of(link) == ACTIVE || !redirects(link)) {
+        return link;
+      }
+      LinkSettings temporary =
+          LinkSettings.NONE
+              .withRedirectStatus(302)
+              .withPrivate(settings.isPrivate())
+              .withExtraPath(settings.takesPaths() ? ExtraPath.IGNORE : ExtraPath.NONE);
+      return link.withContent(
+          link.content().withTarget(settings.expiredUrl().get()).withSettings(temporary));
     }
 
     /** Returns whether the link has reached its visit limit, even if another state comes first. */

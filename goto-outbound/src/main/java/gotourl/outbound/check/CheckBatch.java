@@ -55,7 +55,7 @@ final class CheckBatch {
     boolean sleep(Duration time);
   }
 
-  private record Checked(Link link, CheckResult result, Instant time) {
+  private record Checked(Link link, String target, CheckResult result, Instant time) {
     boolean isUnreachable() {
       return result instanceof CheckResult.Failed && !result.hasResponse();
     }
@@ -170,13 +170,17 @@ final class CheckBatch {
     boolean hasTurn = awaitTurn(planned.get().host());
     // The link may have been given a password while it was waiting.
     return find(number)
-        .flatMap(link ->
-            target(link)
-                .map(url ->
-                    hasTurn
-                        ? CheckResult.of(sites, url, table.exemptHosts())
-                        : new CheckResult.Inconclusive())
-                .map(result -> new Checked(link, result, Instant.ofEpochMilli(clock.millis()))));
+        .flatMap(link -> {
+          Link visited = states().withExpiredUrlAsTarget(link);
+          return target(visited)
+              .map(url ->
+                  hasTurn
+                      ? CheckResult.of(sites, url, table.exemptHosts())
+                      : new CheckResult.Inconclusive())
+              .map(result ->
+                  new Checked(
+                      link, visited.target(), result, Instant.ofEpochMilli(clock.millis())));
+        });
   }
 
   /** Waits for the host's turn. Returns false if the host is paused or is busy with titles. */
@@ -244,7 +248,7 @@ final class CheckBatch {
     Instant since = continued.map(failure -> failure.details().since()).orElse(check.time);
     return new FailingLink(
         check.link.number(),
-        Fingerprint.of(check.link.target()),
+        Fingerprint.of(check.target),
         continued.map(FailingLink::count).orElse(0) + 1,
         new Broken(since, check.time, reason, status),
         previous.map(FailingLink::dismissal).orElse(""));
@@ -263,9 +267,14 @@ final class CheckBatch {
         new Broken(details.since(), time, details.reason(), details.status()));
   }
 
-  private Optional<RequestUrl> target(Link link) {
-    boolean isActive = new LinkStates(clock.instant(), links::visits).of(link) == LinkState.ACTIVE;
-    return isActive && !table.exemptHosts().covers(link.target())
+  private LinkStates states() {
+    return new LinkStates(clock.instant(), links::visits);
+  }
+
+  /** Returns the target or the expired URL, whichever visitors get now, if it is to be checked. */
+  private Optional<RequestUrl> target(Link stored) {
+    Link link = states().withExpiredUrlAsTarget(stored);
+    return states().of(link) == LinkState.ACTIVE && !table.exemptHosts().covers(link.target())
         ? sites.target(link)
         : Optional.empty();
   }

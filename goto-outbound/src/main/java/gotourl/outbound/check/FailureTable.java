@@ -4,6 +4,7 @@ import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkCheckStore.FailingLink;
+import gotourl.link.LinkState.LinkStates;
 import gotourl.link.url.HostSet;
 import gotourl.outbound.Fingerprint;
 import gotourl.outbound.SiteClient;
@@ -18,6 +19,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +32,7 @@ final class FailureTable implements BrokenLinks {
   static final int FAILURES_UNTIL_BROKEN = 3;
 
   private final LinkCheckStore store;
+  private final Supplier<LinkStates> states;
   private volatile Map<Long, FailingLink> failures = Map.of();
 
   /** The failures that an edit has made obsolete, and that the store may still have. */
@@ -40,7 +43,8 @@ final class FailureTable implements BrokenLinks {
 
   private volatile HostSet exemptHosts = HostSet.NONE;
 
-  FailureTable(LinkCheckStore store) {
+  FailureTable(LinkCheckStore store, Supplier<LinkStates> states) {
+    this.states = states;
     this.store = store;
   }
 
@@ -102,7 +106,8 @@ final class FailureTable implements BrokenLinks {
         .filter(failure -> !obsolete.contains(link.number()) && appliesTo(link, failure));
   }
 
-  private boolean appliesTo(Link link, FailingLink failure) {
+  private boolean appliesTo(Link stored, FailingLink failure) {
+    Link link = states.get().withExpiredUrlAsTarget(stored);
     return link.settings().enabled()
         && SiteClient.mayRequest(link)
         && !exemptHosts.covers(link.target())

@@ -8,6 +8,7 @@ import gotourl.concurrent.StopSignal;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkCheckStore;
+import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.url.HostSet;
 import gotourl.metrics.Metric;
@@ -73,7 +74,7 @@ public final class LinkChecker implements AutoCloseable {
     this.sites = sites;
     this.fetchTitle = fetchTitle;
     this.clock = clock;
-    this.table = new FailureTable(store);
+    this.table = new FailureTable(store, () -> new LinkStates(clock.instant(), links::visits));
   }
 
   public BrokenLinks brokenLinks() {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.BrokenLinks.Reason;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkCheckStore.Progress;
+import gotourl.link.LinkState.LinkStates;
 import gotourl.support.LinkCheckStoreContract;
 import gotourl.support.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -42,7 +44,7 @@ class LinkCheckFilesTest extends LinkCheckStoreContract {
 
   @Test
   void aFullTableStillUpdatesItsLinksButAddsNoMore() {
-    FailureTable table = new FailureTable(open());
+    FailureTable table = new FailureTable(open(), () -> new LinkStates(Instant.EPOCH, _ -> 0));
     int max = LinkCheckStore.MAX_FAILURES;
     table.update(
         IntStream.rangeClosed(0, max).mapToObj(i -> failure(i, 1, Reason.DNS)).toList(), Set.of());

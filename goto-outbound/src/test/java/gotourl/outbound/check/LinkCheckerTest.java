@@ -103,6 +103,31 @@ class LinkCheckerTest {
   }
 
   @Test
+  void theExpiredUrlIsCheckedWhileVisitorsGetIt() {
+    LinkSettings over = LinkSettings.NONE.withExpiredUrl(Optional.of(site.url("/over")));
+    LinkSettings ending = over.withValidUntil(Optional.of(now.plus(Duration.ofDays(10))));
+    Link sale = add("sale", ending);
+    Link once = add("once", over.withMaxVisits(1));
+    add("off", ending.withEnabled(false));
+    add("gone", LinkSettings.NONE.withValidUntil(Optional.of(now)));
+    runThreeTimes();
+    assertThat(site.takeTargets()).containsOnly("/sale");
+    checker.brokenLinks().setDismissed(sale, true);
+
+    join(store.countVisit(once.key(), once.number()));
+    runAfter(Duration.ofDays(10));
+    assertThat(broken(sale)).isEmpty();
+    runThreeTimes();
+    assertThat(site.takeTargets()).containsOnly("/over");
+    assertThat(reported).containsExactly("sale", "sale", "once");
+    assertThat(broken(sale)).isPresent();
+    assertThat(broken(once)).isPresent();
+
+    checker.brokenLinks().edited(sale, sale.withContent(sale.content().withSettings(over)));
+    assertThat(checker.brokenLinks().contains(sale.number())).isFalse();
+  }
+
+  @Test
   void theListenerIsNotifiedOnceThatALinkIsBroken() {
     add("a", site.url("/a"));
     runAfter(Duration.ZERO);
@@ -366,6 +391,13 @@ class LinkCheckerTest {
 
   private Link add(String code, String target) {
     return ((LinkStore.Saved) join(store.add(Keys.key(code), target))).link();
+  }
+
+  private Link add(String code, LinkSettings settings) {
+    Link link = add(code, site.url("/" + code));
+    return ((LinkStore.Saved)
+            join(store.replace(link.key(), 1, link.content().withSettings(settings))))
+        .link();
   }
 
   private static <T> T join(CompletionStage<T> stage) {

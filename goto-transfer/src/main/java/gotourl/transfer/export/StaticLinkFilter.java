@@ -47,7 +47,7 @@ final class StaticLinkFilter {
 
   /** Converts the link, or reports the omission and returns empty if it cannot be exported. */
   Optional<StaticLink> filter(Link stored, NamedDomain domain) {
-    Link link = withExpiredUrlAsTarget(stored);
+    Link link = states.withExpiredUrlAsTarget(stored);
     LinkSettings settings = link.settings();
     int status =
         settings.redirectStatus() == LinkSettings.DEFAULT_STATUS
@@ -76,21 +76,6 @@ final class StaticLinkFilter {
       return Optional.empty();
     }
     return Optional.of(judged);
-  }
-
-  /** Turns an expired link that still redirects into an active link to its expired URL. */
-  private Link withExpiredUrlAsTarget(Link link) {
-    LinkSettings settings = link.settings();
-    if (settings.expiredUrl().isEmpty() || states.of(link) != LinkState.EXPIRED) {
-      return link;
-    }
-    LinkSettings temporary =
-        LinkSettings.NONE
-            .withRedirectStatus(302)
-            .withPrivate(settings.isPrivate())
-            .withExtraPath(settings.takesPaths() ? ExtraPath.IGNORE : ExtraPath.NONE);
-    return link.withContent(
-        link.content().withTarget(settings.expiredUrl().get()).withSettings(temporary));
   }
 
   private Optional<String> obstacle(Link link) {
