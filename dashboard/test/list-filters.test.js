@@ -106,7 +106,7 @@ browserTest('Archived is a status, and filters that cannot narrow the list are h
   await page.getByRole('button', { name: 'Filter', exact: true }).click();
   await page.getByLabel('Status').selectOption('Archived');
   await eventually(() => page.locator('.row-name a').allInnerTexts(), ['old']);
-  assert.deepEqual(await page.locator('#filters label').allInnerTexts(), ['Tags', 'Status']);
+  assert.deepEqual(await page.locator('#filters label').allInnerTexts(), ['Tags', 'Status', 'Destination host']);
 });
 
 browserTest('a row with a generated code leads with its title, and links to its campaign', async ({ page }) => {

@@ -42,3 +42,14 @@ browserTest('anonymous links can be listed and disabled together', async ({ page
     );
   await eventually(states, { menu: true, spam1: false, spam2: false });
 });
+
+browserTest('a reported URL finds the links to its site, also archived ones', async ({ page, server }) => {
+  const hidden = { longUrl: 'https://example.org/', expiredUrl: 'https://www.späm.example/', archived: true };
+  await server.call('POST', 'links', { shortCode: 'poster', ...hidden });
+  await page.getByRole('button', { name: 'Filter' }).click();
+  await page.getByLabel('Destination host').fill('https://Späm.example/win?prize=1');
+  await page.keyboard.press('Enter');
+  await page.getByText('Destination host: späm.example').waitFor();
+  await page.getByRole('link', { name: 'poster' }).first().waitFor();
+  assert.equal(await page.getByRole('link', { name: 'menu' }).count(), 0);
+});

@@ -12,6 +12,7 @@ import { picker } from '../owners/picker.js';
 import { among, authors, currentOwners, inOrder } from '../owners/search.js';
 import { change, go, route } from '../route.js';
 import { t } from '../texts.js';
+import { readableHost } from '../urls/international.js';
 import { filterSelect } from './filter-select.js';
 import { pages } from './pages.js';
 import { authorText, ownerText, rememberName } from './people.js';
@@ -59,6 +60,21 @@ function statusField() {
   });
 }
 
+/** Reduces a pasted URL to its host, so that the field and the chip show what is matched. */
+function selectHost(/** @type {Event} */ event) {
+  const input = /** @type {HTMLInputElement} */ (event.target);
+  const text = input.value.trim();
+  const url = `https://${text.replace(/^[^/?#]+:\/\//, '')}`;
+  input.value = text.includes('/') && URL.canParse(url) ? readableHost(new URL(url).hostname) : text;
+  change({ targetHost: input.value });
+}
+
+const hostField = () => html`<div class="field">
+    <label for="filter-host">${t.links.targetHost}</label>
+    <input id="filter-host" type="text" inputmode="url" autocapitalize="off" autocomplete="off" spellcheck="false"
+      placeholder="example.com" .value=${route().query.get('targetHost') ?? ''} @change=${selectHost}>
+  </div>`;
+
 function checkbox(/** @type {string} */ name, /** @type {string} */ label) {
   const isOn = route().query.get(name) === 'true';
   return html`<label class="choice"><input type="checkbox" .checked=${live(isOn)}
@@ -80,6 +96,7 @@ export const filterFields = () => html`<div class="field">
   </div>
   ${usesOwners() ? ownerField(t.fields.owner.label) : nothing}
   ${statusField()}
+  ${hostField()}
   ${route().query.has('author') || mayHaveSeveralAuthors() ? authorField(t.links.author) : nothing}
   ${hasFeature('linkChecks') ? checkbox('broken', t.links.onlyBroken) : nothing}
   ${anonymousLinks.value || anonymousLinks.error ? checkbox('anonymous', t.links.onlyAnonymous) : nothing}`;

@@ -67,6 +67,8 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
       return value === 'true' ? t.links.archived : t.links.notArchived;
     case 'anonymous':
       return value === 'true' ? t.links.anonymous : t.links.notAnonymous;
+    case 'targetHost':
+      return t.common.labelled(t.links.targetHost, value);
     case 'author':
       return t.links.by(authorText(value));
     case 'owner':

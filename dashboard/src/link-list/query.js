@@ -11,6 +11,7 @@ const FILTERS = [
   'broken',
   'archived',
   'anonymous',
+  'targetHost',
   'author',
   'owner',
   'createdAfter',

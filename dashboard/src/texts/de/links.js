@@ -134,6 +134,7 @@ export const links = {
     notCreated: (count) => `${many(count, ['Link konnte', 'Links konnten'])} nicht erstellt werden:`,
     nothingFound: 'Keine Links gefunden',
     onlyBroken: 'Nur defekte Links',
+    targetHost: 'Ziel-Host',
     onlyAnonymous: 'Nur anonyme Links',
     anonymous: 'Anonym',
     notAnonymous: 'Nicht anonym',

@@ -135,6 +135,7 @@ export const links = {
     notCreated: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} could not be created:`,
     nothingFound: 'No links found',
     onlyBroken: 'Only broken links',
+    targetHost: 'Destination host',
     onlyAnonymous: 'Only anonymous links',
     anonymous: 'Anonymous',
     notAnonymous: 'Not anonymous',

@@ -137,6 +137,7 @@ export const links = {
     notCreated: (n) => `Error al crear ${linkCount(n)}:`,
     nothingFound: 'No se han encontrado enlaces',
     onlyBroken: 'Solo enlaces rotos',
+    targetHost: 'Host de destino',
     onlyAnonymous: 'Solo enlaces anónimos',
     anonymous: 'Anónimo',
     notAnonymous: 'No anónimo',

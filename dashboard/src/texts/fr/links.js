@@ -136,6 +136,7 @@ export const links = {
     notCreated: (n) => `Impossible de créer ${linkCount(n)} :`,
     nothingFound: 'Aucun lien trouvé',
     onlyBroken: 'Liens rompus uniquement',
+    targetHost: 'Hôte de destination',
     onlyAnonymous: 'Liens anonymes uniquement',
     anonymous: 'Anonyme',
     notAnonymous: 'Non anonyme',

@@ -132,6 +132,7 @@ export const links = {
     notCreated: (n) => `${number(n)}件のリンクを作成できませんでした：`,
     nothingFound: 'リンクが見つかりません',
     onlyBroken: 'リンク切れのみ',
+    targetHost: 'リンク先のホスト',
     onlyAnonymous: '匿名のリンクのみ',
     anonymous: '匿名',
     notAnonymous: '匿名以外',

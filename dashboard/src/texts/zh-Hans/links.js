@@ -129,6 +129,7 @@ export const links = {
     notCreated: (n) => `${number(n)} 个链接创建失败：`,
     nothingFound: '未找到链接',
     onlyBroken: '仅显示失效链接',
+    targetHost: '目标主机',
     onlyAnonymous: '仅显示匿名链接',
     anonymous: '匿名',
     notAnonymous: '非匿名',

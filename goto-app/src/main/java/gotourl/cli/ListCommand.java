@@ -118,6 +118,10 @@ final class ListCommand extends RemoteCommand {
                 + "expired, used-up, moved or trash"),
         new CommandOption(
             "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),
+        new CommandOption(
+            "target-host",
+            "HOST",
+            "only links with a target, rule, template or expired URL on this host or its subdomains. A URL stands for its host"),
         new CommandOption("tag", "TAG", "only links with this tag. Can be repeated"),
         new CommandOption(
             "tags-mode", "MODE", "whether links must have any (default) or all of the given tags"),

@@ -364,6 +364,7 @@ class OpenApiTest {
       String dismissal = all.post(BODY).header("Location") + "/broken/dismissal";
       all.get(LINKS + "?broken=true&archived=false");
       all.get(LINKS + "?anonymous=true");
+      all.get(LINKS + "?targetHost=example.com");
       for (String method : List.of("POST", "DELETE")) {
         all.send(method, dismissal, "");
         all.send(method, dismissal + "?x=1", "");

@@ -36,6 +36,7 @@ import gotourl.http.redirect.LinkWithRulesTest;
 import gotourl.http.redirect.PasswordProtectedLinkTest;
 import gotourl.http.redirect.PrivateLinksTest;
 import gotourl.http.redirect.RedirectTest;
+import gotourl.http.redirect.TargetHostListTest;
 import gotourl.http.redirect.VisitLimitRedirectTest;
 import gotourl.support.MemoryStore;
 import java.io.IOException;
@@ -83,6 +84,11 @@ abstract class HttpSuites {
   @Nested
   class ExpiredUrls extends ExpiredUrlTest {
     ExpiredUrls() throws IOException {}
+  }
+
+  @Nested
+  class TargetHosts extends TargetHostListTest {
+    TargetHosts() throws IOException {}
   }
 
   @Nested

@@ -269,8 +269,9 @@ public final class LinkApi {
       route("POST", "/hosts/{host}/disable", "disableHost", "Disable all links to a host")
           .describe(
               """
-              Saves a disabled version of each link whose longUrl is on the host or a subdomain, \
-              also in the trash. A request works for up to ten seconds, starting with the oldest \
+              Saves a disabled version of each link whose longUrl, rule, template or expiredUrl is \
+              on the host or a subdomain, also in the trash. To see the links first, list them with \
+              targetHost. A request works for up to ten seconds, starting with the oldest \
               links. Repeat with the returned cursor until "next" is null. To reject new links to \
               the host as well, use the setting -blocklist.\
               """)

@@ -12,9 +12,11 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
+import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
 import gotourl.link.code.LinkKey;
 import gotourl.link.ranking.RankCursor.Measure;
+import gotourl.link.url.TargetHost;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -137,7 +139,13 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       (text, query) -> query.simpleConditions.add(new LinkFilter.Anonymous(flag(text))),
       "If true, selects only links that were created at /add without an API key or account, and have not been edited since. "
           + "If false, selects all others.",
-      JsonType.FLAG);
+      JsonType.FLAG),
+  TARGET_HOST(
+      "targetHost",
+      ListParameter::readTargetHost,
+      "Selects the links whose longUrl, rule, template or expiredUrl is on this host or a subdomain. "
+          + "If the value is a URL, only its host is used. Aliases and previous codes are left out.",
+      JsonType.TEXT);
 
   static final int DEFAULT_LIMIT = 100;
 
@@ -173,6 +181,18 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
           throw InvalidValueException.shape(
               "must be \"newest\", \"oldest\", \"created\", \"clicks\" or \"visits\"");
     }
+  }
+
+  private static void readTargetHost(String text, ListQuery query) throws InvalidValueException {
+    switch (TargetHost.parseHostOrUrl(text)) {
+      case TargetHost.Valid(TargetHost host) ->
+          query.simpleConditions.add(new TargetHostFilter(host));
+      case TargetHost.Invalid(String reason) ->
+          throw InvalidValueException.shape(
+              "must be a host such as example.com, or a URL. " + reason);
+    }
+    // The record of an alias has a copy of the target, which may be outdated.
+    query.simpleConditions.add(new LinkFilter.PrimaryCode());
   }
 
   private static TagName tag(String text, ListQuery query) throws InvalidValueException {

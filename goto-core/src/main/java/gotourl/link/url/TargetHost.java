@@ -34,6 +34,18 @@ public record TargetHost(String name) {
     }
   }
 
+  /** Parses a host, or the host of a URL with or without a scheme. */
+  public static Parsed parseHostOrUrl(String input) {
+    String text = input.strip();
+    Parsed bare = parse(text);
+    if (bare instanceof Valid) {
+      return bare;
+    }
+    String url = text.matches("[^/?#]+://.*") ? text : "https://" + text;
+    Parsed ofUrl = HostSet.hostOf(url).orElse(bare);
+    return ofUrl instanceof Valid(TargetHost host) ? parse(host.name) : ofUrl;
+  }
+
   /** Parses a host and removes its trailing dots, which can reveal an IPv4 address. */
   static String normalize(String text) throws InvalidUrlException {
     String parsed = HostParser.parse(text);
