@@ -405,3 +405,16 @@ browserTest(
     await figure(page, 'Clicks', '1');
   },
 );
+
+browserTest('unmatched visits list the expired links that still redirect', async ({ page, server }) => {
+  const ended = { validUntil: '2001-01-01T00:00:00Z', expiredUrl: 'https://example.org/over' };
+  await server.call('POST', 'links', { shortCode: 'poster', longUrl: 'https://example.org/', ...ended });
+  await server.click('poster');
+  await eventually(
+    async () => (await server.call('GET', 'stats?orphans=true&by=expiredLink')).by.expiredLink.values.length,
+    1,
+  );
+  await open(page, 'orphans=true');
+  await tab(page, 'Redirected after expiry').click();
+  await list(page, 'Redirected after expiry').getByRole('link', { name: 'poster' }).waitFor();
+});

@@ -13,7 +13,7 @@ import { allTags } from './choices.js';
 const TABS = 'tabs';
 
 /** Dimensions that are hidden unless they have a known value. They are always requested, to find that out. */
-const OPTIONAL = ['utmMedium', 'region', 'city'];
+const OPTIONAL = ['utmMedium', 'region', 'city', 'expiredLink'];
 
 /** The values that sources are derived from. Their tabs are under "Show all". @type {Group} */
 export const RAW_SOURCES = ['referrer', 'referrerPage', 'utmSource'];
@@ -42,7 +42,7 @@ export function groupsOf(/** @type {Choice} */ { code, orphans }) {
     return [SOURCES, CAMPAIGNS, ['rule'], LOCATIONS, ['device', 'system'], ['browser', 'language']];
   }
   return orphans
-    ? [['path'], ['link'], SOURCES, ['device', 'browser', 'system', 'language'], LOCATIONS]
+    ? [['path', 'expiredLink'], ['link'], SOURCES, ['device', 'browser', 'system', 'language'], LOCATIONS]
     : [['link', 'tag'], SOURCES, CAMPAIGNS, ['device', 'browser', 'system', 'language'], LOCATIONS];
 }
 

@@ -14,7 +14,7 @@ import { periodOf, defaultInterval } from './period.js';
  * @typedef {Statistics['periods'][number]} Point
  * @typedef {Api.ClickBreakdown['values'][number]} Value
  *
- * @typedef {typeof FILTERS[number] | 'link' | 'tag'} Dimension
+ * @typedef {typeof FILTERS[number] | 'link' | 'tag' | 'expiredLink'} Dimension
  *
  * @typedef {typeof METRICS[number]} Metric
  */

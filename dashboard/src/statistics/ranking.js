@@ -69,7 +69,7 @@ async function saveRanking(context, dimension) {
     return;
   }
   const { statistics, rows, limitNote } = latest(context, dimension);
-  const hasLinks = dimension === 'link' && !context.choice.orphans;
+  const hasLinks = dimension === (context.choice.orphans ? 'expiredLink' : 'link');
   const names = hasLinks
     ? [t.statistics.columns.shortUrl, t.statistics.columns.title]
     : [columnName(context, dimension)];

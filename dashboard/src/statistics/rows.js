@@ -74,6 +74,9 @@ export function rowsOf(context, dimension, entry) {
   if (dimension === 'link') {
     return [{ ...plain, ...(choice.orphans ? reasonDetails(entry) : value && linkDetails(context, entry)) }];
   }
+  if (dimension === 'expiredLink') {
+    return [{ ...plain, name: nameOf('link', value), ...(value && linkDetails(context, entry)) }];
+  }
   if (dimension === 'tag') {
     // The API selects only one tag at a time, and cannot select the links without a tag.
     const isSelectable = value && (choice.tag ?? value) === value;

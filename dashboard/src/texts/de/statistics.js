@@ -62,6 +62,7 @@ export const statistics = {
       tag: 'Tags',
       rule: 'Ziele',
       target: 'Regelpositionen',
+      expiredLink: 'Nach Ablauf weitergeleitet',
       path: 'Unbekannte Pfade',
       source: 'Quellen',
       channel: 'Kanäle',
@@ -80,6 +81,7 @@ export const statistics = {
     },
     of: {
       link: 'Link',
+      expiredLink: 'Link',
       tag: 'Tag',
       rule: 'Ziel',
       target: 'Regelposition',

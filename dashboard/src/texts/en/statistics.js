@@ -66,6 +66,7 @@ export const statistics = {
       tag: 'Tags',
       rule: 'Destinations',
       target: 'Rule positions',
+      expiredLink: 'Redirected after expiry',
       path: 'Unknown paths',
       source: 'Sources',
       channel: 'Channels',
@@ -84,6 +85,7 @@ export const statistics = {
     },
     of: {
       link: 'Link',
+      expiredLink: 'Link',
       tag: 'Tag',
       rule: 'Destination',
       target: 'Rule position',

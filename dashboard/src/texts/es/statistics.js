@@ -58,6 +58,7 @@ export const statistics = {
       tag: 'Etiquetas',
       rule: 'Destinos',
       target: 'Posiciones de reglas',
+      expiredLink: 'Redirigidas tras caducar',
       path: 'Rutas desconocidas',
       source: 'Fuentes',
       channel: 'Canales',
@@ -76,6 +77,7 @@ export const statistics = {
     },
     of: {
       link: 'Enlace',
+      expiredLink: 'Enlace',
       tag: 'Etiqueta',
       rule: 'Destino',
       target: 'Posición de la regla',

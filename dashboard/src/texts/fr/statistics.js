@@ -58,6 +58,7 @@ export const statistics = {
       tag: 'Tags',
       rule: 'Destinations',
       target: 'Positions des règles',
+      expiredLink: 'Redirigées après expiration',
       path: 'Chemins inconnus',
       source: 'Sources',
       channel: 'Canaux',
@@ -76,6 +77,7 @@ export const statistics = {
     },
     of: {
       link: 'Lien',
+      expiredLink: 'Lien',
       tag: 'Tag',
       rule: 'Destination',
       target: 'Position de la règle',

@@ -56,6 +56,7 @@ export const statistics = {
       tag: 'タグ',
       rule: 'リンク先',
       target: 'ルールの位置',
+      expiredLink: '期限切れ後のリダイレクト',
       path: '不明なパス',
       source: '参照元',
       channel: 'チャネル',
@@ -74,6 +75,7 @@ export const statistics = {
     },
     of: {
       link: 'リンク',
+      expiredLink: 'リンク',
       tag: 'タグ',
       rule: 'リンク先',
       target: 'ルールの位置',

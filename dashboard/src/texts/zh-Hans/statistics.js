@@ -56,6 +56,7 @@ export const statistics = {
       tag: '标签',
       rule: '目标网址',
       target: '规则位置',
+      expiredLink: '过期后重定向',
       path: '未知路径',
       source: '来源',
       channel: '渠道',
@@ -74,6 +75,7 @@ export const statistics = {
     },
     of: {
       link: '链接',
+      expiredLink: '链接',
       tag: '标签',
       rule: '目标网址',
       target: '规则位置',

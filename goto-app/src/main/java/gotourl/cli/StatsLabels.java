@@ -4,6 +4,7 @@ import gotourl.cli.StatsResponse.Breakdown;
 import gotourl.cli.StatsResponse.Value;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.Orphan;
 import gotourl.json.JsonTree;
 import gotourl.link.ranking.TagClicks;
@@ -65,6 +66,9 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
         && breakdown.values().stream().anyMatch(StatsLabels::isOrphan)) {
       return "Reasons";
     }
+    if (name.equals(ExpiredVisits.API_NAME)) {
+      return "Redirected after expiry";
+    }
     return Dimension.fromApiName(name)
         .map(dimension ->
             switch (dimension) {
@@ -105,6 +109,9 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
     String text = value.value();
     if (dimension.equals(TagClicks.API_NAME)) {
       return text.isEmpty() ? "(no tag)" : text;
+    }
+    if (dimension.equals(ExpiredVisits.API_NAME)) {
+      return link(value);
     }
     return switch (Dimension.fromApiName(dimension).orElse(Dimension.BROWSER)) {
       case LINK -> isOrphan(value) ? orphan(value) : link(value);

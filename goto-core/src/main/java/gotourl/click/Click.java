@@ -20,7 +20,8 @@ import java.time.Instant;
  * @param system the operating system, such as {@code android}
  * @param device {@code mobile}, {@code tablet}, {@code desktop} or {@code other}
  * @param visitor a visitor ID that changes every UTC day, or 0 if it is unknown
- * @param rule the ID of the rule that chose the target, or {@link #OWN_TARGET}
+ * @param rule the ID of the rule that chose the target, or {@link #OWN_TARGET}. For an orphan
+ *     visit, see {@link ExpiredVisits}
  * @param isQr whether the short URL had the marker of a QR code
  * @param path the requested path of an {@link Orphan#UNKNOWN} visit
  * @param first replaces the visitor ID after it has expired

@@ -30,6 +30,13 @@ public record ClickFilter(
 
     boolean has(long link);
 
+    default boolean hasOrphans() {
+      return this instanceof Links.Orphans
+          || (this instanceof LinkNumbers numbers
+              && numbers.size() > 0
+              && Orphan.isOrphan(numbers.get(0)));
+    }
+
     /** All links, including deleted ones. */
     enum All implements Links {
       ALL;

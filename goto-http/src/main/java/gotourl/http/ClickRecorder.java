@@ -1,6 +1,7 @@
 package gotourl.http;
 
 import gotourl.click.ClickRing;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.Orphan;
 import gotourl.click.QrMarker;
 import gotourl.click.RecordedClick.OptionalField;
@@ -176,12 +177,17 @@ final class ClickRecorder {
   }
 
   private static void addLink(ClickRing clicks, ClickedLink clicked) {
+    Link link = clicked.link();
+    if (clicked.isOrphan() && link != null) {
+      clicks.optional(OptionalField.RULE, ExpiredVisits.reference(link.number()));
+      return;
+    }
     Rule rule = clicked.rule();
     if (rule != null) {
       clicks.optional(OptionalField.RULE, rule.id());
     }
     if (clicks.recordsGroups()) {
-      addGroups(clicks, clicked.link());
+      addGroups(clicks, link);
     }
   }
 

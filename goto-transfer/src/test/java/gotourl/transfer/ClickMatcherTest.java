@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
 import gotourl.click.ClickBuilder;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.FirstClick;
+import gotourl.click.Orphan;
 import gotourl.support.MemoryClicks;
 import gotourl.support.Seed;
 import java.io.IOException;
@@ -62,6 +64,15 @@ class ClickMatcherTest {
     }
     assertThat(matched[0] + missing.size()).isEqualTo(imported.size());
     return missing;
+  }
+
+  @Test
+  void theLinkNumberOfAnExpiredVisitIsNeitherComparedNorImported() throws IOException {
+    Click plain = click(1, "DE").link(Orphan.INACTIVE.number(0)).isQr(true).rule("").build();
+    Click numbered = plain.toBuilder().rule(ExpiredVisits.reference(5)).build();
+
+    assertThat(missing(List.of(numbered), plain)).isEmpty();
+    assertThat(missing(List.of(), numbered)).containsExactly(plain);
   }
 
   @Test

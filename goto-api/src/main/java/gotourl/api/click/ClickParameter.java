@@ -57,7 +57,7 @@ enum ClickParameter implements RequestField {
       "by",
       "Adds a breakdown by each of these comma-separated properties: "
           + String.join(", ", TagClicks.BREAKDOWNS)
-          + ".",
+          + ". expiredLink needs orphans=true, and lists the links that redirected visits to their expiredUrl.",
       JsonType.TEXT),
   TOP(
       "top",

@@ -14,6 +14,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.Dimension;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.Interval;
 import gotourl.click.Periods;
 import gotourl.click.StatisticsQuery;
@@ -198,6 +199,7 @@ final class ClickQuery {
         periods(time, interval),
         by.stream().flatMap(name -> Dimension.fromApiName(name).stream()).collect(toSet()),
         by.contains(TagClicks.API_NAME),
+        by.contains(ExpiredVisits.API_NAME),
         value(
             ClickParameter.TOP,
             DEFAULT_TOP,
@@ -216,7 +218,7 @@ final class ClickQuery {
     if (options.interval().compareTo(Interval.DAY) < 0) {
       faults.add(FieldError.value(ClickParameter.INTERVAL.label(), "must be a day or longer"));
     }
-    if (options.byTag() || !allowed.containsAll(options.by())) {
+    if (options.byTag() || options.byExpiredLink() || !allowed.containsAll(options.by())) {
       faults.add(
           FieldError.value(
               ClickParameter.BY.label(),
@@ -238,6 +240,7 @@ final class ClickQuery {
       Periods periods,
       Set<Dimension> by,
       boolean byTag,
+      boolean byExpiredLink,
       int top) {}
 
   private Periods periods(Timespan time, Interval interval) {

@@ -11,6 +11,7 @@ import gotourl.api.click.Trend.Totals;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
@@ -25,9 +26,11 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,8 @@ record StatisticsResponse(
     Optional<Breakdown> tags,
     Totals previous,
     Optional<Trend> trend,
-    boolean isAggregate) {
+    boolean isAggregate,
+    boolean isOfOrphans) {
 
   /** The link, tag, campaign or domains of shared statistics. */
   record Subject(
@@ -203,7 +207,10 @@ record StatisticsResponse(
       by = by.optional(dimension.apiName(), TOP, view -> view.result.top(dimension, view.labels));
     }
     return by.optional(
-        TagClicks.API_NAME, TOP, view -> view.result.tags.map(view.result::topValues).orElse(null));
+            TagClicks.API_NAME,
+            TOP,
+            view -> view.result.tags.map(view.result::topValues).orElse(null))
+        .optional(ExpiredVisits.API_NAME, TOP, view -> view.result.topExpiredLinks(view.labels));
   }
 
   /** Queries the store for both time ranges. This is CPU-intensive. */
@@ -221,9 +228,16 @@ record StatisticsResponse(
             : Optional.empty();
     // Fetch extra rows, because the counts for a link's current and previous codes are merged
     // later.
-    int top = query.by().contains(Dimension.LINK) ? StatisticsQuery.MAX_TOP : query.top();
+    int top =
+        query.by().contains(Dimension.LINK) || query.byExpiredLink()
+            ? StatisticsQuery.MAX_TOP
+            : query.top();
     Timespan time = query.time();
-    StatisticsQuery report = new StatisticsQuery(filter, query.periods(), query.by(), top);
+    Set<Dimension> by = new HashSet<>(query.by());
+    if (query.byExpiredLink()) {
+      by.add(Dimension.RULE);
+    }
+    StatisticsQuery report = new StatisticsQuery(filter, query.periods(), by, top);
     RangeCounts counts = new RangeCounts(clicks, time, report, budget);
     Optional<Trend> trend = Trend.count(clicks, filter, time, Instant.now(), isShared, counts);
     return new StatisticsResponse(
@@ -232,7 +246,8 @@ record StatisticsResponse(
         byTag,
         new Totals(time.previous(), counts.of(time.previous())),
         trend,
-        clicks.isAggregate(filter.links()));
+        clicks.isAggregate(filter.links()),
+        filter.links().hasOrphans());
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
@@ -254,10 +269,21 @@ record StatisticsResponse(
 
   private @Nullable Top top(Dimension dimension, LinkLabels labels) {
     Breakdown breakdown = statistics.by().get(dimension);
-    if (breakdown == null) {
+    if (breakdown == null || !query.by().contains(dimension)) {
       return null;
     }
+    if (dimension == Dimension.RULE && isOfOrphans && statistics.clicks() > 0) {
+      // The stored values are links, not rules.
+      return topValues(new Breakdown(List.of(new Value("", statistics.clicks())), 0));
+    }
     return dimension == Dimension.LINK ? topLinks(breakdown, labels) : topValues(breakdown);
+  }
+
+  private @Nullable Top topExpiredLinks(LinkLabels labels) {
+    Breakdown rules = statistics.by().get(Dimension.RULE);
+    return rules == null || !query.byExpiredLink()
+        ? null
+        : topLinks(isOfOrphans ? ExpiredVisits.byLink(rules) : new Breakdown(List.of(), 0), labels);
   }
 
   private Top topValues(Breakdown breakdown) {

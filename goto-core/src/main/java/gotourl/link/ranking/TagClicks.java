@@ -7,6 +7,7 @@ import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.Dimension;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.LinkGroup;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
@@ -37,9 +38,11 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
   /** The name of the breakdown in the API. Tags are not stored with clicks, unlike a dimension. */
   public static final String API_NAME = "tag";
 
-  /** The names of all breakdowns: the dimensions, and then this one. */
+  /** The names of all breakdowns: the dimensions, and then those that are computed from them. */
   public static final List<String> BREAKDOWNS =
-      Stream.concat(Stream.of(Dimension.values()).map(Dimension::apiName), Stream.of(API_NAME))
+      Stream.concat(
+              Stream.of(Dimension.values()).map(Dimension::apiName),
+              Stream.of(API_NAME, ExpiredVisits.API_NAME))
           .toList();
 
   /** The maximum number of tags in a cluster's breakdown, where each tag takes a database query. */

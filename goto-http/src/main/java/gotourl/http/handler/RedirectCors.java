@@ -39,7 +39,7 @@ record RedirectCors(Set<String> origins, Status defaultStatus) {
   }
 
   private static boolean isPublicLink(HandlerResult.@Nullable ClickedLink clicked) {
-    Link link = clicked == null ? null : clicked.link();
+    Link link = clicked == null || clicked.isOrphan() ? null : clicked.link();
     return link != null && !link.settings().isPrivate() && link.settings().password().isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package gotourl.http.message;
 
+import gotourl.click.Orphan;
 import gotourl.link.Link;
 import gotourl.link.rule.Rule;
 import java.util.List;
@@ -21,10 +22,10 @@ public sealed interface HandlerResult {
   /**
    * Identifies the link that a click is recorded for, and how its target was chosen.
    *
-   * @param number the link number, or an {@link gotourl.click.Orphan} number for a visit without a
-   *     link
+   * @param number the link number, or an {@link Orphan} number for a visit without a link
    * @param position the position of the matching rule, as in {@link gotourl.click.Click#target}
-   * @param link the link, or {@code null} for an orphan visit
+   * @param link the link. An orphan visit has one only as described in {@link
+   *     gotourl.click.ExpiredVisits}
    * @param target the URL that the visitor is sent to, or an empty string for an orphan visit
    * @param referrer replaces the Referer header, unless it is {@code null}
    */
@@ -44,6 +45,10 @@ public sealed interface HandlerResult {
       return position == 0 || link == null
           ? null
           : link.settings().rules().rules().get(position - 1);
+    }
+
+    public boolean isOrphan() {
+      return Orphan.isOrphan(number);
     }
 
     public ClickedLink withReferrer(String other) {

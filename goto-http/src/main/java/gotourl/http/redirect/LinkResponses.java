@@ -140,12 +140,13 @@ final class LinkResponses {
 
   /** Redirects to a link's expired URL. A POST may be the form of a link that has just ended. */
   private HandlerResult ended(Request request, NamedDomain domain, Match match, String target) {
+    Link recorded = match.link().settings().isPrivate() ? null : match.link();
     return request.isGetOrHead() || HttpMethod.POST.equals(request.method())
         ? proceed(
             request,
             match,
             new FollowWithSettings(target, 0, Status.FOUND.code(), 0, false),
-            MissResponses.orphan(Orphan.INACTIVE, domain))
+            new ClickedLink(Orphan.INACTIVE.number(domain.number()), 0, recorded, "", null))
         : StandardResponses.READ_ONLY;
   }
 

@@ -146,7 +146,7 @@ final class MissResponses {
     return path == null ? Optional.empty() : AppLinkFiles.answer(domain, path).map(file -> file);
   }
 
-  static ClickedLink orphan(Orphan kind, NamedDomain domain) {
+  private static ClickedLink orphan(Orphan kind, NamedDomain domain) {
     return ClickedLink.ofOrphan(kind.number(domain.number()));
   }
 

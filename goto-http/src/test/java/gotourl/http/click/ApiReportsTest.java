@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
 import gotourl.click.Click;
+import gotourl.click.ExpiredVisits;
+import gotourl.click.Orphan;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestServer;
@@ -100,6 +102,45 @@ public class ApiReportsTest {
       assertThat(limited.get(SHARES).list("shares")).isEmpty();
       assertThat(limited.delete(SHARES + "/" + share.field("id")).status()).isEqualTo(404);
     }
+  }
+
+  @Test
+  void visitsAfterExpiryNameTheirLinkUntilItIsPurged() throws IOException {
+    create("poster");
+    long number =
+        server
+            .store()
+            .find(server.key("poster"))
+            .toCompletableFuture()
+            .join()
+            .orElseThrow()
+            .number();
+    Instant time = Instant.parse("2026-12-02T12:00:00Z");
+    String reference = ExpiredVisits.reference(number);
+    server.clicks().add(Click.at(Orphan.INACTIVE.number(0), time).rule(reference).build());
+    server.clicks().add(Click.withoutDetails(Orphan.INACTIVE.number(0), time));
+    server.clicks().add(Click.at(number, time).rule(reference).build());
+    admin.patch(API + "links/poster", "{\"shortCode\": \"flyer\"}");
+
+    assertThat(december("stats?orphans=true&by=expiredLink"))
+        .contains("value=flyer", "clicks=1}], others=0")
+        .doesNotContain("rule");
+    for (String other :
+        List.of(
+            "stats?by=expiredLink",
+            "stats?orphans=true&by=path,rule,link",
+            "clicks?orphans=true")) {
+      assertThat(december(other)).doesNotContain("poster", "flyer", reference);
+    }
+    admin.delete(API + "links/flyer?purge=true");
+    create("poster");
+    assertThat(december("stats?orphans=true&by=expiredLink")).doesNotContain("poster", "flyer");
+  }
+
+  private String december(String request) throws IOException {
+    Reply reply = admin.get(API + request + "&from=2026-12-01&to=2026-12-31");
+    assertThat(reply.status()).isEqualTo(200);
+    return reply.json().toString();
   }
 
   @Test

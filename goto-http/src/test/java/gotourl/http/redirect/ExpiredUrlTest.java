@@ -5,6 +5,9 @@ import static gotourl.http.redirect.VisitedServer.PAST;
 import static gotourl.http.redirect.VisitedServer.TARGET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.click.ExpiredVisits;
+import gotourl.click.Orphan;
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.RawClient.Response;
 import gotourl.http.fixture.TestServer.Setup;
@@ -12,9 +15,11 @@ import gotourl.link.url.HostSet;
 import gotourl.link.url.TargetHost;
 import gotourl.support.Eventually;
 import gotourl.support.ForwardingStore;
+import gotourl.support.RecordedClicks.Recorded;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +109,38 @@ public class ExpiredUrlTest {
     for (String path : List.of("/sale", "/sale+")) {
       assertThat(site.get(path, HTML).body()).contains("Link preview", OVER).doesNotContain(TARGET);
     }
+  }
+
+  @Test
+  void aVisitRecordsTheNumberOfAPublicLinkThatRedirectsIt() throws IOException {
+    site.add("sale", PAST + ", 'aliases': ['alias'], 'extraPath': 'ignore', " + EXPIRED_URL);
+    site.add("staff", PAST + ", 'private': true, " + EXPIRED_URL);
+    site.add("gone", PAST);
+    long sale =
+        site.server
+            .store()
+            .find(site.server.key("sale"))
+            .toCompletableFuture()
+            .join()
+            .orElseThrow()
+            .number();
+
+    for (String path : List.of("/sale", "/alias/more")) {
+      assertThat(recorded(path))
+          .isEqualTo(Map.of(OptionalField.RULE, ExpiredVisits.reference(sale)));
+    }
+    assertThat(recorded("/staff")).isEmpty();
+    assertThat(recorded("/gone")).isEmpty();
+    site.setDomain("'private': true");
+    assertThat(recorded("/sale")).isEmpty();
+  }
+
+  private Map<OptionalField, String> recorded(String path) throws IOException {
+    site.get(path, "Authorization: Bearer " + site.api.secret());
+    assertThat(site.clicks.take())
+        .extracting(Recorded::link)
+        .containsExactly(Orphan.INACTIVE.number(0));
+    return site.clicks.lastOptional();
   }
 
   @Test

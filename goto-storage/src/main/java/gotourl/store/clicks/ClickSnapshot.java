@@ -73,19 +73,12 @@ public final class ClickSnapshot implements AutoCloseable {
   public List<ClickBlock> blocks(Links links) {
     List<ClickBlock> blocks = new ArrayList<>();
     for (Part part : parts) {
-      if (part.fileId.isOrphans() ? hasOrphans(links) : hasLinks(links)) {
+      if (part.fileId.isOrphans() ? links.hasOrphans() : hasLinks(links)) {
         blocks.addAll(part.blocks);
       }
     }
     blocks.addAll(recent());
     return blocks;
-  }
-
-  private static boolean hasOrphans(Links links) {
-    return links instanceof Links.Orphans
-        || (links instanceof LinkNumbers numbers
-            && numbers.size() > 0
-            && Orphan.isOrphan(numbers.get(0)));
   }
 
   private static boolean hasLinks(Links links) {

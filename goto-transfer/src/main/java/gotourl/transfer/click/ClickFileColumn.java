@@ -2,6 +2,7 @@ package gotourl.transfer.click;
 
 import gotourl.click.Click;
 import gotourl.click.Dimension;
+import gotourl.click.ExpiredVisits;
 import gotourl.click.Orphan;
 import gotourl.json.Timestamp;
 import gotourl.transfer.model.Row.SourceClick;
@@ -119,7 +120,7 @@ public enum ClickFileColumn {
       case SYSTEM -> click.system();
       case DEVICE -> click.device();
       case VISITOR -> unlessZero(click.visitor());
-      case RULE -> click.rule();
+      case RULE -> ExpiredVisits.withoutReference(click).rule();
       case UTM_SOURCE -> click.campaign().source();
       case UTM_MEDIUM -> click.campaign().medium();
       case UTM_CAMPAIGN -> click.campaign().name();
