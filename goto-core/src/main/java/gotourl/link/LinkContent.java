@@ -103,12 +103,6 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
         && compared(metadata).equals(compared(other.metadata));
   }
 
-  /** Returns whether a request for that content may return this link, even if it is archived. */
-  public boolean isReusableFor(LinkContent requested) {
-    return hasSameContentAs(
-        requested.withMetadata(requested.metadata.withArchived(metadata.archived())));
-  }
-
   private static LinkMetadata compared(LinkMetadata metadata) {
     return metadata
         .with()
