@@ -102,7 +102,7 @@ browserTest('sources, channels and in-app browsers have display names', async ({
   await hasRows(page, 'Sources', ['Facebook 2', 'QR code 1', 'partner 1']);
   await hasRows(page, 'Browsers', ['Chrome 3', 'Instagram 1']);
   await tab(page, 'Channels').click();
-  await hasRows(page, 'Channels', ['Organic social 2', 'Email 1', 'QR code 1']);
+  await hasRows(page, 'Channels', ['Social 2', 'Email 1', 'QR code 1']);
 });
 
 browserTest(
@@ -186,7 +186,7 @@ browserTest('a tab is requested when it is selected, and keeps the focus', async
   await list(page, 'Sources').getByText('Facebook').waitFor();
   assert.deepEqual(lazy(), []);
   await tab(page, 'Channels').press('Enter');
-  await list(page, 'Channels').getByText('Organic social').waitFor();
+  await list(page, 'Channels').getByText('Social').waitFor();
   assert.deepEqual(lazy(), ['channelGroup']);
   await page.locator(':focus').and(tab(page, 'Channels')).waitFor();
 });
@@ -313,8 +313,8 @@ browserTest('in a cluster, the lists of too many links explain why they do not f
   await override(page, /stats\?.*tag=shop/, { tooManyLinks: true });
   await open(page, 'tag=shop');
   await tab(page, 'Channels').click();
-  await hasRows(page, 'Channels', ['Organic social 2', 'Email 1', 'QR code 1']);
-  await row(page, 'Channels', 'Organic social').click();
+  await hasRows(page, 'Channels', ['Social 2', 'Email 1', 'QR code 1']);
+  await row(page, 'Channels', 'Social').click();
   await page.getByRole('dialog').getByText('work for up to 1,000 links').waitFor();
   await page.getByRole('button', { name: 'OK', exact: true }).click();
   await eventually(
@@ -368,7 +368,7 @@ browserTest('if a cluster cannot count by tag, only the Tags tab shows the reaso
   await list(page, 'Tags').getByText(detail).waitFor();
   await figure(page, 'Clicks', '20');
   await tab(page, 'Channels').click();
-  await list(page, 'Channels').getByText('Organic social').waitFor();
+  await list(page, 'Channels').getByText('Social').waitFor();
   await tab(page, 'Top links').click();
   await list(page, 'Top links').getByRole('link', { name: 'sale' }).waitFor();
   assert.equal(await page.getByText(detail).count(), 0);
@@ -399,7 +399,7 @@ browserTest(
     await server.click('ads?utm_source=facebook&utm_medium=paid_social');
     await server.clicksCounted();
     await open(page, 'code=ads&channel=search&tabs=channel');
-    await hasRows(page, 'Channels', ['Paid search 2', 'Organic search 1']);
+    await hasRows(page, 'Channels', ['Paid search 2', 'Search 1']);
     await tab(page, 'Remove filter Channel: Search').click();
     await row(page, 'Channels', 'Paid social').click();
     await figure(page, 'Clicks', '1');

@@ -41,7 +41,6 @@ export function nameOf(dimension, value, rules = null) {
     case 'source':
       return value === QR_SOURCE ? t.statistics.qrCode : value;
     case 'channelGroup':
-      return t.statistics.organic[value] ?? nameOf('channel', value);
     case 'channel':
       return t.statistics.channels[value] ?? value;
     case 'path':

@@ -114,7 +114,6 @@ export const statistics = {
       direct: 'Direkt',
       other: 'Andere Quellen',
     },
-    organic: { search: 'Organische Suche', social: 'Social Media (organisch)' },
     qrCode: 'QR-Code',
     defaultTarget: 'Standardziel',
     outsideTest: 'Außerhalb des A/B-Tests',

@@ -123,7 +123,6 @@ export const statistics = {
       direct: 'Direct',
       other: 'Other sources',
     }),
-    organic: /** @type {Record<string, string>} */ ({ search: 'Organic search', social: 'Organic social' }),
     qrCode: 'QR code',
     defaultTarget: 'Default destination',
     outsideTest: 'Outside the A/B test',

@@ -110,7 +110,6 @@ export const statistics = {
       direct: 'Directo',
       other: 'Otras fuentes',
     },
-    organic: { search: 'Búsqueda orgánica', social: 'Redes sociales orgánicas' },
     qrCode: 'Código QR',
     defaultTarget: 'Destino predeterminado',
     outsideTest: 'Fuera de la prueba A/B',

@@ -110,7 +110,6 @@ export const statistics = {
       direct: 'Accès direct',
       other: 'Autres sources',
     },
-    organic: { search: 'Recherche naturelle', social: 'Réseaux sociaux organiques' },
     qrCode: 'Code QR',
     defaultTarget: 'Destination par défaut',
     outsideTest: 'Hors test A/B',

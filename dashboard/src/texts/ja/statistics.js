@@ -108,7 +108,6 @@ export const statistics = {
       direct: 'ダイレクト',
       other: 'その他の参照元',
     },
-    organic: { search: '自然検索', social: 'オーガニックSNS' },
     qrCode: 'QRコード',
     defaultTarget: 'デフォルトのリンク先',
     outsideTest: 'A/Bテストの対象外',

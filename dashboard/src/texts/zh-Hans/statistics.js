@@ -108,7 +108,6 @@ export const statistics = {
       direct: '直接访问',
       other: '其他来源',
     },
-    organic: { search: '自然搜索', social: '自然社交' },
     qrCode: '二维码',
     defaultTarget: '默认目标网址',
     earlierRule: '以前的规则',

@@ -21,7 +21,7 @@ public final class Attribution {
   public record Step(Dimension from, UnaryOperator<String> result) {}
 
   /** Increment this when the steps, {@link Channel#ofMedium} or {@link ChannelGroup} change. */
-  private static final int STEPS_VERSION = 4;
+  private static final int STEPS_VERSION = 5;
 
   private static final String WWW = "www.";
 

@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Divides the channels for search and social media into paid and unpaid clicks. This is a dimension
- * of its own, because released programs expect ads within those two {@link Channel}s.
+ * Separates the clicks that are marked as ads from the other clicks from search and social media,
+ * which may be paid too. This is a dimension of its own, because released programs expect ads
+ * within those two {@link Channel}s.
  */
 public final class ChannelGroup {
 
@@ -19,17 +20,42 @@ public final class ChannelGroup {
           .distinct()
           .toList();
 
-  /** Matches whole words, so that neither "unpaid" nor "downloads" names an ad. */
-  private static final Pattern PAID =
+  /** The stored dimensions that can mark a click as an ad. One of them is enough. */
+  public static final List<Dimension> AD_SIGNS =
+      List.of(Dimension.UTM_MEDIUM, Dimension.UTM_SOURCE, Dimension.REFERRER);
+
+  private static final String AD_WORDS =
+      "paid(social|search|media|ads?)?|(social|search)paid|cpc|ppc|ads?|adwords"
+          + "|(g|google|bing|fb|facebook|meta|ig|instagram|linkedin|tiktok|twitter|youtube)ads"
+          + "|retargeting|remarketing|sponsored";
+
+  private static final Pattern PAID_SOURCE = words(AD_WORDS);
+
+  /** Adds words that could be part of a name in a source. A profile's banner is not an ad. */
+  private static final Pattern PAID_MEDIUM =
+      words(AD_WORDS + "|paid[a-z]*|cp[ailmv]|sem|sea|display|^banners?$|interstitial|expandable");
+
+  private static final Pattern AD_HOST =
       Pattern.compile(
-          "(?<![a-z]|no[nt][-_ ])(paid[a-z]*|(social|search)paid|cp[acilmv]|ppc|sem|sea|ads?"
-              + "|retargeting|remarketing|sponsored)(?![a-z])");
+          "(^|\\.)(google(adservices|syndication)\\.com|doubleclick\\.net|syndicatedsearch\\.goog)$");
 
   private ChannelGroup() {}
 
-  /** Returns whether a {@code utm_medium} value names an ad, as {@code cpc} does. */
-  public static boolean isPaid(String medium) {
-    return PAID.matcher(medium.toLowerCase(Locale.ROOT)).find();
+  /** Matches whole words, so that neither "unpaid" nor "downloads" names an ad. */
+  private static Pattern words(String alternatives) {
+    return Pattern.compile("(?<![a-z]|no[nt][-_ ])(" + alternatives + ")(?![a-z])");
+  }
+
+  static boolean isPaid(Click click) {
+    return AD_SIGNS.stream().anyMatch(sign -> isPaid(sign, sign.of(click)));
+  }
+
+  /** Returns whether a value of one of the {@link #AD_SIGNS} names an ad, as {@code cpc} does. */
+  public static boolean isPaid(Dimension sign, String value) {
+    // Words in a host name prove nothing: ad.nl is a newspaper.
+    boolean isHost = sign == Dimension.REFERRER || value.contains(".");
+    Pattern paid = sign == Dimension.UTM_MEDIUM ? PAID_MEDIUM : isHost ? AD_HOST : PAID_SOURCE;
+    return paid.matcher(value.toLowerCase(Locale.ROOT)).find();
   }
 
   /** Returns the group of a click in the channel with this API name. */

@@ -120,9 +120,39 @@ class AttributionTest {
           google,    downloads,    search
           google,    '',           search
           partner,   cpc,          other
+          google,    display,      paid-search
+          facebook,  Banner,       paid-social
+          youtube,   bio_banner,   social
+          youtube,   video,        social
+          adwords,   '',           paid-search
+          GoogleAds, '',           paid-search
+          bingads,   '',           paid-search
+          meta_ads,  '',           paid-social
+          fb-paid,   social,       paid-social
+          non-paid,  social,       social
+          threads,   '',           social
+          leads,     social,       social
+          sea-life,  social,       social
+          ad.nl,     social,       social
           """)
   void theChannelGroupSeparatesAds(String source, String medium, String group) {
     assertThat(Dimension.CHANNEL_GROUP.of(tagged(source, medium).build())).isEqualTo(group);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          '',      googleadservices.com,        paid-search
+          google,  syndicatedsearch.goog,       paid-search
+          youtube, googleads.g.doubleclick.net, paid-social
+          fb_ads,  l.facebook.com,              paid-social
+          '',      ads.tiktok.com,              social
+          google,  notdoubleclick.net,          search
+          """)
+  void aReferrerIsPaidIfItServesAds(String source, String referrer, String group) {
+    Click click = tagged(source, "").referrer(referrer).build();
+    assertThat(Dimension.CHANNEL_GROUP.of(click)).isEqualTo(group);
   }
 
   @Test

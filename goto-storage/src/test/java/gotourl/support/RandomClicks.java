@@ -24,7 +24,7 @@ public final class RandomClicks {
         .target(target)
         .rule(target == 0 ? Click.OWN_TARGET : "0000000" + target)
         .isBot(random.nextInt(4) == 0)
-        .referrer(pick(random, "", "news.example", "t.co", "x.com"))
+        .referrer(pick(random, "", "news.example", "t.co", "x.com", "googleadservices.com"))
         .referrerPage(pick(random, "", "", "news.example/a"))
         .country(pick(random, "DE", "FR", ""))
         .region(pick(random, "", "Bayern"))

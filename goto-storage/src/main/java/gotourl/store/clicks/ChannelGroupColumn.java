@@ -9,20 +9,24 @@ import java.util.List;
 /** The {@link ChannelGroup}s of a block. Each channel value occurs twice: unpaid, and then paid. */
 final class ChannelGroupColumn implements DimensionColumn {
 
+  /** A column, and the mapping of each of its values to 1 if it is paid, and otherwise to 0. */
+  private record Sign(DimensionColumn column, Renumbering paid) {}
+
   private final DimensionColumn channels;
-  private final DimensionColumn media;
-
-  /** Maps each medium to 1 if it is paid, and otherwise to 0. */
-  private final Renumbering paid;
-
+  private final List<Sign> signs;
   private final Batch entries = new Batch();
 
   ChannelGroupColumn(ClickBlock block) {
     this.channels = DimensionColumn.of(block, Dimension.CHANNEL);
-    this.media = DimensionColumn.of(block, Dimension.UTM_MEDIUM);
-    List<String> names = media.values();
-    this.paid =
-        new Renumbering(names.size(), entry -> ChannelGroup.isPaid(names.get(entry)) ? 1 : 0);
+    this.signs = ChannelGroup.AD_SIGNS.stream().map(each -> sign(block, each)).toList();
+  }
+
+  private static Sign sign(ClickBlock block, Dimension dimension) {
+    DimensionColumn column = DimensionColumn.of(block, dimension);
+    List<String> names = column.values();
+    return new Sign(
+        column,
+        new Renumbering(names.size(), i -> ChannelGroup.isPaid(dimension, names.get(i)) ? 1 : 0));
   }
 
   @Override
@@ -44,10 +48,15 @@ final class ChannelGroupColumn implements DimensionColumn {
   @Override
   public void read(int from, int count, Batch batch) {
     channels.read(from, count, batch);
-    media.read(from, count, entries);
-    paid.apply(entries.numbers, count);
     for (int i = 0; i < count; i++) {
-      batch.numbers[i] = 2 * batch.numbers[i] + entries.numbers[i];
+      batch.numbers[i] *= 2;
+    }
+    for (Sign sign : signs) {
+      sign.column.read(from, count, entries);
+      sign.paid.apply(entries.numbers, count);
+      for (int i = 0; i < count; i++) {
+        batch.numbers[i] |= entries.numbers[i];
+      }
     }
   }
 }
