@@ -133,6 +133,39 @@ describe('the first account with required two-factor authentication', () => {
   });
 });
 
+describe('a form that is submitted repeatedly', () => {
+  browserTests({ servers, flags: ['-require-2fa'] })(
+    'sends an invitation and a recovery code only once',
+    async ({ page, server }) => {
+      let attempts = 0;
+      page.on('request', (request) => {
+        attempts += Number(request.method() === 'POST' && request.url().endsWith('/session'));
+      });
+      const submitTwice = () =>
+        page.locator('main form').evaluate((/** @type {HTMLFormElement} */ form) => {
+          form.requestSubmit();
+          form.requestSubmit();
+        });
+      await page.route('**/two-factor-setup', (route) => submitTwice().then(() => route.continue()));
+      await openInvitation(page, server);
+      await page.getByLabel('New password').fill(PASSWORD);
+      await submitTwice();
+      await page.locator('.setup-key').waitFor();
+      assert.equal(attempts, 1);
+      const { codes } = await finishSetup(page);
+      await button(page, 'Account: Ada').waitFor();
+
+      await enterPassword(page);
+      await page.getByLabel('Authentication code').fill(String(codes[0]));
+      attempts = 0;
+      await submitTwice();
+      await button(page, 'Account: Ada').waitFor();
+      assert.equal(attempts, 1);
+    },
+    { signedIn: false },
+  );
+});
+
 describe('required two-factor authentication', () => {
   browserTests({ servers, flags: ['-require-2fa'] })(
     'an invitation leads to the setup, and so does a sign-in after a reset',

@@ -18,6 +18,29 @@ export class SignInForm {
   /** The type of the problem with which the server has refused the last attempt. */
   problem = '';
 
+  #isSubmitting = false;
+  #isReloading = false;
+
+  /**
+   * Handles a submission, unless an earlier one is under way or has already signed the user in. Invitations and
+   * codes work only once, and the button is not disabled until the next frame.
+   *
+   * @param {SubmitEvent} event
+   * @param {(form: HTMLFormElement) => Promise<void>} handle
+   */
+  async submitOnce(event, handle) {
+    event.preventDefault();
+    if (this.#isSubmitting || this.#isReloading) {
+      return;
+    }
+    this.#isSubmitting = true;
+    try {
+      await handle(/** @type {HTMLFormElement} */ (event.target));
+    } finally {
+      this.#isSubmitting = false;
+    }
+  }
+
   /**
    * @param {import('../api/session.js').Credentials} credentials
    * @param {string} refusal the error to show if the server rejects the credentials
@@ -40,17 +63,16 @@ export class SignInForm {
   /**
    * Signs in and opens the dashboard. If that fails, the form's password field gets the focus.
    *
-   * @param {SubmitEvent} event
+   * @param {HTMLFormElement} form
    * @param {(data: FormData) => import('../api/session.js').Credentials} read
    * @param {string} refusal
    */
-  async submit(event, read, refusal) {
-    event.preventDefault();
-    const form = /** @type {HTMLFormElement} */ (event.target);
+  async send(form, read, refusal) {
     await this.attempt(read(new FormData(form)), refusal);
     if (this.error) {
       /** @type {HTMLInputElement} */ (form.querySelector('[type=password], #code')).focus();
     } else {
+      this.#isReloading = !currentInterruption();
       await completeSignIn();
     }
   }
@@ -70,16 +92,18 @@ export class PasswordForm extends SignInForm {
    * @param {string} refusal
    */
   async submitPassword(event, identify, refusal) {
-    const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    const credentials = { ...identify(data), password: String(data.get('password')), remember: data.has('remember') };
-    await this.submit(event, () => credentials, refusal);
-    if (this.problem === 'code-required') {
-      this.#pending = credentials;
-      this.#refusal = refusal;
-      this.#askForCode(false);
-    } else if (this.problem === 'two-factor-setup-required') {
-      await this.#setUp(String(data.get('email')).trim(), credentials);
-    }
+    await this.submitOnce(event, async (form) => {
+      const data = new FormData(form);
+      const credentials = { ...identify(data), password: String(data.get('password')), remember: data.has('remember') };
+      await this.send(form, () => credentials, refusal);
+      if (this.problem === 'code-required') {
+        this.#pending = credentials;
+        this.#refusal = refusal;
+        this.#askForCode(false);
+      } else if (this.problem === 'two-factor-setup-required') {
+        await this.#setUp(String(data.get('email')).trim(), credentials);
+      }
+    });
   }
 
   #askForCode(/** @type {boolean} */ usesRecoveryCode) {
@@ -108,12 +132,13 @@ export class PasswordForm extends SignInForm {
     }
     const texts = t.twoFactor;
     const isRecovery = this.#usesRecoveryCode;
-    const submit = async (/** @type {SubmitEvent} */ event) => {
-      await this.submit(event, (data) => ({ ...pending, code: String(data.get('code')) }), this.#refusal);
-      if (!this.error) {
-        this.#pending = null;
-      }
-    };
+    const submit = (/** @type {SubmitEvent} */ event) =>
+      this.submitOnce(event, async (element) => {
+        await this.send(element, (data) => ({ ...pending, code: String(data.get('code')) }), this.#refusal);
+        if (!this.error) {
+          this.#pending = null;
+        }
+      });
     const cancel = () => {
       this.#pending = null;
       this.error = '';

@@ -60,7 +60,9 @@ const submitPassword = (/** @type {SubmitEvent} */ event) =>
   byPassword.submitPassword(event, (data) => ({ email: String(data.get('email')).trim() }), t.session.wrongPassword);
 
 const submitKey = (/** @type {SubmitEvent} */ event) =>
-  byKey.submit(event, (data) => ({ secret: String(data.get('secret')).trim() }), t.session.invalidKey);
+  byKey.submitOnce(event, (form) =>
+    byKey.send(form, (data) => ({ secret: String(data.get('secret')).trim() }), t.session.invalidKey),
+  );
 
 // The email field is a text field, because type="email" rejects or rewrites internationalized addresses.
 const passwordForm = () => html`<form @submit=${submitPassword}>
