@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { after } from 'node:test';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
+import { doubleClick } from './support/double-click.js';
 
 const browserTest = browserTests();
 
@@ -37,6 +38,17 @@ browserTest(
 
     await page.goto(`${server.url}/ticket`);
     await page.getByRole('heading', { name: '/over' }).waitFor();
+  },
+  { hosts: ['127.0.0.1'] },
+);
+
+browserTest(
+  'a double click opens a one-time link',
+  async ({ page, server }) => {
+    await server.add({ shortCode: 'twice', longUrl: `${SITE}/prize`, maxVisits: 1, confirmVisit: true });
+    await page.goto(`${server.url}/twice`);
+    await doubleClick(page.getByRole('button', { name: 'Continue' }), '**/twice');
+    await page.getByRole('heading', { name: '/prize' }).waitFor();
   },
   { hosts: ['127.0.0.1'] },
 );
