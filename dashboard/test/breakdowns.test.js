@@ -111,7 +111,7 @@ browserTest(
     await open(page, 'code=sale');
     await hasRows(page, 'Quellen', ['Facebook 2', 'QR-Code 1', 'partner 1']);
     await tab(page, 'Kanäle').click();
-    await hasRows(page, 'Kanäle', ['Social Media (organisch) 2', 'E-Mail 1', 'QR-Code 1']);
+    await hasRows(page, 'Kanäle', ['Soziale Netzwerke 2', 'E-Mail 1', 'QR-Code 1']);
   },
   { locale: 'de-DE' },
 );
@@ -122,8 +122,8 @@ browserTest('each row filters by its value, and the filter and the tab survive a
     ['sale', 'Channels', 'QR code', 'Channel', '1'],
     ['sale', 'Campaigns', 'Spring, part 2', 'Campaign', '1'],
     ['sale', 'UTM medium', 'None', 'UTM medium', '3'],
-    ['places', 'Regions', 'Bavaria', 'Region', '1'],
-    ['places', 'Cities', 'Washington, D.C.', 'City', '1'],
+    ['places', 'Regions', 'Bavaria, Germany', 'Region', '1'],
+    ['places', 'Cities', 'Washington, D.C., District of Columbia, United States', 'City', '1'],
   ])) {
     await open(page, `code=${code}`);
     await tab(page, title).click();
@@ -133,6 +133,11 @@ browserTest('each row filters by its value, and the filter and the tab survive a
     await hasRows(page, title, [`${name} ${clicks}`]);
     await page.getByRole('button', { name: `Remove filter ${chip}: ${name}` }).waitFor();
   }
+});
+
+browserTest('a bookmark with the name of a city keeps its tab and its filter', async ({ page }) => {
+  await open(page, 'code=places&tabs=city&city=Munich');
+  await hasRows(page, 'Cities', ['Munich, Bavaria, Germany 1']);
 });
 
 browserTest('tabs without data are hidden, and empty cards say how to fill them', async ({ page }) => {

@@ -8,7 +8,7 @@ import { empty, loading } from '../ui/states.js';
 import { isTranslated, t } from '../texts.js';
 import { hasValue, isWide, selectedTabs, sourceDetails, tabsOf, withTab } from './groups.js';
 import { worldMap } from './map.js';
-import { textKey } from './names.js';
+import { baseOf } from './query.js';
 import { rankedRows, showRanking } from './ranking.js';
 import { restRows, row } from './rows.js';
 
@@ -51,9 +51,9 @@ function card(context, group) {
   if (!dimension) {
     return nothing;
   }
-  const title = choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.by[textKey(dimension)];
+  const title = choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.by[baseOf(dimension)];
   const tab = (/** @type {Dimension} */ each) => html`<button type="button" aria-pressed=${each === dimension}
-    @click=${() => change(withTab(query, group, each), { replace: true })}>${t.statistics.by[textKey(each)]}</button>`;
+    @click=${() => change(withTab(query, group, each), { replace: true })}>${t.statistics.by[baseOf(each)]}</button>`;
   const hasMap = group.includes('country') && hasValue(statistics, 'country');
   return html`<section class="card ${isWide(group) ? 'wide' : ''}" aria-labelledby="by-${dimension}">
     <h2 id="by-${dimension}" class=${tabs.length > 1 ? 'hidden' : ''} tabindex="-1">${title}</h2>
@@ -96,7 +96,7 @@ function explanation({ report, statistics, query, isPublic }, dimension) {
 /** @param {Context} context @param {Dimension} dimension @param {string} title */
 function ranking(context, dimension, title) {
   const detail = (/** @type {Dimension} */ each) => html`<section aria-labelledby="by-${each}">
-    <h3 id="by-${each}">${t.statistics.by[textKey(each)]}</h3>${list(context, each)}</section>`;
+    <h3 id="by-${each}">${t.statistics.by[baseOf(each)]}</h3>${list(context, each)}</section>`;
   const details = sourceDetails(context.query).filter(
     (each) => dimension === 'source' && hasValue(context.statistics, each),
   );

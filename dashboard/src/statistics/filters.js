@@ -6,8 +6,8 @@ import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
-import { namesOf, textKey } from './names.js';
-import { filtersOf } from './query.js';
+import { namesOf } from './names.js';
+import { baseOf, filtersOf } from './query.js';
 import { keepFocus } from './toolbar.js';
 
 /** @returns {Record<string, null>} the URL changes that remove all filters */
@@ -48,7 +48,7 @@ export function filterChips(query, { code, tag, domain, orphans } = {}, rules = 
     tag && (code || domain || orphans) && chip('tag', t.statistics.of.tag, tag, tagLabel(tag)),
     orphans && domain && chip('domain', t.statistics.domain, hostName(domain)),
     ...filters.map(([dimension, value]) =>
-      chip(dimension, t.statistics.of[textKey(dimension)], namesOf(dimension, value, rules)),
+      chip(dimension, t.statistics.of[baseOf(dimension)], namesOf(dimension, value, rules)),
     ),
     (bots === 'include' || bots === 'only') && chip('bots', t.statistics.bots, t.statistics.botFilters[bots]),
     filters.length > 1 && html`<li>${clearFiltersButton(query, 'bare link-like')}</li>`,

@@ -1,6 +1,7 @@
 // Groups related dimensions as the tabs of one card, and decides which of them to request and to show.
 
 import { allTags } from './choices.js';
+import { baseOf } from './query.js';
 
 /**
  * @typedef {import('./query.js').Choice} Choice
@@ -9,10 +10,10 @@ import { allTags } from './choices.js';
  * @typedef {Dimension[]} Group
  */
 
-/** The URL parameter that lists the selected tabs, as in tabs=tag,city. */
+/** The URL parameter that lists the selected tabs, as in tabs=tag,fullCity. */
 const TABS = 'tabs';
 
-/** Dimensions that are hidden unless they have a known value. They are always requested, to find that out. */
+/** Their tabs are hidden without a known value, so they are requested even if not selected. @type {Dimension[]} */
 const OPTIONAL = ['utmMedium', 'region', 'city', 'expiredLink'];
 
 /** The values that sources are derived from. Their tabs are under "Show all". @type {Group} */
@@ -29,7 +30,7 @@ export const sourceDetails = (/** @type {URLSearchParams} */ query) =>
 const CAMPAIGNS = ['utmCampaign', 'utmMedium'];
 
 /** @type {Group} */
-const LOCATIONS = ['country', 'region', 'city'];
+const LOCATIONS = ['country', 'fullRegion', 'fullCity'];
 
 /**
  * Returns the groups in display order. Cards come in pairs that are always shown, so the grid has no gaps. Only the
@@ -50,8 +51,8 @@ export const isWide = (/** @type {Group} */ [first]) => first === 'country' || f
 
 /** @returns {Dimension[]} the dimensions whose tabs the user has selected */
 export const selectedTabs = (/** @type {URLSearchParams} */ query) =>
-  /** @type {Dimension[]} */ (query.get(TABS)?.split(',') ?? []).map((tab) =>
-    tab === 'channel' ? 'channelGroup' : tab,
+  /** @type {Dimension[]} */ (query.get(TABS)?.split(',') ?? []).map(
+    (tab) => [...SOURCES, ...LOCATIONS].find((each) => baseOf(each) === tab) ?? tab,
   );
 
 /**
@@ -79,7 +80,9 @@ export function withTab(query, group, dimension) {
 export function dimensionsOf(groups, query) {
   const selected = [...selectedTabs(query), ...sourceDetails(query)];
   const needed = groups.flatMap((group) =>
-    group.filter((dimension, place) => place === 0 || OPTIONAL.includes(dimension) || selected.includes(dimension)),
+    group.flatMap((dimension, place) =>
+      place === 0 || selected.includes(dimension) ? [dimension] : OPTIONAL.filter((each) => each === baseOf(dimension)),
+    ),
   );
   return needed.includes('rule') ? [...needed, 'target'] : needed;
 }
@@ -109,12 +112,16 @@ export function tabsOf(group, statistics, query) {
       case 'tag':
         return !!allTags.value?.length;
       default:
-        return !OPTIONAL.includes(dimension) || hasValue(statistics, dimension);
+        return (
+          !OPTIONAL.includes(baseOf(dimension)) ||
+          hasValue(statistics, dimension) ||
+          hasValue(statistics, baseOf(dimension))
+        );
     }
   };
   return group.filter((dimension) =>
     RAW_SOURCES.includes(dimension)
       ? selectedTabs(query).includes(dimension)
-      : query.has(dimension) || hasData(dimension),
+      : query.has(dimension) || query.has(baseOf(dimension)) || hasData(dimension),
   );
 }

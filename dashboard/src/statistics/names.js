@@ -4,17 +4,13 @@ import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
 import { variantName } from '../fields/names.js';
 import { destinationOf } from './destinations.js';
-import { UNKNOWN } from './query.js';
+import { baseOf, UNKNOWN } from './query.js';
 import { listOf, readable } from '../ui/format.js';
 
 /** @typedef {import('./destinations.js').Source | null} Rules the selected link, if there is one */
 
 /** The API's source for scans of a QR code. It is the only source that is not a proper name. */
 export const QR_SOURCE = 'QR code';
-
-/** Returns the key of a dimension's texts. */
-export const textKey = (/** @type {import('./query.js').Dimension} */ dimension) =>
-  dimension === 'channelGroup' ? 'channel' : dimension;
 
 /** Dimensions whose values can contain commas. The filters of all others are comma-separated lists. */
 const FREE_TEXT = ['referrerPage', 'path', 'source', 'utmCampaign', 'utmSource', 'utmMedium', 'region', 'city', 'tag'];
@@ -32,6 +28,10 @@ export function nameOf(dimension, value, rules = null) {
   switch (dimension) {
     case 'country':
       return countryName(value);
+    case 'fullRegion':
+      return placeName(value, 1);
+    case 'fullCity':
+      return placeName(value, 2);
     case 'language':
       return languageName(value);
     case 'target':
@@ -55,6 +55,14 @@ export function nameOf(dimension, value, rules = null) {
   }
 }
 
+/** Turns Portland|Maine|US into "Portland, Maine, United States". */
+const placeName = (/** @type {string} */ value, /** @type {number} */ countryIndex) =>
+  value
+    .split('|')
+    .map((part, index) => (index === countryIndex ? countryName(part) : part.replace(/%7C|%25/g, decodeURIComponent)))
+    .filter(Boolean)
+    .join(', ');
+
 /** Returns a destination's title, such as "Variant B", its URL, and a name with both. */
 export function destinationName(/** @type {import('./destinations.js').Destination} */ { kind, index = 0, page }) {
   if (kind === 'unknown') {
@@ -76,7 +84,7 @@ export function destinationName(/** @type {import('./destinations.js').Destinati
 export const namesOf = (dimension, values, rules) =>
   listOf([
     ...new Set(
-      (values === UNKNOWN || FREE_TEXT.includes(dimension) ? [values] : values.split(',')).map((value) =>
+      (values === UNKNOWN || FREE_TEXT.includes(baseOf(dimension)) ? [values] : values.split(',')).map((value) =>
         nameOf(dimension, value, rules),
       ),
     ),

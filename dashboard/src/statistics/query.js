@@ -33,7 +33,9 @@ export const GENERAL_FILTERS = /** @type {const} */ ([
   'utmSource',
   'utmMedium',
   'country',
-  'region',
+  'fullRegion',
+  'fullCity',
+  'region', // Only bookmarks have these two filters, which select all places with a name.
   'city',
   'device',
   'browser',
@@ -43,6 +45,20 @@ export const GENERAL_FILTERS = /** @type {const} */ ([
 
 /** All filters. Rules belong to one link, and only unmatched visits have a path. */
 const FILTERS = /** @type {const} */ (['rule', 'target', 'path', ...GENERAL_FILTERS]);
+
+/** Returns the dimension that this one divides further and whose texts it shares, or else the dimension itself. */
+export function baseOf(/** @type {Dimension} */ dimension) {
+  switch (dimension) {
+    case 'channelGroup':
+      return 'channel';
+    case 'fullRegion':
+      return 'region';
+    case 'fullCity':
+      return 'city';
+    default:
+      return dimension;
+  }
+}
 
 /** The filter value in the URL that selects "unknown". The API expects an empty value, but the router drops those. */
 export const UNKNOWN = ',';

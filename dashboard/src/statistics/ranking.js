@@ -10,7 +10,7 @@ import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { saveTable } from './downloads.js';
 import { RAW_SOURCES, SOURCES, withTab } from './groups.js';
-import { textKey } from './names.js';
+import { baseOf } from './query.js';
 import { clicksText, control, destinationRows, restRows, rowsOf } from './rows.js';
 import { rankingSearch } from './ranking-search.js';
 
@@ -59,7 +59,7 @@ function latest(context, dimension) {
 }
 
 const columnName = (/** @type {Context} */ { choice }, /** @type {Dimension} */ dimension) =>
-  choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.of[textKey(dimension)];
+  choice.orphans && dimension === 'link' ? t.statistics.reasons : t.statistics.of[baseOf(dimension)];
 
 /** @param {Context} context @param {Dimension} dimension */
 async function saveRanking(context, dimension) {
@@ -102,7 +102,7 @@ export function showRanking(context, first, title) {
     void report.complete(chosen);
   }
   const tab = (/** @type {Dimension} */ each) => html`<button type="button" aria-pressed=${each === dimension}
-    @click=${() => select(each)}>${t.statistics.by[textKey(each)]}</button>`;
+    @click=${() => select(each)}>${t.statistics.by[baseOf(each)]}</button>`;
 
   void report.complete(dimension);
   void openDialog(

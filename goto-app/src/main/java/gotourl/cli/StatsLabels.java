@@ -89,8 +89,8 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
               case UTM_MEDIUM -> "UTM mediums";
               case UTM_CAMPAIGN -> "UTM campaigns";
               case QR -> "QR code scans";
-              case REGION -> "Regions";
-              case CITY -> "Cities";
+              case REGION, FULL_REGION -> "Regions";
+              case CITY, FULL_CITY -> "Cities";
               case PATH -> "Unknown paths";
             })
         .orElse(name.equals(TagClicks.API_NAME) ? "Tags" : name);

@@ -409,7 +409,7 @@ class OpenApiTest {
     String filters =
         "&zone=UTC&bots=include&referrer=a&referrerPage=a&country=DE&language=de&browser=chrome"
             + "&rule=default&source=X&channel=social&channelGroup=paid-social&utmSource=a&utmMedium=a&utmCampaign=a&qr=false"
-            + "&region=a&city=a&path=a"
+            + "&region=a&city=a&fullRegion=a&fullCity=a&path=a"
             + "&system=ios&device=mobile&target=0";
     long number =
         server

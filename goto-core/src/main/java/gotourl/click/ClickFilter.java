@@ -2,6 +2,7 @@ package gotourl.click;
 
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -76,6 +77,9 @@ public record ClickFilter(
       throw new IllegalArgumentException(
           "filter by link with the links argument, not with the LINK dimension");
     }
+    if (values.keySet().stream().anyMatch(Dimension::isPlace)) {
+      throw new IllegalArgumentException("filter by a place with inPlace");
+    }
   }
 
   public static ClickFilter of(Links links) {
@@ -96,6 +100,14 @@ public record ClickFilter(
 
   public ClickFilter with(Map<Dimension, Set<String>> others) {
     return new ClickFilter(links, from, until, audience, others, visitor);
+  }
+
+  /** Narrows this filter to the place with this {@link PlaceName}. */
+  public ClickFilter inPlace(Dimension dimension, String name) {
+    Map<Dimension, Set<String>> all = new HashMap<>(values);
+    PlaceName.parse(dimension, name)
+        .forEach((part, value) -> all.put(part, accepts(part, value) ? Set.of(value) : Set.of()));
+    return with(all);
   }
 
   public ClickFilter ofVisitor(int number) {

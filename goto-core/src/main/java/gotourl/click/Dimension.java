@@ -29,7 +29,11 @@ public enum Dimension {
   REGION("region"),
   CITY("city"),
   PATH("path"),
-  CHANNEL_GROUP("channelGroup");
+  CHANNEL_GROUP("channelGroup"),
+  /** A region with its country, as a {@link PlaceName}. */
+  FULL_REGION("fullRegion"),
+  /** A city with its region and country, as a {@link PlaceName}. */
+  FULL_CITY("fullCity");
 
   private final String apiName;
 
@@ -49,6 +53,7 @@ public enum Dimension {
   public boolean isCaseSensitive() {
     return switch (this) {
       case REFERRER_PAGE, UTM_SOURCE, UTM_MEDIUM, UTM_CAMPAIGN, REGION, CITY, PATH -> true;
+      case FULL_REGION, FULL_CITY -> true;
       default -> false;
     };
   }
@@ -79,11 +84,27 @@ public enum Dimension {
       case QR -> Boolean.toString(click.isQr());
       case REGION -> click.region();
       case CITY -> click.city();
+      case FULL_REGION, FULL_CITY ->
+          PlaceName.of(placeParts().stream().map(part -> part.of(click)).toList());
       case PATH -> click.path();
     };
   }
 
-  /** Returns whether the values are computed from other dimensions instead of being stored. */
+  /** Returns whether the values are {@link PlaceName}s, which are not stored. */
+  public boolean isPlace() {
+    return !placeParts().isEmpty();
+  }
+
+  /** Returns the stored dimensions that identify a place, and none for any other dimension. */
+  public List<Dimension> placeParts() {
+    return switch (this) {
+      case FULL_REGION -> List.of(REGION, COUNTRY);
+      case FULL_CITY -> List.of(CITY, REGION, COUNTRY);
+      default -> List.of();
+    };
+  }
+
+  /** Returns whether the values are computed from a click's origin instead of being stored. */
   public boolean isDerived() {
     return this == CHANNEL_GROUP || !derivation().isEmpty();
   }

@@ -89,8 +89,8 @@ enum ClickParameter implements RequestField {
       Dimension.QR,
       "If true, selects only scans of tracked QR codes. If false, selects all other clicks.",
       JsonType.FLAG),
-  REGION(Dimension.REGION, "Filters by one region, exactly as the statistics name it."),
-  CITY(Dimension.CITY, "Filters by one city, exactly as the statistics name it."),
+  REGION(Dimension.REGION, "Filters by one exact region name, in any country."),
+  CITY(Dimension.CITY, "Filters by one exact city name, in any region and country."),
   PATH(Dimension.PATH, "Filters orphan visits by one unknown path, without the leading slash."),
   LIMIT(
       "limit",
@@ -109,7 +109,15 @@ enum ClickParameter implements RequestField {
       Dimension.CHANNEL_GROUP,
       "Filters by channel, with ads counted separately: "
           + String.join(", ", ChannelGroup.ALL)
-          + ".");
+          + ". An ad is recognized by its utm_medium, utm_source or referrer."),
+  FULL_REGION(
+      Dimension.FULL_REGION,
+      "Filters by one region with its country, such as Limburg|NL. The format is that of fullCity."),
+  FULL_CITY(
+      Dimension.FULL_CITY,
+      "Filters by one city with its region and country, such as Portland|Maine|US. An unknown part"
+          + " is empty, and % and | within a part are percent-encoded. A name alone selects all"
+          + " cities with that name. A cluster's aggregates list only such names.");
 
   static final Set<ClickParameter> OF_STATISTICS = ofStatistics();
 

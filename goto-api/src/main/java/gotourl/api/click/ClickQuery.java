@@ -171,12 +171,20 @@ final class ClickQuery {
     for (ClickParameter parameter : texts.keySet()) {
       parameter
           .dimension()
+          .filter(dimension -> !dimension.isPlace())
           .ifPresent(dimension ->
               values.put(
                   dimension,
                   value(parameter, Set.<String>of(), text -> FilterValues.parse(dimension, text))));
     }
-    return ClickFilter.ALL.by(audience).with(values);
+    ClickFilter filter = ClickFilter.ALL.by(audience).with(values);
+    for (ClickParameter parameter : texts.keySet()) {
+      Optional<Dimension> place = parameter.dimension().filter(Dimension::isPlace);
+      if (place.isPresent()) {
+        filter = filter.inPlace(place.get(), value(parameter, "", text -> text));
+      }
+    }
+    return filter;
   }
 
   private static Audience audience(String text) throws InvalidValueException {

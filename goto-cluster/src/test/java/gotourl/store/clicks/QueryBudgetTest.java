@@ -133,6 +133,19 @@ class QueryBudgetTest {
   }
 
   @Test
+  void morePlacesThanAScanHoldsAtOnceAreCountedExactly() throws IOException {
+    add(
+        IntStream.range(0, 24_000)
+            .map(i -> i % 20_000)
+            .mapToObj(i -> Click.at(1, FIRST).region("r" + i / 200).city("c" + i % 200).build())
+            .toList());
+    var query = new StatisticsQuery(ClickFilter.of(LINKS), WHOLE, Set.of(Dimension.FULL_CITY), 300);
+    for (ClickStore engine : engines()) {
+      assertThat(engine.statistics(query)).isEqualTo(expected.statistics(query));
+    }
+  }
+
+  @Test
   void severalPassesGiveTheSameAnswerAsOne() throws IOException {
     fill();
     for (int round = 0; round < Seed.rounds(6, 300); round++) {

@@ -102,6 +102,7 @@ class ApiClickOriginsTest {
     add(2, on("docs").referrer("t.co").browser("Chrome").rule("0a1b2c3d").isQr(true));
     add(4, on("menu").campaign(new Campaign("A, B", "C, D", "E, F")).rule(Click.OWN_TARGET));
     add(8, on("menu").region("Bonaire, Saba").city("Washington, D.C.").path("Ä,b").country("US"));
+    add(16, on("menu").region("a|b").city("%7C|"));
     for (Dimension dimension : EnumSet.complementOf(EnumSet.of(Dimension.LINK))) {
       List<String> rows = rows(admin, dimension.apiName(), "");
       for (String row : rows.subList(0, rows.size() - 1)) {
@@ -130,6 +131,24 @@ class ApiClickOriginsTest {
     assertThat(clicks("channelGroup=paid-search")).isEqualTo(1);
     assertThat(clicks("channelGroup=search")).isEqualTo(2);
     assertThat(clicks("channel=search")).isEqualTo(3);
+  }
+
+  @Test
+  void placesWithTheSameNameHaveTheirOwnRowsAndFilters() throws IOException {
+    add(16, on("docs").country("US").region("Oregon").city("Portland"));
+    add(8, on("docs").country("US").region("Maine").city("Portland"));
+    add(4, on("docs").city("Portland"));
+    add(2, on("docs").country("NL").region("Limburg"));
+    add(1, on("docs").country("BE").region("Limburg"));
+    assertThat(rows(admin, "city", "")).containsExactly("Portland=28", "=3", "others=0");
+    assertThat(rows(admin, "fullCity", ""))
+        .containsExactly(
+            "Portland|Oregon|US=16", "Portland|Maine|US=8", "Portland||=4", "=3", "others=0");
+    assertThat(rows(admin, "fullRegion", "")).contains("Limburg|NL=2", "Limburg|BE=1");
+    assertThat(clicks("fullCity=Portland%7CMaine%7Cus&country=US,NL")).isEqualTo(8);
+    assertThat(clicks("fullCity=Portland%7CMaine%7CUS&region=Oregon")).isZero();
+    assertThat(clicks("fullCity=Portland%7C%7C")).isEqualTo(4);
+    assertThat(clicks("fullCity=Portland")).isEqualTo(28);
   }
 
   @Test

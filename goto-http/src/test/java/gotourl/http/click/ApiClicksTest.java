@@ -268,7 +268,8 @@ class ApiClicksTest {
             "interval: must be one of hour, day, week, month, year",
             "by: must be a comma-separated list of these properties: link, referrer, referrerPage,"
                 + " country, language, browser, system, device, target, rule, source, channel,"
-                + " utmSource, utmMedium, utmCampaign, qr, region, city, path, channelGroup, tag, expiredLink",
+                + " utmSource, utmMedium, utmCampaign, qr, region, city, path, channelGroup,"
+                + " fullRegion, fullCity, tag, expiredLink",
             "top: must be an integer from 1 to 1000",
             "bots: must be \"exclude\", \"include\" or \"only\"",
             "country: must be a comma-separated list of two-letter country codes, such as DE",

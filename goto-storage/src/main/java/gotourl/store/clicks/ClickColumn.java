@@ -150,7 +150,7 @@ public enum ClickColumn {
       case REGION -> REGION;
       case CITY -> CITY;
       case PATH -> PATH;
-      case SOURCE, CHANNEL, CHANNEL_GROUP ->
+      case SOURCE, CHANNEL, CHANNEL_GROUP, FULL_REGION, FULL_CITY ->
           throw new IllegalArgumentException(dimension + " is not stored");
     };
   }

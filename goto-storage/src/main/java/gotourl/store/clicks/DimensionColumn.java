@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 /** The values of one dimension in a block, as indexes into a list of strings. Not thread-safe. */
 interface DimensionColumn {
 
-  /** Returns the strings, which may be decoded lazily. A string can occur more than once. */
+  /**
+   * Returns the strings, which may be decoded lazily. A string can occur more than once. The list
+   * of a {@link PlaceColumn} grows with each read.
+   */
   List<String> values();
 
   /** Reads each row's index into {@link #values} into the batch. */
@@ -16,6 +19,10 @@ interface DimensionColumn {
 
   /** Returns the column for any dimension except {@link Dimension#LINK}. */
   static DimensionColumn of(ClickBlock block, Dimension dimension) {
+    if (dimension.isPlace()) {
+      DimensionColumn names = of(block, dimension.placeParts().getFirst());
+      return names.values().equals(List.of("")) ? names : new PlaceColumn(block, dimension);
+    }
     if (dimension.isDerived()) {
       return dimension == Dimension.CHANNEL_GROUP
           ? new ChannelGroupColumn(block)

@@ -3,6 +3,7 @@ package gotourl.store.clicks;
 import gotourl.click.Dimension;
 import gotourl.store.clicks.ClickBlock.Batch;
 import gotourl.store.clicks.ClickBlock.LinkCursor;
+import java.util.Arrays;
 import java.util.List;
 
 /** Counts the clicks of one block by the values of one dimension. */
@@ -60,25 +61,35 @@ sealed interface DimensionCounter {
     private final DimensionColumn column;
     private final Breakdowns values;
     private final List<String> texts;
-    private final int[] counts;
+    private final boolean isConstant;
+    private int[] counts;
 
     OfTexts(ClickBlock block, Dimension dimension, Breakdowns values) {
       this.dimension = dimension;
       this.column = DimensionColumn.of(block, dimension);
       this.values = values;
       this.texts = column.values();
+      this.isConstant = texts.size() == 1;
       this.counts = new int[texts.size()];
     }
 
     @Override
     public void count(int from, int[] rows, int count, Batch batch) {
-      if (counts.length == 1) {
+      if (isConstant) {
         counts[0] += count;
         return;
       }
       column.read(from, rows[count - 1] + 1, batch);
+      if (counts.length < texts.size()) {
+        counts = Arrays.copyOf(counts, 2 * texts.size());
+      }
       for (int i = 0; i < count; i++) {
         counts[batch.numbers[rows[i]]]++;
+      }
+      if (column instanceof PlaceColumn places && places.isFull()) {
+        end();
+        Arrays.fill(counts, 0);
+        places.clear();
       }
     }
 

@@ -86,6 +86,7 @@ final class DimensionTally {
     Renumbering indexes = new Renumbering(own.size(), entry -> index(own.get(entry)));
     return (from, count, batch) -> {
       column.read(from, count, batch);
+      indexes.grow(own.size());
       indexes.apply(batch.numbers, count);
       return areValuesWithinLimits();
     };

@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -13,12 +14,19 @@ final class Renumbering {
   /**
    * The new indexes, each stored with 1 added so that 0 can mark an entry that has not occurred.
    */
-  private final int[] known;
+  private int[] known;
 
   /** Creates a mapping for the entries below {@code size}. */
   Renumbering(int size, IntUnaryOperator assign) {
     this.assign = assign;
     this.known = new int[size];
+  }
+
+  /** Extends the mapping to the entries below {@code size}. */
+  void grow(int size) {
+    if (known.length < size) {
+      known = Arrays.copyOf(known, 2 * size);
+    }
   }
 
   void apply(int[] entries, int count) {

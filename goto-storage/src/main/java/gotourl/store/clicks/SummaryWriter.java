@@ -40,7 +40,7 @@ final class SummaryWriter {
 
   private static boolean isLarge(Dimension dimension) {
     return switch (dimension) {
-      case LINK, REFERRER, REFERRER_PAGE, CITY, PATH -> true;
+      case LINK, REFERRER, REFERRER_PAGE, CITY, PATH, FULL_REGION, FULL_CITY -> true;
       default -> false;
     };
   }

@@ -6,6 +6,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
 import gotourl.click.FirstClick;
+import gotourl.click.PlaceName;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
@@ -107,7 +108,12 @@ public final class DaySum {
   }
 
   private FrequentValues table(Dimension dimension) {
-    return Objects.requireNonNull(tables.get(dimension), dimension.apiName());
+    return Objects.requireNonNull(tables.get(stored(dimension)), dimension.apiName());
+  }
+
+  /** Returns the dimension whose table answers for this one. Places are counted only by name. */
+  private static Dimension stored(Dimension dimension) {
+    return dimension.isPlace() ? dimension.placeParts().getFirst() : dimension;
   }
 
   /**
@@ -250,7 +256,9 @@ public final class DaySum {
 
   /** Reports the clicks of a dimension's most frequent values. A value may come several times. */
   public void forEachValue(Dimension dimension, BiConsumer<String, HourCounts> action) {
-    if (!dimension.isDerived()) {
+    if (dimension.isPlace()) {
+      table(dimension).forEach((name, hourly) -> action.accept(PlaceName.of(name), hourly));
+    } else if (!dimension.isDerived()) {
       table(dimension).forEach((value, hourly) -> action.accept(value.getFirst(), hourly));
     } else {
       origins.forEach(
@@ -346,7 +354,8 @@ public final class DaySum {
     firstOnLink.read(values);
     firstToday.read(values);
     readIf(wanted.stream().anyMatch(Dimension::isDerived), origins, values, Origins.WIDTH);
-    KEPT.forEach(each -> readIf(wanted.contains(each), table(each), values, 1));
+    List<Dimension> needed = wanted.stream().map(DaySum::stored).toList();
+    KEPT.forEach(each -> readIf(needed.contains(each), table(each), values, 1));
     while (values.hasRemaining()) {
       clickedSinceDeletion.put(Varint.readZigzag(values), Varint.read(values));
     }

@@ -357,8 +357,9 @@ abstract class ClusterClicksContract {
             LinkGroup.ofTag("news"),
             LinkNumbers.of(0, 3, 6, 9));
     Audience audience = Audience.values()[random.nextInt(3)];
+    Set<Dimension> by = EnumSet.allOf(Dimension.class);
+    by.removeIf(Dimension::isPlace); // Aggregates count places only by name.
     groups.forEach((group, links) -> {
-      Set<Dimension> by = EnumSet.allOf(Dimension.class);
       assertThat(
               clicks.statistics(
                   new StatisticsQuery(ClickFilter.of(group).by(audience), periods, by, 20)))
@@ -366,9 +367,7 @@ abstract class ClusterClicksContract {
               expected.statistics(
                   new StatisticsQuery(ClickFilter.of(links).by(audience), periods, by, 20)));
     });
-    var ofCampaign =
-        new StatisticsQuery(
-            campaign("Frühling").by(audience), periods, EnumSet.allOf(Dimension.class), 20);
+    var ofCampaign = new StatisticsQuery(campaign("Frühling").by(audience), periods, by, 20);
     assertThat(clicks.statistics(ofCampaign)).isEqualTo(expected.statistics(ofCampaign));
     assertThat(clicks.count(LinkGroup.ofTag("news")))
         .isEqualTo(expected.count(LinkNumbers.of(0, 3, 6, 9)));

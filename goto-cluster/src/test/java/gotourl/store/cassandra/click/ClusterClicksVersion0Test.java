@@ -78,7 +78,9 @@ class ClusterClicksVersion0Test {
   }
 
   private static StatisticsQuery query(ClickFilter filter, Instant from) {
-    return new StatisticsQuery(filter, Periods.one(from, END), EnumSet.allOf(Dimension.class), 20);
+    Set<Dimension> by = EnumSet.allOf(Dimension.class);
+    by.removeIf(Dimension::isPlace); // Aggregates count places only by name.
+    return new StatisticsQuery(filter, Periods.one(from, END), by, 20);
   }
 
   private void assertExact() {

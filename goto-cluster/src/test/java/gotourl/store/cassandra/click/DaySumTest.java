@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DaySumTest {
@@ -80,6 +81,17 @@ class DaySumTest {
     }
     assertThat(counts(reloaded(sum), Dimension.SOURCE)).isEqualTo(Map.of("LINE", 2L));
     assertThat(counts(reloaded(sum), Dimension.CHANNEL)).isEqualTo(Map.of("social", 2L));
+  }
+
+  @Test
+  void placesAreListedByTheirNameAlone() {
+    DaySum sum = new DaySum();
+    for (String country : List.of("BE", "NL")) {
+      sum.add(
+          Click.at(1, Instant.EPOCH).country(country).region("Limburg").build(), false, Map.of());
+    }
+    DaySum read = DaySum.read(sum.values(), sum.details(), Set.of(Dimension.FULL_REGION));
+    assertThat(counts(read, Dimension.FULL_REGION)).isEqualTo(Map.of("Limburg", 2L));
   }
 
   @Test
