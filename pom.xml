@@ -52,7 +52,7 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <acme4j.version>4.0.0</acme4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <cassandra-driver.version>4.19.4</cassandra-driver.version>
+    <cassandra-driver.version>4.19.3</cassandra-driver.version>
     <caffeine.version>3.3.1</caffeine.version>
     <httpclient.version>5.6.5</httpclient.version>
     <jsoup.version>1.24.1</jsoup.version>
