@@ -42,7 +42,8 @@ public final class Assets {
     byPath.put("-/fragment.js", Asset.of("fragment.js", SCRIPT));
     byPath.put("-/home.js", Asset.of("home.js", SCRIPT));
     byPath.put("-/missing.js", Asset.of("missing.js", SCRIPT));
-    byPath.put("-/submit-once.js", Asset.of("submit-once.js", SCRIPT));
+    // The recipe for sign-in proxies opens the paths that start with -/visit.
+    byPath.put("-/visit-once.js", Asset.of("visit-once.js", SCRIPT));
     byPath.put("-/visit.js", Asset.of("visit.js", SCRIPT));
     return new Assets(Map.copyOf(byPath));
   }
