@@ -276,6 +276,7 @@
                     <include>com/ibm/icu/impl/ICUBinary*</include>
                     <include>com/ibm/icu/impl/ICUConfig*</include>
                     <include>com/ibm/icu/impl/ICUData*</include>
+                    <include>com/ibm/icu/impl/ICUDebug*</include>
                     <include>com/ibm/icu/impl/IllegalIcuArgumentException*</include>
                     <include>com/ibm/icu/impl/Norm2AllModes*</include>
                     <include>com/ibm/icu/impl/Normalizer2Impl*</include>

@@ -112,7 +112,7 @@ enum ClickParameter implements RequestField {
           + ". An ad is recognized by its utm_medium, utm_source or referrer."),
   FULL_REGION(
       Dimension.FULL_REGION,
-      "Filters by one region with its country, such as Limburg|NL. The format is that of fullCity."),
+      "Filters by one region with its country, such as Limburg|NL. It has the same format as fullCity."),
   FULL_CITY(
       Dimension.FULL_CITY,
       "Filters by one city with its region and country, such as Portland|Maine|US. An unknown part"

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * Remembers the link that a request for reuse has got, because the {@link ReuseTable} compares only
  * a few of the links that differ in their metadata. All methods make blocking queries.
  *
- * <p>It keeps two kinds of rows in {@code reusable_links}, whose keys are not name-based UUIDs like
- * those of that class. One leads from a request's hash to a link number, and readers verify it. The
+ * <p>It keeps two kinds of rows in {@code reusable_links}, whose keys cannot collide with
+ * name-based UUIDs. One leads from a request's hash to a link number, and readers verify it. The
  * other leads back, so that both can be deleted with the link.
  */
 final class ReuseAnswers {
