@@ -24,16 +24,25 @@ public final class ChannelGroup {
   public static final List<Dimension> AD_SIGNS =
       List.of(Dimension.UTM_MEDIUM, Dimension.UTM_SOURCE, Dimension.REFERRER);
 
+  private static final String NETWORKS =
+      "google|bing|fb|facebook|meta|ig|instagram|linkedin|tiktok|twitter|youtube";
+
   private static final String AD_WORDS =
-      "paid(social|search|media|ads?)?|(social|search)paid|cpc|ppc|ads?|adwords"
-          + "|(g|google|bing|fb|facebook|meta|ig|instagram|linkedin|tiktok|twitter|youtube)ads"
-          + "|retargeting|remarketing|sponsored";
+      "paid[-_ ]?(social|search|media|ads?|%1$s)|(social|search)paid|gads|(%1$s)[-_ ]?(ads?|paid)"
+              .formatted(NETWORKS)
+          + "|cpc|ppc|ads|adwords|retargeting|remarketing|sponsored";
 
-  private static final Pattern PAID_SOURCE = words(AD_WORDS);
+  /** Names such as paid_subscribers and ad-astra only begin like an ad. */
+  private static final Pattern PAID_SOURCE = words(AD_WORDS + "|(paid|ad)$");
 
-  /** Adds words that could be part of a name in a source. A profile's banner is not an ad. */
+  /**
+   * Adds words that could be part of a name in a source. A profile's banner or a store's display is
+   * not an ad.
+   */
   private static final Pattern PAID_MEDIUM =
-      words(AD_WORDS + "|paid[a-z]*|cp[ailmv]|sem|sea|display|^banners?$|interstitial|expandable");
+      words(
+          AD_WORDS
+              + "|paid[a-z]*|ad|cp[ailmv]|sem|sea|^display|programmatic|^banners?$|interstitial|expandable");
 
   private static final Pattern AD_HOST =
       Pattern.compile(

@@ -130,6 +130,9 @@ class AttributionTest {
           meta_ads,  '',           paid-social
           fb-paid,   social,       paid-social
           non-paid,  social,       social
+          paid_fans, social,       social
+          ad-astra,  social,       social
+          instagram, shop_display, social
           threads,   '',           social
           leads,     social,       social
           sea-life,  social,       social
