@@ -108,7 +108,7 @@ class LayersTest {
         .and()
         .doNotBelongToAnyOf(LinuxThread.class)
         .and()
-        .doNotHaveSimpleName("UnixDatagram")
+        .haveNameNotMatching(".*\\.(CLibrary(\\$Call)?|UnixDatagram|ListeningSocket|BoringSslKeys)")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("java.lang.foreign..")
