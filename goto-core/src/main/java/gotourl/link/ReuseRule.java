@@ -3,7 +3,10 @@ package gotourl.link;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says which existing link may be returned instead of a new one. It always has the requested
@@ -85,6 +88,29 @@ public record ReuseRule(
     return acceptsUnowned && !requested.metadata().owner().isNone()
         ? List.of(requested, requested.withMetadata(requested.metadata().withOwner(Owner.NONE)))
         : List.of(requested);
+  }
+
+  /**
+   * Returns the first candidate that matches. If that is someone else's link with a fetched title,
+   * the caller's own link without a title comes first, because releases up to 0.6.0 have returned
+   * that.
+   */
+  public Optional<Link> choose(Stream<Link> candidates, LinkContent requested) {
+    boolean lacksTitle = equality == Equality.ALL_FIELDS && requested.metadata().title().isEmpty();
+    Iterator<Link> matching = candidates.filter(link -> matches(link, requested)).iterator();
+    if (!matching.hasNext()) {
+      return Optional.empty();
+    }
+    Link first = matching.next();
+    boolean yields =
+        lacksTitle && first.metadata().hasFetchedText() && first.author() != requested.author();
+    while (yields && matching.hasNext()) {
+      Link next = matching.next();
+      if (next.author() == requested.author() && next.metadata().title().isEmpty()) {
+        return Optional.of(next);
+      }
+    }
+    return Optional.of(first);
   }
 
   /** Returns whether a link of the requested domain may be returned. */

@@ -277,9 +277,11 @@ public class MemoryStore implements TestStore {
   public synchronized CompletionStage<Optional<Link>> findReusable(
       int domain, LinkContent content, ReuseRule rule) {
     return CompletableFuture.completedFuture(
-        byNumber.values().stream()
-            .filter(link -> link.key().domain() == domain && rule.matches(link, content))
-            .min(Comparator.comparing(link -> link.owner().isNone())));
+        rule.choose(
+            byNumber.values().stream()
+                .filter(link -> link.key().domain() == domain)
+                .sorted(Comparator.comparing(link -> link.owner().isNone())),
+            content));
   }
 
   @Override

@@ -141,6 +141,16 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
+  void theCallersUntitledLinkComesBeforeAnothersWithAFetchedTitle() {
+    Link link = awaitReuse();
+    LinkMetadata fetched = link.metadata().withTitleFrom(link.target(), "Fetched", 2);
+    saved(store.replace(link.key(), 1, link.content().withMetadata(fetched)));
+    Link own = added(store.add(key("b"), link.content().withAuthor(7)));
+
+    assertThat(join(store.add(key("c"), own.content(), REUSING))).isEqualTo(new Existing(own));
+  }
+
+  @Test
   void aRetargetedOrDeletedLinkIsNotReusedForItsOldTarget() {
     awaitReuse();
     Link moved = saved(store.replace(key("a"), 1, "http://b/"));

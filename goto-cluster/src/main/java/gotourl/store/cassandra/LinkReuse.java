@@ -14,11 +14,13 @@ import gotourl.store.cassandra.session.CassandraSession;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Adds a link unless the {@link ReuseTable} or the {@link ReuseAnswers} have a matching one. All
@@ -64,19 +66,29 @@ final class LinkReuse {
    * Returns the link that this request has got before, or else a matching one, which it remembers.
    */
   Optional<Link> find(int domain, LinkContent content, ReuseRule rule) {
-    Predicate<Link> matches = link -> link.key().domain() == domain && rule.matches(link, content);
     long request = ReuseAnswers.hash(domain, content, rule);
-    Optional<Link> found = table.answers().find(request).flatMap(byNumber::apply).filter(matches);
-    if (found.isEmpty()) {
-      found =
-          rule.byOwner(content).stream()
-              .flatMap(each -> table.candidates(ReuseTable.hash(domain, each)).stream())
-              .flatMap(number -> byNumber.apply(number).stream())
-              .filter(matches)
-              .findFirst();
-      found.ifPresent(link -> table.answers().remember(request, link.number()));
+    Optional<Long> before = table.answers().find(request);
+    Optional<Link> found = rule.choose(read(domain, before.stream()), content);
+    if (found.isPresent() && found.get().owner().equals(content.metadata().owner())) {
+      return found;
+    }
+    // A link without an owner comes after the owner's links, even if it was returned before.
+    Set<Long> numbers = new LinkedHashSet<>();
+    for (LinkContent each : rule.byOwner(content)) {
+      numbers.addAll(table.candidates(ReuseTable.hash(domain, each)));
+      before.ifPresent(numbers::add);
+    }
+    found = rule.choose(read(domain, numbers.stream()), content);
+    if (found.isPresent() && !found.map(Link::number).equals(before)) {
+      table.answers().remember(request, found.get().number());
     }
     return found;
+  }
+
+  private Stream<Link> read(int domain, Stream<Long> numbers) {
+    return numbers
+        .flatMap(number -> byNumber.apply(number).stream())
+        .filter(link -> link.key().domain() == domain);
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,18 +139,17 @@ final class ReuseIndex {
         .findFirst();
   }
 
-  /** Returns the oldest saved link among the candidates of the best owner. Thread-safe. */
+  /** Finds a saved link, trying the best owner and the oldest link first. Thread-safe. */
   Optional<Link> find(int domain, LinkContent requested, ReuseRule rule) {
+    List<Long> numbers = new ArrayList<>();
     for (LinkContent content : rule.byOwner(requested)) {
-      for (long number :
-          candidates(keys.ofTarget(content), keys.ofRequest(domain, content, rule))) {
-        Link link = links.apply(number);
-        if (link != null && link.key().domain() == domain && rule.matches(link, content)) {
-          return Optional.of(link);
-        }
-      }
+      numbers.addAll(candidates(keys.ofTarget(content), keys.ofRequest(domain, content, rule)));
     }
-    return Optional.empty();
+    return rule.choose(
+        numbers.stream()
+            .flatMap(number -> Stream.ofNullable(links.apply(number)))
+            .filter(link -> link.key().domain() == domain),
+        requested);
   }
 
   private SortedSet<Long> candidates(long target, long[] chain) {

@@ -8,7 +8,6 @@ import gotourl.link.Tags;
 import gotourl.link.code.SipHash;
 import gotourl.owner.Owner;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -77,12 +76,11 @@ record ReuseKeys(SipHash hash, TagTable tags) {
 
   /** Lists tags by their numbers, which a rename keeps. */
   private String numbers(Tags some) {
-    int[] numbers =
-        some instanceof NumberedTags
-            ? NumberedTags.numbersOf(some).clone()
-            : some.names().stream().mapToInt(name -> tags.number(name).orElse(-1)).toArray();
-    Arrays.sort(numbers);
-    return Arrays.toString(numbers);
+    return some.names().stream()
+        .map(name -> tags.number(name).orElse(-1))
+        .sorted()
+        .toList()
+        .toString();
   }
 
   private long of(String text) {
