@@ -136,8 +136,7 @@ class LoginCommandTest {
     assertThat(inOwnDirectory(0, "import", links(), "-file=other")).doesNotContain(advice);
     assertThat(inOwnDirectory(0, "import", links())).contains("warning", advice);
     assertThat(server.run("list").out()).isEmpty();
-    String itself = "-http=" + server.url().substring("http://".length());
-    assertThat(inOwnDirectory(1, "list", itself)).contains(advice);
+    assertThat(inOwnDirectory(1, "list")).contains(advice);
   }
 
   private String links() throws IOException {
@@ -147,8 +146,10 @@ class LoginCommandTest {
 
   /** Returns the standard error of a command in the test's directory. */
   private String inOwnDirectory(int code, String... words) throws Exception {
+    String fallback = "GOTO_HTTP=" + server.url().substring("http://".length());
     try (GotoProcess command =
-        GotoProcess.start(List.of("env", "XDG_CONFIG_HOME=" + dir.resolve("config")), dir, words)) {
+        GotoProcess.start(
+            List.of("env", fallback, "XDG_CONFIG_HOME=" + dir.resolve("config")), dir, words)) {
       assertThat(command.exitCode()).as("%s", command.err().all()).isEqualTo(code);
       return command.err().all().toString();
     }
