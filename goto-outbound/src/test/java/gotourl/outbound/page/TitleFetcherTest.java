@@ -284,16 +284,15 @@ class TitleFetcherTest {
             () ->
                 shortener.shortenAccepted(
                     store.domain(),
-                    content,
+                    content.withSettings(LinkSettings.NONE.withCrawlable(true)),
                     CodeFormat.DEFAULT,
                     REUSE,
                     shortener.anonymousGuard()));
     for (var request : requests) {
       assertThat(join(request.get())).isInstanceOf(Saved.class);
       fetchAll();
-      assertThat(join(request.get())).isInstanceOf(Existing.class);
+      assertThat(((Existing) join(request.get())).link().metadata().title()).isEqualTo("Fetched");
     }
-    assertThat(link().metadata().title()).isEqualTo("Fetched");
   }
 
   @Test
