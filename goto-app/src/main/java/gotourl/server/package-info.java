@@ -1,6 +1,6 @@
 /**
- * The server process. {@code ServerAssembly} wires up the components of the other packages, and the
- * remaining types monitor, reload and stop them.
+ * The server process. {@code ServerAssembly} wires up the components of the other packages, {@code
+ * RunningServer} starts and restarts them, and the remaining types monitor, reload and stop them.
  *
  * <p><b>Threads.</b> Each name below stands for one platform thread, unless stated otherwise. Low
  * priority means a nice value of 10 on Linux. The two threads that write click files also yield the
