@@ -104,6 +104,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 
@@ -171,7 +172,7 @@ class GeneratedClientTest {
               .listClicks(
                   "visited", null, null, null, null, null, null, "include", null, null, null, null,
                   null, null, null, null, null, null, null, null, null, null, null, null, null,
-                  null, null, null, null)
+                  null, null, null, null, null, null)
               .getClicks();
     }
 
