@@ -1,6 +1,7 @@
 package gotourl.link.code;
 
 import gotourl.link.code.LinkKey.Fault;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +51,15 @@ final class CodeRules {
 
   private static final String TOUCH_ICON_END = ".png";
 
+  private static final String BARE_TOUCH_ICON = bare(TOUCH_ICON);
+  private static final Set<String> BARE_SITE_FILES = new HashSet<>();
+
   private static final boolean[] PLAIN = new boolean[0x80];
 
   static {
+    for (String name : SITE_FILES) {
+      BARE_SITE_FILES.add(bare(name));
+    }
     for (char c = 0; c < PLAIN.length; c++) {
       PLAIN[c] =
           (c >= '0' && c <= '9')
@@ -120,12 +127,12 @@ final class CodeRules {
   /** Returns whether a lenient lookup of a site file can reach a link with this code. */
   static boolean resemblesSiteFile(String code) {
     String bare = bare(code);
-    return SITE_FILES.stream().map(CodeRules::bare).anyMatch(bare::equals)
-        || (bare.startsWith(bare(TOUCH_ICON)) && bare.endsWith(TOUCH_ICON_END));
+    return BARE_SITE_FILES.contains(bare)
+        || (bare.startsWith(BARE_TOUCH_ICON) && bare.endsWith(TOUCH_ICON_END));
   }
 
   private static String bare(String code) {
-    return TextNormalizer.fold(code).replaceAll("[-_\\x{FE0E}\\x{FE0F}]", "");
+    return TextNormalizer.similar(code).replace("-", "").replace("_", "");
   }
 
   /** Returns whether the first segment of this path is reserved for the server. */

@@ -46,10 +46,13 @@ final class ReuseIndex {
   /** The links of the current batch, by domain and compared fields. Only the save loop uses it. */
   private final Map<Content, List<Unsaved>> unsaved = new HashMap<>();
 
+  /** The links of the batch that enter {@link #unsaved} only once a request asks for reuse. */
+  private final List<Unsaved> unhashed = new ArrayList<>();
+
   private record Content(int domain, LinkContent compared) {}
 
   /** A new link and its request, whose tags have names before they are in any table. */
-  private record Unsaved(Link link, LinkContent requested) {}
+  private record Unsaved(Link link, LinkContent requested, ReuseRule.Equality equality) {}
 
   /** Creates an empty index, given a secret hash seed and a function that finds links by number. */
   ReuseIndex(byte[] seed, TagTable tags, LongFunction<@Nullable Link> links) {
@@ -74,8 +77,9 @@ final class ReuseIndex {
   void add(LinkKey key, LinkContent content, long number) {
     lock.lock();
     try {
-      if (!tryAdd(keys.ofTarget(content), MAX_CANDIDATES, number)) {
-        for (long[] chain : keys.ofLink(key.domain(), key.code(), content)) {
+      long target = keys.ofTarget(content);
+      if (!tryAdd(target, MAX_CANDIDATES, number)) {
+        for (long[] chain : keys.ofLink(target, key, content)) {
           for (long hash : chain) {
             if (tryAdd(hash, MAX_PER_STEP, number)) {
               break;
@@ -102,12 +106,8 @@ final class ReuseIndex {
   void change(@Nullable Link from, @Nullable Link to) {
     lock.lock();
     try {
-      if (from != null && !index.remove(keys.ofTarget(from.content()), position(from.number()))) {
-        for (long[] chain : keys.ofLink(from.key().domain(), from.key().code(), from.content())) {
-          for (long hash : chain) {
-            boolean _ = index.remove(hash, position(from.number()));
-          }
-        }
+      if (from != null) {
+        remove(from);
       }
       if (to != null) {
         add(to.key(), to.content(), to.number());
@@ -117,21 +117,35 @@ final class ReuseIndex {
     }
   }
 
+  private void remove(Link link) {
+    long target = keys.ofTarget(link.content());
+    if (!index.remove(target, position(link.number()))) {
+      for (long[] chain : keys.ofLink(target, link.key(), link.content())) {
+        for (long hash : chain) {
+          boolean _ = index.remove(hash, position(link.number()));
+        }
+      }
+    }
+  }
+
   /** Adds a link from the current batch that is not saved yet. Only the save loop may call this. */
   void addUnsaved(Link link, LinkContent requested, ReuseRule rule) {
-    unsaved
-        .computeIfAbsent(
-            new Content(link.key().domain(), rule.equality().compared(requested)),
-            _ -> new ArrayList<>(1))
-        .add(new Unsaved(link, requested));
+    unhashed.add(new Unsaved(link, requested, rule.equality()));
   }
 
   void clearUnsaved() {
     unsaved.clear();
+    unhashed.clear();
   }
 
   /** Finds a link of the current batch. Only the save loop may call this. */
   Optional<Link> findUnsaved(int domain, LinkContent requested, ReuseRule rule) {
+    for (Unsaved each : unhashed) {
+      Content content =
+          new Content(each.link.key().domain(), each.equality.compared(each.requested));
+      unsaved.computeIfAbsent(content, _ -> new ArrayList<>(1)).add(each);
+    }
+    unhashed.clear();
     return rule.byOwner(rule.equality().compared(requested)).stream()
         .flatMap(each -> unsaved.getOrDefault(new Content(domain, each), List.of()).stream())
         .filter(each -> rule.matches(each.link.withContent(each.requested), requested))
@@ -143,7 +157,8 @@ final class ReuseIndex {
   Optional<Link> find(int domain, LinkContent requested, ReuseRule rule) {
     List<Long> numbers = new ArrayList<>();
     for (LinkContent content : rule.byOwner(requested)) {
-      numbers.addAll(candidates(keys.ofTarget(content), keys.ofRequest(domain, content, rule)));
+      long target = keys.ofTarget(content);
+      numbers.addAll(candidates(target, keys.ofRequest(target, domain, content, rule)));
     }
     return rule.choose(
         numbers.stream()
