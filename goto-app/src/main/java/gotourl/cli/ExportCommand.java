@@ -22,8 +22,6 @@ import gotourl.transfer.export.ExportOption;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -91,12 +89,7 @@ final class ExportCommand implements Command {
       new RemoteExport(server.get(), options, ResultPrinter.of(terminal, input)).run(name);
       return ExitCode.DONE;
     }
-    Path directory = configuration.store().directory();
-    Optional<String> hint = Files.isDirectory(directory) ? Optional.empty() : locator.loginHint();
-    if (hint.isPresent()) {
-      throw new CommandException(directory + " is not a directory; " + hint.get());
-    }
-    try (OfflineData data = OfflineData.openExisting(configuration)) {
+    try (OfflineData data = open(configuration, locator)) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       var _ = ServerAssembly.hostLists(configuration, policy);
       Transfer transfer =
@@ -155,5 +148,14 @@ final class ExportCommand implements Command {
 
   static CommandException failed(Exception e) {
     return new CommandException("the export failed: " + e.getMessage(), e);
+  }
+
+  private static OfflineData open(Configuration configuration, ServerLocator locator)
+      throws CommandException {
+    try {
+      return OfflineData.openExisting(configuration);
+    } catch (CommandException e) {
+      throw locator.loginHint().map(hint -> e.withAdvice("Alternatively, " + hint)).orElse(e);
+    }
   }
 }
