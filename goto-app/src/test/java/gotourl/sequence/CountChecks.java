@@ -37,6 +37,10 @@ record CountChecks(Server server, Model model) {
     checkList("&archived=false", link -> !link.content().isArchived());
     for (String host : Generator.TARGET_HOSTS) {
       checkList("&search=" + host, link -> link.content().target().contains(host));
+      checkList(
+          "&targetHost=" + host,
+          link ->
+              link.content().target().contains(host) || link.content().variant().contains(host));
     }
     for (String tag : model.tags) {
       checkList("&tag=" + tag, link -> link.content().tags().contains(tag));
