@@ -147,15 +147,19 @@ final class ImportDomains {
   }
 
   private String wanted(String own) {
-    if (!(choice instanceof DomainChoice.Named(String chosen))) {
+    if (!(choice instanceof DomainChoice.Named(String chosen, String fallback))) {
       return own;
     }
-    Host host = hosts.mode().matches() ? host(own) : Host.NONE;
+    Host host = host(own);
     if (host.name.isEmpty()) {
-      return chosen;
+      return fallback;
+    }
+    String unmatched = host.canBeAdded ? chosen : fallback;
+    if (!hosts.mode().matches()) {
+      return unmatched;
     }
     boolean isAdded = hosts.mode() == HostOptions.Mode.ADD && host.canBeAdded;
-    return findHost(host.name).map(NamedDomain::name).orElse(isAdded ? host.name : chosen);
+    return findHost(host.name).map(NamedDomain::name).orElse(isAdded ? host.name : unmatched);
   }
 
   /** A normalized host of the source. Its name is empty if there is no valid one. */

@@ -50,6 +50,15 @@ public final class ImportOption {
               "domain for the imported links: one of the server's domains, \"default\" for "
                   + "its default domain, or \"own\" to keep the domains in the source");
 
+  public static final OptionSpec FALLBACK_DOMAIN =
+      OptionSpec.of(
+              "fallbackDomain",
+              TEXT,
+              "The domain for rows that name no host, or that of a provider such as bit.ly. It does not apply to Goto's own exports, or if the parameter domain is set.")
+          .withFlag(
+              "fallback-domain HOST",
+              "without -domain: the domain for rows that name no host or a provider's, except in Goto's own exports");
+
   public static final OptionSpec HOSTS =
       OptionSpec.of(
               "hosts",
@@ -168,7 +177,8 @@ public final class ImportOption {
           DRY_RUN,
           ALL_ROWS,
           SITE,
-          EXPIRY);
+          EXPIRY,
+          FALLBACK_DOMAIN);
 
   private ImportOption() {}
 

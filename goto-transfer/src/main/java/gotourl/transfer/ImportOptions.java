@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.link.code.DomainKey;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.TableOptions;
@@ -40,7 +41,7 @@ public record ImportOptions(
           Optional.empty(),
           OnConflict.KEEP,
           false,
-          new DomainChoice.Default(),
+          new DomainChoice.Default(DomainKey.DEFAULT_NAME),
           HostOptions.DEFAULT,
           Optional.empty(),
           Optional.empty(),

@@ -94,8 +94,9 @@ public final class ImportOptionsParser {
 
   private DomainChoice domains(List<Fault> faults) {
     String word = text(ImportOption.DOMAIN);
+    String fallback = fallbackDomain(faults);
     return switch (word) {
-      case "" -> new DomainChoice.Default();
+      case "" -> new DomainChoice.Default(fallback);
       case "own" -> new DomainChoice.Own();
       case "default" -> new DomainChoice.Named(DomainKey.DEFAULT_NAME);
       default -> {
@@ -106,6 +107,18 @@ public final class ImportOptionsParser {
         yield new DomainChoice.Named(name.orElse(DomainKey.DEFAULT_NAME));
       }
     };
+  }
+
+  private String fallbackDomain(List<Fault> faults) {
+    String word = text(ImportOption.FALLBACK_DOMAIN);
+    if (word.isEmpty() || word.equalsIgnoreCase(DomainKey.DEFAULT_NAME)) {
+      return DomainKey.DEFAULT_NAME;
+    }
+    Optional<String> name = DomainName.parse(word);
+    if (name.isEmpty()) {
+      faults.add(new Fault(ImportOption.FALLBACK_DOMAIN, "must be a host name or \"default\""));
+    }
+    return name.orElse(DomainKey.DEFAULT_NAME);
   }
 
   private HostOptions hosts(List<Fault> faults) {

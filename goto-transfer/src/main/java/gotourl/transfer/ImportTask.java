@@ -82,6 +82,9 @@ public final class ImportTask {
   public Report run(Source source, DomainChoice defaultChoice) throws IOException {
     DomainChoice choice =
         switch (options.domains()) {
+          case DomainChoice.Default(String fallback)
+              when defaultChoice instanceof DomainChoice.Named named ->
+              new DomainChoice.Named(named.name(), fallback);
           case DomainChoice.Default _ ->
               options.hosts().mode() == HostOptions.Mode.MATCH
                   ? new DomainChoice.Named(DomainKey.DEFAULT_NAME)

@@ -88,6 +88,28 @@ class ImportHostsTest {
             "a.example/3xYz");
   }
 
+  @Test
+  void theFallbackDomainGetsOnlyTheRowsWithoutAHostOfTheirOwn() throws IOException {
+    var options =
+        Map.of(ImportOption.HOSTS, "match", ImportOption.FALLBACK_DOMAIN, "known.example");
+    var _ = load(HOSTS.replace("older.example/flyer", "old.example/b"), options);
+    var _ = load("code,url\nwiki,https://example.org/6\n", options);
+    var _ =
+        load(
+            "{\"type\":\"link\",\"shortCode\":\"own\",\"longUrl\":\"https://example.org/7\"}\n",
+            options);
+
+    assertThat(urls())
+        .containsExactly(
+            "a.example/main",
+            "known.example/card",
+            "a.example/flyer",
+            "a.example/b",
+            "known.example/3xYz",
+            "known.example/wiki",
+            "a.example/own");
+  }
+
   private static String virtualHost(String name, String aliases, String site) {
     return """
     <VirtualHost *:80>

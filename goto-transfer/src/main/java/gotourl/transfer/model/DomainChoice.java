@@ -6,8 +6,10 @@ public sealed interface DomainChoice {
   /**
    * Lets the import format decide. If the source lists a server's domains, links keep their
    * domains. Otherwise, links are created in the default domain.
+   *
+   * @param fallback in that case, the domain of the rows without a usable host
    */
-  record Default() implements DomainChoice {}
+  record Default(String fallback) implements DomainChoice {}
 
   /** Uses the domains from the source, and creates the missing ones. */
   record Own() implements DomainChoice {}
@@ -17,6 +19,11 @@ public sealed interface DomainChoice {
    *
    * @param name a {@link gotourl.link.domain.DomainName}, or {@link
    *     gotourl.link.code.DomainKey#DEFAULT_NAME}
+   * @param fallback replaces it for the rows without a usable host
    */
-  record Named(String name) implements DomainChoice {}
+  record Named(String name, String fallback) implements DomainChoice {
+    public Named(String name) {
+      this(name, name);
+    }
+  }
 }
