@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { BASE_PATH } from '../base-path.js';
 import { link as linkTo } from '../route.js';
 import { codeLabel, otherCodeLabels, routeOfCode } from '../api/code-reference.js';
+import { currentDestination } from '../api/destination.js';
 import { copy, copyShortUrl } from '../ui/copy.js';
 import { day, listOf, moment, number, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
@@ -31,8 +32,8 @@ const handler = (/** @type {(draft: Draft) => Promise<void>} */ action, /** @typ
   action(draft).catch(toastError);
 
 /** The destination of a link with a password or a visit limit is private, so its icon is never requested. */
-const destinationIcon = (/** @type {Link} */ { longUrl, hasPassword, maxVisits }) =>
-  hasPassword || maxVisits ? initial(hostOf(longUrl) || longUrl) : siteIcon(longUrl);
+const destinationIcon = (/** @type {Link} */ { hasPassword, maxVisits }, /** @type {string} */ url) =>
+  hasPassword || maxVisits ? initial(hostOf(url) || url) : siteIcon(url);
 
 /** Only HTTP and HTTPS URLs become clickable. */
 const destination = (/** @type {string} */ longUrl) =>
@@ -170,14 +171,9 @@ function notice(/** @type {Draft} */ draft) {
   if (broken && !movedTo) {
     const texts = t.link.broken;
     const reason = broken.reason === 'status' ? texts.status(broken.status ?? 0) : texts.reasons[broken.reason];
-    const { expiredUrl } = draft.link;
-    const checked =
-      expiredUrl && (state === 'expired' || state === 'used-up')
-        ? html`<br>${t.common.labelled(t.fields.expiredUrl.label, expiredUrl)}`
-        : nothing;
     return warning(
       'broken',
-      html`<strong>${texts.title}</strong> ${reason} ${texts.since(day(broken.since), moment(broken.checkedAt))}${checked}`,
+      html`<strong>${texts.title}</strong> ${reason} ${texts.since(day(broken.since), moment(broken.checkedAt))}`,
       texts.fix,
       html`<a class="button quiet" href=${tabUrl('edit')}>${texts.fix}</a>
         <button type="button" class="quiet" title=${texts.dismissHint} @click=${handler(dismissMark, draft)}>${texts.dismiss}</button>`,
@@ -189,18 +185,18 @@ function notice(/** @type {Draft} */ draft) {
 /** @param {Draft} draft */
 export function head(draft) {
   const { link } = draft;
-  const { shortCode, shortUrl, longUrl, title, movedTo } = link;
+  const { shortCode, shortUrl, title, movedTo } = link;
   return html`<div class="link-head">
     <a class="back" href=${lastListUrl()}>${icon('back')}<span>${t.link.back}</span></a>
     <div class="identity">
-      ${movedTo ? initial(shortCode) : destinationIcon(link)}
+      ${movedTo ? initial(shortCode) : destinationIcon(link, currentDestination(link))}
       <h1 id="link-head" tabindex="-1"><span class="soft">${readableHost(new URL(shortUrl).host)}${BASE_PATH}/</span><wbr><bdi>${shortCode}</bdi></h1>
       <div class="about">
         ${title ? html`<p class="title"><bdi>${title}</bdi></p>` : nothing}
         ${
           movedTo
             ? html`<p>${withMarkup(t.link.belongsTo, html`<a href=${linkTo('link', routeOfCode(link, movedTo))}>${codeLabel(link, movedTo)}</a>`)}</p>`
-            : html`<p class="destination">${icon('destination')}<span class="hidden">${t.link.redirectsTo}</span>${destination(longUrl)}</p>`
+            : html`<p class="destination">${icon('destination')}<span class="hidden">${t.link.redirectsTo}</span>${destination(currentDestination(link))}</p>`
         }
         ${labels(link)}
       </div>
