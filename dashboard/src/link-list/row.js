@@ -1,6 +1,8 @@
 // Renders one row of the link list.
 
 import { codeLabel, otherCodeLabels } from '../api/code-reference.js';
+import { currentDestination } from '../api/destination.js';
+import { hostName } from '../api/domains.js';
 import { copyShortUrl } from '../ui/copy.js';
 import { day, listOf, moment, number, readable, shortNumber } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
@@ -16,7 +18,6 @@ import { many, t, withMarkup } from '../texts.js';
 import { readUtm, withoutUtm } from '../urls/utm.js';
 import { restore } from './actions.js';
 import { badges } from './badges.js';
-import { looksGenerated } from './generated-code.js';
 import { isNew } from './pages.js';
 import { pageOf, withTag } from './query.js';
 import { rowMenu } from './row-menu.js';
@@ -55,18 +56,13 @@ export const row = (link, index, total, isOutline) => html`<li
   ${may('read') && !isOutline ? rowMenu(link, index) : nothing}
 </li>`;
 
-/** Renders the short link, the title and the destination. The title comes first if the code says nothing. */
-function description(/** @type {Link} */ link, /** @type {boolean} */ isOutline) {
-  const name = html`<span class="row-name">
-    ${shortLink(link.domain, html`<a href=${pageOf(link)} aria-label=${shortLinkText(link.domain, link.shortCode)}>${link.shortCode}</a>`)}
+const description = (/** @type {Link} */ link, /** @type {boolean} */ isOutline) => html`<span class="row-name">
+    ${shortLink(hostName(link.domain), html`<a href=${pageOf(link)} aria-label=${shortLinkText(link.domain, link.shortCode)}>${link.shortCode}</a>`)}
     ${isOutline ? nothing : copyButton(link)}
+  </span>
+  <span class="row-about">${link.title ? html`<bdi class="row-title">${link.title}</bdi>` : nothing}
+    <span class="row-target" translate="no">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? t.links.codeOf(codeLabel(link, link.movedTo, '/')) : readable(withoutUtm(currentDestination(link)))}</bdi></span>
   </span>`;
-  const title = link.title ? html`<bdi class="row-title">${link.title}</bdi>` : nothing;
-  const [first, second] = link.title && looksGenerated(link.shortCode) ? [title, name] : [name, title];
-  return html`${first}<span class="row-about">${second}
-    <span class="row-target">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? t.links.codeOf(codeLabel(link, link.movedTo, '/')) : readable(withoutUtm(link.longUrl))}</bdi></span>
-  </span>`;
-}
 
 function otherCodes(/** @type {Link} */ link) {
   const codes = otherCodeLabels(link);

@@ -14,5 +14,5 @@ export const shortLinkText = (/** @type {string | null | undefined} */ domain, /
  */
 export const shortLink = (domain, code) =>
   domain
-    ? html`<span class="short-link ${readableHost(domain).length > 8 ? 'long-domain' : ''}"><span class="domain">${readableHost(domain)}${BASE_PATH}</span><span class="code"><span>/</span><bdi>${code}</bdi></span></span>`
-    : html`<bdi>${code}</bdi>`;
+    ? html`<span translate="no" class="short-link ${readableHost(domain).length > 8 ? 'long-domain' : ''}"><span class="domain">${readableHost(domain)}${BASE_PATH}</span><span class="code"><span>/</span><bdi>${code}</bdi></span></span>`
+    : html`<bdi translate="no">${code}</bdi>`;
