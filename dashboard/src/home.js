@@ -105,7 +105,7 @@ function move(/** @type {KeyboardEvent} */ event) {
   }
 }
 
-/** Returns the offer to shorten a URL, to create a free code or to create the first link, if there is one. */
+/** Returns the offer to shorten a URL, to create a free code or to create any link, if there is one. */
 function creation(/** @type {Found} */ { search, links, freeCode }) {
   if (freeCode) {
     const { shortCode: code, domain: name } = freeCode;
@@ -115,8 +115,8 @@ function creation(/** @type {Found} */ { search, links, freeCode }) {
       url: link('links', { new: 1, code, domain: name === DEFAULT_DOMAIN ? domain : name }),
     };
   }
-  const query = /^https?:\/\//i.test(search) ? { url: search, domain } : { new: 1, domain };
-  return links.length === 0 ? { label: t.links.create, url: link('links', query) } : null;
+  const query = /^https?:\/\//i.test(search) ? { url: search } : { new: 1 };
+  return !search || links.length === 0 ? { label: t.links.create, url: link('links', query) } : null;
 }
 
 function otherCodes(/** @type {Link} */ each) {
@@ -156,9 +156,9 @@ function results(/** @type {Found} */ result) {
   if (isEmpty) {
     return html`<div class="card" role="status">${empty(search ? t.links.nothingFound : t.links.none, create, 'search')}</div>`;
   }
-  return html`${section(search ? t.home.results : t.home.mostUsed, links)}
-    ${links.length > 0 ? html`<a href=${link('links', { search, domain, order: 'clicks' })}>${t.links.showAll}</a>` : nothing}
-    ${section(t.home.similar, similar)} ${create}`;
+  return html`${search ? nothing : create} ${section(search ? t.home.results : t.home.mostUsed, links)}
+    ${links.length > 0 ? html`<a href=${link('links', { search, order: 'clicks' })}>${t.links.showAll}</a>` : nothing}
+    ${section(t.home.similar, similar)} ${search ? create : nothing}`;
 }
 
 /** @type {import('./main.js').View} */

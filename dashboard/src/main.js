@@ -3,6 +3,8 @@
 import { html, nothing, render } from './lib/lit-html.js';
 import { route, onRouteChange, go, link } from './route.js';
 import { brand, siteName } from './ui/brand.js';
+import { allDomains } from './api/domains.js';
+import { domainSwitcher } from './domain-switcher.js';
 import { icon } from './ui/icons.js';
 import { forgetInvitation, hasInvitation, invitationView, takeInvitation } from './sign-in/invitation.js';
 import { initial } from './ui/labels.js';
@@ -14,6 +16,7 @@ import { onRedraw, redraw } from './ui/redraw.js';
 import {
   checkSession,
   currentInterruption,
+  may,
   onInterruption,
   resume,
   sessionFailure,
@@ -81,12 +84,11 @@ function currentView() {
 /** Whether the route is a page of shared statistics, which needs no session and has no navigation. */
 const isPublic = () => route().name === 'shared';
 
-/** Returns the URL of the statistics. If the list is filtered by one tag or one domain, they are for the same links. */
+/** Returns the URL of the statistics. If the list is filtered by one tag, they are for the same links. */
 function statisticsUrl() {
   const { name, query } = route();
-  const only = (/** @type {string} */ filter) =>
-    name === 'links' && query.getAll(filter).length === 1 ? query.get(filter) : null;
-  return link('statistics', { tag: only('tag'), domain: only('domain') });
+  const tags = name === 'links' ? query.getAll('tag') : [];
+  return link('statistics', { tag: tags.length === 1 && tags[0] });
 }
 
 function shell() {
@@ -95,6 +97,7 @@ function shell() {
   return html`<a class="skip" href="#main" @click=${skip}>${t.common.skip}</a>
     <header class="bar">
       <a class="brand" href=${link('links')}>${brand()}</a>
+      ${domainSwitcher()}
       <nav aria-label=${t.common.sections}>
         ${SECTIONS.map(
           ([section, picture]) =>
@@ -201,6 +204,12 @@ async function load(/** @type {string} */ name) {
   views[name] ??= view;
 }
 
+function refreshDomains() {
+  if (may('read') && !isPublic()) {
+    allDomains.refresh();
+  }
+}
+
 /** Opens the view for a route. When the view changes, the focus moves to the main content for screen readers. */
 async function open(/** @type {import('./route.js').Route} */ { name, query }) {
   if (currentInterruption() && isLocked === isPublic()) {
@@ -218,6 +227,7 @@ async function open(/** @type {import('./route.js').Route} */ { name, query }) {
       document.getElementById('main')?.focus({ preventScroll: true });
     }
     shown = name;
+    refreshDomains();
   }
   if (!views[name]) {
     loadingFailure = null;
@@ -245,6 +255,7 @@ onStale(() => {
   if (isLocked) {
     void checkSession();
   } else if (currentUser() || isPublic()) {
+    refreshDomains();
     currentView()?.refresh();
   }
 });

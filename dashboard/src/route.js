@@ -16,20 +16,35 @@ export function route() {
   return { name: path || 'links', query: new URLSearchParams(query) };
 }
 
+/** Returns the parameter for the selected domain. "domain" is taken where it names one link's domain or a form's. */
+const selector = (/** @type {Route} */ { name, query }) =>
+  name === 'settings' || (name !== 'links' && query.has('code')) ? 'in' : 'domain';
+
+/** Returns the domain that is selected in the header, or an empty string for all domains. */
+export function selectedDomain() {
+  const now = route();
+  return now.query.get(selector(now)) ?? '';
+}
+
 /**
  * Returns the URL of a view. Parameters without a value are omitted.
  *
  * @param {string} name
  * @param {URLSearchParams | Record<string, string | number | boolean | null | undefined>} [parameters]
- * @returns {string}
+ * @param {string} [domain] the selected domain, unless the parameters select one
  */
-export function link(name, parameters = {}) {
+export function link(name, parameters = {}, domain = selectedDomain()) {
   const query = new URLSearchParams();
   const entries = parameters instanceof URLSearchParams ? [...parameters] : Object.entries(parameters);
   for (const [key, value] of entries) {
     if (value !== null && value !== undefined && value !== '' && value !== false) {
       query.append(key, String(value));
     }
+  }
+  query.delete('in');
+  const key = selector({ name, query });
+  if (domain && !query.has(key)) {
+    query.set(key, domain);
   }
   const text = query.toString();
   return `#/${name === 'links' && !text ? '' : name}${text && '?'}${text}`;

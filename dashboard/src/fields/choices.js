@@ -6,10 +6,8 @@ import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { checkForUsers } from '../api/ownership.js';
 import { get } from '../api/client.js';
-import { route } from '../route.js';
+import { selectedDomain } from '../route.js';
 import { may, currentUser } from '../api/session.js';
-
-const CHOSEN_DOMAIN = 'goto-domain';
 
 /** Returns the domain of the dashboard's host, which even an API key that may not list the domains knows. */
 const hostDomain = () => currentUser()?.hostDomain ?? '';
@@ -27,24 +25,16 @@ export const ownDomains = () =>
 /** Returns whether new links can have another domain than the default one. */
 export const hasDomainChoice = () => ownDomains().some((name) => name !== '');
 
-/**
- * Returns the domain for new links, which is the one that the list shows. Without one, it is the user's last choice or
- * the domain of the dashboard's host. The host comes first unless it is known to be public.
- */
+/** Returns the domain for new links: the selected one, or else that of the dashboard's host. */
 export function chosenDomain() {
   const names = ownDomains();
-  const here = hostDomain();
-  const isPublic = allDomains.value?.some((domain) => domain.name === (here || DEFAULT_DOMAIN) && !domain.private);
-  const wanted = [route().query.get('domain'), !isPublic && here, localStorage.getItem(CHOSEN_DOMAIN), here];
-  const own = wanted.flatMap((each) => names.filter((name) => name === (each === DEFAULT_DOMAIN ? '' : each)));
-  return own[0] ?? names[0] ?? '';
+  const selected = names.find((name) => (name || DEFAULT_DOMAIN) === selectedDomain());
+  return selected ?? names.find((name) => name === hostDomain()) ?? names[0] ?? '';
 }
-
-export const rememberDomain = (/** @type {string} */ name) => localStorage.setItem(CHOSEN_DOMAIN, name);
 
 /** Waits for the domains, and throws if they cannot be loaded. A new link could otherwise get the wrong one. */
 export async function whenDomainsLoaded() {
-  const listed = route().query.get('domain');
+  const listed = selectedDomain();
   if (may('read') && (!allDomains.value || (listed && !exists(listed)))) {
     allDomains.value = (await get('domains')).domains;
   }
@@ -72,9 +62,6 @@ export function otherPeople() {
 /** Loads the choices for the filter menu. */
 export function loadChoices() {
   checkForUsers();
-  if (may('read')) {
-    allDomains.refresh();
-  }
   if (may('admin')) {
     allApiKeys.refresh();
   }

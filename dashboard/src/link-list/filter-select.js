@@ -1,11 +1,11 @@
-// A select element for one of the list's URL parameters. It also shows a value that is not among its choices.
+// A select element for a URL parameter. It also shows a value that is not among its choices.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { t } from '../texts.js';
 
 /**
- * @param {'domain' | 'order' | 'state'} name
+ * @param {'selectedDomain' | 'order' | 'state'} name
  * @param {string[][]} choices values and their names
  * @param {string} chosen
  * @param {(value: string) => void} choose

@@ -13,21 +13,10 @@ import { loading } from '../ui/states.js';
 import { filterSelect } from './filter-select.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { domainLabel, DEFAULT_DOMAIN } from '../api/domains.js';
-import { ownDomains } from '../fields/choices.js';
 import { pages } from './pages.js';
 import { authorText, filteredOwner, handOver, hasMyLinksButton, mayHandOver, ownerText } from './people.js';
 import { DEFAULT_ORDER, without } from './query.js';
 import { listOf } from '../ui/format.js';
-
-/** Renders the selector of the domain that the list shows and that receives new links. */
-export function domainField() {
-  const choices = ownDomains().map((name) => [name || DEFAULT_DOMAIN, domainLabel(name)]);
-  const chosen = route().query.get('domain') ?? '';
-  return choices.length > 1 || chosen
-    ? filterSelect('domain', [['', t.links.allDomains], ...choices], chosen, (domain) => change({ domain }))
-    : nothing;
-}
 
 /** The order of arrival is listed only while it is in use: after an import, or if the server cannot sort by date. */
 export function orderField() {

@@ -21,13 +21,14 @@ const FILTERS = [
 /** The longest search text that the server accepts. */
 const LONGEST_SEARCH = 8_192;
 
-let lastUrl = link('links');
+let lastQuery = new URLSearchParams();
 
 /** Returns the URL of the list with the search, filters and order that it had last. */
-export const lastListUrl = () => lastUrl;
+export const lastListUrl = () => link('links', lastQuery);
 
 export function rememberList(/** @type {URLSearchParams} */ query) {
-  lastUrl = link('links', query);
+  lastQuery = new URLSearchParams(query);
+  lastQuery.delete('domain');
 }
 
 export const DEFAULT_ORDER = 'created';
@@ -102,9 +103,5 @@ function tagged(/** @type {URLSearchParams} */ query) {
  */
 export const pageOf = ({ shortCode, domain }, tab) => link('link', { code: shortCode, domain, tab });
 
-/** Returns the URL of another list of the selected domain. */
-export const listUrl = (/** @type {Record<string, string | null>} */ filters) =>
-  link('links', { domain: route().query.get('domain'), ...filters });
-
-/** Clears all filters, and keeps the domain and the sort order. */
-export const showAll = () => go(listUrl({ order: route().query.get('order') }));
+/** Clears all filters, and keeps the sort order. */
+export const showAll = () => go(link('links', { order: route().query.get('order') }));

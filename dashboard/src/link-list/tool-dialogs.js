@@ -6,14 +6,14 @@ import { openDialog } from '../ui/dialogs.js';
 import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
 import { html } from '../lib/lit-html.js';
-import { route } from '../route.js';
+import { link, route } from '../route.js';
 import { t } from '../texts.js';
 import { listQuery } from './query.js';
 import { selectedLinks } from './selection.js';
 
-/** Returns a bookmarklet that opens the dashboard with the URL and title of the current page. */
+/** Returns a bookmarklet that opens the dashboard with the selected domain and the current page's URL and title. */
 const bookmarklet = () =>
-  `javascript:void open('${location.origin}${BASE_PATH}/-/#/links?url='+encodeURIComponent(location.href)+'&title='+encodeURIComponent(document.title),'_blank','noopener')`;
+  `javascript:void open('${location.origin}${BASE_PATH}/-/${link('links', { new: 1 })}&url='+encodeURIComponent(location.href)+'&title='+encodeURIComponent(document.title),'_blank','noopener')`;
 
 export const showBookmarklet = () =>
   openDialog(t.links.bookmarklet, (close) => {

@@ -8,7 +8,6 @@ import { link, route } from '../route.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { handOver, mayHandOver } from './people.js';
-import { listUrl } from './query.js';
 import { usesOwners } from '../api/ownership.js';
 import { isLimitedKey } from '../api/session.js';
 import { scopeLimit } from '../ui/limits.js';
@@ -25,10 +24,10 @@ export function tools() {
     {
       label: t.links.archivedLinks,
       icon: 'archive',
-      href: listUrl({ archived: 'true', state: state === 'binned' ? null : state }),
+      href: link('links', { archived: 'true', state: state === 'binned' ? null : state }),
       limit: read,
     },
-    { label: t.links.trash, icon: 'bin', href: listUrl({ state: 'binned' }), limit: read },
+    { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }), limit: read },
     { label: t.links.replace, icon: 'search', run: open('findAndReplace'), limit: read || scopeLimit('write') },
     usesOwners() && {
       label: t.links.handOver,

@@ -1,6 +1,6 @@
 // The link list, which is the dashboard's home page.
 
-import { change, route } from '../route.js';
+import { change, link, route } from '../route.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
@@ -12,14 +12,14 @@ import { toastError } from '../ui/toasts.js';
 import { failures, trash } from './actions.js';
 import { bulkBar } from './bulk.js';
 import { checklist, updateChecklist } from './checklist.js';
-import { loadChoices, rememberDomain } from '../fields/choices.js';
+import { loadChoices } from '../fields/choices.js';
 import { duplicate, openCreateDialog } from '../create-dialog/open.js';
-import { chips, domainField, filterMenu, orderField } from './filters.js';
+import { chips, filterMenu, orderField } from './filters.js';
 import { keys } from './keys.js';
 import { createWithOptions, holdsUrls, omnibox, openOmnibox } from './omnibox.js';
 import { MAX_LINKS, onReplaced, openPages, pages, reloadPages, retry } from './pages.js';
 import { myLinksButton } from './people.js';
-import { isFiltered, listQuery, listUrl, rememberList, showAll } from './query.js';
+import { isFiltered, listQuery, rememberList, showAll } from './query.js';
 import { closeResult, resultCard } from './result.js';
 import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows } from './rows.js';
 import { clearSelection, countSelected, deselectUnlisted, selectLoaded } from './selection.js';
@@ -55,7 +55,6 @@ function show(/** @type {URLSearchParams} */ query) {
     return;
   }
   rememberList(query);
-  query.getAll('domain').forEach(rememberDomain);
   openOmnibox(query);
   const isArriving = !isShowingRows();
   if (isArriving) {
@@ -145,7 +144,6 @@ function render() {
   return html`<div class="links-view">
     <div class="page-head">
       <h1>${t.links.title}</h1>
-      ${domainField()}
       <div class="head-buttons">
         ${tools()}
         ${unlessLimited(
@@ -216,7 +214,7 @@ function content() {
     return loading();
   }
   if (isEmpty() && pages.hasArchived) {
-    const archive = html`<a class="button quiet" href=${listUrl({ archived: 'true' })}>${t.links.archivedLinks}</a>`;
+    const archive = html`<a class="button quiet" href=${link('links', { archived: 'true' })}>${t.links.archivedLinks}</a>`;
     return empty(t.links.allArchived, archive, 'archive');
   }
   return isEmpty()

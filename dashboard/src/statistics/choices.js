@@ -1,9 +1,10 @@
 // What the user can select in the statistics: the server's tags, campaigns and domains, and whether it has any links.
 
 import { get } from '../api/client.js';
-import { allDomains, domainNames } from '../api/domains.js';
+import { domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { isInCluster, may } from '../api/session.js';
+import { selectedDomain } from '../route.js';
 import { campaignLimit } from './limits.js';
 import { daysAgo, FIRST_DAY } from './period.js';
 
@@ -16,7 +17,8 @@ export const allTags = new Remote(async () => (await get('tags', { limit: 1000 }
  * @type {Remote<string[]>}
  */
 export const allCampaigns = new Remote(async () => {
-  const since = (/** @type {string} */ from) => get('stats', { from, interval: 'year', by: 'utmCampaign', top: 1000 });
+  const since = (/** @type {string} */ from) =>
+    get('stats', { from, domain: selectedDomain(), interval: 'year', by: 'utmCampaign', top: 1000 });
   const lists = await Promise.all([daysAgo(6), isInCluster() ? daysAgo(364) : FIRST_DAY].map(since));
   const usable = lists.filter((list) => !campaignLimit(list)).flatMap(({ by }) => by.utmCampaign?.values ?? []);
   return [...new Set(usable.map(({ value }) => value))].filter(Boolean);
@@ -34,19 +36,20 @@ export const hasNoLinks = () => isEmpty.value === true;
 export const isDistinct = (/** @type {import('./compared.js').Reference} */ { domain }) =>
   !domain || domainNames().length > 0;
 
-let areCampaignsCurrent = false;
+/** The selected domain for which the campaigns are current. @type {string | null} */
+let campaignsDomain = null;
 
 /** Loads the campaigns once a picker needs them, because the query reads all clicks. */
 export function loadCampaigns() {
-  if (!areCampaignsCurrent || allCampaigns.error) {
-    areCampaignsCurrent = true;
+  if (campaignsDomain !== selectedDomain() || allCampaigns.error) {
+    campaignsDomain = selectedDomain();
     allCampaigns.refresh();
   }
 }
 
 export function loadChoices() {
-  areCampaignsCurrent = false;
+  campaignsDomain = null;
   if (may('read')) {
-    [allTags, allDomains, isEmpty].forEach((remote) => remote.refresh());
+    [allTags, isEmpty].forEach((remote) => remote.refresh());
   }
 }

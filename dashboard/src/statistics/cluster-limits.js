@@ -18,13 +18,13 @@ import { campaignOf } from './query.js';
  * @param {Choice} choice
  * @param {URLSearchParams} query the URL's parameters
  */
-function nextSteps({ orphans, domain, tag }, query) {
+function nextSteps({ orphans, tag }, query) {
   return orphans
     ? (allDomains.value ?? []).map(
         ({ name }) =>
           html`<a class="button quiet" href=${link('statistics', { ...Object.fromEntries(query), domain: name })}>${hostName(name)}</a>`,
       )
-    : html`<a class="button quiet" href=${link('links', { domain, tag, order: 'clicks' })}
+    : html`<a class="button quiet" href=${link('links', { tag, order: 'clicks' })}
         @click=${() => keepFilters(query)}>${t.statistics.cluster.chooseLink}</a>`;
 }
 

@@ -6,7 +6,7 @@ import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { Remote } from '../api/remote.js';
-import { change, go, link } from '../route.js';
+import { change, go, link, selectedDomain } from '../route.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { whenDatesAreKnown } from './all-time.js';
@@ -200,11 +200,15 @@ function menuItems() {
   ];
 }
 
+/** Selects the clicks of an entry. A tag or campaign counts only those on the selected domain. */
+const clicksOf = (/** @type {Reference} */ entry) => ({
+  domain: entry.code ? '' : selectedDomain(),
+  ...parametersOf(entry),
+});
+
 function load() {
   for (const entry of entries) {
-    void entry.report.show({ ...selection({}, query), ...parametersOf(entry), interval: intervalOf(query) }, [
-      'source',
-    ]);
+    void entry.report.show({ ...selection({}, query), ...clicksOf(entry), interval: intervalOf(query) }, ['source']);
   }
 }
 
@@ -225,7 +229,7 @@ export const comparison = {
     isShown = true;
     query = new URLSearchParams(parameters);
     select(references);
-    whenDatesAreKnown(query, references.map(parametersOf), load);
+    whenDatesAreKnown(query, references.map(clicksOf), load);
   },
 
   refresh() {

@@ -1,7 +1,6 @@
 // The active filters, as chips that remove them.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { hostName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { change } from '../route.js';
@@ -40,13 +39,12 @@ const chip = (
  * @param {import('./query.js').Choice} [choice]
  * @param {import('./names.js').Rules} [rules] the rules of the selected link
  */
-export function filterChips(query, { code, tag, domain, orphans } = {}, rules = null) {
+export function filterChips(query, { code, tag, orphans } = {}, rules = null) {
   const filters = filtersOf(query);
   const bots = query.get('bots');
   const chips = [
     // A tag on its own is shown by the field that selects the links.
-    tag && (code || domain || orphans) && chip('tag', t.statistics.of.tag, tag, tagLabel(tag)),
-    orphans && domain && chip('domain', t.statistics.domain, hostName(domain)),
+    tag && (code || orphans) && chip('tag', t.statistics.of.tag, tag, tagLabel(tag)),
     ...filters.map(([dimension, value]) =>
       chip(dimension, t.statistics.of[baseOf(dimension)], namesOf(dimension, value, rules)),
     ),

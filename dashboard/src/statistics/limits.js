@@ -5,6 +5,7 @@ import { nothing } from '../lib/lit-html.js';
 import { isPrivateDomain, isPrivateLink } from '../api/domains.js';
 import { mayChange, mayChangeAll } from '../api/ownership.js';
 import { currentUser, isInCluster, isLimitedToDomains, may } from '../api/session.js';
+import { selectedDomain } from '../route.js';
 import { t } from '../texts.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
@@ -24,7 +25,7 @@ export const clickLimit = (/** @type {Api.Statistics} */ { tooManyLinks }) =>
 
 /** A cluster has a campaign's totals only for all links of the server. */
 export const campaignLimit = (/** @type {Api.Statistics} */ ofAllLinks) =>
-  isLimitedToDomains() || isLimitedToTags() ? clickLimit(ofAllLinks) : '';
+  selectedDomain() || isLimitedToDomains() || isLimitedToTags() ? clickLimit(ofAllLinks) : '';
 
 /**
  * @param {{choice: Choice, statistics: Api.Statistics}} context
@@ -32,7 +33,7 @@ export const campaignLimit = (/** @type {Api.Statistics} */ ofAllLinks) =>
  * @param {string} value empty for the clicks without a value
  */
 export function filterLimit({ choice, statistics }, dimension, value) {
-  const isCampaign = dimension === 'utmCampaign' && value && !choice.tag && !choice.domain;
+  const isCampaign = dimension === 'utmCampaign' && value && !choice.tag;
   return isCampaign ? campaignLimit(statistics) : clickLimit(statistics);
 }
 

@@ -56,7 +56,7 @@ function firstClick(/** @type {Choice} */ choice) {
   const url = example && readableUrl(example.shortUrl);
   const isImported = !!example?.importedVisits;
   if (isImported && !choice.code) {
-    const list = link('links', { domain: choice.domain, tag: choice.tag, order: 'clicks' });
+    const list = link('links', { tag: choice.tag, order: 'clicks' });
     return empty(t.statistics.noneSinceImport, html`<p><a href=${list}>${t.statistics.seeImported}</a></p>`, 'chart');
   }
   const help = html`${
@@ -66,6 +66,6 @@ function firstClick(/** @type {Choice} */ choice) {
           <button type="button" @click=${() => copy(url)}>${icon('copy')} ${t.common.copy}</button>`
       : nothing
   }
-    ${examples?.length === 0 && may('create') ? html`<a class="button" href=${link('links', { new: true, domain: choice.domain })}>${t.statistics.createLink}</a>` : nothing}`;
+    ${examples?.length === 0 && may('create') ? html`<a class="button" href=${link('links', { new: true })}>${t.statistics.createLink}</a>` : nothing}`;
   return empty(isImported ? t.statistics.noneSinceImport : t.statistics.noneYet, help, 'chart');
 }

@@ -2,7 +2,6 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { get, path, Problem } from '../api/client.js';
-import { allDomains } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { redraw } from '../ui/redraw.js';
@@ -83,9 +82,6 @@ function start(/** @type {Choice} */ scope) {
   void link?.load();
   imported = code || orphans ? null : new Remote(() => get('stats/imported', { domain, tag }));
   void imported?.load();
-  if (code && !allDomains.value) {
-    allDomains.refresh(); // The Share button depends on whether the link's domain is private.
-  }
   if (!orphans) {
     follow(choice, listen);
   }

@@ -5,6 +5,7 @@ import { unaccented } from '../ui/accents.js';
 import { live } from '../lib/directives/live.js';
 import { get } from '../api/client.js';
 import { allDomains } from '../api/domains.js';
+import { selectedDomain } from '../route.js';
 import { icon } from '../ui/icons.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
@@ -73,7 +74,8 @@ export function createPicker({ id, label, pick, isOffered, first = [], staysOpen
     request = new AbortController();
     const { signal } = request;
     try {
-      const { links } = await get('links', { search: typed?.trim(), limit: MAX_LINKS, groupCodes: true }, signal);
+      const query = { search: typed?.trim(), domain: selectedDomain(), limit: MAX_LINKS, groupCodes: true };
+      const { links } = await get('links', query, signal);
       found = links.map((link) => ({ code: link.shortCode, domain: link.domain, link }));
       error = '';
     } catch (problem) {

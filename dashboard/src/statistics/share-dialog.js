@@ -112,7 +112,6 @@ function openShareDialog(subject, query) {
   let domains = ownDomains;
   const dropsFilters =
     query.has('bots') ||
-    (!code && !domain && query.has('domain')) ||
     (!code && !tag && query.has('tag')) ||
     filtersOf(query).some(([dimension, value]) => dimension !== 'utmCampaign' || value !== utmCampaign);
   /** @type {Remote<Share[]>} */

@@ -11,7 +11,7 @@ import { linkLabel } from './rows.js';
 /** @typedef {import('./compared.js').Reference & {orphans?: boolean, link?: Api.Link | null}} Subject */
 
 /**
- * Returns the subject that a URL selects. Whatever else the URL selects is a filter.
+ * Returns the subject that a URL selects. It lies within the selected domain, and all else in the URL is a filter.
  *
  * @param {import('./query.js').Choice} choice
  * @param {URLSearchParams} query
@@ -22,13 +22,12 @@ export function subjectOf({ code, domain, tag, orphans }, query) {
   if (code || orphans) {
     return code ? { code, domain: domain ?? null } : { orphans: true };
   }
-  return domain ? { domain } : tag ? { tag } : utmCampaign ? { utmCampaign } : {};
+  return tag ? { tag } : utmCampaign ? { utmCampaign } : {};
 }
 
 /** Returns what Share and Compare start from. A tag or a campaign keeps the selected domain. @returns {Subject | null} */
 export function referenceOf(/** @type {import('./query.js').Choice} */ choice, /** @type {URLSearchParams} */ query) {
-  const { domain = null, ...rest } = choice;
-  const subject = { ...subjectOf({ ...rest, orphans: false }, query), domain };
+  const subject = { ...subjectOf({ ...choice, orphans: false }, query), domain: choice.domain ?? null };
   return Object.values(subject).some(Boolean) ? subject : null;
 }
 

@@ -2,10 +2,11 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
+import { hostName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { redraw } from '../ui/redraw.js';
-import { change } from '../route.js';
+import { change, selectedDomain } from '../route.js';
 import { t } from '../texts.js';
 import { forgetFirstDay } from './all-time.js';
 import {
@@ -107,7 +108,7 @@ export function periodFields(/** @type {URLSearchParams} */ query) {
  * @param {string[]} [scope] names the links
  */
 export const printedSelection = (query, scope = []) =>
-  html`<p class="printed">${[...scope, datesOf(query)].join(' · ')}</p>`;
+  html`<p class="printed">${[selectedDomain() && hostName(selectedDomain()), ...scope, datesOf(query)].filter(Boolean).join(' · ')}</p>`;
 
 /** @type {import('../ui/menu.js').MenuItem} */
 export const printItem = { label: t.statistics.print, icon: 'image', run: () => print() };

@@ -6,7 +6,7 @@ import { link } from '../route.js';
 import { may } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
-import { hasNoLinks, isDistinct, loadChoices } from './choices.js';
+import { hasNoLinks, loadChoices } from './choices.js';
 import { comparisonUrl, parametersOf } from './compared.js';
 import { comparison } from './comparison.js';
 import { apply, withoutFilters } from './filters.js';
@@ -46,7 +46,7 @@ const picker = createPicker({
   id: 'picker',
   label: t.statistics.scope,
   first: [{}, { orphans: true }],
-  isOffered: isDistinct,
+  isOffered: ({ code, domain }) => !!code || !domain,
   pick: (subject) => attempt(subject.orphans ? orphansLimit() : '', () => choose(subject)),
 });
 

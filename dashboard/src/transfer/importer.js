@@ -1,8 +1,9 @@
 // The import workflow: the user selects a file, the server does a dry run, and the user starts the import. The import
 // continues while other views are shown.
 
-import { route, go, link } from '../route.js';
-import { allDomains } from '../api/domains.js';
+import { route, go, link, selectedDomain } from '../route.js';
+import { allDomains, DEFAULT_DOMAIN, isPrivateDomain } from '../api/domains.js';
+import { chosenDomain } from '../fields/choices.js';
 import { focusOn } from '../ui/focus.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { markStale } from '../api/stale.js';
@@ -128,7 +129,21 @@ const withDefaults = (/** @type {Options} */ options, /** @type {string} */ zone
 
 const isSmall = (/** @type {Blob} */ content) => content.size <= MAX_ALL_ROWS_BYTES;
 
+/** Returns the domain for rows that name no host: the selected one, or that of the dashboard's host if it is private. */
+function fallbackDomain() {
+  const name = selectedDomain() || (isPrivateDomain(chosenDomain()) ? chosenDomain() : '');
+  return name === DEFAULT_DOMAIN ? '' : name;
+}
+
+/** Repeats the dry run if another domain has been selected since. */
+export function followDomain() {
+  if (state.step !== 'importing' && state.options['fallbackDomain'] !== fallbackDomain()) {
+    void check();
+  }
+}
+
 export async function check() {
+  state.options = { ...state.options, fallbackDomain: fallbackDomain() };
   const { content, upload: before, options } = state;
   if (!content) {
     return;

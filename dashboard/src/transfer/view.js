@@ -2,7 +2,6 @@
 
 import { html } from '../lib/lit-html.js';
 import { route } from '../route.js';
-import { allDomains } from '../api/domains.js';
 import { may } from '../api/session.js';
 import { card } from '../settings/cards.js';
 import { navigation } from '../settings/view.js';
@@ -10,7 +9,7 @@ import { empty } from '../ui/states.js';
 import { t } from '../texts.js';
 import { beginDrops, dropCover, dropZone, endDrops } from './drop-zone.js';
 import { exportCard } from './export.js';
-import { state } from './importer.js';
+import { followDomain, state } from './importer.js';
 import { jobView, showJob } from './job.js';
 import { followJobs, leaveJobs, pastJobs, refreshJobs } from './jobs.js';
 import { preview } from './preview.js';
@@ -34,12 +33,11 @@ export const transferView = {
     beginDrops();
     void showJob(query.get('job') ?? '');
     followJobs();
-    void allDomains.load();
+    followDomain();
   },
   refresh() {
     if (may('admin')) {
       void refreshJobs();
-      allDomains.refresh();
     }
   },
   render() {

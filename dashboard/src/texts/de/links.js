@@ -142,7 +142,12 @@ export const links = {
     onlyTopSorted:
       'Nur die meistgeklickten Links sind sortiert. Die übrigen folgen, die neuesten zuerst. Mit einem Filter wird die Reihenfolge genau.',
     order: 'Sortierung',
-    sortOrders: { created: 'Neueste', newest: 'Zuletzt hinzugefügt', oldest: 'Älteste', clicks: 'Meiste Klicks' },
+    sortOrders: {
+      created: 'Neueste',
+      newest: 'Zuletzt hinzugefügt',
+      oldest: 'Zuerst hinzugefügt',
+      clicks: 'Meiste Klicks',
+    },
     otherCodes: (codes) => `auch ${codes}`,
     otherUser: 'Anderer Benutzer',
     ownedBy: (name) => `Eigentümer: ${name}`,
@@ -167,6 +172,7 @@ export const links = {
     searchField: 'Suchen',
     select: (code) => `${code} auswählen`,
     selectAll: 'Alle Links der Liste auswählen',
+    selectedDomain: 'Ausgewählte Domain',
     selected: (count) => `${many(count, ['Link', 'Links'])} ausgewählt`,
     selectRest: 'Alle passenden Links auswählen',
     shorten: 'Kürzen',

@@ -143,7 +143,7 @@ export const links = {
     onlyTopSorted:
       'Only the most clicked links are sorted. The others follow, newest first. Add a filter for an exact order.',
     order: 'Sort by',
-    sortOrders: { created: 'Newest', newest: 'Last added', oldest: 'Oldest', clicks: 'Most clicks' },
+    sortOrders: { created: 'Newest', newest: 'Last added', oldest: 'First added', clicks: 'Most clicks' },
     otherCodes: (/** @type {string} */ codes) => `also ${codes}`,
     otherUser: 'Another user',
     ownedBy: (/** @type {string} */ name) => `Owner: ${name}`,
@@ -169,6 +169,7 @@ export const links = {
     searchField: 'Search',
     select: (/** @type {string} */ code) => `Select ${code}`,
     selectAll: 'Select all links in the list',
+    selectedDomain: 'Selected domain',
     selected: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} selected`,
     selectRest: 'Select all matching links',
     shorten: 'Shorten',

@@ -145,7 +145,7 @@ export const links = {
     onlyTopSorted:
       'Solo se ordenan los enlaces con más clics. Los demás siguen, de más reciente a más antiguo. Añade un filtro para obtener un orden exacto.',
     order: 'Ordenar por',
-    sortOrders: { created: 'Más recientes', newest: 'Últimas altas', oldest: 'Más antiguos', clicks: 'Más clics' },
+    sortOrders: { created: 'Más recientes', newest: 'Últimas altas', oldest: 'Primeras altas', clicks: 'Más clics' },
     otherCodes: (codes) => `también ${codes}`,
     otherUser: 'Otro usuario',
     ownedBy: (name) => `Propietario: ${name}`,
@@ -171,6 +171,7 @@ export const links = {
     searchField: 'Buscar',
     select: (code) => `Seleccionar ${code}`,
     selectAll: 'Seleccionar todos los enlaces de la lista',
+    selectedDomain: 'Dominio seleccionado',
     selected: (n) => count(n, 'enlace seleccionado', 'enlaces seleccionados'),
     selectRest: 'Seleccionar todos los resultados',
     shorten: 'Acortar',

@@ -144,7 +144,12 @@ export const links = {
     onlyTopSorted:
       'Seuls les liens les plus cliqués sont triés. Les autres suivent, du plus récent au plus ancien. Ajoutez un filtre pour un ordre exact.',
     order: 'Trier par',
-    sortOrders: { created: 'Plus récents', newest: 'Derniers ajoutés', oldest: 'Plus anciens', clicks: 'Plus cliqués' },
+    sortOrders: {
+      created: 'Plus récents',
+      newest: 'Derniers ajoutés',
+      oldest: 'Premiers ajoutés',
+      clicks: 'Plus cliqués',
+    },
     otherCodes: (codes) => `aussi ${codes}`,
     otherUser: 'Un autre utilisateur',
     ownedBy: (name) => `Propriétaire : ${name}`,
@@ -170,6 +175,7 @@ export const links = {
     searchField: 'Rechercher',
     select: (code) => `Sélectionner ${code}`,
     selectAll: 'Sélectionner tous les liens de la liste',
+    selectedDomain: 'Domaine sélectionné',
     selected: (n) => count(n, 'lien sélectionné', 'liens sélectionnés'),
     selectRest: 'Sélectionner tous les résultats',
     shorten: 'Raccourcir',

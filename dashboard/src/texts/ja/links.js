@@ -140,7 +140,7 @@ export const links = {
     onlyTopSorted:
       'クリック数の多いリンクのみ並べ替え、残りは新しい順に表示しています。正確に並べ替えるには絞り込んでください。',
     order: '並べ替え',
-    sortOrders: { created: '新しい順', newest: '追加が新しい順', oldest: '古い順', clicks: 'クリック数順' },
+    sortOrders: { created: '新しい順', newest: '追加が新しい順', oldest: '追加が古い順', clicks: 'クリック数順' },
     otherCodes: (codes) => `別名：${codes}`,
     otherUser: '別のユーザー',
     ownedBy: (name) => `所有者：${name}`,
@@ -165,6 +165,7 @@ export const links = {
     searchField: '検索',
     select: (code) => `${code} を選択`,
     selectAll: '一覧のリンクをすべて選択',
+    selectedDomain: '選択中のドメイン',
     selected: (n) => `${number(n)}件を選択中`,
     selectRest: '一致するリンクをすべて選択',
     shorten: '短縮',
