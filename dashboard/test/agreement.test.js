@@ -228,7 +228,7 @@ browserTest(
 );
 
 for (const kept of ['a', 'b']) {
-  browserTest(`an A/B test keeps its result after variant ${kept} has been kept`, async ({ page, server }) => {
+  browserTest(`each page keeps its clicks after variant ${kept} has been kept`, async ({ page, server }) => {
     const shortCode = `kept-${kept}`;
     const rules = [{ longUrl: 'https://example.org/b', conditions: [{ type: 'share', value: '50' }] }];
     await server.add({ longUrl: 'https://example.org/a', shortCode, rules });
@@ -241,15 +241,14 @@ for (const kept of ['a', 'b']) {
       rule: id,
     });
     await server.import('clicks', [click(-90), click(-2), click(-1), click(-4, rule), click(-3, rule), click(1)]);
-    const label = (/** @type {string} */ name) =>
-      `Earlier variant example.org/${name}${name === kept ? ' Current destination' : ''}`;
     await page.goto(`/-/#/link?code=${shortCode}`);
     const rows = page.getByRole('region', { name: 'Destinations' }).getByRole('listitem');
     await eventually(
       async () => (await rows.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
-      [`${label('a')} 3 60%`, `${label('b')} 2 40%`, `Outside the A/B test example.org/${kept} 1`],
+      kept === 'a' ? ['example.org/a 4 67%', 'example.org/b 2 33%'] : ['example.org/a 3 50%', 'example.org/b 3 50%'],
     );
-    assert.deepEqual(await download(page, 'Destinations'), [3, 2, 1]);
+    assert.equal(await rows.getByRole('button').count(), kept === 'a' ? 2 : 0, 'only exact filters are offered');
+    assert.deepEqual(await download(page, 'Destinations'), kept === 'a' ? [4, 2] : [3, 3]);
     const output = await stats(server, NOON_ZONE, [shortCode, '-by', 'rule']);
     assert.deepEqual(output.replace(/ +/g, ' ').match(/^\w+ .*https:\S+ \d+/gm), [
       'default (A/B test) https://example.org/a 3',
@@ -266,18 +265,4 @@ browserTest('a report says so if its counts may be too low', async ({ page }) =>
   });
   await page.goto('/-/#/statistics?utmCampaign=spring&from=2025-03-01&to=2025-03-31');
   await page.getByText('counts may be too low').waitFor();
-});
-
-browserTest('destinations outside an A/B test have no percentage', async ({ page, server }) => {
-  const conditions = [{ type: 'share', value: '10' }];
-  const rules = [...'bcdefghi'].map((name) => ({ longUrl: `https://example.org/${name}`, conditions }));
-  await server.add({ longUrl: 'https://example.org/a', shortCode: 'variants', rules });
-  const { ruleIds, createdAt: time } = await server.call('GET', 'links/variants');
-  await server.import(
-    'clicks',
-    ruleIds.map((/** @type {string} */ rule) => ({ time, shortCode: 'variants', rule })),
-  );
-  await page.goto('/-/#/link?code=variants');
-  const rest = page.getByRole('region', { name: 'Destinations' }).locator('.screen-only .percent');
-  assert.equal(await rest.textContent(), '');
 });

@@ -229,23 +229,15 @@ browserTest('an unknown path filters the unmatched visits of all domains', async
 
 browserTest('a rule keeps its clicks when it moves, and an edited rule keeps its URL', async ({ page, server }) => {
   await page.goto('/-/#/link?code=rules');
-  await hasRows(page, 'Destinations', [
-    'Rule 1 example.org/de 3',
-    'Rule 2 example.org/fr 2',
-    'Default destination example.org 1',
-  ]);
+  await hasRows(page, 'Destinations', ['example.org/de 3', 'example.org/fr 2', 'example.org 1']);
   await server.call('PATCH', 'links/rules', {
     rules: [{ ...rule('fr'), longUrl: 'https://example.org/france' }, rule('de')],
   });
   await page.reload();
-  await hasRows(page, 'Destinations', [
-    'Rule 2 example.org/de 3',
-    'Earlier rule example.org/fr 2',
-    'Default destination example.org 1',
-  ]);
-  await row(page, 'Destinations', 'Rule 2').click();
+  await hasRows(page, 'Destinations', ['example.org/de 3', 'example.org/fr 2', 'example.org 1']);
+  await row(page, 'Destinations', 'example.org/de').click();
   await figure(page, 'Clicks', '3');
-  await page.getByRole('button', { name: 'Remove filter Destination: Rule 2: example.org/de' }).waitFor();
+  await page.getByRole('button', { name: 'Remove filter Destination: example.org/de' }).waitFor();
 });
 
 browserTest('clicks without a rule ID are listed by the position of their rule', async ({ page }) => {
@@ -253,7 +245,7 @@ browserTest('clicks without a rule ID are listed by the position of their rule',
   await hasRows(page, 'Destinations', [
     'Older clicks: Rule 1 2',
     'Older clicks: Default destination 1',
-    'Rule 1 example.org/de 1',
+    'example.org/de 1',
   ]);
   for (const [name, clicks] of /** @type {const} */ ([
     ['Older clicks: Rule 1', '2'],

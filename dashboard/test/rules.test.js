@@ -292,8 +292,8 @@ browserTest('an A/B test is a table with the real shares and the clicks of the t
   await server.import('clicks', [click(ruleIds[2], 2)]);
   await page.locator('.link-tabs').getByText('Statistics').click();
   await eventually(
-    () => page.locator('.destination-label').getByText('Variant').allInnerTexts(),
-    ['Variant A', 'Variant C'],
+    async () => (await page.locator('.destination-label').allTextContents()).sort(),
+    ['example.org/app', 'example.org/c', 'example.org/own'],
   );
   await page.locator('.link-tabs').getByText('Redirect rules').click();
   await page.getByRole('row').last().getByRole('button', { name: 'Keep this variant' }).click();

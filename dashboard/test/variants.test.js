@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ALL, balanced, evenShares, firstVariant, sharesOf, withShares } from '../src/fields/variants.js';
-import { countDestinations } from '../src/statistics/destinations.js';
+import { countDestinations, countVariants } from '../src/statistics/destinations.js';
 import { urlAfterEdit } from '../src/urls/campaign.js';
 
 /** @returns {import('../src/types.js').Rule} */
@@ -71,66 +71,56 @@ test('a variant keeps its clicks when the campaign changes, and earlier clicks a
     value,
     clicks,
   }));
+  assert.deepEqual(countVariants(link, values), [50, 3, 12]);
   assert.deepEqual(
-    countDestinations(link, values).map(({ kind, index = '-', page, clicks }) => `${kind} ${index} ${page} ${clicks}`),
-    ['outsideTest - a 200', 'variant 0 a 50', 'variant 1 b?utm_content=b 3', 'variant 2 b?utm_content=c 12'],
+    countDestinations(link, values).map(({ page, clicks, ids }) => `${page} ${clicks} ${ids}`),
+    ['a 250 default', 'b?utm_content=b 3 b1,b2', 'b?utm_content=c 12 c1,c2'],
   );
 });
 
 /**
- * Counts one click on each earlier variant of a link whose campaign has changed during its test.
+ * Returns a link, and one click on each of its earlier variants.
  *
  * @param {string[]} earlier the URLs of the earlier rules
  * @param {string[]} [current] the URLs of the variants that are still running
+ * @returns {Parameters<typeof countVariants>}
  */
-function rowsAfter(earlier, current = []) {
-  const rules = earlier.map((longUrl) => ({ id: longUrl, longUrl, variant: true }));
-  const defaults = ['old', 'new'].map((name) => ({
-    longUrl: `a?utm_campaign=${name}`,
-    variant: true,
-    current: name === 'new',
-    clicks: 1,
-  }));
-  const link = {
-    longUrl: 'a?utm_campaign=new',
+const afterEdit = (earlier, current = []) => [
+  {
+    longUrl: 'a',
     rules: current.map((url) => variant('50', url)),
-    destinations: { rules, defaults },
-  };
-  const values = earlier.map((value) => ({ value, clicks: 1 }));
-  return countDestinations(link, values).map(({ kind, page, clicks }) => `${kind} ${page} ${clicks}`);
-}
+    destinations: { rules: earlier.map((longUrl) => ({ id: longUrl, longUrl, variant: true })), defaults: [] },
+  },
+  earlier.map((value) => ({ value, clicks: 1 })),
+];
 
-test('after a test, variants that differed only in a UTM parameter keep one row each', () => {
-  for (const name of ['content', 'term', 'source']) {
+test('after a test, variants that differed only in their content or term keep one row each', () => {
+  for (const name of ['content', 'term']) {
     const pages = [`a?utm_${name}=b`, `a?utm_${name}=c`];
     const urls = pages.flatMap((page) => [`${page}&utm_campaign=old`, `${page}&utm_campaign=new`]);
     assert.deepEqual(
-      rowsAfter(urls),
-      pages.map((page) => `pastVariant ${page} 2`),
+      countDestinations(...afterEdit(urls)).map(({ page, clicks }) => [page, clicks]),
+      pages.map((page) => [page, 2]),
     );
   }
-  assert.deepEqual(rowsAfter(['b?utm_campaign=old', 'b?utm_campaign=new']), ['pastVariant b 2']);
 });
 
 test('the clicks of a removed variant do not go to another one with the same page', () => {
   const [b, c] = ['a?utm_content=b', 'a?utm_content=c'];
-  assert.deepEqual(rowsAfter([b, c], [b]), [`variant ${b} 1`, `pastVariant ${c} 1`]);
+  assert.deepEqual(countVariants(...afterEdit([b, c], [b])), [0, 1]);
 });
 
-test('variants that differ only in their source keep their clicks when the shares change', () => {
+test('variants that differ only in their source keep their clicks when the shares or the campaign change', () => {
   const urls = ['a?utm_source=b', 'a?utm_source=c'];
-  assert.deepEqual(rowsAfter(urls, urls), ['variant a 1', 'variant a 1']);
+  const earlier = urls.flatMap((url) => [url, `${url}&utm_campaign=old`]);
+  assert.deepEqual(countVariants(...afterEdit(earlier, urls)), [0, 2, 2]);
 });
 
-test('only the kept variant is marked, even if the variants differ only in their source', () => {
-  const keptOf = (/** @type {string} */ b, /** @type {string} */ longUrl) => {
-    const defaults = [{ longUrl: 'a', variant: true, current: false, clicks: 1 }];
-    const destinations = { defaults, rules: [{ id: 'b', longUrl: b, variant: true }] };
-    const values = ['default', 'b'].map((value) => ({ value, clicks: 1 }));
-    return countDestinations({ longUrl, rules: [], destinations }, values).map(({ isKept }) => isKept);
-  };
-  assert.deepEqual(keptOf('b', 'b?utm_campaign=later'), [false, true]);
-  assert.deepEqual(keptOf('a?utm_source=b', 'a?utm_source=b'), [false, true]);
-  assert.deepEqual(keptOf('a?utm_source=b', 'a'), [true, false]);
-  assert.deepEqual(keptOf('b', 'c'), [false, false]);
+test('rules whose URLs are no longer known keep one row each', () => {
+  const [link] = afterEdit([]);
+  const [, values] = afterEdit(['x', 'y']);
+  assert.deepEqual(
+    countDestinations(link, values).map(({ key, page }) => key + page),
+    ['x', 'y'],
+  );
 });

@@ -3,7 +3,7 @@
 import { get, path } from '../api/client.js';
 import { lazyRemote } from '../api/lazy-remote.js';
 import { firstVariant } from '../fields/variants.js';
-import { countDestinations, isSameVariant } from '../statistics/destinations.js';
+import { countVariants, isSameVariant } from '../statistics/destinations.js';
 
 const variantUrls = (/** @type {Pick<Api.Link, 'longUrl' | 'rules'>} */ { longUrl, rules }) => [
   longUrl,
@@ -24,11 +24,7 @@ const resultsOf = lazyRemote(async (/** @type {Api.Link} */ link) => {
     get('stats', { ...query, by: 'rule', interval: 'month', top: 1000 }),
     get('stats/destinations', query),
   ]);
-  const rows = countDestinations({ ...link, destinations }, by.rule?.values ?? []);
-  return {
-    since,
-    clicks: urls.map((_, at) => rows.find((row) => row.kind === 'variant' && row.index === at)?.clicks ?? 0),
-  };
+  return { since, clicks: countVariants({ ...link, destinations }, by.rule?.values ?? []) };
 });
 
 /** Returns the clicks of the variants in the form, or null if they have not loaded, or if the form has other variants. */

@@ -115,10 +115,9 @@ function list(context, dimension) {
   const rows = rankedRows(context, dimension);
   const shown = rows.slice(0, printedRows(dimension));
   const most = Math.max(1, ...rows.map(({ isRemainder, clicks }) => (isRemainder ? 0 : clicks)));
-  const total = rows.some((each) => 'total' in each) ? 0 : statistics.clicks;
   const restAfter = (/** @type {number} */ count, /** @type {string} */ medium) => {
     const rest = rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
-    return restRows(dimension, rest, breakdown.estimated).map((each) => row(context, { ...each, total }, most, medium));
+    return restRows(dimension, rest, breakdown.estimated).map((each) => row(context, each, most, medium));
   };
   return html`<ul>
       ${repeat(

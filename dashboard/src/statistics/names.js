@@ -2,8 +2,7 @@
 
 import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
-import { variantName } from '../fields/names.js';
-import { destinationOf } from './destinations.js';
+import { countDestinations } from './destinations.js';
 import { baseOf, UNKNOWN } from './query.js';
 import { listOf, readable } from '../ui/format.js';
 
@@ -37,7 +36,7 @@ export function nameOf(dimension, value, rules = null) {
     case 'target':
       return value === '0' ? t.statistics.defaultTarget : t.rules.rule(Number(value));
     case 'rule':
-      return rules ? destinationName(destinationOf(rules, value)).name : value;
+      return rules ? listOf(countDestinations(rules, [{ value, clicks: 0 }]).map(destinationName)) : value;
     case 'source':
       return value === QR_SOURCE ? t.statistics.qrCode : value;
     case 'channelGroup':
@@ -63,16 +62,8 @@ const placeName = (/** @type {string} */ value, /** @type {number} */ countryInd
     .filter(Boolean)
     .join(', ');
 
-/** Returns a destination's title, such as "Variant B", its URL, and a name with both. */
-export function destinationName(/** @type {import('./destinations.js').Destination} */ { kind, index = 0, page }) {
-  if (kind === 'unknown') {
-    return { title: t.statistics.formerRule(page), url: '', name: t.statistics.formerRule(page) };
-  }
-  const title =
-    kind === 'variant' ? variantName(index) : kind === 'rule' ? t.rules.rule(index + 1) : t.statistics[kind];
-  const url = readable(page);
-  return { title, url, name: url ? t.common.labelled(title, url) : title };
-}
+export const destinationName = (/** @type {{key: string, page: string}} */ { key, page }) =>
+  readable(page) || (key === 'default' ? t.statistics.earlierDefault : t.statistics.formerRule(key));
 
 /**
  * Returns the display names of a filter's values.

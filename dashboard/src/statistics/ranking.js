@@ -34,11 +34,9 @@ export function rankedRows(context, dimension) {
     dimension === 'rule'
       ? destinationRows(context, values)
       : values.flatMap((each) => rowsOf(context, dimension, each));
-  const placeOf = (/** @type {Row} */ { place, isRemainder }) =>
-    place ?? Number.MAX_SAFE_INTEGER - Number(!isRemainder);
   return rows
     .map((each) => ({ ...each, isEstimated }))
-    .sort((one, other) => placeOf(one) - placeOf(other) || other.clicks - one.clicks);
+    .sort((one, other) => Number(!other.isRemainder) - Number(!one.isRemainder) || other.clicks - one.clicks);
 }
 
 /**
@@ -75,10 +73,10 @@ async function saveRanking(context, dimension) {
     : [columnName(context, dimension)];
   saveTable(dimension, statistics, [
     [...names, t.statistics.metrics.clicks, t.statistics.columns.percent],
-    ...rows.map(({ name, shortUrl, title, clicks, total = statistics.clicks }) => [
+    ...rows.map(({ name, shortUrl, title, clicks }) => [
       ...(hasLinks ? [shortUrl ?? name, title ?? ''] : [name]),
       clicks,
-      total > 0 ? Number(((100 * clicks) / total).toFixed(4)) : '',
+      Number(((100 * clicks) / statistics.clicks).toFixed(4)),
     ]),
   ]);
   if (limitNote) {
@@ -114,7 +112,7 @@ export function showRanking(context, first, title) {
         /** @type {Element} */ (target).closest('a, button') && close(null);
       const line = (/** @type {Row} */ row) => html`<tr>
       <th scope="row"><div>${control(context, row, html`${row.picture}${row.label ?? html`<bdi>${row.name}</bdi>`}`)}${row.action}</div></th>
-      <td>${clicksText(row)}</td> <td class="soft">${row.total === 0 ? nothing : share(row.clicks, row.total ?? statistics.clicks)}</td>
+      <td>${clicksText(row)}</td> <td class="soft">${share(row.clicks, statistics.clicks)}</td>
     </tr>`;
       return html`<div class="statistics full-ranking">
       <div class="statistics-toolbar">

@@ -30,8 +30,6 @@ import { readableHost } from '../urls/international.js';
  * @property {boolean} [isEstimated]
  * @property {boolean} [isRemainder] whether the row counts the clicks without a value, which do not compete with the
  *   others
- * @property {number} [total] what the percentage refers to, if not to all clicks. With 0, the row has no percentage.
- * @property {number} [place] a fixed position, before the rows that are ranked by clicks
  * @property {unknown} [label] shown instead of the name
  * @property {unknown} [picture]
  * @property {string} [href]
@@ -99,24 +97,19 @@ export function rowsOf(context, dimension, entry) {
   ];
 }
 
-/** Returns the rows of Destinations. In an A/B test, only the variants have percentages. @returns {Row[]} */
+/** Returns the rows of Destinations. @returns {Row[]} */
 export function destinationRows(/** @type {Context} */ context, /** @type {Value[]} */ values) {
   const all = context.rules ? countDestinations(context.rules, values) : [];
-  const total = all.reduce((sum, { isInTest, clicks }) => sum + (isInTest ? clicks : 0), 0);
-  const outside = total > 0 && { total: 0, isRemainder: true };
+  // The API can only select the clicks of all default destinations together.
+  const defaults = all.filter(({ ids }) => ids.includes('default'));
   const rows = all.map((destination) => {
-    const { key, clicks, ids, kind, index = 0, isInTest, isKept } = destination;
-    const { title, url, name } = destinationName(destination);
-    const label = html`<span class="destination-label"><span>${title}</span> <bdi>${breakable(url)}</bdi>
-      ${isKept ? html`<span class="badge good">${t.statistics.currentTarget}</span>` : nothing}</span>`;
-    // The API can only select the clicks of all default destinations together.
-    const canFilter = all.every((other) => other === destination || other.ids[0] !== ids[0]);
-    const filter = { rule: ids.join(',') };
-    const inTest = { total, ...(kind === 'variant' && { place: index }) };
-    return { key, name, label, clicks, ...(canFilter && { filter }), ...(isInTest ? inTest : outside) };
+    const { key, clicks, ids } = destination;
+    const name = destinationName(destination);
+    const label = html`<bdi class="destination-label">${breakable(name)}</bdi>`;
+    const canFilter = defaults.length < 2 || !defaults.includes(destination);
+    return { key, name, label, clicks, ...(canFilter && { filter: { rule: ids.join(',') } }) };
   });
-  const older = values.filter(({ value }) => !value).flatMap((value) => rowsOf(context, 'rule', value));
-  return [...older.map((each) => ({ ...each, ...outside })), ...rows];
+  return [...values.filter(({ value }) => !value).flatMap((value) => rowsOf(context, 'rule', value)), ...rows];
 }
 
 /** @param {Context} context @param {Value} entry */
@@ -153,10 +146,10 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
  * @param {string} medium the class that limits the row to the screen or to paper, if any
  */
 export function row(context, entry, most, medium) {
-  const { name, clicks, isRemainder, label, picture, action, total = context.statistics.clicks } = entry;
+  const { name, clicks, isRemainder, label, picture, action } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
     >${label ?? html`<bdi>${name}</bdi>`}</span></span>
-    <span class="count">${clicksText(entry)}</span> <span class="percent">${total > 0 ? share(clicks, total) : nothing}</span>`;
+    <span class="count">${clicksText(entry)}</span> <span class="percent">${share(clicks, context.statistics.clicks)}</span>`;
   return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }
 
