@@ -51,11 +51,13 @@ function now() {
  */
 const ofThisYear = (/** @type {number} */ ofMonth, date = 1) => dateOf(new Date(now().getFullYear(), ofMonth, date));
 
-function daysBefore(/** @type {Date} */ date, /** @type {number} */ days) {
-  return dateOf(new Date(date.getFullYear(), date.getMonth(), date.getDate() - days));
+/** Adds months and days to a date. */
+function shifted(/** @type {string} */ text, /** @type {number} */ months, /** @type {number} */ days) {
+  const date = new Date(`${dayOf(text)}T12:00`);
+  return dateOf(new Date(date.getFullYear(), date.getMonth() + months, date.getDate() + days));
 }
 
-export const daysAgo = (/** @type {number} */ days) => daysBefore(now(), days);
+export const daysAgo = (/** @type {number} */ days) => shifted(dateOf(now()), 0, -days);
 const month = () => now().getMonth();
 
 export const today = () => daysAgo(0);
@@ -111,7 +113,7 @@ export function periodOf(/** @type {URLSearchParams} */ query) {
     return relative === ALL_TIME ? { from: allTimeStart, to: today() } : PRESETS[relative]();
   }
   const to = query.get('to') ?? today();
-  return { from: query.get('from') ?? daysBefore(new Date(`${dayOf(to)}T00:00`), DEFAULT_DAYS - 1), to };
+  return { from: query.get('from') ?? shifted(to, 0, 1 - DEFAULT_DAYS), to };
 }
 
 /** Returns the dates of the URL's period as a share stores them. The current month or year is included in full. */
@@ -119,6 +121,55 @@ export function fixedPeriod(/** @type {URLSearchParams} */ query) {
   const { from, to } = inDays(periodOf(query));
   const relative = relativePeriod(query);
   return `${from}/${relative === 'month' ? ofThisYear(month() + 1, 0) : relative === 'year' ? ofThisYear(12, 0) : to}`;
+}
+
+/** Returns the number of months in a period that consists of whole months, or else 0. */
+const monthsIn = (/** @type {Period} */ period) =>
+  [period.from, shifted(period.to, 0, 1)].every((date) => date.endsWith('-01'))
+    ? Math.round(daysIn(period) / 30.44)
+    : 0;
+
+/**
+ * Returns the URL parameters of the previous or next period, or null if there is none. Beside fixed dates, `period`
+ * names the unit of the steps, so that 30 days do not turn into a month when they happen to cover one.
+ *
+ * @param {URLSearchParams} query
+ * @param {-1 | 1} way
+ */
+export function adjacentPeriod(query, way) {
+  const origin = relativePeriod(query) ?? query.get('period');
+  const [first = '', last = ''] = fixedPeriod(query).split('/');
+  const shown = { from: first, to: last };
+  const isByDays = ['today', '7d', '30d', '90d', 'days'].includes(origin ?? '');
+  const months = isByDays ? 0 : monthsIn(shown);
+  const days = months ? 0 : Math.round(daysIn(shown));
+  const from = shifted(first, way * months, way * days);
+  const to = shifted(from, months, days - 1);
+  if (relativePeriod(query) === ALL_TIME || !(FIRST_DAY <= from && from <= today() && from <= to)) {
+    return null;
+  }
+  const calendarUnit = months === 1 ? 'month' : months === 12 && from.endsWith('-01-01') ? 'year' : null;
+  const period = months ? calendarUnit : isByDays ? origin : 'days';
+  const preset = presetFor(`${from}/${to}`, [period, period === 'month' && 'lastMonth']);
+  const interval = intervalsFor(preset ? PRESETS[preset]() : { from, to }).find(
+    (each) => each === query.get('interval'),
+  );
+  return { ...(preset ? { period: preset, from: null, to: null } : { period, from, to }), interval: interval ?? null };
+}
+
+/** Returns the candidate whose {@link fixedPeriod} is currently these dates. */
+export const presetFor = (/** @type {string} */ dates, /** @type {unknown[]} */ candidates) =>
+  presets.find((period) => candidates.includes(period) && fixedPeriod(new URLSearchParams({ period })) === dates);
+
+/** Names a period that is some steps before a preset, as in "November 2026". The name of any other period is empty. */
+export function steppedName(/** @type {URLSearchParams} */ query) {
+  const unit = presets.find((name) => name === query.get('period'));
+  if (!unit || relativePeriod(query)) {
+    return '';
+  }
+  const period = inDays(periodOf(query));
+  const isWhole = (unit === 'month' || unit === 'year') && monthsIn(period) === (unit === 'month' ? 1 : 12);
+  return isWhole ? names[unit](`${period.from}T12:00`) : datesOf(query);
 }
 
 /** Returns whether a relative period names a day, month or year, and would later mean a different one. */
@@ -153,7 +204,7 @@ export const dayOf = (/** @type {string} */ moment) => moment.slice(0, 10);
  */
 export const inDays = (/** @type {Period} */ { from, to }) => ({
   from: dayOf(from),
-  to: to === dayOf(to) ? to : daysBefore(new Date(`${dayOf(to)}T00:00`), 1),
+  to: to === dayOf(to) ? to : shifted(to, 0, -1),
 });
 
 /** Parses a date or timestamp. A date without a time starts at local midnight, not UTC. */

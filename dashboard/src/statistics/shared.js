@@ -15,7 +15,7 @@ import { breakdowns } from './breakdowns.js';
 import { incompleteNotice } from './figures.js';
 import { dimensionsOf, groupsOf } from './groups.js';
 import { overview } from './overview.js';
-import { followZoneOf, hasPeriod, inDays, periodOf, periodParameters, today } from './period.js';
+import { followZoneOf, hasPeriod, inDays, periodOf, periodParameters, presetFor, today } from './period.js';
 import { intervalOf } from './query.js';
 import { Report } from './report.js';
 import { intervalField, periodFields, printedSelection, resetToolbar } from './toolbar.js';
@@ -109,9 +109,9 @@ function loadReport() {
     return;
   }
   if (shown.period && !hasPeriod(query)) {
-    const period = periodParameters(shown.period);
+    const period = periodParameters(presetFor(shown.period, ['month', 'year']) ?? shown.period);
     const { from = '', to = '' } = period;
-    // A month that has not ended yet is shown up to today.
+    // A period that has not ended yet is shown up to today.
     const elapsed = from <= today() && today() < to ? { from, to: today() } : period;
     query = new URLSearchParams([...query, ...Object.entries(elapsed)]);
   }

@@ -10,6 +10,7 @@ import { change, selectedDomain } from '../route.js';
 import { t } from '../texts.js';
 import { forgetFirstDay } from './all-time.js';
 import {
+  adjacentPeriod,
   ALL_TIME,
   datesOf,
   dayOf,
@@ -18,6 +19,7 @@ import {
   periodOf,
   presets,
   relativePeriod,
+  steppedName,
   today,
 } from './period.js';
 import { intervalOf } from './query.js';
@@ -25,6 +27,7 @@ import { intervalOf } from './query.js';
 /** @typedef {import('../ui/menu.js').MenuItem | typeof import('../ui/menu.js').SEPARATOR | false} MenuEntry */
 
 const RANGE = 'range';
+const STEPPED = 'stepped';
 
 /** Whether the user has selected "Custom range", but has not entered a date yet. */
 let isEnteringRange = false;
@@ -51,11 +54,11 @@ const compactSelect = (label, picture, options, choose) => html`<span class="com
   <select aria-label=${label} @change=${(/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value)}
     >${options}</select></span>`;
 
-/** Selects a preset, ALL_TIME or RANGE. The URL names a relative period, so that a bookmark stays current. */
+/** Selects a preset, ALL_TIME, RANGE or STEPPED. The URL names a relative period, so that a bookmark stays current. */
 function choosePeriod(/** @type {string} */ period, otherChanges = {}) {
   isEnteringRange = period === RANGE;
   rangeError = '';
-  if (!isEnteringRange) {
+  if (!isEnteringRange && period !== STEPPED) {
     change({ ...otherChanges, period, from: null, to: null, interval: null });
   }
   redraw();
@@ -82,22 +85,39 @@ function chooseDays(/** @type {Event} */ event) {
 function days(/** @type {URLSearchParams} */ query) {
   const { from, to } = periodOf(query);
   const field = (/** @type {string} */ label, /** @type {string} */ value) => html`<input type="date" required
-    min=${FIRST_DAY} max=${today()} .value=${dayOf(value)} aria-label=${label} aria-invalid=${!!rangeError} aria-describedby="range-error">`;
+    min=${FIRST_DAY} max=${to > today() ? dayOf(to) : today()} .value=${dayOf(value)} aria-label=${label} aria-invalid=${!!rangeError} aria-describedby="range-error">`;
   return html`<div class="days" @change=${chooseDays}>
     ${field(t.statistics.firstDay, from)} <span aria-hidden="true">–</span> ${field(t.statistics.lastDay, to)}
     <p id="range-error" class="error" role="alert">${rangeError}</p>
   </div>`;
 }
 
-/** Renders the list of periods, and the two dates of a custom range. */
+/** Renders an arrow. It uses aria-disabled, so that it keeps the focus at the last period. */
+function arrow(/** @type {URLSearchParams} */ query, /** @type {-1 | 1} */ way) {
+  const adjacent = adjacentPeriod(query, way);
+  const label = way < 0 ? t.statistics.previousPeriod : t.statistics.nextPeriod;
+  const step = () => {
+    if (adjacent) {
+      choosePeriod(STEPPED);
+      change(adjacent);
+    }
+  };
+  return html`<button type="button" class="quiet" title=${label} aria-disabled=${!adjacent} @click=${step}
+    >${icon(way < 0 ? 'back' : 'forward')}<span class="hidden">${label}</span></button>`;
+}
+
+/** Renders the list of periods with its arrows, and the two dates of a custom range. */
 export function periodFields(/** @type {URLSearchParams} */ query) {
-  const shown = isEnteringRange ? RANGE : (relativePeriod(query) ?? RANGE);
+  const stepped = steppedName(query);
+  const shown = isEnteringRange ? RANGE : stepped ? STEPPED : (relativePeriod(query) ?? RANGE);
   const options = [
+    stepped ? option(STEPPED, stepped, shown) : nothing,
     ...presets.map((name) => option(name, t.statistics.periods[name], shown)),
     option(ALL_TIME, t.statistics.allTime, shown),
     option(RANGE, t.statistics.range, shown),
   ];
-  return html`${compactSelect(t.statistics.period, 'calendar', options, choosePeriod)} ${shown === RANGE ? days(query) : nothing}`;
+  return html`<div class="period">${compactSelect(t.statistics.period, 'calendar', options, choosePeriod)}${arrow(query, -1)}${arrow(query, 1)}</div>
+    ${shown === RANGE ? days(query) : nothing}`;
 }
 
 /**

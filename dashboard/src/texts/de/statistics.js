@@ -16,6 +16,8 @@ export const statistics = {
     editLink: 'Link bearbeiten',
 
     period: 'Zeitraum',
+    previousPeriod: 'Vorheriger Zeitraum',
+    nextPeriod: 'Nächster Zeitraum',
     periods: {
       today: 'Heute',
       '7d': 'Letzte 7 Tage',

@@ -15,6 +15,8 @@ export const statistics = {
     editLink: 'Edit link',
 
     period: 'Period',
+    previousPeriod: 'Previous period',
+    nextPeriod: 'Next period',
     periods: {
       today: 'Today',
       '7d': 'Last 7 days',

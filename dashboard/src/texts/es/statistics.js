@@ -14,6 +14,8 @@ export const statistics = {
     domain: 'Dominio',
     editLink: 'Editar enlace',
     period: 'Periodo',
+    previousPeriod: 'Periodo anterior',
+    nextPeriod: 'Periodo siguiente',
     periods: {
       today: 'Hoy',
       '7d': 'Últimos 7 días',

@@ -14,6 +14,8 @@ export const statistics = {
     domain: 'Domaine',
     editLink: 'Modifier le lien',
     period: 'Période',
+    previousPeriod: 'Période précédente',
+    nextPeriod: 'Période suivante',
     periods: {
       today: 'Aujourd’hui',
       '7d': '7 derniers jours',

@@ -13,6 +13,8 @@ export const statistics = {
     domain: 'ドメイン',
     editLink: 'リンクを編集',
     period: '期間',
+    previousPeriod: '前の期間',
+    nextPeriod: '次の期間',
     periods: {
       today: '今日',
       '7d': '過去7日間',

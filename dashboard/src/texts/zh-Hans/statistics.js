@@ -13,6 +13,8 @@ export const statistics = {
     domain: '域名',
     editLink: '编辑链接',
     period: '时间范围',
+    previousPeriod: '上一个时间范围',
+    nextPeriod: '下一个时间范围',
     periods: {
       today: '今天',
       '7d': '过去 7 天',
