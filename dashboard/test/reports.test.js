@@ -173,3 +173,12 @@ browserTest(
   },
   { colorScheme: 'dark' },
 );
+
+browserTest('well-known sources and browsers have logos, which load with the report', async ({ page }) => {
+  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  assert.ok(!loaded.some((name) => name.endsWith('logos.svg')));
+  await openStatistics(page);
+  const logo = card(page, 'Sources').locator('.product-logo').first();
+  const image = await logo.evaluate((tile) => getComputedStyle(tile).backgroundImage.slice(5, -2));
+  assert.match((await fetch(image)).headers.get('Content-Type') ?? '', /^image\/svg\+xml/);
+});

@@ -13,7 +13,7 @@ const WEB = new URL('../src/', import.meta.url);
 const FILE = /^\/-\/web\/[^/]+\/([\w/.-]+)$/;
 
 /** @type {Record<string, string>} */
-const TYPES = { '.css': 'text/css; charset=utf-8', '.js': 'text/javascript; charset=utf-8' };
+const TYPES = { '.css': 'text/css; charset=utf-8', '.js': 'text/javascript; charset=utf-8', '.svg': 'image/svg+xml' };
 
 createServer(async (asked, answer) => {
   const name = FILE.exec(asked.url ?? '')?.[1];

@@ -34,10 +34,9 @@ export const tagLabel = (name, href) =>
  *
  * @param {string} name
  * @param {unknown} [cover] an image that covers the letter once it has loaded
- * @param {string} [colour] an inline style like that of {@link tint}
  */
-export const initial = (name, cover = nothing, colour = tint(name)) =>
-  html`<span class="site-icon" aria-hidden="true" data-initial=${[...name][0]?.toUpperCase() ?? ''} .style=${colour}>${cover}</span>`;
+export const initial = (name, cover = nothing) =>
+  html`<span class="site-icon" aria-hidden="true" data-initial=${[...name][0]?.toUpperCase() ?? ''} .style=${tint(name)}>${cover}</span>`;
 
 export const iconTile = (/** @type {import('./icons.js').IconName} */ name) =>
   html`<span class="icon-tile">${icon(name)}</span>`;

@@ -194,9 +194,7 @@ final class Dashboard {
     files
         .byPath()
         .forEach((path, bytes) ->
-            byPath.put(
-                root + path,
-                Asset.of(bytes, path.endsWith(".css") ? Assets.STYLE : Assets.SCRIPT, IMMUTABLE)));
+            byPath.put(root + path, Asset.of(bytes, WebFiles.contentType(path), IMMUTABLE)));
     byPath.put(APP_ICON, Asset.of("/web/app-icon.svg", Assets.SVG));
     return new Loaded(new Assets(Map.copyOf(byPath)), page(files, site.basePath().resolve(root)));
   }

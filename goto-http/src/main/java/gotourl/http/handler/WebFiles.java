@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The scripts and style sheets of the dashboard. They are discovered by following relative paths
- * from {@code main.js}, so no list has to be maintained.
+ * The scripts, style sheets and images of the dashboard. They are discovered by following relative
+ * paths from {@code main.js}, so no list has to be maintained.
  *
  * @param byPath all files, by their path below {@code web/}
  * @param preloaded the statically imported scripts, in discovery order
@@ -44,7 +44,8 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
   private static final Pattern IMPORT =
       Pattern.compile("\\b(?:from|import)\\s*(\\()?\\s*[\"'](\\.{1,2}/[^\"']+)[\"']");
 
-  private static final Pattern STYLE = Pattern.compile("[\"'](\\.{1,2}/[^\"']+\\.css)[\"']");
+  private static final Pattern ASSET =
+      Pattern.compile("[\"'](\\.{1,2}/[^\"']+\\.(?:css|svg))[\"']");
 
   WebFiles {
     byPath = Map.copyOf(byPath);
@@ -62,7 +63,7 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
     return new WebFiles(byPath, preloaded);
   }
 
-  /** Adds a file and its static imports. Dynamic imports and style sheets go to {@code later}. */
+  /** Adds a file and its static imports. Dynamic imports and other assets go to {@code later}. */
   private static void addWithImports(String first, Map<String, byte[]> into, Deque<String> later) {
     Deque<String> open = new ArrayDeque<>(List.of(first));
     while (!open.isEmpty()) {
@@ -74,13 +75,19 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
       into.put(path, script);
       String code = COMMENT.matcher(new String(script, UTF_8)).replaceAll(" ");
       URI base = URI.create(path);
-      STYLE.matcher(code).results().forEach(url -> later.add(base.resolve(url.group(1)).getPath()));
+      ASSET.matcher(code).results().forEach(url -> later.add(base.resolve(url.group(1)).getPath()));
       Matcher imports = IMPORT.matcher(code);
       while (imports.find()) {
         String imported = base.resolve(imports.group(2)).getPath();
         (imports.group(1) == null ? open : later).addLast(imported);
       }
     }
+  }
+
+  static String contentType(String path) {
+    return path.endsWith(".css")
+        ? Assets.STYLE
+        : path.endsWith(".svg") ? Assets.SVG : Assets.SCRIPT;
   }
 
   private static byte[] read(String path) {

@@ -24,12 +24,12 @@ class WebFilesTest {
   private final WebFiles files = WebFiles.load();
 
   @Test
-  void everyScriptAndStyleSheetIsDiscovered() throws IOException {
+  void everyScriptStyleSheetAndImageIsDiscovered() throws IOException {
     try (Stream<Path> source = Files.walk(SOURCE)) {
       Set<String> paths =
           source
               .map(file -> SOURCE.relativize(file).toString().replace('\\', '/'))
-              .filter(path -> path.matches(".*\\.(js|css)") && !path.equals(TYPES))
+              .filter(path -> path.matches(".*\\.(js|css)|.*/.*\\.svg") && !path.equals(TYPES))
               .collect(Collectors.toSet());
       assertThat(files.byPath().keySet())
           .filteredOn(path -> !path.startsWith("lib/"))
