@@ -6,7 +6,7 @@ import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
 import { exactRangeName } from './period.js';
-import { comparedTotals, METRICS } from './query.js';
+import { METRICS } from './query.js';
 
 /**
  * @typedef {Api.Statistics} Statistics
@@ -32,12 +32,12 @@ const MAX_PERCENT = 999;
  * @param {Metric} metric
  * @param {string} [id] unique on the page
  */
-export function trend(statistics, metric, id = `trend-${metric}`) {
-  const { current, previous } = comparedTotals(statistics);
-  const [now, then] = [totalOf(current, metric), totalOf(previous, metric)];
-  if (then === 0) {
+export function trend({ comparison }, metric, id = `trend-${metric}`) {
+  if (!comparison || totalOf(comparison.previous, metric) === 0) {
     return nothing;
   }
+  const { current, previous } = comparison;
+  const [now, then] = [totalOf(current, metric), totalOf(previous, metric)];
   const percent = Math.round((100 * (now - then)) / then);
   const arrow = percent === 0 ? nothing : icon(percent > 0 ? 'up' : 'down');
   const line = (/** @type {Totals} */ totals) =>

@@ -111,7 +111,3 @@ export const pointsOf = (/** @type {Statistics} */ { periods }) =>
   periods.filter(({ from }) => new Date(from).getTime() <= Date.now());
 
 export const isRunning = (/** @type {Statistics} */ { to }) => Date.parse(to) > Date.now();
-
-/** Returns the totals that a trend compares: whole periods, or equal elapsed times while the period is running. */
-export const comparedTotals = (/** @type {Statistics} */ statistics) =>
-  (isRunning(statistics) && statistics.trend) || { current: statistics, previous: statistics.previous };

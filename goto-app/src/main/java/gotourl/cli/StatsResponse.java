@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +74,12 @@ record StatsResponse(
 
   static StatsResponse of(HttpReply reply) throws CommandException {
     Map<String, @Nullable Object> response = reply.object();
-    // There is no trend if both ranges have ended and are equally long, or if the server is older.
+    // Servers up to 0.6.0 have only trend, which they omit if they compare the whole ranges.
     Map<String, @Nullable Object> trend =
-        response.get("trend") instanceof Map<?, ?> both ? JsonTree.members(both) : response;
+        response.get(response.containsKey("comparison") ? "comparison" : "trend")
+                instanceof Map<?, ?> both
+            ? JsonTree.members(both)
+            : response;
     Map<String, @Nullable Object> compared =
         trend.get("current") instanceof Map<?, ?> part ? JsonTree.members(part) : response;
     Optional<Map<String, @Nullable Object>> previous =
@@ -90,7 +94,10 @@ record StatsResponse(
           JsonTree.text(response, "interval"),
           counts(response),
           counts(compared),
-          previous.filter(_ -> trend.containsKey("current")).map(part -> trend(compared, part)),
+          previous
+              .filter(part ->
+                  isShortened(compared, response) || isShortened(part, response.get("previous")))
+              .map(part -> trend(compared, part)),
           // Right after the start of a range, there is nothing to compare yet.
           previous
               .filter(_ -> time(compared, "from").isBefore(time(compared, "to")))
@@ -102,6 +109,10 @@ record StatsResponse(
       throw new CommandException(
           "the server's response does not contain valid click statistics", e);
     }
+  }
+
+  private static boolean isShortened(Map<String, @Nullable Object> part, @Nullable Object whole) {
+    return whole instanceof Map<?, ?> range && !Objects.equals(part.get("to"), range.get("to"));
   }
 
   private static Trend trend(

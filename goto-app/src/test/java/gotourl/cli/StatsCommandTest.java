@@ -264,6 +264,17 @@ class StatsCommandTest {
   }
 
   @Test
+  void theServerChoosesWhatIsCompared() {
+    String whole =
+        withTrend("2026-12-15T00:00", 2160, "2026-12-01T00:00").replace("trend", "comparison");
+    String both = whole.replace("\"periods\"", "\"trend\":{},\"periods\"");
+
+    assertThat(report(both, "stats"))
+        .contains("2,160  clicks by people    +3%  2,100 before")
+        .noneMatch(line -> line.startsWith("Changes"));
+  }
+
+  @Test
   void nothingIsComparedBeforeAnyTimeHasElapsed() {
     assertThat(report(withTrend("2026-12-01T00:00", 0, "2026-11-17T00:00"), "stats"))
         .contains("2,160  clicks by people")

@@ -42,6 +42,7 @@ record StatisticsResponse(
     Optional<Breakdown> tags,
     Totals previous,
     Optional<Trend> trend,
+    Trend comparison,
     boolean isAggregate,
     boolean isOfOrphans) {
 
@@ -141,6 +142,11 @@ record StatisticsResponse(
           .field("previous", RANGE, Trend::previous)
           .doc("The equally long first part of the preceding time range.");
 
+  private static final JsonObject<Trend> COMPARISON =
+      new JsonObject<Trend>()
+          .field("current", RANGE, Trend::current)
+          .field("previous", RANGE, Trend::previous);
+
   private static final JsonObject<View> RESPONSE =
       new JsonObject<View>()
           .optional("subject", SUBJECT, View::subject)
@@ -167,6 +173,9 @@ record StatisticsResponse(
               "True if a campaign's counts in either range may be too low, because a cluster had more than 256 campaigns on one day.")
           .optional("tooManyLinks", FLAG, view -> view.isLarge ? true : null)
           .doc("True if a cluster cannot filter or list these clicks, because of over 1,000 links.")
+          .optional("comparison", COMPARISON, view -> view.result.comparison)
+          .doc(
+              "The totals that the dashboard and goto stats compare: both whole ranges if this one has ended, or else the same as trend. Servers up to 0.6.0 omit it.")
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -239,13 +248,16 @@ record StatisticsResponse(
     }
     StatisticsQuery report = new StatisticsQuery(filter, query.periods(), by, top);
     RangeCounts counts = new RangeCounts(clicks, time, report, budget);
-    Optional<Trend> trend = Trend.count(clicks, filter, time, Instant.now(), isShared, counts);
+    Instant now = Instant.now();
+    Optional<Trend> trend = Trend.count(clicks, filter, time, now, isShared, counts);
+    Totals previous = new Totals(time.previous(), counts.of(time.previous()));
     return new StatisticsResponse(
         query,
         counts.of(time),
         byTag,
-        new Totals(time.previous(), counts.of(time.previous())),
+        previous,
         trend,
+        new Trend(new Totals(time, counts.of(time)), previous).reportedAt(now, trend),
         clicks.isAggregate(filter.links()),
         filter.links().hasOrphans());
   }

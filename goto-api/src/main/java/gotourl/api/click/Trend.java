@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The totals of a time range and of the preceding one, over the same elapsed time. Without this, a
- * morning would be compared with a whole day, and February with all of January.
- */
+/** The totals of a time range and of the preceding one, or of their equally long first parts. */
 record Trend(Totals current, Totals previous) {
 
   /** Above this many clicks, a trend uses the precomputed quarter hours instead of a slow scan. */
@@ -75,6 +72,16 @@ record Trend(Totals current, Totals previous) {
         new Trend(
             new Totals(cut.later, counts.of(cut.counted)),
             new Totals(cut.earlier, previousClicks == 0 ? NONE : counts.of(cut.earlier))));
+  }
+
+  /**
+   * Returns what reports compare, given these whole ranges. A range that has ended stays whole. A
+   * running one does not, because a morning would be compared with a whole day.
+   *
+   * @param equalParts the result of {@link #count}
+   */
+  Trend reportedAt(Instant now, Optional<Trend> equalParts) {
+    return now.isBefore(current.time.until().toInstant()) ? equalParts.orElseThrow() : this;
   }
 
   /**

@@ -119,7 +119,13 @@ class ApiClicksTest {
             "uniqueVisitors":1,"clicksWithoutVisitor":0,"visitorsEstimated":false},\
             "periods":[{"from":"2026-12-01T00:00:00Z","clicks":1,"visitors":1},\
             {"from":"2026-12-02T00:00:00Z","clicks":3,"visitors":2},\
-            {"from":"2026-12-03T00:00:00Z","clicks":0,"visitors":0}],"by":{}}\
+            {"from":"2026-12-03T00:00:00Z","clicks":0,"visitors":0}],"by":{},\
+            "comparison":{"current":{"from":"2026-12-01T00:00:00Z","to":"2026-12-04T00:00:00Z",\
+            "clicks":4,"bots":1,"visitors":3,\
+            "uniqueVisitors":3,"clicksWithoutVisitor":0,"visitorsEstimated":false},\
+            "previous":{"from":"2026-11-28T00:00:00Z","to":"2026-12-01T00:00:00Z",\
+            "clicks":1,"bots":0,"visitors":1,\
+            "uniqueVisitors":1,"clicksWithoutVisitor":0,"visitorsEstimated":false}}}\
             """);
   }
 
