@@ -20,8 +20,8 @@ import java.time.Instant;
  * @param system the operating system, such as {@code android}
  * @param device {@code mobile}, {@code tablet}, {@code desktop} or {@code other}
  * @param visitor a visitor ID that changes every UTC day, or 0 if it is unknown
- * @param rule the ID of the rule that chose the target, or {@link #OWN_TARGET}. For an orphan
- *     visit, see {@link ExpiredVisits}
+ * @param storedRule the {@link #rule()}, or the reference of {@link ExpiredVisits}. Only stores
+ *     read it.
  * @param isQr whether the short URL had the marker of a QR code
  * @param path the requested path of an {@link Orphan#UNKNOWN} visit
  * @param first replaces the visitor ID after it has expired
@@ -40,7 +40,7 @@ public record Click(
     String system,
     String device,
     int visitor,
-    String rule,
+    String storedRule,
     Campaign campaign,
     boolean isQr,
     String region,
@@ -109,6 +109,14 @@ public record Click(
   /** Starts building a click whose other properties are unknown. */
   public static ClickBuilder at(long link, Instant time) {
     return withoutDetails(link, time).toBuilder();
+  }
+
+  /**
+   * Returns the ID of the rule that chose the target, or {@link #OWN_TARGET}. It is never the
+   * number of an expired link, which would mean another link in another store.
+   */
+  public String rule() {
+    return Orphan.of(link).orElse(null) == Orphan.INACTIVE ? "" : storedRule;
   }
 
   public ClickBuilder toBuilder() {

@@ -38,6 +38,12 @@ public record ClickFilter(
               && Orphan.isOrphan(numbers.get(0)));
     }
 
+    private boolean hasOnlyOrphans() {
+      return hasOrphans()
+          && (!(this instanceof LinkNumbers numbers)
+              || Orphan.isOrphan(numbers.get(numbers.size() - 1)));
+    }
+
     /** All links, including deleted ones. */
     enum All implements Links {
       ALL;
@@ -72,6 +78,10 @@ public record ClickFilter(
   public ClickFilter {
     Map<Dimension, Set<String>> copy = new EnumMap<>(Dimension.class);
     values.forEach((dimension, each) -> copy.put(dimension, Set.copyOf(each)));
+    if (links.hasOnlyOrphans()) {
+      // An orphan visit matches no rule, whatever ExpiredVisits has stored in its place.
+      copy.computeIfPresent(Dimension.RULE, (_, rules) -> rules.contains("") ? null : Set.of());
+    }
     values = Map.copyOf(copy);
     if (values.containsKey(Dimension.LINK)) {
       throw new IllegalArgumentException(

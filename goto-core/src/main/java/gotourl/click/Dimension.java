@@ -75,7 +75,7 @@ public enum Dimension {
       case SYSTEM -> click.system();
       case DEVICE -> click.device();
       case TARGET -> Integer.toString(click.target());
-      case RULE -> click.rule();
+      case RULE -> click.storedRule();
       case SOURCE, CHANNEL -> Attribution.derive(derivation(), click);
       case CHANNEL_GROUP -> ChannelGroup.of(CHANNEL.of(click), ChannelGroup.isPaid(click));
       case UTM_SOURCE -> click.campaign().source();

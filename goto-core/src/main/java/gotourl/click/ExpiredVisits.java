@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * Connects an {@link Orphan#INACTIVE} visit to the link whose expired URL has redirected it.
  *
- * <p>An orphan visit matches no rule, so {@link Click#rule} holds the link's number, in the form of
- * a rule ID. Earlier releases store and aggregate such a value. The code is looked up for each
- * report, so it disappears with its link, although a cluster cannot delete single visits.
+ * <p>An orphan visit matches no rule, so {@link Click#storedRule} holds the link's number, in the
+ * form of a rule ID. Earlier releases store and aggregate such a value. The code is looked up for
+ * each report, so it disappears with its link, although a cluster cannot delete single visits.
  */
 public final class ExpiredVisits {
 
@@ -23,13 +23,6 @@ public final class ExpiredVisits {
   /** Returns the value to record for a link, which is empty if its number exceeds 32 bits. */
   public static String reference(long link) {
     return link >>> Integer.SIZE == 0 ? HexFormat.of().toHexDigits((int) link) : "";
-  }
-
-  /** Removes the link's number, which would mean another link in another store. */
-  public static Click withoutReference(Click click) {
-    return Orphan.of(click.link()).orElse(null) == Orphan.INACTIVE
-        ? click.toBuilder().rule("").build()
-        : click;
   }
 
   /** Converts the breakdown of orphan visits by rule to one by link number. */

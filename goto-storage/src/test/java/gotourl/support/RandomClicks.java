@@ -22,7 +22,7 @@ public final class RandomClicks {
     }
     return Click.at(link, time)
         .target(target)
-        .rule(target == 0 ? Click.OWN_TARGET : "0000000" + target)
+        .storedRule(target == 0 ? Click.OWN_TARGET : "0000000" + target)
         .isBot(random.nextInt(4) == 0)
         .referrer(pick(random, "", "news.example", "t.co", "x.com", "googleadservices.com"))
         .referrerPage(pick(random, "", "", "news.example/a"))

@@ -96,7 +96,7 @@ final class ClickGaps {
               .referrerPage(click.referrerPage());
     }
     if ((gaps & VERSION_0) != 0) {
-      rest.rule("").campaign(Campaign.NONE).isQr(false).region("").city("").path("");
+      rest.storedRule("").campaign(Campaign.NONE).isQr(false).region("").city("").path("");
     }
     if ((gaps & EXPIRED) != 0) {
       rest.time(Instant.ofEpochSecond(click.quarterHour() * Click.QUARTER_HOUR));
@@ -104,7 +104,7 @@ final class ClickGaps {
     }
     if ((gaps & REPLACED_TEXT) != 0) {
       rest.referrer("").referrerPage("").campaign(Campaign.NONE).region("").city("").path("");
-      rest.rule("");
+      rest.storedRule("");
     }
     return rest.build();
   }

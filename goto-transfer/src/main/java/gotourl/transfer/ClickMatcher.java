@@ -7,7 +7,6 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Sink;
-import gotourl.click.ExpiredVisits;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
@@ -91,8 +90,7 @@ public final class ClickMatcher implements Closeable {
    *
    * @param isPastVisit whether the click was converted from another product's visit
    */
-  public void add(Click source, boolean isPastVisit) throws IOException {
-    Click click = ExpiredVisits.withoutReference(source);
+  public void add(Click click, boolean isPastVisit) throws IOException {
     if (!hasClicks.containsKey(click.link())) {
       expect(LinkNumbers.of(click.link()));
     }
@@ -147,8 +145,7 @@ public final class ClickMatcher implements Closeable {
                 .toArray());
     store.forEach(
         ClickFilter.of(links).between(start(quarters.nextSetBit(0)), start(quarters.length())),
-        each -> {
-          Click click = ExpiredVisits.withoutReference(each);
+        click -> {
           if (quarters.get(Math.toIntExact(click.quarterHour()))) {
             Long heir = heirs.get(click.link());
             group(stored, ClickGaps.of(click))

@@ -108,7 +108,7 @@ final class ClickRecord {
         .browser(in.readUTF())
         .system(in.readUTF())
         .device(in.readUTF())
-        .rule(in.readUTF())
+        .storedRule(in.readUTF())
         .campaign(new Campaign(in.readUTF(), in.readUTF(), in.readUTF()))
         .isQr(in.readBoolean())
         .region(in.readUTF())

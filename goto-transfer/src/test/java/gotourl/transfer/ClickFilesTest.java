@@ -213,7 +213,7 @@ class ClickFilesTest {
             .system("ios")
             .device("mobile")
             .visitor(-7)
-            .rule("00e12345")
+            .storedRule("00e12345")
             .campaign(new Campaign("=News, \"daily\"", " e\nmail ", "😀".repeat(64)))
             .isQr(true)
             .region("São Paulo")
@@ -223,7 +223,7 @@ class ClickFilesTest {
     List<Click> clicks =
         List.of(
             bare,
-            bare.toBuilder().rule(Click.OWN_TARGET).first(FirstClick.ON_LINK).build(),
+            bare.toBuilder().storedRule(Click.OWN_TARGET).first(FirstClick.ON_LINK).build(),
             bare.toBuilder().first(FirstClick.TODAY).build(),
             full);
     for (RecordComponent property : Click.class.getRecordComponents()) {

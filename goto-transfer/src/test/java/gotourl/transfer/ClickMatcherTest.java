@@ -31,7 +31,7 @@ class ClickMatcherTest {
         .referrer("news.example")
         .referrerPage("news.example/a")
         .visitor(7)
-        .rule(Click.OWN_TARGET);
+        .storedRule(Click.OWN_TARGET);
   }
 
   private static Click expired(Click click) {
@@ -43,7 +43,7 @@ class ClickMatcherTest {
   }
 
   private static Click version0(Click click) {
-    return click.toBuilder().rule("").campaign(Campaign.NONE).isQr(false).build();
+    return click.toBuilder().storedRule("").campaign(Campaign.NONE).isQr(false).build();
   }
 
   private static List<Click> missing(List<Click> stored, Click... imported) throws IOException {
@@ -68,8 +68,8 @@ class ClickMatcherTest {
 
   @Test
   void theLinkNumberOfAnExpiredVisitIsNeitherComparedNorImported() throws IOException {
-    Click plain = click(1, "DE").link(Orphan.INACTIVE.number(0)).isQr(true).rule("").build();
-    Click numbered = plain.toBuilder().rule(ExpiredVisits.reference(5)).build();
+    Click plain = click(1, "DE").link(Orphan.INACTIVE.number(0)).isQr(true).storedRule("").build();
+    Click numbered = plain.toBuilder().storedRule(ExpiredVisits.reference(5)).build();
 
     assertThat(missing(List.of(numbered), plain)).isEmpty();
     assertThat(missing(List.of(), numbered)).containsExactly(plain);
@@ -139,7 +139,8 @@ class ClickMatcherTest {
     assertThat(
             missing(List.of(click(5, "DE").referrerPage("news.example/(S(abc))/a").build()), click))
         .isEmpty();
-    assertThat(missing(List.of(click(5, "DE").rule(Click.DROPPED_TEXT).build()), click)).isEmpty();
+    assertThat(missing(List.of(click(5, "DE").storedRule(Click.DROPPED_TEXT).build()), click))
+        .isEmpty();
   }
 
   @Test

@@ -11,7 +11,6 @@ import gotourl.click.Click;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.Dimension;
-import gotourl.click.ExpiredVisits;
 import gotourl.click.Orphan;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
@@ -56,7 +55,7 @@ final class ClickPage {
           .field("device", KNOWN, Click::device)
           .field("visitor", INTEGER.nullFor(0L), click -> Integer.toUnsignedLong(click.visitor()))
           .doc("An anonymous number that identifies a visitor for one UTC day.")
-          .field("rule", KNOWN, click -> ExpiredVisits.withoutReference(click).rule())
+          .field("rule", KNOWN, Click::rule)
           .doc("The ID of the rule that chose the target, or `default` if no rule matched.")
           .field("utmSource", KNOWN, click -> click.campaign().source())
           .field("utmMedium", KNOWN, click -> click.campaign().medium())

@@ -37,9 +37,9 @@ class DestinationsTest {
   private static String json(int minute, Link... versions) throws IOException {
     MemoryClicks clicks = new MemoryClicks();
     for (int second = 0; second < 300; second += 10) {
-      clicks.add(Click.at(1, NOON.plusSeconds(second)).rule(Click.OWN_TARGET).build());
+      clicks.add(Click.at(1, NOON.plusSeconds(second)).storedRule(Click.OWN_TARGET).build());
     }
-    clicks.add(Click.at(1, NOON.plusSeconds(99)).target(1).rule(VARIANT.id()).build());
+    clicks.add(Click.at(1, NOON.plusSeconds(99)).target(1).storedRule(VARIANT.id()).build());
     var noon = NOON.atZone(ZoneOffset.UTC);
     Timespan time = new Timespan(noon.plusMinutes(minute), noon.plusMinutes(5));
     Destinations destinations =

@@ -88,7 +88,7 @@ class ForeignReadersTest {
             (number % 5_003 + 1) * 858_993)
         .toBuilder()
             .isQr(number % 13 == 0)
-            .rule(number % 97 == 0 ? "00c0ffee" : Click.OWN_TARGET)
+            .storedRule(number % 97 == 0 ? "00c0ffee" : Click.OWN_TARGET)
             .campaign(
                 number % 4 == 0 ? new Campaign("s" + number % 40, "email", "été") : Campaign.NONE)
             .region(number % 3 == 0 ? "Bavaria" : "")

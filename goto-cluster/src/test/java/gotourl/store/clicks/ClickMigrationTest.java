@@ -72,7 +72,7 @@ class ClickMigrationTest {
               .country(random.nextBoolean() ? "DE" : "US")
               .referrerPage("news.example/" + i)
               .visitor(1 + i % VISITORS)
-              .rule(Click.OWN_TARGET)
+              .storedRule(Click.OWN_TARGET)
               .build());
     }
   }

@@ -99,8 +99,8 @@ class ApiClickOriginsTest {
   @Test
   void everyRowOfEveryBreakdownCanBeUsedAsAFilter() throws IOException {
     add(1, on("docs"));
-    add(2, on("docs").referrer("t.co").browser("Chrome").rule("0a1b2c3d").isQr(true));
-    add(4, on("menu").campaign(new Campaign("A, B", "C, D", "E, F")).rule(Click.OWN_TARGET));
+    add(2, on("docs").referrer("t.co").browser("Chrome").storedRule("0a1b2c3d").isQr(true));
+    add(4, on("menu").campaign(new Campaign("A, B", "C, D", "E, F")).storedRule(Click.OWN_TARGET));
     add(8, on("menu").region("Bonaire, Saba").city("Washington, D.C.").path("Ä,b").country("US"));
     add(16, on("menu").region("a|b").city("%7C|"));
     for (Dimension dimension : EnumSet.complementOf(EnumSet.of(Dimension.LINK))) {
@@ -198,7 +198,7 @@ class ApiClickOriginsTest {
     add(
         1,
         on("docs")
-            .rule("0a1b2c3d")
+            .storedRule("0a1b2c3d")
             .campaign(new Campaign("poster", "print", "Spring"))
             .isQr(true)
             .region("Bavaria")

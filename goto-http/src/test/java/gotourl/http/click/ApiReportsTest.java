@@ -117,9 +117,9 @@ public class ApiReportsTest {
             .number();
     Instant time = Instant.parse("2026-12-02T12:00:00Z");
     String reference = ExpiredVisits.reference(number);
-    server.clicks().add(Click.at(Orphan.INACTIVE.number(0), time).rule(reference).build());
+    server.clicks().add(Click.at(Orphan.INACTIVE.number(0), time).storedRule(reference).build());
     server.clicks().add(Click.withoutDetails(Orphan.INACTIVE.number(0), time));
-    server.clicks().add(Click.at(number, time).rule(reference).build());
+    server.clicks().add(Click.at(number, time).storedRule(reference).build());
     admin.patch(API + "links/poster", "{\"shortCode\": \"flyer\"}");
 
     assertThat(december("stats?orphans=true&by=expiredLink"))
@@ -132,6 +132,11 @@ public class ApiReportsTest {
             "clicks?orphans=true")) {
       assertThat(december(other)).doesNotContain("poster", "flyer", reference);
     }
+    assertThat(december("stats?orphans=true&rule=")).contains("interval=day, clicks=2,");
+    assertThat(december("clicks?orphans=true&rule=")).isEqualTo(december("clicks?orphans=true"));
+    assertThat(december("stats?orphans=true&rule=" + reference))
+        .contains("interval=day, clicks=0,");
+    assertThat(december("stats?rule=" + reference)).contains("interval=day, clicks=1,");
     admin.delete(API + "links/flyer?purge=true");
     create("poster");
     assertThat(december("stats?orphans=true&by=expiredLink")).doesNotContain("poster", "flyer");

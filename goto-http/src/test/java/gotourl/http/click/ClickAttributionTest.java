@@ -102,7 +102,7 @@ class ClickAttributionTest {
               .isEqualTo(
                   Click.at(click.link(), click.time())
                       .target(1)
-                      .rule(firstRule("go").id())
+                      .storedRule(firstRule("go").id())
                       .isBot(!agent.equals(FIREFOX))
                       .build());
         }

@@ -100,7 +100,7 @@ public enum ClickColumn {
         .browser(texts.apply(BROWSER))
         .system(texts.apply(SYSTEM))
         .device(texts.apply(DEVICE))
-        .rule(texts.apply(RULE))
+        .storedRule(texts.apply(RULE))
         .campaign(
             new Campaign(
                 texts.apply(UTM_SOURCE), texts.apply(UTM_MEDIUM), texts.apply(UTM_CAMPAIGN)))
@@ -119,7 +119,7 @@ public enum ClickColumn {
       case BROWSER -> click.browser();
       case SYSTEM -> click.system();
       case DEVICE -> click.device();
-      case RULE -> click.rule();
+      case RULE -> click.storedRule();
       case UTM_SOURCE -> click.campaign().source();
       case UTM_MEDIUM -> click.campaign().medium();
       case UTM_CAMPAIGN -> click.campaign().name();

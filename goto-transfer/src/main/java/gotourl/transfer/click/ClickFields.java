@@ -92,7 +92,7 @@ public final class ClickFields {
       case SYSTEM -> click.system(name(column, value));
       case DEVICE -> click.device(name(column, value));
       case VISITOR -> visitor = visitor(value);
-      case RULE -> click.rule(rule(value));
+      case RULE -> click.storedRule(rule(value));
       case UTM_SOURCE -> utmSource = text(column, Campaign.MAX_CHARS, value);
       case UTM_MEDIUM -> utmMedium = text(column, Campaign.MAX_CHARS, value);
       case UTM_CAMPAIGN -> utmCampaign = text(column, Campaign.MAX_CHARS, value);

@@ -2,7 +2,6 @@ package gotourl.transfer.click;
 
 import gotourl.click.Click;
 import gotourl.click.Dimension;
-import gotourl.click.ExpiredVisits;
 import gotourl.click.Orphan;
 import gotourl.json.Timestamp;
 import gotourl.transfer.model.Row.SourceClick;
@@ -120,7 +119,7 @@ public enum ClickFileColumn {
       case SYSTEM -> click.system();
       case DEVICE -> click.device();
       case VISITOR -> unlessZero(click.visitor());
-      case RULE -> ExpiredVisits.withoutReference(click).rule();
+      case RULE -> click.rule();
       case UTM_SOURCE -> click.campaign().source();
       case UTM_MEDIUM -> click.campaign().medium();
       case UTM_CAMPAIGN -> click.campaign().name();

@@ -74,7 +74,7 @@ abstract class ClusterClicksContract {
     long link = isOrphan ? Orphan.UNKNOWN.number(random.nextInt(3)) : random.nextInt(LINKS);
     return Click.at(link, day(random).plusSeconds(random.nextLong(DAY.toSeconds())))
         .target(random.nextInt(3))
-        .rule(oneOf(random, "", Click.OWN_TARGET, "a1b2c3"))
+        .storedRule(oneOf(random, "", Click.OWN_TARGET, "a1b2c3"))
         .isBot(visitor % 5 == 1 || random.nextInt(20) == 0)
         .referrer(oneOf(random, "", "", "t.co", "x.com", "google.com", "news.example"))
         .referrerPage("page" + random.nextInt(20))

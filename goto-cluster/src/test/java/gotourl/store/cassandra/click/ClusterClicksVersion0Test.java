@@ -69,7 +69,7 @@ class ClusterClicksVersion0Test {
 
   private static Click newClick(int visitor) {
     return Click.at(0, MIDNIGHT.plus(Duration.ofHours(8)))
-        .rule("a1b2c3")
+        .storedRule("a1b2c3")
         .campaign(new Campaign("poster", "print", "spring"))
         .isQr(true)
         .city("Passau")

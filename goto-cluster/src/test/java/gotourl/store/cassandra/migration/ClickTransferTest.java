@@ -29,7 +29,7 @@ class ClickTransferTest {
   }
 
   private static Click expired(long link) {
-    return Click.at(link, TIME).rule("00c0ffee").first(FirstClick.TODAY).build();
+    return Click.at(link, TIME).storedRule("00c0ffee").first(FirstClick.TODAY).build();
   }
 
   private static Click scan(long link) {

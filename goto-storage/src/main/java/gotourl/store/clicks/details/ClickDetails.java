@@ -65,7 +65,7 @@ public final class ClickDetails {
     if (recorded.hasOptedOut()) {
       return Click.at(recorded.link(), time(recorded))
           .target(recorded.target())
-          .rule(rule(recorded))
+          .storedRule(rule(recorded))
           .isBot(userAgent.isBot())
           .build();
     }

@@ -118,7 +118,7 @@ class ClickDetailsTest {
         .isEqualTo(
             Click.at(7, Instant.parse("2026-12-23T12:00:00Z"))
                 .target(3)
-                .rule("0123abcd")
+                .storedRule("0123abcd")
                 .isBot(true)
                 .build());
   }
