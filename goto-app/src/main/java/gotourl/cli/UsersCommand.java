@@ -77,6 +77,9 @@ final class UsersCommand extends RemoteCommandGroup {
             this::edit)
         .accepting(List.of(NAME, EMAIL, ROLE, GROUP, DOMAINS, REVOKE))
         .add(
+            "signout USER: ends all sessions of a user. Their API keys keep working.",
+            this::signOut)
+        .add(
             "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
             setDisabled(true))
         .add("enable USER: lets a disabled user sign in again.", setDisabled(false))
@@ -196,6 +199,15 @@ final class UsersCommand extends RemoteCommandGroup {
           _ -> List.of(done + api.locationSuffix()));
       shares.ifPresent(results::note);
     };
+  }
+
+  private void signOut(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Account user = user(api, input);
+    var _ = api.delete(user.path() + "/sessions", "");
+    results.print(
+        Map.of("signedOut", new Numeral(user.number())),
+        "signed out " + user.description() + api.locationSuffix());
   }
 
   private void reset(ApiClient api, CommandInput input, ResultPrinter results)

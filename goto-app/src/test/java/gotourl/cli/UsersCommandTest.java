@@ -353,6 +353,15 @@ class UsersCommandTest {
     assertFails(ExitCode.FAILED, "has not set up two-factor authentication", "reset-2fa", ADA);
   }
 
+  @Test
+  void aUserIsSignedOut() throws Exception {
+    accept(invite(ADA, "Ada"));
+
+    assertThat(server.run("users", "signout", ADA).line()).startsWith("signed out user 2");
+
+    assertThat(server.run("audit").out()).anyMatch(line -> line.contains("user.signed-out"));
+  }
+
   private void assertFails(int code, String message, String... arguments) {
     Output output = server.run(("users " + String.join(" ", arguments)).split(" "));
     assertThat(output.code()).as(output.toString()).isEqualTo(code);

@@ -1090,9 +1090,12 @@ class OpenApiTest {
       accounts.server().setPasswordPolicy(PasswordPolicy.ALLOWED);
       failAndSucceed(accounts, program, "DELETE", user + "/two-factor", "");
       program.delete(user + "/two-factor");
+      failAndSucceed(accounts, program, "DELETE", user + "/sessions", "");
+      program.delete("users/999/sessions");
 
       Caller ada = accounts.withSession(accounts.signIn(ADA, PASSWORD));
       ada.delete(user + "/two-factor");
+      ada.delete(user + "/sessions");
       ada.post("account/recovery-codes", TestTwoFactor.CONFIRMATION);
       ada.post("account/two-factor-removal", TestTwoFactor.CONFIRMATION);
       TestTwoFactor app = TestTwoFactor.enable(accounts, ada);

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -175,6 +176,12 @@ final class MemorySessions implements SessionStore {
         .map(Map.Entry::getKey)
         .findAny()
         .ifPresent(this::remove);
+  }
+
+  @Override
+  public synchronized void endStartedWith(Set<SecretHash> secrets) {
+    sessions.values().removeIf(session -> secrets.contains(session.secret));
+    secrets.forEach(bySecret::remove);
   }
 
   @Override

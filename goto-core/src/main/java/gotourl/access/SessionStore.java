@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -75,6 +76,9 @@ public interface SessionStore {
   List<SessionInfo> list(String current);
 
   void endById(String id);
+
+  /** Ends the sessions that were started with any of these keys. */
+  void endStartedWith(Set<SecretHash> secrets);
 
   void end(String token);
 

@@ -10,10 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -171,29 +173,59 @@ public final class UserSessions implements SessionStore {
         .toList();
   }
 
-  /** Lists the remembered sessions of one user. A list for all users would be too long. */
+  /** Lists the remembered sessions of one user. */
   public List<SessionInfo> remembered(int number, String current) {
+    return rememberedOf(store.latest().find(number).stream(), current).toList();
+  }
+
+  /**
+   * Streams the remembered sessions of all users, which can be too many to collect. This reads at
+   * most {@link UserTable#MAX_BYTES} from memory.
+   */
+  public Stream<SessionInfo> allRemembered() {
+    return rememberedOf(store.latest().after(0).map(PackedUser::unpack), "");
+  }
+
+  private Stream<SessionInfo> rememberedOf(Stream<User> holders, String current) {
     SecretHash own = SecretHash.ofText(current);
     Instant now = clock.instant();
-    return store.latest().find(number).stream()
-        .flatMap(user ->
-            user.sessions().stream()
-                .filter(session -> session.isValidAt(now) && policy().accepts(user, session))
-                .map(session ->
-                    new SessionInfo(
-                        session.id(),
-                        credentials.of(user),
-                        session.started(),
-                        session.lastUsed(),
-                        ProviderSession.unmark(
-                            new UserAgent(session.browser(), session.system(), "", false)),
-                        session.token().equals(own))))
-        .toList();
+    return holders.flatMap(user ->
+        user.sessions().stream()
+            .filter(session -> session.isValidAt(now) && policy().accepts(user, session))
+            .map(session ->
+                new SessionInfo(
+                    session.id(),
+                    credentials.of(user),
+                    session.started(),
+                    session.lastUsed(),
+                    ProviderSession.unmark(
+                        new UserAgent(session.browser(), session.system(), "", false)),
+                    session.token().equals(own))));
   }
 
   @Override
   public void endById(String id) {
     ordinary.endById(id);
+  }
+
+  @Override
+  public void endStartedWith(Set<SecretHash> secrets) {
+    ordinary.endStartedWith(secrets);
+  }
+
+  /**
+   * Ends all sessions of a user, including those that were started with a personal API key. The
+   * keys and an open invitation stay valid.
+   */
+  public void endAllOf(int number) throws UserException {
+    User user =
+        writer.update(
+            number,
+            next -> {
+              next.sessionKey = UserService.newSessionKey(random);
+              next.sessions.clear();
+            });
+    endStartedWith(user.keys().stream().map(User.PersonalKey::hash).collect(Collectors.toSet()));
   }
 
   /** Ends one of the sessions that {@link #remembered} lists. */

@@ -21,6 +21,7 @@ public enum AuditAction {
   USER_CREATED("user.created"),
   USER_UPDATED("user.updated"),
   USER_DELETED("user.deleted"),
+  USER_SIGNED_OUT("user.signed-out"),
   USER_LINK_CREATED("user.link-created"),
   USER_PASSWORD_CHANGED("user.password-changed"),
   USER_TWO_FACTOR_ENABLED("user.two-factor-enabled"),

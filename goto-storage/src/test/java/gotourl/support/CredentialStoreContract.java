@@ -16,7 +16,9 @@ import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import gotourl.access.TwoFactorService;
 import gotourl.access.User;
+import gotourl.access.UserSessions;
 import gotourl.access.UserStore;
+import gotourl.visitor.UserAgent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -316,6 +318,43 @@ public abstract class CredentialStoreContract {
         .filter(task -> task.state() == Future.State.SUCCESS)
         .map(Future::resultNow)
         .toList();
+  }
+
+  @Test
+  void signingAUserOutEndsAllTheirSessionsAndKeepsTheirKeys() throws Exception {
+    User anna = addUser("anna@example.org");
+    User ben = addUser("ben@example.org");
+    now = anna.created(); // Their keys have not expired yet.
+    AccessServices services = services(store);
+    UserSessions sessions = services.sessions(services.keys());
+    List<String> ended = successes(1, () -> startSessions(sessions, anna)).getFirst();
+    List<String> kept = successes(1, () -> startSessions(sessions, ben)).getFirst();
+    assertThat(ended).allMatch(token -> sessions.authenticate(token).isPresent());
+
+    Callable<User> signOut =
+        () -> {
+          sessions.endAllOf(anna.number());
+          return anna;
+        };
+    assertThat(successes(1, signOut)).hasSize(1);
+
+    assertThat(ended).allMatch(token -> sessions.authenticate(token).isEmpty());
+    assertThat(kept).allMatch(token -> sessions.authenticate(token).isPresent());
+    assertThat(sessions.allRemembered().map(session -> session.credential().number()))
+        .containsOnly(ben.number());
+    assertThat(services.keys().find(anna.keys().getFirst().hash())).isPresent();
+    User stored = reopen().users().table().find(anna.number()).orElseThrow();
+    assertThat(stored.sessions()).isEmpty();
+    assertThat(stored.invitation()).isEqualTo(anna.invitation());
+  }
+
+  /** Starts an ordinary session, a remembered one, and one with a personal API key. */
+  private static List<String> startSessions(UserSessions sessions, User user) throws Exception {
+    UserAgent browser = UserAgent.of("");
+    return List.of(
+        sessions.signIn(user, browser, false).token(),
+        sessions.signIn(user, browser, true).token(),
+        sessions.create(user.keys().getFirst().hash(), browser));
   }
 
   @Test

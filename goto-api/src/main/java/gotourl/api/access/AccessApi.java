@@ -499,7 +499,7 @@ public final class AccessApi {
           .handler((api, call) -> api.session.end(call));
       route("GET", "/sessions", "listSessions", "List browser sessions")
           .describe(
-              "Callers see the sessions of their own API key or account. An admin also sees all other sessions that were started without \"Stay signed in\".")
+              "Callers see the sessions of their own API key or account. An admin also sees all other sessions.")
           .returns(200, "SessionList")
           .handler((api, call) -> api.sessions.list(call));
       route("DELETE", "/sessions/{id}", "revokeSession", "End a browser session")
@@ -507,6 +507,11 @@ public final class AccessApi {
           .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.SESSION_REVOKED, AuditSubject.SESSION)
           .handler((api, call) -> api.sessions.end(call));
+      userChange("DELETE", USER + "/sessions", "revokeUserSessions", "End all sessions of a user")
+          .describe("The user's API keys keep working, and the user can sign in again.")
+          .returns(204)
+          .audit(AuditAction.USER_SIGNED_OUT, AuditSubject.USER)
+          .handler((api, call) -> api.sessions.endAllOf(call.variable("number")));
       route("POST", "/visit-tokens", "createVisitToken", "Let this browser follow private links")
           .describe(
               """

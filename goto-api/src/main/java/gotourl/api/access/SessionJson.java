@@ -37,6 +37,8 @@ final class SessionJson {
       Features features,
       boolean isInCluster) {}
 
+  record Listing(List<SessionInfo> sessions, boolean isTruncated) {}
+
   record SignInLink(String url, Instant expires) {}
 
   static final JsonObject<UserService> METHODS =
@@ -147,8 +149,13 @@ final class SessionJson {
           .field("current", FLAG, SessionInfo::isCurrent)
           .doc("Whether this is the caller's own session.");
 
-  static final JsonObject<List<SessionInfo>> LIST =
-      JsonObject.of("sessions", INFO.list().describe("The sessions, most recently used first."))
+  static final JsonObject<Listing> LIST =
+      new JsonObject<Listing>()
+          .field("sessions", INFO.list(), Listing::sessions)
+          .doc("The sessions, most recently used first.")
+          .optional("truncated", FLAG, list -> list.isTruncated ? true : null)
+          .doc(
+              "Present and true if other users have more than 1,000 sessions with \"Stay signed in\". The least recently used of those are left out.")
           .named("SessionList");
 
   static final JsonObject<SignInLink> SIGN_IN_LINK =

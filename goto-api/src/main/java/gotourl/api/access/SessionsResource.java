@@ -2,23 +2,26 @@ package gotourl.api.access;
 
 import gotourl.access.Credential;
 import gotourl.access.Scope;
-import gotourl.access.SessionStore;
-import gotourl.access.UserException;
+import gotourl.access.SessionStore.SessionInfo;
 import gotourl.access.UserSessions;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
 import java.util.Comparator;
-import java.util.List;
+import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
 /**
  * Serves {@code sessions}: lists and ends browser sessions. A caller can access the sessions of its
- * own API key or account. An admin can access every session that is not remembered.
+ * own API key or account. An admin can access every session.
  */
 final class SessionsResource {
+
+  /** The limit on other users' remembered sessions in a list, which take about 200 kB. */
+  private static final int MAX_OF_OTHERS = 1_000;
+
+  private static final Comparator<SessionInfo> BY_USE = Comparator.comparing(SessionInfo::lastUsed);
 
   private final UserSessions sessions;
 
@@ -26,47 +29,79 @@ final class SessionsResource {
     this.sessions = sessions;
   }
 
-  private List<SessionStore.SessionInfo> visible(ApiRequest call, Credential credential) {
-    Stream<SessionStore.SessionInfo> ordinary =
-        sessions.list(call.session()).stream().filter(session -> mayAccess(credential, session));
-    return Stream.concat(ordinary, remembered(call, credential).stream())
-        .sorted(Comparator.comparing(SessionStore.SessionInfo::lastUsed).reversed())
-        .toList();
+  private Stream<SessionInfo> ordinary(RoutedCall call) {
+    return sessions.list(call.session()).stream()
+        .filter(session -> mayAccess(call.credential(), session));
   }
 
   /** A personal API key has its user's number, but must not end the user's own sessions. */
-  private static boolean mayAccess(Credential caller, SessionStore.SessionInfo session) {
+  private static boolean mayAccess(Credential caller, SessionInfo session) {
     Credential holder = session.credential();
     return caller.allows(Scope.ADMIN)
         || (holder.number() == caller.number()
             && (caller.isSignedInUser() || !holder.isSignedInUser()));
   }
 
-  private List<SessionStore.SessionInfo> remembered(ApiRequest call, Credential credential) {
-    return credential.isSignedInUser()
-        ? sessions.remembered(credential.number(), call.session())
-        : List.of();
+  private Stream<SessionInfo> ownRemembered(RoutedCall call) {
+    return call.credential().isSignedInUser()
+        ? sessions.remembered(call.credential().number(), call.session()).stream()
+        : Stream.empty();
+  }
+
+  private Stream<SessionInfo> otherRemembered(Credential caller) {
+    return caller.allows(Scope.ADMIN)
+        ? sessions
+            .allRemembered()
+            .filter(session ->
+                !caller.isSignedInUser() || session.credential().number() != caller.number())
+        : Stream.empty();
   }
 
   ApiResponse list(RoutedCall call) {
-    return ApiResponse.json(200, SessionJson.LIST, visible(call, call.credential()));
+    // The queue holds one session too many, which shows that the list is incomplete.
+    PriorityQueue<SessionInfo> others = new PriorityQueue<>(BY_USE);
+    otherRemembered(call.credential())
+        .forEach(session -> {
+          others.add(session);
+          if (others.size() > MAX_OF_OTHERS + 1) {
+            others.remove();
+          }
+        });
+    boolean isTruncated = others.size() > MAX_OF_OTHERS;
+    if (isTruncated) {
+      others.remove();
+    }
+    Stream<SessionInfo> all =
+        Stream.concat(ordinary(call), Stream.concat(ownRemembered(call), others.stream()));
+    return ApiResponse.json(
+        200,
+        SessionJson.LIST,
+        new SessionJson.Listing(all.sorted(BY_USE.reversed()).toList(), isTruncated));
   }
 
   ApiResponse end(RoutedCall call) throws ApiException {
     String id = call.variable("id");
-    if (visible(call, call.credential()).stream().noneMatch(session -> session.id().equals(id))) {
-      throw new ApiException(Problem.NOT_FOUND, "The session does not exist or has already ended.");
-    }
-    if (remembered(call, call.credential()).stream()
-        .noneMatch(session -> session.id().equals(id))) {
+    if (ordinary(call).anyMatch(session -> session.id().equals(id))) {
       sessions.endById(id);
-    } else {
-      try {
-        sessions.endRemembered(call.credential().number(), id);
-      } catch (UserException e) {
-        return UserProblems.response(e);
-      }
+      return ApiResponse.empty(204).uncached();
     }
-    return ApiResponse.empty(204).uncached();
+    SessionInfo remembered =
+        Stream.concat(ownRemembered(call), otherRemembered(call.credential()))
+            .filter(session -> session.id().equals(id))
+            .findFirst()
+            .orElseThrow(() ->
+                new ApiException(
+                    Problem.NOT_FOUND, "The session does not exist or has already ended."));
+    return UserProblems.attempt(() -> {
+      sessions.endRemembered(remembered.credential().number(), id);
+      return ApiResponse.empty(204).uncached();
+    });
+  }
+
+  ApiResponse endAllOf(String number) throws ApiException {
+    return UserProblems.attempt(() -> {
+      sessions.endAllOf(UsersResource.number(number));
+      return ApiResponse.empty(204).uncached();
+    });
   }
 }

@@ -291,7 +291,7 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
   }
 
   /** Parses a user's number. Any other text yields 0, which no user has. */
-  private static int number(String text) {
+  static int number(String text) {
     return PositiveInteger.parse(text).orElse(0);
   }
 }

@@ -84,7 +84,7 @@ class StaySignedInTest {
   }
 
   @Test
-  void onlyItsUserCanListAndEndARememberedSessionButNotWithAKey() throws Exception {
+  void aUserCanListAndEndOnlyTheirOwnRememberedSessionAndNotWithAKey() throws Exception {
     Caller ada = accounts.join(ADA, "editor");
     Caller laptop = accounts.withSession(remember());
     String id = laptop.sessionId();
@@ -103,6 +103,45 @@ class StaySignedInTest {
 
     assertThat(laptop.isAuthenticated()).isFalse();
     assertThat(ada.isAuthenticated()).isTrue();
+  }
+
+  @Test
+  void anAdminListsBothKindsOfSessionAndEndsARememberedOne() throws Exception {
+    Caller ada = accounts.join(ADA, "admin");
+    Caller laptop = accounts.withSession(remember());
+    for (Caller admin : List.of(accounts.admin(), ada)) {
+      assertThat(admin.get("sessions").list("sessions"))
+          .extracting(session -> session.get("id"))
+          .containsExactlyInAnyOrder(laptop.sessionId(), ada.sessionId());
+      assertThat(admin.get("sessions").response().body()).doesNotContain("truncated");
+    }
+
+    assertThat(accounts.admin().delete("sessions/" + laptop.sessionId()).status()).isEqualTo(204);
+
+    assertThat(laptop.isAuthenticated()).isFalse();
+    assertThat(ada.isAuthenticated()).isTrue();
+  }
+
+  @Test
+  void aTruncatedListSaysSoAndAnOmittedSessionCanStillBeEnded() throws Exception {
+    accounts.join(ADA, "admin");
+    Caller oldest = accounts.withSession(remember());
+    String id = oldest.sessionId();
+    accounts.advance(Duration.ofMinutes(1));
+    for (int i = 0; i < 100; i++) {
+      accounts.invite(i + "@example.org", "viewer");
+      for (int j = 0; j < 10; j++) {
+        remember(i + "@example.org");
+      }
+    }
+
+    Reply list = accounts.admin().get("sessions");
+
+    assertThat(list.field("truncated")).isEqualTo(true);
+    assertThat(list.response().body()).doesNotContain(id);
+    assertThat(oldest.get("sessions").response().body()).contains(id).doesNotContain("truncated");
+    assertThat(accounts.admin().delete("sessions/" + id).status()).isEqualTo(204);
+    assertThat(oldest.isAuthenticated()).isFalse();
   }
 
   @Test
@@ -165,8 +204,12 @@ class StaySignedInTest {
 
   /** Starts a remembered session for Ada without hashing her password, and returns its token. */
   private String remember() throws UserException {
-    User ada = accounts.services().users().all().withEmail(ADA).orElseThrow();
+    return remember(ADA);
+  }
+
+  private String remember(String email) throws UserException {
+    User user = accounts.services().users().all().withEmail(email).orElseThrow();
     UserSessions sessions = accounts.services().sessions(accounts.services().keys());
-    return sessions.signIn(ada, UserAgent.of(""), true).token();
+    return sessions.signIn(user, UserAgent.of(""), true).token();
   }
 }

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -236,6 +237,11 @@ final class CassandraSessions implements SessionStore {
         .filter(each -> each.id().equals(id))
         .findAny()
         .ifPresent(each -> end(each.token));
+  }
+
+  @Override
+  public void endStartedWith(Set<SecretHash> secrets) {
+    all().stream().filter(each -> secrets.contains(each.secret)).forEach(each -> end(each.token));
   }
 
   @Override

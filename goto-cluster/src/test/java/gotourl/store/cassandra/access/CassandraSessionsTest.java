@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +86,19 @@ class CassandraSessionsTest {
     Thread.sleep(Duration.ofSeconds(1));
     assertThat(there.authenticate(token)).isEmpty();
     assertThat(there.authenticate(another)).isPresent();
+  }
+
+  @Test
+  void theSessionsOfOneKeyEndTogether() {
+    String first = signIn(secret);
+    String second = signIn(secret);
+    String other = signIn(secrets.of(Scope.READ));
+
+    there.endStartedWith(Set.of(SecretHash.ofText(secret)));
+
+    assertThat(here.authenticate(first)).isEmpty();
+    assertThat(here.authenticate(second)).isEmpty();
+    assertThat(here.authenticate(other)).isPresent();
   }
 
   @Test

@@ -178,6 +178,7 @@ class RoutePermissionsTest {
       DELETE /users/{number}/keys/{id}                    | admin
       POST /visit-tokens                                  | known
       DELETE /users/{number}/passkeys/{id}                | admin
+      DELETE /users/{number}/sessions                     | admin
       DELETE /users/{number}/two-factor                   | admin
       POST /sign-in-links                                 | admin
       GET /server                                         | admin
