@@ -22,6 +22,7 @@ browserTest(
   async ({ page, server }) => {
     await add(page, 'shop.example');
     await page.getByRole('heading', { name: 'Set up shop.example' }).waitFor();
+    assert.equal((await server.call('GET', 'domains/shop.example')).useDefaultLinks, false);
     assert.doesNotMatch(await page.getByRole('dialog').innerText(), /-host|public/);
     await press(page, 'Set up default domain');
     await page.getByText('-host https://go.example.com').waitFor();
@@ -37,23 +38,25 @@ browserTest(
 );
 
 browserTest(
-  'a public server asks before the default domain’s links stop working on a host',
+  'a public server warns before the default domain’s links stop working on a host',
   async ({ page, server }) => {
     const json = { ...(await server.call('GET', 'server')), baseUrl: 'https://main.example' };
     await page.route('**/api/v1/server', (route) => route.fulfill({ json }));
     await page.goto('/-/#/settings?part=domains');
     await page.getByText('main.example').waitFor();
     const warning = page.getByText('will not work on old.example');
-    await add(page, 'old.example');
+    await page.getByRole('button', { name: 'Add domain' }).click();
+    await page.getByLabel('Domain', { exact: true }).fill('old.example');
     await warning.waitFor();
     assert.deepEqual(await axeViolations(page), []);
-    await press(page, 'Cancel');
-    await assert.rejects(server.call('GET', 'domains/old.example'), /404/);
+    assert.equal(await page.getByLabel('Also serve the links of').isChecked(), false);
+    await page.getByLabel('Also serve the links of').check();
+    await warning.waitFor({ state: 'detached' });
     await press(page, 'Add domain');
-    await press(page, 'Yes, keep them');
     await page.getByRole('link', { name: 'https://old.example/' }).waitFor();
     assert.deepEqual(await axeViolations(page), []);
     assert.equal((await server.call('GET', 'domains/old.example')).useDefaultLinks, true);
+    await page.getByText('Also serves the links of').waitFor();
 
     await page.goto('/-/#/settings?part=domains&domain=DEFAULT');
     await page.getByLabel('Private domain').check();
@@ -61,7 +64,7 @@ browserTest(
     await warning.waitFor();
 
     await page.goto('/-/#/settings?part=domains&domain=old.example');
-    await page.getByLabel('Serve the default domain’s links').uncheck();
+    await page.getByLabel('Also serve the links of').uncheck();
     await press(page, 'Save');
     await press(page, 'No, continue');
     await page.getByText('old.example saved.').waitFor();
@@ -88,4 +91,12 @@ browserTest('adding the www. name of a domain with links asks first', async ({ p
   await server.add({ longUrl: 'https://example.org/', domain: name });
   await add(page, 'WWW.Zürich.example');
   await page.getByText('the links of zürich.example will not work on www.zürich.example').waitFor();
+});
+
+browserTest('a www. name keeps serving the default domain’s links', async ({ page, server }) => {
+  await server.call('POST', 'domains', { name: 'both.example', useDefaultLinks: true });
+  await page.goto('/-/#/settings?part=domains&new=true');
+  await page.getByLabel('Domain', { exact: true }).pressSequentially('www.both.example\n');
+  await page.getByRole('heading', { name: 'Set up www.both.example' }).waitFor();
+  assert.equal((await server.call('GET', 'domains/www.both.example')).useDefaultLinks, true);
 });

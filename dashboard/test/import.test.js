@@ -290,8 +290,9 @@ browserTest(
     await page.getByRole('row', { name: /known\.example\/faq/ }).waitFor();
     await page.getByText('reach Goto once go.acme.example points to this server').waitFor();
     await page.getByText('Short links on bit.ly keep going to Bitly').waitFor();
-    await page.getByRole('button', { name: 'Keep serving the default domain’s links' }).click();
-    await page.getByText('the default domain’s links stop working there').waitFor({ state: 'detached' });
+    await page.getByText('will not work on go.acme.example').waitFor();
+    await page.getByLabel('Also serve the links of').check();
+    await page.getByText('will not work on go.acme.example').waitFor({ state: 'detached' });
 
     await page.getByLabel('Import into domain').selectOption('known.example');
     await page.getByText('The links from go.acme.example go into a different domain').waitFor();

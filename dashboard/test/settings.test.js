@@ -475,6 +475,7 @@ browserTest('the server page shows health checks and settings', async ({ page })
   await item('Default domain').getByText('Certificate valid until 6 May 2031').waitFor();
   await page.goto('/-/#/settings?part=jobs');
   await page.getByText(IS_CLUSTER ? 'A cluster is backed up with' : 'Backups are not configured.').waitFor();
+  assert.equal(await page.getByText('goto -replica s3://').count(), IS_CLUSTER ? 0 : 1);
 });
 
 browserTest('a session in another browser is ended after confirmation', async ({ page }) => {
@@ -511,6 +512,21 @@ browserTest('settings whose API routes are missing are hidden', async ({ page })
   await parts.getByRole('link', { name: 'Domains' }).waitFor();
   await page.getByText('Active sessions').waitFor({ state: 'detached' });
 });
+
+browserTest(
+  'on a phone, one menu leads to the settings',
+  async ({ page }) => {
+    await page.goto('/-/#/settings');
+    const parts = page.getByRole('navigation', { name: 'Settings' });
+    await parts.getByRole('button', { name: 'Account' }).click();
+    assert.equal(await parts.getByRole('link').count(), 0);
+    await page.getByRole('menuitem', { name: 'Import & export' }).click();
+    await parts.getByRole('button', { name: 'Import & export' }).click();
+    await page.getByRole('menuitem', { name: 'Tags' }).click();
+    await page.getByRole('heading', { name: 'Tags', exact: true }).waitFor();
+  },
+  { viewport: { width: 390, height: 800 } },
+);
 
 browserTest('an API key is created with the keyboard', async ({ page }) => {
   await page.goto('/-/#/settings');

@@ -254,3 +254,25 @@ browserTest('an invitation is for a member, and takes the spelling of an existin
   const [{ role, groups }] = (await server.call('GET', 'users?search=fay')).users;
   assert.deepEqual({ role, groups }, { role: 'member', groups: ['Engineering'] });
 });
+
+browserTest('an admin sees a remembered session, and signs its user out', async ({ page, server }) => {
+  const { invitationUrl } = await invite(server, 'Remy');
+  await fetch(`${server.url}/-/api/v1/session`, {
+    method: 'POST',
+    headers: { Origin: server.url, 'Content-Type': 'application/json' },
+    body: JSON.stringify({
+      invitation: invitationUrl.match(/invitation=([^&]+)/)[1],
+      password: PASSWORD,
+      remember: true,
+    }),
+  });
+  await page.goto('/-/#/settings');
+  await row(page, 'Remy').waitFor();
+  await page.goto('/-/#/settings?part=users');
+  await page.getByLabel('Search users').fill('Remy');
+  await button(page, 'Actions for Remy').click();
+  await page.getByRole('menuitem', { name: 'Sign out' }).click();
+  await dialogButton(page, 'Sign out').click();
+  await page.getByText('Signed out.').waitFor();
+  assert.doesNotMatch(JSON.stringify(await server.call('GET', 'sessions')), /Remy/);
+});

@@ -31,6 +31,9 @@ const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 /** The fields that hold whole files, which are not shown. */
 const FILES = ['brandLogo', 'appleAppSiteAssociation', 'assetLinks'];
 
+/** The settings of a domain have the labels of its form. */
+const LABELS = { ...t.settings.domainForm, extraPaths: '', ...t.audit.fields };
+
 let filters = new URLSearchParams();
 
 /** The cursors that lead from the first page to the current one. @type {string[]} */
@@ -227,7 +230,7 @@ function valueText(/** @type {string} */ field, /** @type {unknown} */ value) {
 }
 
 function difference(/** @type {Change} */ { field, from, to }, /** @type {boolean} */ isSetting) {
-  const label = (!isSetting && textOf(t.audit.fields, field)) || field;
+  const label = (!isSetting && textOf(LABELS, field)) || field;
   if (FILES.includes(field)) {
     return `${label}: ${from === null ? t.audit.added : to === null ? t.audit.removed : t.audit.changed}`;
   }
@@ -243,7 +246,7 @@ function detail(/** @type {[string, unknown]} */ [name, value]) {
   }
   return (
     textOf(t.audit.details, `${name}:${display(value === true ? '' : value)}`) ??
-    `${textOf(t.audit.fields, name) ?? name}: ${valueText(name, value)}`
+    `${textOf(LABELS, name) ?? name}: ${valueText(name, value)}`
   );
 }
 

@@ -27,15 +27,18 @@ export function backupCard(/** @type {Api.Server} */ { backupDirectory: director
   const backups = jobs.value?.filter(({ kind }) => kind === 'backup') ?? [];
   const location = last?.location ?? directory;
   const start = html`<button type="button" ?disabled=${backups[0]?.state === 'running'} @click=${backUp}>${icon('backup')}${texts.start}</button>`;
+  const isSetUp = directory || last;
   const summary = facts(
+    !isSetUp && html`${texts.continuous} <code>goto -replica s3://bucket/goto</code>`,
     last && texts.last(relative(last.time)),
     last?.bytes !== undefined && size(last.bytes),
     location && html`${texts.location} <code>${location}</code>`,
     directory && directory !== location && html`${texts.nextLocation} <code>${directory}</code>`,
     !directory && html`${texts.howToStartHere} <code>-backup-dir ${texts.directory}</code>`,
+    !isSetUp && html`${texts.manual} <code>docs/run/backup.md</code>`,
   );
   return card(
-    { ...head, about: directory || last ? texts.about : texts.none, action: directory ? start : nothing },
+    { ...head, about: isSetUp ? texts.about : texts.none, action: directory ? start : nothing },
     html`<div class="card-body">${summary}</div>${jobList(backups, backups.slice(0, 1))}`,
   );
 }

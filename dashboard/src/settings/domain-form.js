@@ -2,8 +2,17 @@
 
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
-import { allDomains, DEFAULT_DOMAIN, hostName } from '../api/domains.js';
+import {
+  allDomains,
+  DEFAULT_DOMAIN,
+  defaultHost,
+  domainName,
+  findDomain,
+  hostName,
+  isPrivateDomain,
+} from '../api/domains.js';
 import { t } from '../texts.js';
+import { redraw } from '../ui/redraw.js';
 import { toast } from '../ui/toasts.js';
 import { checkbox, Form, textOf } from './form.js';
 import { changedFields, inverseOf } from '../api/changes.js';
@@ -30,6 +39,16 @@ const texts = t.settings.domainForm;
 export const textsOf = (/** @type {FormData} */ data, /** @type {string[]} */ fields) =>
   Object.fromEntries(fields.map((field) => [field, textOf(data, field) || null]));
 
+/** A "www." host starts with the setting of the domain that has served it so far. */
+function defaultLinksBox(/** @type {Form} */ form, /** @type {string} */ name) {
+  const parent = name.startsWith('www.') ? findDomain(name.slice(4)) : undefined;
+  const stops = name && !parent && !form.data.has('useDefaultLinks') && !isPrivateDomain('');
+  return checkbox('useDefaultLinks', texts.useDefaultLinks(defaultHost()), {
+    isChecked: !!parent?.useDefaultLinks,
+    hint: stops ? t.settings.domainWarning.text(defaultHost(), domainName(name)) : '',
+  });
+}
+
 /**
  * Asks for what cannot be changed later, and for privacy, so that a private domain is never public at first.
  *
@@ -37,18 +56,29 @@ export const textsOf = (/** @type {FormData} */ data, /** @type {string[]} */ fi
  */
 export function addDomain() {
   const isCaseSensitive = allDomains.value?.[0]?.caseSensitive ?? true;
+  let name = '';
+  const enterName = (/** @type {Event} */ event) => {
+    name = hostIn(/** @type {HTMLInputElement} */ (event.target).value.trim());
+    redraw();
+  };
   // A browser ignores the checked attribute once the user has changed the checkbox.
   return Form.open({
     title: t.settings.domains.add,
     action: t.settings.domains.add,
     fields: (form) => html`
-      ${form.input('name', texts.name, { placeholder: 'go.example.com', isRequired: true, keyboard: 'url' })}
+      <div @input=${enterName}>${form.input('name', texts.name, { placeholder: 'go.example.com', isRequired: true, keyboard: 'url' })}</div>
       ${checkbox('private', texts.private, { hint: texts.privateHint })}
-      ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive && !form.data.has('private') })}`,
+      ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive && !form.data.has('private') })}
+      ${defaultLinksBox(form, name)}`,
     async send(data) {
-      const name = hostIn(textOf(data, 'name'));
+      await confirmAdding(name);
       const privacy = data.has('private') && { private: true, noReferrer: true, noIndex: true };
-      const body = { name, caseSensitive: data.has('caseSensitive'), ...privacy, ...(await confirmAdding(name)) };
+      const body = {
+        name,
+        caseSensitive: data.has('caseSensitive'),
+        useDefaultLinks: data.has('useDefaultLinks'),
+        ...privacy,
+      };
       return callJson('POST', 'domains', { body, hidesWarnings: true });
     },
   });
@@ -74,19 +104,19 @@ export async function changeDomain(domain, { title, fields, read }) {
   }
   const saved = await Form.open({ title, action: t.common.save, fields, send });
   if (saved) {
-    toast(t.settings.domains.saved(hostName(domain.name)), { undo: () => update(inverseOf(domain, saved)) });
+    toast(t.settings.saved(hostName(domain.name)), { undo: () => update(inverseOf(domain, saved)) });
   }
 }
 
 export function editDomain(/** @type {Domain} */ domain) {
   const switches = SWITCHES.filter((field) => field !== 'useDefaultLinks' || domain.name !== DEFAULT_DOMAIN);
   return changeDomain(domain, {
-    title: t.settings.domains.editOne(hostName(domain.name)),
+    title: t.settings.editTitle(hostName(domain.name)),
     fields: (form) => html`
       ${FALLBACKS.map((field) => form.input(field, texts[field], { placeholder: EXAMPLES[field], value: domain[field], keyboard: 'url' }))}
       ${checkbox('expiredStatus', texts.expiredStatus, { isChecked: domain.expiredStatus === 410 })}
       ${checkbox('private', texts.private, { hint: texts.privateHint, isChecked: !!domain.private })}
-      ${switches.map((field) => checkbox(field, texts[field], { isChecked: !!domain[field] }))}
+      ${switches.map((field) => checkbox(field, field === 'useDefaultLinks' ? texts[field](defaultHost()) : texts[field], { isChecked: !!domain[field] }))}
       ${checkbox('showsPreview', texts.showsPreview, { isChecked: !!domain.previewOutside })}
       <div class="preview-hosts">
         ${form.input('previewOutside', texts.previewOutside, { placeholder: 'example.com, example.org', value: domain.previewOutside?.join(', ') })}

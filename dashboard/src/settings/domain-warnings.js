@@ -1,12 +1,11 @@
 // Asks before a change to the domains stops URLs that may have been published. If the user declines, the form stays open.
 
-import { html, nothing } from '../lib/lit-html.js';
+import { html } from '../lib/lit-html.js';
 import { get } from '../api/client.js';
 import { DEFAULT_DOMAIN, domainName, hostName } from '../api/domains.js';
 import { t } from '../texts.js';
 import { openDialog } from '../ui/dialogs.js';
 import { listOf } from '../ui/format.js';
-import { isLoopback } from '../urls/parse.js';
 import { baseUrl } from './domain-setup.js';
 import { Declined } from './form.js';
 
@@ -21,44 +20,35 @@ const hasPublicLinks = async (/** @type {Api.Domain} */ domain) =>
 /**
  * @param {Api.Domain | undefined} source the domain whose links would stop working
  * @param {string[]} hosts the hosts on which they would stop
- * @returns {Promise<boolean>} whether the user wants to keep them working
  */
-async function ask(source, hosts, { canKeep = false } = {}) {
+async function ask(source, hosts) {
   if (!source || hosts.length === 0 || !(await hasPublicLinks(source))) {
-    return false;
+    return;
   }
   const texts = t.settings.domainWarning;
   const names = listOf(hosts.map(domainName));
-  const keeps = await openDialog(
+  const proceeds = await openDialog(
     texts.title(names),
-    (/** @type {(keeps: boolean | null) => void} */ close) => html`<p>${texts.text(hostName(source.name), names)}</p>
+    (/** @type {(proceeds: boolean | null) => void} */ close) => html`<p>${texts.text(hostName(source.name), names)}</p>
       <div class="actions">
         <button type="button" class="quiet" autofocus @click=${() => close(null)}>${t.common.cancel}</button>
-        ${canKeep ? html`<button type="button" class="quiet" @click=${() => close(true)}>${texts.keep}</button>` : nothing}
-        <button type="button" @click=${() => close(false)}>${texts.proceed}</button>
+        <button type="button" @click=${() => close(true)}>${texts.proceed}</button>
       </div>`,
   );
-  if (keeps === null) {
+  if (!proceeds) {
     throw new Declined();
   }
-  return keeps;
 }
 
-/** Returns the settings that the user has chosen for a new domain. */
+/** A "www." host has so far been served by the domain without it. No setting keeps those links working. */
 export async function confirmAdding(/** @type {string} */ name) {
   const { domains } = await get('domains');
-  const named = (/** @type {string} */ wanted) => domains.find((each) => each.name === wanted);
-  if (named(name) || name === baseUrl().hostname || !/^[\w.-]+$/.test(name)) {
-    return {}; // The server rejects this name.
+  if (name !== baseUrl().hostname && !domains.some((each) => each.name === name)) {
+    await ask(
+      domains.find((each) => `www.${each.name}` === name),
+      [name],
+    );
   }
-  // Until now, the domain without "www." has served this host, or else the default domain.
-  const parent = named(name.replace(/^www\./, ''));
-  if (parent) {
-    await ask(parent, [name]);
-    return { useDefaultLinks: parent.useDefaultLinks };
-  }
-  const isUnpublished = isLoopback(baseUrl().hostname) && isLoopback(location.hostname);
-  return { useDefaultLinks: !isUnpublished && (await ask(named(DEFAULT_DOMAIN), [name], { canKeep: true })) };
 }
 
 export async function confirmChanging(/** @type {Api.Domain} */ { name }, /** @type {Partial<Api.Domain>} */ changes) {

@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { iconTile } from '../ui/labels.js';
 import { change, link } from '../route.js';
 import { callJson, path, Problem } from '../api/client.js';
-import { allDomains, domainName, DEFAULT_DOMAIN, hostName } from '../api/domains.js';
+import { allDomains, domainName, DEFAULT_DOMAIN, defaultHost, hostName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { day, readable } from '../ui/format.js';
 import { SEPARATOR } from '../ui/menu.js';
@@ -72,7 +72,7 @@ function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
       ${isDefault ? html`<span class="badge">${t.common.mainDomain}</span>` : nothing}
       ${domain.private ? html`<span class="badge">${t.settings.domainForm.private}</span>` : nothing}
       ${certificate(isDefault ? baseUrl().hostname : name)}`,
-    details: facts(domain.brandName, ...redirects),
+    details: facts(domain.brandName, domain.useDefaultLinks && texts.alsoServes(defaultHost()), ...redirects),
     actions: [
       brandButton,
       rowMenu(index, domainName(name), () => [

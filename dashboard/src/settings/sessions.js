@@ -15,8 +15,7 @@ import { showOutcome } from './outcome.js';
 
 /** @typedef {Api.SessionList['sessions'][number]} Session */
 
-/** @type {Remote<Session[]>} */
-const remote = new Remote(async () => (await get('sessions')).sessions);
+const remote = new Remote(() => get('sessions'));
 
 export const loadSessions = () => remote.load();
 
@@ -62,7 +61,7 @@ function row(/** @type {Session} */ session) {
   });
 }
 
-function cards(/** @type {Session[]} */ all) {
+function cards(/** @type {Api.SessionList} */ { sessions: all, truncated }) {
   const texts = t.settings.sessions;
   const own = all.filter(({ number }) => number === currentUser()?.number);
   const elsewhere = own.filter(({ current }) => !current);
@@ -72,7 +71,7 @@ function cards(/** @type {Session[]} */ all) {
       ? html`<button type="button" class="quiet" @click=${() => end(elsewhere, texts.endOthersTitle)}>${texts.endOthers}</button>`
       : nothing;
   return html`${own.length > 0 ? card({ id: 'sessions', title: texts.title, action }, items(own.map(row))) : nothing}
-    ${others.length > 0 ? card({ id: 'other-sessions', title: texts.others }, items(others.map(row))) : nothing}`;
+    ${others.length > 0 ? card({ id: 'other-sessions', title: texts.others, about: truncated && texts.truncated }, items(others.map(row))) : nothing}`;
 }
 
 /** Renders the session list, or nothing if the server does not provide one. */

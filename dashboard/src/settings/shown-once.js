@@ -24,7 +24,7 @@ export const shownOnce = ({ id, title, label, value, warning, hint }, done) =>
     html`<div class="card-body">
       <p class="notice warning">${icon('warning')}<span>${warning}</span></p>
       <div class="key-value">
-        <textarea readonly rows="2" aria-label=${label} .value=${value} spellcheck="false" @focus=${selectAll}></textarea>
+        <textarea translate="no" readonly rows="2" aria-label=${label} .value=${value} spellcheck="false" @focus=${selectAll}></textarea>
         <button type="button" @click=${() => copy(value, t.common.copied(label))}>${icon('copy')}${t.common.copy}</button>
         <button type="button" class="quiet" @click=${done}>${t.settings.createdApiKey.done}</button>
       </div>

@@ -65,7 +65,7 @@ function row(/** @type {Tag} */ tag, /** @type {number} */ index) {
     title: tagLabel(tag.name, links),
     actions: html`<a class="button bare soft" href=${links}>${many(tag.links, t.common.links)}</a>
       <a class="button bare icon-only soft" href=${statistics} title=${t.sections.statistics}
-        aria-label=${t.settings.tags.statisticsOf(tag.name)}>${icon('chart')}</a>
+        aria-label=${t.links.statisticsOf(tag.name)}>${icon('chart')}</a>
       ${rowMenu(index, tag.name, () => [
         { label: t.settings.tags.rename, icon: 'edit', run: () => rename(tag) },
         SEPARATOR,

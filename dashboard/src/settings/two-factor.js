@@ -28,7 +28,7 @@ function showRecoveryCodes(/** @type {string[]} */ codes) {
     texts.saveCodes,
     (close) => html`<div class="settings-form">
       <p class="notice warning">${icon('warning')}<span>${texts.saveCodesText}</span></p>
-      <ul class="recovery-codes" aria-label=${texts.recoveryCodes}>${codes.map((code) => html`<li>${code}</li>`)}</ul>
+      <ul class="recovery-codes" aria-label=${texts.recoveryCodes}>${codes.map((code) => html`<li translate="no">${code}</li>`)}</ul>
       <div class="actions">
         <button type="button" class="quiet" @click=${() => copy(text, t.common.copied(texts.recoveryCodes))}>${t.common.copy}</button>
         <button type="button" class="quiet" @click=${() => save(`${location.hostname}-recovery-codes.txt`, 'text/plain', text)}>${texts.download}</button>
@@ -52,7 +52,7 @@ async function finishSetup({ secret, qrCode, setupToken }, { intro, remember } =
     action: t.twoFactor.verify,
     fields: (form) => html`<p>${intro} ${texts.scan}</p>
       <img class="setup-qr" src=${image} alt=${texts.qrCode} width="200" height="200">
-      <p class="hint">${texts.typeKey} <code class="setup-key">${secret.replace(/.{4}(?=.)/g, '$& ')}</code></p>
+      <p class="hint">${texts.typeKey} <code class="setup-key" translate="no">${secret.replace(/.{4}(?=.)/g, '$& ')}</code></p>
       ${form.input('code', t.twoFactor.code, { keyboard: 'numeric', autocomplete: 'one-time-code', hint: t.twoFactor.codeHint, isRequired: true })}`,
     send: (data) =>
       callJson('POST', 'session/two-factor', { body: { setupToken, code: textOf(data, 'code'), remember } }),

@@ -77,7 +77,7 @@ export function editUser(user) {
   const notice = user.signIn === 'password' ? nothing : html`<p class="notice">${texts.managedBy[user.signIn]}</p>`;
   allDomains.refresh();
   return Form.open({
-    title: texts.editTitle(user.name),
+    title: t.settings.editTitle(user.name),
     action: t.common.save,
     fields: (form) =>
       html`${notice}${identityFields(form, user)}${groups ? html`${roleField(user.role)}${groups.render(form)}` : nothing}

@@ -81,7 +81,7 @@ const invite = async () => showLink(await inviteUser());
 async function addBeforeFirstRequest() {
   const added = await addProxyUser();
   if (added) {
-    toast(t.settings.users.saved(added.name));
+    toast(t.settings.saved(added.name));
     await reload();
   }
 }
@@ -98,7 +98,7 @@ const createLink = (/** @type {Account} */ user) =>
 async function edit(/** @type {Account} */ user) {
   const edited = await editUser(user);
   if (edited) {
-    toast(t.settings.users.saved(edited.name));
+    toast(t.settings.saved(edited.name));
     await (isOwn(user) ? Promise.all([resume(), reload()]) : reload());
     focusOn('#part');
   }
@@ -129,6 +129,13 @@ const enable = (/** @type {Account} */ user) =>
     callJson('PATCH', pathOf(user), { body: { disabled: false } }),
     t.settings.users.enabled(user.name),
   );
+
+async function signOut(/** @type {Account} */ user) {
+  const texts = t.settings.sessions;
+  if (await confirm(texts.endTitle(user.name), warn(user, texts.endAllText), t.session.signOut)) {
+    await showOutcome(callJson('DELETE', path('users/{number}/sessions', user.number)), texts.ended, reload);
+  }
+}
 
 async function disable(/** @type {Account} */ user) {
   const texts = t.settings.users;
@@ -232,6 +239,8 @@ function row(/** @type {Account} */ user) {
       { label: t.common.edit, icon: 'edit', run: () => edit(user) },
       passwordAction(user),
       !!user.twoFactor && { label: t.settings.twoFactor.reset, icon: 'lock', run: () => resetTwoFactor(user) },
+      !user.disabled &&
+        user.signIn !== 'proxy' && { label: t.session.signOut, icon: 'signOut', run: () => signOut(user) },
       user.disabled
         ? { label: texts.enable, icon: 'check', run: () => enable(user) }
         : { label: texts.disable, icon: 'off', run: () => disable(user) },

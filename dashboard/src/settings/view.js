@@ -5,6 +5,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { change, route, link } from '../route.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
+import { menu } from '../ui/menu.js';
 import { may } from '../api/session.js';
 import { t } from '../texts.js';
 import { webhooksPart } from '../webhooks/list.js';
@@ -63,16 +64,21 @@ const named = (/** @type {URLSearchParams} */ query) =>
 
 /** Import and export is a view of its own, which has this navigation too. */
 export function navigation(/** @type {PartName | 'moving' | null} */ current) {
-  const names = NAMES.filter(isAvailable);
-  const entry = (
-    /** @type {PartName} */ name,
-  ) => html`<a href=${link('settings', { part: name === 'account' ? null : name })}
-    aria-current=${name === current ? 'page' : nothing}>${icon(PARTS[name].icon)}${t.settings.parts[name]}</a>`;
-  const transfer = may('admin')
-    ? html`<a href=${link('moving')} aria-current=${current === 'moving' ? 'page' : nothing}>${icon('moving')}${t.sections.moving}</a>`
+  /** @type {{name: string, label: string, icon: Part['icon'], href: string}[]} */
+  const entries = NAMES.filter(isAvailable).flatMap((name) => {
+    const href = link('settings', { part: name === 'account' ? null : name });
+    const entry = { name, label: t.settings.parts[name], icon: PARTS[name].icon, href };
+    return name === 'domains'
+      ? [entry, { name: 'moving', label: t.sections.moving, icon: 'moving', href: link('moving') }]
+      : entry;
+  });
+  const label = entries.find(({ name }) => name === current)?.label ?? t.settings.title;
+  return entries.length > 1
+    ? html`<nav class="parts" aria-label=${t.settings.title}>
+        ${menu({ id: 'parts-menu', label, content: [label, icon('expand')], classes: 'quiet' }, () => entries)}
+        ${entries.map((each) => html`<a href=${each.href} aria-current=${each.name === current ? 'page' : nothing}>${icon(each.icon)}${each.label}</a>`)}
+      </nav>`
     : nothing;
-  const entries = names.map((name) => [entry(name), name === 'domains' ? transfer : nothing]);
-  return names.length > 1 ? html`<nav class="parts" aria-label=${t.settings.title}>${entries}</nav>` : nothing;
 }
 
 const page = (/** @type {PartName} */ name) => html`<div class="part-head">

@@ -16,7 +16,7 @@ const HOST_CODES = {
   'unknown-host': false,
   'provider-host': true,
   'other-domain': true,
-  'hides-default-links': true,
+  'hides-default-links': false,
   'hides-parent-links': true,
   'lacks-default-links': true,
 };
@@ -35,9 +35,9 @@ export const notice = (/** @type {unknown} */ content, isWarning = false) =>
 
 /**
  * @param {import('./report.js').Report} report
- * @param {(code: string) => unknown} [remedy] renders the control that solves the problem with this code
+ * @param {string} [omitted] a code for which the caller shows a control
  */
-export function oldLinks({ rows }, remedy = () => nothing) {
+export function oldLinks({ rows }, omitted) {
   if (!rows.some(isAboutHost)) {
     return notice(t.transfer.oldLinks.general);
   }
@@ -48,8 +48,8 @@ export function oldLinks({ rows }, remedy = () => nothing) {
       texts.length > MAX_HOSTS
         ? html`<details><summary>${t.transfer.showMore}</summary>${lines(texts.slice(MAX_HOSTS))}</details>`
         : nothing;
-    return texts.length > 0
-      ? notice(html`${lines(texts.slice(0, MAX_HOSTS))}${more}${remedy(code)}`, isWarning)
+    return texts.length > 0 && code !== omitted
+      ? notice(html`${lines(texts.slice(0, MAX_HOSTS))}${more}`, isWarning)
       : nothing;
   });
 }

@@ -1,7 +1,8 @@
 // The import preview: the result of the dry run, the conflict policy and the button that starts the import.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { size } from '../ui/format.js';
+import { defaultHost, domainName } from '../api/domains.js';
+import { listOf, size } from '../ui/format.js';
 import { iconTile } from '../ui/labels.js';
 import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
@@ -96,12 +97,16 @@ function startLabel() {
   return first ? (others.length > 0 ? texts.addAllAndImport : texts.addAndImport(first)) : t.transfer.start;
 }
 
-/** Renders the button that changes what a notice about hosts describes. */
-const remedy = (/** @type {string} */ code) =>
-  code === 'hides-default-links'
-    ? html`<button type="button" class="quiet" ?disabled=${state.step === 'checking'}
-        @click=${() => setOption('defaultLinks', 'on')}>${t.transfer.oldLinks.keepDefaultLinks}</button>`
+function defaultLinksBox() {
+  const hosts = hostsWith(state.report.rows, 'hides-default-links').map(domainName);
+  const isOn = state.options['defaultLinks'] === 'on';
+  const isChosen = 'defaultLinks' in state.options && (isOn || state.step === 'checking');
+  return hosts.length > 0 || (isChosen && hostsWith(state.report.rows, 'domain-added').length > 0)
+    ? html`<label class="choice"><input type="checkbox" .checked=${isOn} @change=${() => setOption('defaultLinks', isOn ? '' : 'on')}>
+        <span>${t.settings.domainForm.useDefaultLinks(defaultHost())}
+          <small class="hint">${hosts.length > 0 ? t.settings.domainWarning.text(defaultHost(), listOf(hosts)) : nothing}</small></span></label>`
     : nothing;
+}
 
 function found(/** @type {Job} */ dryRun) {
   const links = changed(dryRun);
@@ -117,7 +122,7 @@ function found(/** @type {Job} */ dryRun) {
         : head(t.transfer.nothingNew, dryRun.rows.same > 0 ? t.transfer.trashHint : '', controls);
   return html`${heading}
     ${dryRun.state === 'done' ? nothing : notice(html`${t.transfer.truncated}${failureOf(dryRun)}`, true)}
-    ${links > 0 ? oldLinks(state.report, remedy) : nothing}
+    ${links > 0 ? [oldLinks(state.report, 'hides-default-links'), defaultLinksBox()] : nothing}
     ${warnings(state.report.rows)}
     ${requiredOptions()}
     ${conflicts(dryRun)}

@@ -13,7 +13,6 @@ export const transfer = {
         'Bereits veröffentlichte Kurzlinks erreichen Goto nur, wenn ihre Domain auf diesen Server zeigt. Links auf der Domain eines Anbieters, etwa bit.ly, führen weiterhin zu diesem Anbieter.',
       addAndImport: (host) => `${host} hinzufügen und importieren`,
       addAllAndImport: 'Domains hinzufügen und importieren',
-      keepDefaultLinks: 'Links der Standarddomain weiter bereitstellen',
     },
 
     drop: 'Datei hier ablegen, um Links zu importieren',

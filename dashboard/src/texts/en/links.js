@@ -51,20 +51,6 @@ export const links = {
     moveKeepsPrivate: 'Move and keep private',
     moveKeepsOld: 'Keep redirecting the previous short links',
     movedToDomain: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} moved.`,
-    checklist: {
-      title: 'Get started',
-      backupSetup: { action: 'Set up backups', reason: 'Protect your data.' },
-      dismiss: 'Dismiss checklist',
-      done: '(done)',
-      progress: (/** @type {number} */ done, /** @type {number} */ total) => `${done} of ${total} done`,
-      steps: {
-        account: { action: 'Create your account', reason: 'Stay signed in after a restart.' },
-        link: { action: 'Create your first link', reason: 'Shorten any URL.' },
-        domain: { action: 'Add your domain', reason: 'Brand your short links.' },
-        import: { action: 'Import your links', reason: 'Switch from another service.' },
-        backup: { action: 'Create a backup', reason: 'Protect your data.' },
-      },
-    },
     clearSelection: 'Clear selection',
     clicks: ['click', 'clicks'],
     clicksOf: (/** @type {string} */ all, /** @type {string} */ days) =>

@@ -13,7 +13,6 @@ export const transfer = {
         'Short links that you have already published reach Goto only if their domain points to this server. Links on a provider’s domain, such as bit.ly, keep going to that provider.',
       addAndImport: (/** @type {string} */ host) => `Add ${host} and import into it`,
       addAllAndImport: 'Add the domains and import',
-      keepDefaultLinks: 'Keep serving the default domain’s links',
     },
 
     drop: 'Drop a file here to import links',

@@ -14,7 +14,6 @@ export const transfer = {
         'Los enlaces cortos que ya hayas publicado solo llegan a Goto si su dominio apunta a este servidor. Los del dominio de un proveedor, como bit.ly, siguen yendo a ese proveedor.',
       addAndImport: (host) => `Añadir ${host} e importar en él`,
       addAllAndImport: 'Añadir los dominios e importar',
-      keepDefaultLinks: 'Seguir sirviendo los enlaces del dominio predeterminado',
     },
 
     drop: 'Suelta aquí un archivo para importar enlaces',

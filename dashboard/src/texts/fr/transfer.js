@@ -14,7 +14,6 @@ export const transfer = {
         'Les liens courts déjà publiés n’arrivent sur Goto que si leur domaine pointe vers ce serveur. Ceux du domaine d’un fournisseur, comme bit.ly, continuent de passer par ce fournisseur.',
       addAndImport: (host) => `Ajouter ${host} et importer`,
       addAllAndImport: 'Ajouter les domaines et importer',
-      keepDefaultLinks: 'Continuer à servir les liens du domaine par défaut',
     },
 
     drop: 'Déposez un fichier ici pour importer des liens',

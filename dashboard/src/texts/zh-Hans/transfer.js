@@ -13,7 +13,6 @@ export const transfer = {
         '已发布的短链接只有在其域名解析到此服务器后才会到达 Goto。服务商域名（如 bit.ly）上的链接仍由该服务商处理。',
       addAndImport: (host) => `添加 ${host} 并导入`,
       addAllAndImport: '添加域名并导入',
-      keepDefaultLinks: '继续沿用默认域名的链接',
     },
     drop: '将文件拖到此处以导入链接',
     dropNow: '松开即可预览文件',

@@ -1,0 +1,102 @@
+// The steps of the checklist of a new server.
+
+import { get } from '../api/client.js';
+import { focusOn } from '../ui/focus.js';
+import { icon } from '../ui/icons.js';
+import { lazy } from '../lazy.js';
+import { html } from '../lib/lit-html.js';
+import { link } from '../route.js';
+import { isInCluster } from '../api/session.js';
+import { t } from '../texts.js';
+import { isLoopback } from '../urls/parse.js';
+import { createWithOptions } from './omnibox.js';
+import { pages } from './pages.js';
+
+const texts = t.settings.checklist;
+
+/** @typedef {keyof typeof texts.steps} Step */
+
+/** The page on which each step is done, or the function that opens its dialog. */
+const ACTIONS = {
+  account: async () => (await lazy(() => import('../settings/first-user.js'))).createOwnAccount(),
+  link: createWithOptions,
+  domain: async () => (await lazy(() => import('../settings/domain-setup.js'))).showHostSetup(),
+  import: link('moving'),
+  backup: link('settings', { part: 'server' }),
+};
+
+/** Returns a function that renders the steps. */
+export async function loadSteps(/** @type {boolean} */ hasAccount, /** @type {() => void} */ close) {
+  /** @type {[Api.Server, {jobs: Api.Job[]}]} */
+  const [{ health, baseUrl, backupDirectory }, { jobs }] = await Promise.all([get('server'), get('jobs')]);
+  const found = {
+    hasAccount,
+    hasHost: !isLoopback(new URL(baseUrl).hostname),
+    // The preview of an import is a job too. It ends with a message that says that nothing was changed.
+    hasImport: jobs.some(
+      ({ kind, state, message, rows }) => kind === 'import' && state === 'done' && !message && rows.new > 0,
+    ),
+    hasBackup:
+      jobs.some(({ kind, state }) => kind === 'backup' && state === 'done') ||
+      health.some(({ what, state }) => (what === 'backup' || what === 'replica') && state === 'ok'),
+  };
+  if (stepsOf(found).every(([, isDone]) => isDone)) {
+    close();
+  }
+  return () => card(stepsOf(found), !!backupDirectory, close);
+}
+
+/**
+ * Returns the steps, each with whether it is done. A cluster is backed up with the tools of its database.
+ *
+ * @param {{hasAccount: boolean, hasHost: boolean, hasImport: boolean, hasBackup: boolean}} found
+ */
+function stepsOf({ hasAccount, hasHost, hasImport, hasBackup }) {
+  const done = {
+    account: hasAccount,
+    link: pages.links.length > 0,
+    domain: hasHost,
+    import: hasImport,
+    backup: hasBackup,
+  };
+  return /** @type {[Step, boolean][]} */ (Object.entries(done)).filter(
+    ([step]) => step !== 'backup' || !isInCluster(),
+  );
+}
+
+/**
+ * @param {[Step, boolean][]} steps
+ * @param {boolean} canBackUp
+ * @param {() => void} close
+ */
+function card(steps, canBackUp, close) {
+  const dismiss = () => {
+    close();
+    focusOn('#omnibox');
+  };
+  return html`<section class="card checklist" aria-labelledby="checklist-title">
+    <h2 id="checklist-title">${texts.title}
+      <span class="soft">${texts.progress(steps.filter(([, isDone]) => isDone).length, steps.length)}</span></h2>
+    <ol role="list">${steps.map((step, index) => item(step, index, canBackUp))}</ol>
+    <button type="button" class="bare icon-only dismiss" aria-label=${texts.dismiss} @click=${dismiss}>${icon('close')}</button>
+  </section>`;
+}
+
+function item(
+  /** @type {[Step, boolean]} */ [step, isDone],
+  /** @type {number} */ index,
+  /** @type {boolean} */ canBackUp,
+) {
+  const needsSetup = step === 'backup' && !canBackUp;
+  const action = needsSetup ? texts.backupSetup : texts.steps[step].action;
+  const target = ACTIONS[step];
+  const control =
+    typeof target === 'string'
+      ? html`<a href=${target}>${action}</a>`
+      : html`<button type="button" class="bare" @click=${() => target()}>${action}</button>`;
+  return html`<li class=${isDone ? 'done' : ''}>
+    <span class="mark" aria-hidden="true">${isDone ? icon('check') : index + 1}</span>
+    ${isDone ? html`<span class="action">${action}<span class="hidden"> ${texts.done}</span></span>` : control}
+    <p class="hint">${texts.steps[step].reason}</p>
+  </li>`;
+}
