@@ -20,5 +20,22 @@ export default [
       'prefer-template': 'error',
     },
   },
+  {
+    ignores: ['src/ui/render.js'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          patterns: [
+            {
+              group: ['**/lit-html.js'],
+              importNames: ['render'],
+              message: 'Use ui/render.js, which supports browser translation.',
+            },
+          ],
+        },
+      ],
+    },
+  },
   { files: ['**/dev-server.js'], rules: { 'no-console': 'off' } },
 ];

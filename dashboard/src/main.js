@@ -1,6 +1,6 @@
 // The entry point of the dashboard. It restores the session and renders the View that the URL selects.
 
-import { html, nothing, render } from './lib/lit-html.js';
+import { html, nothing } from './lib/lit-html.js';
 import { route, onRouteChange, go, link } from './route.js';
 import { brand, siteName } from './ui/brand.js';
 import { allDomains } from './api/domains.js';
@@ -13,6 +13,7 @@ import { menu, SEPARATOR } from './ui/menu.js';
 import { useShortcuts } from './ui/shortcuts.js';
 import { linksView } from './link-list/view.js';
 import { onRedraw, redraw } from './ui/redraw.js';
+import { render } from './ui/render.js';
 import {
   checkSession,
   currentInterruption,

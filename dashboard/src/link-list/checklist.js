@@ -1,4 +1,4 @@
-// Decides whether an administrator sees the checklist of a new server. Its steps load on demand.
+// Loads the checklist of a new server.
 
 import { hasLinks } from './page-requests.js';
 import { lazy } from '../lazy.js';

@@ -2,7 +2,7 @@
 // document but keep their elements, so every form has its input again when the same user signs in.
 // This module must not load on demand: a restart or an upgrade can end the session and also make that fail.
 
-import { render } from '../lib/lit-html.js';
+import { render } from '../ui/render.js';
 import { hideDialogs } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
 import { onRedraw } from '../ui/redraw.js';

@@ -1,6 +1,6 @@
 // A line chart with a tooltip for the mouse, touch and the keyboard. uPlot is loaded when the first chart is shown.
 
-import { render } from '../lib/lit-html.js';
+import { render } from '../ui/render.js';
 import { shortNumber } from '../ui/format.js';
 import { printedChart } from './printed-chart.js';
 import { hideTooltip, showTooltip } from './tooltip.js';

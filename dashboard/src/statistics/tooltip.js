@@ -1,6 +1,7 @@
 // The tooltip of the chart and the map. It follows the pointer, so it is rendered without redrawing the page.
 
-import { nothing, render } from '../lib/lit-html.js';
+import { nothing } from '../lib/lit-html.js';
+import { render } from '../ui/render.js';
 
 /** The distance from the pointer in pixels. */
 const GAP = 14;

@@ -1,8 +1,9 @@
 // Modal dialogs. The native dialog element traps the focus and restores it afterwards.
 
-import { html, render } from '../lib/lit-html.js';
+import { html } from '../lib/lit-html.js';
 import { icon } from './icons.js';
 import { onRedraw } from './redraw.js';
+import { render } from './render.js';
 import { t } from '../texts.js';
 
 /** @typedef {import('../lib/lit-html.js').TemplateResult} Template */
