@@ -64,7 +64,7 @@ const card = (first, isSingle, undo) => html`<section class="card link-result" a
   ${isSingle && may('read') ? html`<img src=${qrImageUrl(first)} alt="" width="88" height="88">` : nothing}
   <div class="summary">
     <p class="headline">${icon('check')}<span>${(isCopied ? t.links.createdAndCopied : t.links.created)(links.length)}</span></p>
-    ${isSingle ? html`<p class="short-url">${readableUrl(first.shortUrl)}</p>${destination(first)}` : nothing}
+    ${isSingle ? html`<p class="short-url" translate="no">${readableUrl(first.shortUrl)}</p>${destination(first)}` : nothing}
   </div>
   <div class="buttons">
     ${
@@ -84,7 +84,7 @@ const card = (first, isSingle, undo) => html`<section class="card link-result" a
 </section>`;
 
 const destination = (/** @type {Link} */ link) =>
-  html`<p class="destination">${icon('destination')}<bdi>${readable(link.longUrl)}</bdi></p>`;
+  html`<p class="destination" translate="no">${icon('destination')}<bdi>${readable(link.longUrl)}</bdi></p>`;
 
 /** Renders the links of a batch in the order of the list, which has the last one on top. */
 const rows = () => html`<ul role="list">

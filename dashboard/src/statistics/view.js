@@ -52,7 +52,7 @@ const picker = createPicker({
 
 function scopeField() {
   const subject = subjectOf(choice, query);
-  return picker(subjectText(subject), Object.keys(subject).length > 0 ? 'scope' : 'scope everything');
+  return picker(subjectText(subject), 'scope');
 }
 
 function actions() {
