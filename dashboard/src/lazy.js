@@ -4,7 +4,7 @@ import { loadViewTexts, t } from './texts.js';
 
 /** The server finds these files by their relative paths, as it finds imports. */
 const STYLES = [
-  './create-dialog/style.css',
+  './link-editor/style.css',
   './link-page/style.css',
   './owners/style.css',
   './statistics/style.css',

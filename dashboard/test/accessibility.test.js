@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
+import { openSections } from './support/menus.js';
 import { addSample } from './support/sample.js';
 
 /** The URL fragment of each view, and a selector that matches once the view has loaded. */
@@ -61,9 +62,7 @@ for (const [look, options] of /** @type {const} */ ([
         await page.goto(`/-/${hash}`);
         await page.locator(loaded).filter({ visible: true }).first().waitFor();
         await eventually(() => page.locator('.spinner, [aria-busy=true]').filter({ visible: true }).count(), 0);
-        await page.evaluate(() =>
-          document.querySelectorAll('details.link-card').forEach((card) => card.setAttribute('open', '')),
-        );
+        await openSections(page);
         found.push(...(await axeViolations(page)).map((error) => `${hash}: ${error}`));
       }
       assert.deepEqual(found, []);

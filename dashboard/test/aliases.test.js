@@ -41,7 +41,11 @@ browserTest('aliases are added and removed on the link page, and a taken one is 
   await add(page, 'blog');
   await save(page, { deletes: true, fails: true });
   assert.deepEqual(await axeViolations(page), []);
-  await page.getByText('"blog": it is already used by another link').waitFor();
+  await page
+    .getByRole('listitem')
+    .filter({ has: page.getByLabel('Remove blog') })
+    .getByText('already in use')
+    .waitFor();
   assert.deepEqual((await server.call('GET', 'links/docs')).aliases, ['manual', 'guide']);
 
   await page.getByRole('button', { name: 'Remove blog' }).click();

@@ -3,7 +3,6 @@
 
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
-import { addSection } from './support/menus.js';
 
 const browserTest = browserTests({
   basePath: '/tools/s',
@@ -26,7 +25,6 @@ browserTest(
     const target = new URL('/shop', server.url).href;
     await page.goto(`${server.url}/-/?url=${encodeURIComponent(target)}`);
     await dialog.locator('#new-shortCode').fill('s');
-    await addSection(page, 'QR code');
     await dialog.getByText(`${prefix}/s`, { exact: true }).waitFor();
     await dialog.getByRole('button', { name: 'Create link' }).click();
     await page.getByRole('region', { name: 'Just created' }).getByText(`${server.url}/s`).waitFor();

@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import { browserTests, eventually } from './support/browser.js';
-import { addSection } from './support/menus.js';
 import { IS_CLUSTER } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -130,12 +129,11 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
   await server.call('PUT', 'utm-templates/Mail', { source: 'news', medium: 'email' });
   await page.evaluate(() => localStorage.setItem('goto-qr-design', 'color=%230b5fff&track=false'));
   await openDialog(page);
-  for (const section of ['UTM', 'Schedule', 'Access']) {
+  for (const section of ['UTM', 'Schedule and limits', 'Access']) {
     await show(page, section);
   }
-  await addSection(page, 'QR code');
   await input(page, 'Template').selectOption('Mail');
-  await input(page, 'Destination URL').fill('https://example.org/all?utm_source=old&utm_term=kept#top');
+  await input(page, 'Destination URL').fill('https://example.org/all?utm_source=own&utm_term=kept#top');
   await input(page, 'Domain').selectOption('go.example');
   await input(page, 'Short code').fill('');
   await dialog(page).getByRole('img').waitFor({ state: 'detached' });
@@ -145,7 +143,8 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
   const preview = await page.request.get((await dialog(page).getByRole('img').getAttribute('src')) ?? '');
   await input(page, 'Title').fill('Everything');
   await input(page, 'Tags').fill('one, two');
-  await input(page, 'Expires').fill('2099-01-31T12:00');
+  await input(page, 'Expires').fill('2099-01-31');
+  await input(page, 'Expires: Time').fill('12:00');
   await input(page, 'Password').fill('open sesame');
   await submit(page);
   await result(page).getByText(code).waitFor();
@@ -154,15 +153,13 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
   assert.deepEqual(
     [link.longUrl, link.title, link.tags, link.validUntil, link.hasPassword],
     [
-      'https://example.org/all?utm_source=news&utm_term=kept&utm_medium=email#top',
+      'https://example.org/all?utm_source=own&utm_term=kept&utm_medium=email#top',
       'Everything',
       ['one', 'two'],
       '2099-01-31T11:00:00.000Z',
       true,
     ],
   );
-  await page.getByRole('searchbox').fill('example.org/next');
-  await page.getByText('create a short link on go.example').waitFor();
   const image = await page.request.get(`/-/api/v1/links/${code}/qr.svg?domain=go.example&color=0b5fff`);
   const thumbnail = await page.request.get((await result(page).locator('img').getAttribute('src')) ?? '');
   assert.deepEqual([await preview.text(), await thumbnail.text()], [await image.text(), await image.text()]);
@@ -195,8 +192,8 @@ browserTest('errors appear at their fields, and no input is lost', async ({ page
   await submit(page);
   await expectError(page, 'Destination URL', /ftp:/);
   await input(page, 'Destination URL').fill('example.org/errors');
-  await show(page, 'Schedule');
-  await input(page, 'Expires').fill('2020-01-31T12:00');
+  await show(page, 'Schedule and limits');
+  await input(page, 'Expires').fill('2020-01-31');
   await submit(page);
   await expectError(page, 'Expires', /in the past/);
   await input(page, 'Expires').fill('');

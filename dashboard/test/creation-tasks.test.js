@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
-import { addSection } from './support/menus.js';
+import { toggleSection } from './support/menus.js';
 import { addCompany } from './support/company.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -62,7 +62,7 @@ browserTest('a colleague creates a go link with two fields and Enter', async ({ 
   const user = userOf(page);
   await user.click(button(page.getByRole('main'), 'Create link'));
   await user.type(field(page, 'Destination URL'), 'wiki.example/leave');
-  assert.deepEqual(await labels(page), ['Destination URL', 'Short code', 'Title', 'Tags']);
+  assert.deepEqual(await labels(page), ['Destination URL', 'Short code', 'Title', 'Tags', 'Note']);
   await user.click(field(page, 'Short code'));
   await user.type(field(page, 'Short code'), 'leave');
   await user.press('Enter');
@@ -91,7 +91,12 @@ browserTest('a marketer creates a campaign link with a UTM template and an A/B t
   const utm = '?utm_source=newsletter&utm_medium=email&utm_campaign=boots';
   assert.deepEqual(
     [longUrl, rules.length, rules[0].longUrl, rules[0].conditions[0].value],
-    [`https://shop.example.com/boots${utm}`, 1, `https://shop.example.com/boots-b${utm}`, '50'],
+    [
+      'https://shop.example.com/boots?utm_campaign=boots&utm_source=newsletter&utm_medium=email',
+      1,
+      `https://shop.example.com/boots-b${utm}`,
+      '50',
+    ],
   );
   assert.equal(user.steps, 10);
 });
@@ -141,12 +146,16 @@ browserTest('a marketer ends a campaign with a new destination or an expiration'
   assert.equal(user.steps, 3);
 });
 
-browserTest('open sections are remembered, and one with a value or an error stays visible', async ({ page }) => {
+browserTest('only the UTM section is remembered, and one with a value or an error stays visible', async ({ page }) => {
   await openDialog(page);
   await button(dialog(page), 'Access').click();
+  await button(dialog(page), 'UTM').click();
   await button(dialog(page), 'Cancel').click();
   await page.reload();
   await openDialog(page);
+  await eventually(() => dialog(page).getByRole('button', { expanded: true }).allInnerTexts(), ['UTM']);
+  await button(dialog(page), 'UTM').click();
+  await button(dialog(page), 'Access').click();
   await field(page, 'Password').fill('open sesame');
   await button(dialog(page), 'Access').click();
   await field(page, 'Destination URL').fill('https://example.org/?utm_source=pasted');
@@ -161,16 +170,16 @@ browserTest('open sections are remembered, and one with a value or an error stay
   await dialog(page).getByText('Enter a full URL').waitFor();
   await button(dialog(page), 'Cancel').click();
   await openDialog(page);
-  await eventually(() => labels(page), ['Destination URL', 'Short code', 'Title', 'Tags']);
+  await eventually(() => labels(page), ['Destination URL', 'Short code', 'Title', 'Tags', 'Note']);
 });
 
 browserTest('the fields of every section are saved', async ({ page, server }) => {
   await page.goto('/-/#/links?new=true&code=full&url=https://example.org/full');
   for (const name of ['Schedule', 'Social preview', 'Advanced']) {
-    await (name === 'Schedule' ? button(dialog(page), name).click() : addSection(page, name));
+    await toggleSection(page, name);
     await dialog(page).getByRole('group', { name }).locator(':focus').waitFor();
   }
-  await field(page, 'Starts').fill('2098-01-31T12:00');
+  await field(page, 'Starts').fill('2098-01-31');
   await field(page, 'Visit limit').fill('0');
   await field(page, 'Preview title').fill('Boots');
   await field(page, 'Note').fill('For print');
@@ -183,7 +192,7 @@ browserTest('the fields of every section are saved', async ({ page, server }) =>
   await created(page);
   const link = await server.call('GET', 'links/full');
   const expected = {
-    validSince: '2098-01-31T11:00:00.000Z',
+    validSince: '2098-01-30T23:00:00.000Z',
     maxVisits: 7,
     ogTitle: 'Boots',
     note: 'For print',
@@ -214,7 +223,7 @@ browserTest(
     assert.equal(await send(), undefined);
 
     await openDialog(page);
-    await addSection(page, 'Paths');
+    await toggleSection(page, 'Paths');
     await eventually(() => field(page, 'Path forwarding').inputValue(), 'append');
     await field(page, 'Path forwarding').selectOption('none');
     assert.equal(await send(), 'none');

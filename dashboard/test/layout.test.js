@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
+import { openSections } from './support/menus.js';
 import { overflows } from './support/overflows.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -102,8 +103,6 @@ for (const width of [1440, 390, 320]) {
 const click = (/** @type {Page} */ page, /** @type {string} */ selector) => page.locator(selector).first().click();
 
 const escape = (/** @type {Page} */ page) => page.keyboard.press('Escape');
-const openCards = (/** @type {Page} */ page) =>
-  page.evaluate(() => document.querySelectorAll('details.link-card').forEach((card) => card.setAttribute('open', '')));
 const dialog = (/** @type {Page} */ page) => page.locator('dialog').waitFor();
 
 const CSV = `link,custom link,long url,title,tags\nbit.ly/a,${DOMAIN}/${WORD},${LONG_URL},${WORD},${WORD}\n`;
@@ -136,7 +135,7 @@ const VIEWS = [
     `links?duplicate=${WORD}&from=${DOMAIN}`,
     '.link-rows li',
     (page) => page.locator('#new-shortCode').fill(`${WORD} 2`),
-    (page) => click(page, '.create-sections > button:first-child'),
+    (page) => click(page, '.section-buttons > button:first-child'),
     (page) => page.locator('#new-utm-source').fill(WORD),
     (page) => page.locator('#new-shortCode').fill(''),
     (page) => click(page, '#new-submit'),
@@ -155,7 +154,7 @@ const VIEWS = [
     `${LINK}&tab=edit`,
     '#link-shortCode',
     (page) => page.locator('#link-shortCode').fill(`${WORD}2`),
-    openCards,
+    openSections,
     (page) => page.locator('#link-ogImage').fill(`https://${DOMAIN}/a.png`),
     (page) => click(page, '.link-head .back'),
     dialog,

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
+import { toggleSection } from './support/menus.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -17,9 +18,6 @@ async function chooseAction(/** @type {Page} */ page, /** @type {string} */ name
 }
 
 const field = (/** @type {Page} */ page, /** @type {string} */ label) => page.getByLabel(label, { exact: true });
-
-const toggleCard = (/** @type {Page} */ page, /** @type {string} */ title) =>
-  page.locator('summary', { hasText: title }).click();
 
 const save = (/** @type {Page} */ page) => page.getByRole('button', { name: 'Save', exact: true }).click();
 
@@ -45,9 +43,9 @@ browserTest('changed fields are saved together, and nothing else is sent', async
   await open(page, 'fields');
   await field(page, 'Destination URL').fill('example.com/new');
   await field(page, 'Title').fill('New title');
-  await toggleCard(page, 'Schedule and limits');
+  await toggleSection(page, 'Schedule and limits');
   await field(page, 'Visit limit').fill('12');
-  await toggleCard(page, 'Advanced');
+  await toggleSection(page, 'Advanced');
   await field(page, 'Forward query parameters').check();
   await field(page, 'Redirect type').selectOption('307');
   await page.getByText('5 unsaved changes').waitFor();
@@ -228,8 +226,10 @@ browserTest('times are shown in the time zone of the browser', async ({ page, se
   await server.add({ shortCode: 'times', longUrl: 'https://example.org/', validUntil: '2031-07-01T10:00:00Z' });
   await open(page, 'times');
   await page.getByText('Europe/Berlin').waitFor();
-  await eventually(() => field(page, 'Expires').inputValue(), '2031-07-01T12:00');
-  await field(page, 'Starts').fill('2031-01-01T08:30');
+  await eventually(() => field(page, 'Expires').inputValue(), '2031-07-01');
+  assert.equal(await field(page, 'Expires: Time').inputValue(), '12:00');
+  await field(page, 'Starts').fill('2031-01-01');
+  await field(page, 'Starts: Time').fill('08:30');
   await save(page);
   await page.getByText('Scheduled for 1 Jan 2031, 08:30').waitFor();
   assert.equal((await server.call('GET', 'links/times')).validSince, '2031-01-01T07:30:00.000Z');
@@ -241,13 +241,15 @@ browserTest('the UTM builder changes only its own parameters of the target', asy
   await eventually(() => field(page, 'Source').inputValue(), 'old');
   await field(page, 'Source').fill('news & more');
   await field(page, 'Medium').fill('email');
-  const target = field(page, 'Destination URL');
   await eventually(
-    () => target.inputValue(),
+    () => page.locator('.full-url bdi').textContent(),
     'https://example.org/?q=a+b%20c&utm_source=news%20%26%20more&x&utm_medium=email#part',
   );
   await field(page, 'Source').fill('');
-  await eventually(() => target.inputValue(), 'https://example.org/?q=a+b%20c&x&utm_medium=email#part');
+  await eventually(
+    () => page.locator('.full-url bdi').textContent(),
+    'https://example.org/?q=a+b%20c&x&utm_medium=email#part',
+  );
 });
 
 browserTest(
@@ -266,9 +268,13 @@ browserTest(
     await open(page, 'autofill');
     const target = field(page, 'Destination URL');
     const id = (await target.getAttribute('id')) ?? '';
-    await autofill({ [id]: 'https://example.org/new?utm_term=kept', 'utm-source': 'news', 'utm-medium': 'email' });
+    await autofill({
+      [id]: 'https://example.org/new?utm_term=kept',
+      'link-utm-source': 'news',
+      'link-utm-medium': 'email',
+    });
     await eventually(
-      () => target.inputValue(),
+      () => page.locator('.full-url bdi').textContent(),
       'https://example.org/new?utm_term=kept&utm_source=news&utm_medium=email',
     );
 
@@ -282,7 +288,7 @@ browserTest(
       'new-utm-medium': 'email',
     });
     await eventually(
-      () => page.locator('.final-url').textContent(),
+      () => page.locator('.full-url bdi').textContent(),
       'https://example.org/?utm_term=kept&utm_source=news&utm_medium=email',
     );
   },
@@ -291,7 +297,7 @@ browserTest(
 browserTest('a password is set, and removed, and never shown', async ({ page, server }) => {
   await server.add({ shortCode: 'secret', longUrl: 'https://example.org/' });
   await open(page, 'secret');
-  await toggleCard(page, 'Access');
+  await toggleSection(page, 'Access');
   await field(page, 'Password').fill('open sesame');
   await save(page);
   await page.getByText('A password is set').waitFor();
@@ -365,7 +371,7 @@ browserTest('a link is edited with the keyboard, and the focus stays in the form
   const button = page.getByRole('button', { name: 'Save', exact: true });
   await button.focus();
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement?.id === 'card-name');
+  await page.waitForFunction(() => document.activeElement?.id === 'link-edit');
 });
 
 browserTest('HTML in the fields of a link is shown as text', async ({ page, server }) => {
@@ -393,11 +399,11 @@ browserTest(
 browserTest('an incomplete date gets an error at its field, and prevents saving', async ({ page, server }) => {
   await server.add({ shortCode: 'half', longUrl: 'https://example.org/' });
   await open(page, 'half');
-  await toggleCard(page, 'Schedule and limits');
+  await toggleSection(page, 'Schedule and limits');
   await field(page, 'Starts').press('1');
   await field(page, 'Title').fill('Waits');
-  await page.locator('#link-validSince-error:not(:empty)').waitFor();
-  await toggleCard(page, 'Schedule and limits');
+  await page.locator('#link-validSince-help .error').waitFor();
+  await toggleSection(page, 'Schedule and limits');
   await tab(page, 'History').click();
   await page.getByText('Version 1').waitFor();
   await save(page);
@@ -473,15 +479,15 @@ browserTest(
   async ({ page, server }) => {
     await server.add({ shortCode: 'social', longUrl: 'https://example.org/' });
     await open(page, 'social');
-    await toggleCard(page, 'Social preview');
+    await toggleSection(page, 'Social preview');
     await field(page, 'Preview title').fill('Winter sale');
     await field(page, 'Preview description').fill('Up to 40% off');
     await field(page, 'Preview image URL').fill('https://a.example/ https://b.example/');
-    await toggleCard(page, 'Social preview');
+    await toggleSection(page, 'Social preview');
     await save(page);
     await page.waitForFunction(() => document.activeElement?.id === 'link-ogImage');
     await field(page, 'Preview image URL').fill('https://cdn.example.org/sale.png');
-    const mock = page.getByRole('figure', { name: 'Example of the preview' });
+    const mock = page.getByRole('figure', { name: 'Social preview' });
     await mock.getByText('Image from cdn.example.org').waitFor();
     await eventuallyMatches(() => mock.innerText(), /Winter sale\s+Up to 40% off/);
     await save(page);

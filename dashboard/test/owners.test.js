@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
-import { addSection, chooseForSelection } from './support/menus.js';
+import { chooseForSelection } from './support/menus.js';
 
 /**
  * @typedef {import('./support/browser.js').Page} Page
@@ -118,7 +118,6 @@ browserTest(
     await signUp(page, server, 'Eve', 'editor');
     await invite(server, 'Grace');
     await page.goto('/-/#/links?new=true&code=plan&url=https://example.org/plan');
-    await addSection(page, 'Owner');
     await page.getByRole('combobox', { name: 'Owner' }).fill('grace@');
     await page.getByRole('option', { name: 'Grace' }).waitFor();
     assert.deepEqual(await axeViolations(page), []);

@@ -115,7 +115,7 @@ browserTest(
   async ({ page, server }) => {
     await server.add({ shortCode: 'docs', longUrl: 'https://a.example/docs' });
     await page.goto('/-/#/link?code=docs&tab=edit');
-    await page.getByRole('heading', { name: 'Paths' }).click();
+    await page.getByRole('button', { name: 'Paths' }).click();
     await field(page, 'Path forwarding').selectOption('template');
     await button(page, 'Save').click();
     await expectError(page, 'URL template', /Enter a URL template/);

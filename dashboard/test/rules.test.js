@@ -286,7 +286,7 @@ browserTest('an A/B test is a table with the real shares and the clicks of the t
   await page.reload();
   await eventually(
     () => page.locator('.variants .result').allInnerTexts(),
-    ['1 click (50%)', '0 clicks (0%)', '1 click (50%)'],
+    ['1 visit sent', '0 visits sent', '1 visit sent'],
   );
   assert.deepEqual(await axeViolations(page), []);
   await server.import('clicks', [click(ruleIds[2], 2)]);

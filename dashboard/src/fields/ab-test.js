@@ -2,13 +2,13 @@
 
 import { html, noChange, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
-import { moment, number, readable, share } from '../ui/format.js';
+import { moment, number, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { t } from '../texts.js';
-import { textOf } from '../link-page/field.js';
+import { textOf } from './link-fields.js';
 import { withoutUtm } from '../urls/utm.js';
-import { breakable, letterOf, variantName } from './names.js';
-import { sharesOf } from './variants.js';
+import { breakable, variantName } from './names.js';
+import { letterOf, sharesOf } from './variants.js';
 
 /**
  * @typedef {import('../types.js').Rule} Rule
@@ -19,6 +19,8 @@ import { sharesOf } from './variants.js';
  * @property {(index: number, share: number) => void} setShare
  * @property {(index: number) => void} remove
  * @property {(index: number) => unknown} keepButton
+ * @property {(index: number) => unknown} notes
+ * @property {unknown} option the checkbox below the table
  */
 
 /** @param {number} index @param {number} percent @param {Editor} editor */
@@ -40,15 +42,14 @@ function shareInput(index, percent, editor) {
  * @param {Editor} [editor] omitted for a read-only user
  */
 export function abTestTable(variants, fallback, hasRules, results, editor) {
-  const total = results?.clicks.reduce((sum, clicks) => sum + clicks, 0) ?? 0;
   const row = (/** @type {number} */ part, /** @type {number} */ index) => {
     const url = variants[index - 1]?.longUrl ?? fallback;
     const clicks = results?.clicks[index] ?? 0;
     return html`<tr>
       <th scope="row">${letterOf(index)}</th>
-      <td class="page">${editor?.destination(index)}<bdi title=${url}>${breakable(readable(withoutUtm(url)))}</bdi></td>
+      <td class="page">${editor?.destination(index)}<bdi title=${url}>${breakable(readable(withoutUtm(url)))}</bdi>${editor?.notes(index)}</td>
       <td class="split">${editor ? shareInput(index, part / 100, editor) : number(part / 100)} %</td>
-      <td class="result">${results ? html`${t.statistics.clicks(clicks)} <span class="soft">(${share(clicks, total)})</span>` : nothing}</td>
+      <td class="result soft">${results ? t.rules.visitsSent(clicks) : nothing}</td>
       <td class="keep">${editor?.keepButton(index)}</td>
       <td class="remove">${
         editor && index > 0
@@ -60,7 +61,7 @@ export function abTestTable(variants, fallback, hasRules, results, editor) {
   };
   return html`<div class="rule"><table class="variants">
     <caption><strong>${hasRules ? t.rules.abTestOfOthers : t.rules.abTest}</strong>
-      ${results ? html`<span class="soft">${t.rules.clicksSince(moment(results.since))}</span>` : nothing}</caption>
+      ${results ? html`<span class="soft">${t.rules.since(moment(results.since))}</span>` : nothing}</caption>
     <tbody>${sharesOf(variants).map(row)}</tbody>
-  </table></div>`;
+  </table>${editor?.option}</div>`;
 }

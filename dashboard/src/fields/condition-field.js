@@ -8,7 +8,7 @@ import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { choiceField } from './multi-select.js';
 import { endsOf, isAboutLanguage, isComplete, period, typesFor, valuesOf, withType } from './conditions.js';
-import { textOf } from '../link-page/field.js';
+import { textOf } from './link-fields.js';
 import { browsers, devices, nameOf } from './names.js';
 
 /**

@@ -8,7 +8,7 @@ import { anyOf } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
-import { textOf } from '../link-page/field.js';
+import { textOf } from './link-fields.js';
 
 /**
  * @typedef {import('../ui/names.js').Option} Option

@@ -3,7 +3,7 @@
 import { html } from '../lib/lit-html.js';
 import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
-import { firstVariant } from './variants.js';
+import { firstVariant, letterOf } from './variants.js';
 
 /** @typedef {import('../ui/names.js').Option} Option */
 
@@ -44,9 +44,6 @@ export const hostOf = (/** @type {string} */ url) =>
 
 /** Renders a URL that wraps between its parts. */
 export const breakable = (/** @type {string} */ url) => url.split(/(?=[/?&])/).map((part) => html`${part}<wbr>`);
-
-/** Returns A to Z, and then AA, BB and so on. */
-export const letterOf = (/** @type {number} */ index) => String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26);
 
 export const variantName = (/** @type {number} */ index) => t.rules.variant(letterOf(index));
 

@@ -30,8 +30,7 @@ export class RulesDraft {
   /** Receives all complete rules after each edit. @type {((rules: Rule[]) => void) | undefined} */
   onChange;
 
-  /** The link being edited, and the rules last received from the form (as JSON). */
-  #link = '';
+  /** The rules last received from the form (as JSON). */
   #given = '';
 
   /** The indexes of the variants whose shares were typed, oldest first. @type {number[]} */
@@ -80,18 +79,16 @@ export class RulesDraft {
   /**
    * Follows the rules of a form that changes them on its own, for example when it saves or discards them.
    *
-   * @param {string} link identifies the link being edited
    * @param {Rule[]} rules the form's rules, either as last reported or as normalized by the server
    * @param {boolean} isSaved a rule that has become a variant only moves into the table once it is saved
    */
-  follow(link, rules, isSaved) {
+  follow(rules, isSaved) {
     const text = JSON.stringify(rules);
-    if (this.#link !== link || (isSaved && !this.#hasShapeOf(rules) && !this.rows.some(isUnfinished))) {
+    if (isSaved && !this.#hasShapeOf(rules) && !this.rows.some(isUnfinished)) {
       this.rows = rowsOf(rules);
     } else if (this.#given !== text && JSON.stringify(this.completeRules) !== text) {
       this.#takeOver(rules);
     }
-    this.#link = link;
     this.#given = text;
   }
 

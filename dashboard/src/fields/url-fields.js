@@ -14,7 +14,10 @@ export function insertedText(/** @type {ClipboardEvent | DragEvent} */ event) {
 export const isList = (/** @type {string} */ text) => linesOf(text).length > 1 || hasSeveralUrls(text);
 
 function refuseList(/** @type {ClipboardEvent | DragEvent} */ event) {
-  if (/** @type {Element} */ (event.target).matches('input[inputmode="url"]') && isList(insertedText(event))) {
+  if (
+    /** @type {Element} */ (event.target).matches('input[inputmode="url"], [data-one-url]') &&
+    isList(insertedText(event))
+  ) {
     event.preventDefault();
     toast(t.common.notInserted, { isError: true });
   }

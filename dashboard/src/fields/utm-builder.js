@@ -10,11 +10,13 @@ import { redraw } from '../ui/redraw.js';
 import { Remote } from '../api/remote.js';
 import { currentUser, may } from '../api/session.js';
 import { t } from '../texts.js';
-import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
+import { UTM_NAMES } from '../urls/utm.js';
+import { utmOf } from '../urls/utm-fields.js';
+import { textOf } from './link-fields.js';
 import { unlessLimited } from '../ui/limits.js';
 
 /**
- * @typedef {Record<typeof UTM_NAMES[number], string | null>} UtmValues
+ * @typedef {import('../urls/utm-fields.js').UtmValues} UtmValues
  * @typedef {Api.UtmTemplate} UtmTemplate
  */
 
@@ -41,17 +43,6 @@ function suggest(/** @type {FocusEvent} */ { currentTarget, relatedTarget }) {
 export const templateLimit = () =>
   mayChangeAll() && !currentUser()?.domains?.length && !currentUser()?.tags.length ? '' : t.limits.utmTemplates;
 
-/** Returns the UTM parameters of a URL. */
-export const utmOf = (/** @type {string} */ target) =>
-  /** @type {UtmValues} */ (Object.fromEntries(UTM_NAMES.map((name) => [name, readUtm(target, name) || null])));
-
-/** Returns a URL with exactly these UTM parameters. Those that it already has keep their spelling. */
-export const withUtm = (/** @type {string} */ target, /** @type {UtmValues} */ values) =>
-  UTM_NAMES.filter((name) => readUtm(target, name) !== (values[name] ?? '')).reduce(
-    (result, name) => writeUtm(result, name, values[name] ?? ''),
-    target,
-  );
-
 /** Asks for a name, and saves the parameters as a template. */
 function saveTemplate(/** @type {UtmValues} */ values) {
   let name = '';
@@ -59,7 +50,7 @@ function saveTemplate(/** @type {UtmValues} */ values) {
   const isTaken = () =>
     utmTemplates.value?.templates.some((each) => each.name.toLowerCase() === name.trim().toLowerCase());
   const type = (/** @type {Event} */ event) => {
-    name = /** @type {HTMLInputElement} */ (event.target).value;
+    name = textOf(event);
     redraw();
   };
   return openDialog(t.utm.saveTemplate, (close) => {
@@ -106,9 +97,8 @@ export function utmBuilder(id, values, change) {
     .filter((each) => UTM_NAMES.every((name) => each[name] === null || each[name] === values[name]))
     .toSorted((one, other) => size(other) - size(one));
   const used = [...(recentValues.value ?? []), ...templates];
-  const valueOf = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).value;
   const apply = (/** @type {Event} */ event) => {
-    const chosen = templates.find((each) => each.name === valueOf(event));
+    const chosen = templates.find((each) => each.name === textOf(event));
     // The values of the previous template go away with it. All others stay, unless the new template sets them.
     const names = UTM_NAMES.filter((name) => chosen?.[name] || current?.[name]);
     change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])));
@@ -130,7 +120,8 @@ export function utmBuilder(id, values, change) {
       (name) => html`<div class="field">
         <label for="${id}-${name}">${t.utm[name]}</label>
         <input id="${id}-${name}" list="${id}-${name}-values" autocomplete="off" autocapitalize="off" placeholder=${t.utm.examples[name]}
-          .value=${live(values[name] ?? '')} @input=${(/** @type {Event} */ event) => change({ [name]: valueOf(event) || null })}>
+          .value=${live(values[name] ?? '')} @input=${(/** @type {Event} */ event) => change({ [name]: textOf(event) || null })}
+          @change=${(/** @type {Event} */ event) => change({ [name]: textOf(event).trim() || null })}>
         <datalist id="${id}-${name}-values">${[...new Set(used.flatMap((each) => each[name] ?? []))].map((value) => html`<option value=${value}></option>`)}</datalist>
       </div>`,
     )}

@@ -13,6 +13,14 @@ export const isAbTest = (/** @type {Rule} */ { conditions }) =>
 /** Returns the index of variant B. Only the last rules are variants, because any later rule takes visitors from A. */
 export const firstVariant = (/** @type {Rule[]} */ rules) => rules.findLastIndex((rule) => !isAbTest(rule)) + 1;
 
+export const variantUrls = (/** @type {Pick<Api.Link, 'longUrl' | 'rules'>} */ { longUrl, rules }) => [
+  longUrl,
+  ...rules.slice(firstVariant(rules)).map((rule) => rule.longUrl),
+];
+
+/** Returns A to Z, and then AA, BB and so on. */
+export const letterOf = (/** @type {number} */ index) => String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26);
+
 const leftAfter = (/** @type {number} */ left, /** @type {Rule} */ rule) =>
   left * (1 - Number(rule.conditions[0]?.value) / 100);
 

@@ -1,15 +1,16 @@
 // The edits that the row menu and the selection bar offer. They load on demand.
 
-import { toLocal } from '../ui/format.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { isTarget } from '../fields/conditions.js';
-import { placeholderError } from '../fields/path-forwarding.js';
+import { placeholderError } from '../link-editor/path-forwarding.js';
 import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
 import { t } from '../texts.js';
 import { unwrap } from '../urls/parse.js';
-import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
+import { hasUtm, keepUtm } from '../urls/utm-fields.js';
 import { edit } from './edit-current.js';
-import { rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
+import { zone } from '../api/zone.js';
+import { Draft } from '../link-editor/draft.js';
+import { dateAndTime, hint, input } from '../link-editor/field.js';
 
 export { showChangeOwner } from '../owners/dialogs.js';
 export { showMove } from './move.js';
@@ -23,13 +24,6 @@ export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ e
 
 export const setArchived = (/** @type {Link[]} */ links, /** @type {boolean} */ archived) =>
   edit(links, () => ({ archived }), archived ? t.links.archivedCount : t.links.unarchivedCount);
-
-/** Returns a URL with those UTM parameters of the previous destination that it lacks. */
-const withUtmOf = (/** @type {string} */ previous, /** @type {string} */ url) =>
-  UTM_NAMES.filter((name) => !readUtm(url, name)).reduce(
-    (result, name) => writeUtm(result, name, readUtm(previous, name)),
-    url,
-  );
 
 /** Whether some visitors of a link do not go to its destination. */
 const hasOtherTargets = (/** @type {Link} */ { rules, template }) => rules.length > 0 || !!template;
@@ -70,13 +64,12 @@ export function editTags(/** @type {Link[]} */ links, /** @type {string[]} */ na
 }
 
 export async function changeDestination(/** @type {Link[]} */ links) {
-  const hasUtm = links.some(({ longUrl }) => UTM_NAMES.some((name) => readUtm(longUrl, name)));
   const diverted = links.filter(hasOtherTargets).length;
   const change = await Form.open({
     title: texts.destinationTitle(links.length),
     action: t.common.save,
     fields: (form) => html`${form.input('longUrl', t.fields.longUrl.label, { keyboard: 'url', isRequired: true })}
-      ${hasUtm ? checkbox('keepsUtm', texts.keepUtm, { hint: texts.keepUtmHint, isChecked: true }) : nothing}
+      ${links.some(({ longUrl }) => hasUtm(longUrl)) ? checkbox('keepsUtm', texts.keepUtm, { hint: texts.keepUtmHint, isChecked: true }) : nothing}
       ${diverted > 0 ? checkbox('removesRules', texts.removeRules(diverted), { hint: texts.removeRulesHint }) : nothing}`,
     async send(data) {
       const url = unwrap(textOf(data, 'longUrl'));
@@ -85,12 +78,14 @@ export async function changeDestination(/** @type {Link[]} */ links) {
         throw new InvalidField('longUrl', error);
       }
       return (/** @type {Link} */ link) => {
-        const typed = data.has('keepsUtm') ? withUtmOf(link.longUrl, url) : url;
-        const isSame = [typed, `https://${typed}`].some((to) => URL.canParse(to) && new URL(to).href === link.longUrl);
-        const longUrl = isSame ? link.longUrl : typed;
+        const draft = new Draft(link);
+        const { longUrl } = draft.saved;
+        const typed = data.has('keepsUtm') ? keepUtm(url, longUrl) : url;
+        const isSame = [typed, `https://${typed}`].some((to) => URL.canParse(to) && new URL(to).href === longUrl);
+        draft.set('longUrl', isSame ? longUrl : typed);
         return data.has('removesRules') && hasOtherTargets(link)
-          ? { longUrl, rules: [], template: null }
-          : { longUrl, ...rewriteUrls(link, (other) => urlAfterEdit(other, link, { ...link, longUrl })) };
+          ? { longUrl: draft.values.longUrl, rules: [], template: null }
+          : { longUrl: link.longUrl, ...draft.urlChanges };
       };
     },
   });
@@ -100,19 +95,29 @@ export async function changeDestination(/** @type {Link[]} */ links) {
 }
 
 export async function setExpiry(/** @type {Link[]} */ links) {
-  const now = toLocal(new Date().toISOString()).slice(0, 'YYYY-MM-DDTHH:MM'.length);
+  const first = /** @type {Link} */ (links[0]);
+  // Each link keeps its own destination after expiry, unless the user changes that field.
+  const shared = links.every(({ expiredUrl }) => expiredUrl === first.expiredUrl) ? first.expiredUrl : null;
+  const draft = new Draft({
+    ...first,
+    expiredUrl: shared,
+    validUntil: `${new Date().toISOString().slice(0, 16)}:00.000Z`,
+  });
   const change = await Form.open({
     title: texts.expiryTitle(links.length),
     action: t.common.save,
-    fields: (form) =>
-      form.input('validUntil', t.fields.validUntil.label, {
-        type: 'datetime-local',
-        value: now,
-        hint: texts.expiryHint,
-      }),
-    send: async (data) => ({
-      validUntil: data.get('validUntil') ? new Date(textOf(data, 'validUntil')).toISOString() : null,
-    }),
+    fields(form) {
+      draft.errors = form.errors;
+      return html`<div>${dateAndTime(draft, 'validUntil')} ${hint(t.link.zone(zone))} ${hint(texts.expiryHint)}</div>
+        ${input(draft, 'expiredUrl', { type: 'url', read: (text) => unwrap(text.trim()) || null })}`;
+    },
+    async send() {
+      const { validUntil, expiredUrl } = draft.values;
+      if (expiredUrl && !isTarget(expiredUrl)) {
+        throw new InvalidField('expiredUrl', t.rules.missing.target);
+      }
+      return { validUntil, ...(expiredUrl !== shared && { expiredUrl }) };
+    },
   });
   if (change) {
     await edit(links, () => change, texts.expiryChanged);

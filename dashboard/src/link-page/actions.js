@@ -9,7 +9,7 @@ import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { getLink } from './draft.js';
 
-/** @typedef {import('./draft.js').Draft} Draft */
+/** @typedef {import('./draft.js').SavedDraft} Draft */
 
 /**
  * Sends a request about the link, and shows the resulting version.

@@ -4,9 +4,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { currentKey } from '../api/code-reference.js';
 import { hostName } from '../api/domains.js';
 import { listOf, moment } from '../ui/format.js';
-import { fieldTexts, LINK_FIELDS, readableNames } from '../fields/link-fields.js';
+import { fieldTexts, readableNames } from '../fields/link-fields.js';
 import { ownerLabel } from '../api/ownership.js';
-import { forwardingText } from '../fields/path-forwarding.js';
+import { forwardingText } from '../link-editor/path-forwarding.js';
 import { t } from '../texts.js';
 import { ruleText } from '../fields/conditions.js';
 
@@ -21,7 +21,9 @@ function textsOf(/** @type {Link} */ link, /** @type {Name} */ name) {
     return [forwardingText(link)];
   }
   const values = name === 'rules' ? link.rules.map(ruleText) : [link[name] ?? ''].flat().map(String);
-  return values.filter((text) => text).map((text) => (LINK_FIELDS[name].control === 'time' ? moment(text) : text));
+  return values
+    .filter((text) => text)
+    .map((text) => (name === 'validSince' || name === 'validUntil' ? moment(text) : text));
 }
 
 /** Describes how one field changed, or returns an empty list if it did not. */

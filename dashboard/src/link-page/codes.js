@@ -1,9 +1,10 @@
 // Reads and changes a link's other codes. The API stores each alias and previous code as a link of its own.
 
 import { BASE_PATH } from '../base-path.js';
-import { callJson, get, path, Problem } from '../api/client.js';
+import { callJson, path } from '../api/client.js';
 import { currentKey, otherCodes, resolveCode } from '../api/code-reference.js';
 import { DEFAULT_DOMAIN, hostName } from '../api/domains.js';
+import { findLink } from '../link-editor/code-check.js';
 import { confirm } from '../ui/dialogs.js';
 import { listOf } from '../ui/format.js';
 import { t } from '../texts.js';
@@ -24,18 +25,7 @@ export function labelOf(/** @type {string} */ key) {
   return `${hostName(domain)}${BASE_PATH}/${shortCode}`;
 }
 
-/** Returns the link or code with this key, or null if there is none. */
-export async function findCode(/** @type {string} */ key) {
-  const { shortCode, domain } = resolveCode({ domain: null }, key);
-  try {
-    return await get(path('links/{shortCode}', shortCode), { domain });
-  } catch (error) {
-    if (error instanceof Problem && error.status === 404) {
-      return null;
-    }
-    throw error;
-  }
-}
+export const findCode = (/** @type {string} */ key) => findLink(resolveCode({ domain: null }, key));
 
 export const belongsTo = (/** @type {Link} */ link, /** @type {Link} */ code) =>
   keyOf(currentKey(code)) === keyOf(link);

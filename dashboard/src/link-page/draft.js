@@ -1,26 +1,18 @@
-// The unsaved changes to a link. Saving sends only the changed fields, with the version that was loaded, so a
+// Saves the draft of an existing link. It sends only the changed fields, with the version that was loaded, so a
 // concurrent edit of the same field is never overwritten silently.
 
 import { callJson, get, path, Problem } from '../api/client.js';
-import { DEFAULT_DOMAIN } from '../api/domains.js';
-import { placeholderError } from '../fields/path-forwarding.js';
-import { confirmsByDefault } from '../fields/link-fields.js';
-import { ruleName } from '../fields/names.js';
+import { Draft, isSame } from '../link-editor/draft.js';
+import { errorsOf, validate } from '../link-editor/errors.js';
 import { redraw } from '../ui/redraw.js';
 import { confirmTakeovers, findTakeovers } from '../api/takeovers.js';
 import { t } from '../texts.js';
-import { hasSeveralUrls } from '../urls/parse.js';
-import { inheritUtm, rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
-import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { confirmDeletions, keyOf, otherKeys, saveCodeState } from './codes.js';
 
 /**
  * @typedef {Api.Link} Link
  * @typedef {import('./codes.js').CodeState} CodeState
- *
- * @typedef {Pick<Link, import('../fields/link-fields.js').EditableName & keyof Link> &
- *   {newDomain: string, newCodes: string[], codeStates: Record<string, CodeState>,
- *   password: string | null | undefined}} Fields a null password removes it; undefined keeps it
+ * @typedef {import('../link-editor/draft.js').Fields} Fields
  */
 
 /** The fields that decide which URLs lead to a link. */
@@ -28,9 +20,6 @@ const URL_FIELDS = ['shortCode', 'newDomain', 'newCodes', 'extraPath', 'template
 
 /** The server's limit on a link's other codes. */
 const MAX_CODES = 10;
-
-const isSame = (/** @type {unknown} */ one, /** @type {unknown} */ other) =>
-  JSON.stringify(one) === JSON.stringify(other);
 
 /**
  * Fetches a link.
@@ -42,139 +31,29 @@ const isSame = (/** @type {unknown} */ one, /** @type {unknown} */ other) =>
  */
 export const getLink = ({ shortCode, domain }, signal) => get(path('links/{shortCode}', shortCode), { domain }, signal);
 
-/** Asks which URLs of other links a change would take over. */
-export const takeoversOf = (/** @type {Link} */ { shortCode, domain }, /** @type {object} */ body) =>
-  findTakeovers('PATCH', path('links/{shortCode}', shortCode), { query: { domain }, body });
-
-export class Draft {
-  /** @type {{url: string, replaced: string} | null} the kept variant of an A/B test, and the destination before it */
-  #variant = null;
-
-  /** @param {Link} link */
-  constructor(link) {
-    /** The last saved version of the link. */
-    this.link = link;
-    /** @type {Partial<Fields>} the changed fields, with the latest change last */
-    this.changes = {};
-    /** @type {Record<string, string>} errors by field name; the key '' holds a general error */
-    this.errors = {};
-    this.isBusy = false;
-  }
-
-  get isDirty() {
-    return Object.keys(this.changes).length > 0;
-  }
-
-  /** The link's destinations as the user has entered them. */
-  get destinations() {
-    return { longUrl: this.value('longUrl'), rules: this.value('rules'), template: this.value('template') };
-  }
-
-  /** The destination with the UTM values that other URLs inherit. A kept variant's own values are left out. */
-  get #campaignUrl() {
-    const [longUrl, variant] = [this.value('longUrl'), this.#variant];
-    return variant && 'longUrl' in this.changes
-      ? UTM_NAMES.filter((name) => readUtm(longUrl, name) === readUtm(variant.url, name)).reduce(
-          (result, name) => writeUtm(result, name, readUtm(variant.replaced, name)),
-          longUrl,
-        )
-      : longUrl;
-  }
-
-  /** The changes that saving adds to the user's changes. */
-  get utmChanges() {
-    return rewriteUrls(this.destinations, (url) => this.finalUrl(url));
-  }
-
-  /** Returns a rule's URL as it is after saving. */
-  finalUrl(/** @type {string} */ url) {
-    return urlAfterEdit(url, this.link, { ...this.destinations, longUrl: this.#campaignUrl });
-  }
-
-  /** Makes the URL of an A/B test's variant the link's destination. */
-  keepVariant(/** @type {string} */ url) {
-    const replaced = this.#campaignUrl;
-    this.#variant = { url: inheritUtm(url, replaced, [this.link.longUrl]), replaced };
-    this.set('longUrl', this.#variant.url);
-  }
-
+export class SavedDraft extends Draft {
   /** Returns the key of a code in the domain that is selected in the form. */
   keyOf(/** @type {string} */ shortCode) {
-    return keyOf({ shortCode, domain: this.value('newDomain') });
+    return keyOf({ shortCode, domain: this.values.newDomain });
   }
 
   get primaryKey() {
-    return this.keyOf(this.value('shortCode'));
+    return this.keyOf(this.values.shortCode);
   }
 
   /** Sets the state that one of the link's other codes gets, or null to leave it as it is. */
   setCodeState(/** @type {string} */ key, /** @type {CodeState | null} */ state) {
-    const others = { ...this.value('codeStates') };
+    const others = { ...this.values.codeStates };
     delete others[key];
     this.set('codeStates', state ? { ...others, [key]: state } : others);
   }
 
-  /** Whether saving changes the short URL. */
-  get changesKey() {
-    return 'shortCode' in this.changes || 'newDomain' in this.changes;
-  }
-
-  /**
-   * @template {keyof Fields} K
-   * @param {K} name
-   * @returns {Fields[K]}
-   */
-  saved(name) {
-    const hidden = {
-      password: this.link.hasPassword ? undefined : null,
-      newCodes: /** @type {string[]} */ ([]),
-      codeStates: {},
-      newDomain: this.link.domain ?? DEFAULT_DOMAIN,
-    };
-    return /** @type {Fields} */ ({ ...this.link, ...hidden })[name];
-  }
-
-  /**
-   * @template {keyof Fields} K
-   * @param {K} name
-   * @returns {Fields[K]} the current value in the form
-   */
-  value(name) {
-    return name in this.changes ? /** @type {Fields} */ (this.changes)[name] : this.saved(name);
-  }
-
-  /**
-   * @template {keyof Fields} K
-   * @param {K} name
-   * @param {Fields[K]} value
-   */
-  set(name, value) {
-    if (name === 'maxVisits' && this.value('confirmVisit') === confirmsByDefault(this.value('maxVisits'), this.link)) {
-      // The checkbox follows the limit until the user overrides it.
-      this.set('confirmVisit', confirmsByDefault(/** @type {number | null} */ (value), this.link));
-    }
-    const others = { ...this.changes };
-    delete others[name];
-    this.changes = isSame(value, this.saved(name)) ? others : { ...others, [name]: value };
-    if (name === 'shortCode' && this.primaryKey in this.value('codeStates')) {
+  /** @override @type {Draft['set']} */
+  set(name, value, text) {
+    super.set(name, value, text);
+    if (name === 'shortCode' && this.primaryKey in this.values.codeStates) {
       this.setCodeState(this.primaryKey, null);
     }
-    delete this.errors[name];
-    redraw();
-  }
-
-  /** @returns {() => void} a function that restores the discarded changes */
-  discard() {
-    const [changes, variant] = [this.changes, this.#variant];
-    this.changes = {};
-    this.#variant = null;
-    this.errors = {};
-    redraw();
-    return () => {
-      this.changes = changes;
-      this.#variant = variant;
-      redraw();
-    };
   }
 
   /**
@@ -185,20 +64,19 @@ export class Draft {
    */
   async save() {
     const listed = [this.primaryKey, keyOf(this.link), ...otherKeys(this.link)];
-    const twice = this.value('newCodes').find((code) => listed.includes(this.keyOf(code)));
-    this.errors = { ...checkUrls(this.changes), ...(twice && { newCodes: t.link.codes.listed(twice) }) };
+    const twice = this.values.newCodes.find((code) => listed.includes(this.keyOf(code)));
     redraw();
-    if (Object.keys(this.errors).length > 0) {
+    if (!validate(this, { newCodes: twice && t.link.codes.listed(twice) })) {
       return 'refused';
     }
     this.isBusy = true;
     try {
-      return (await confirmDeletions(this.value('codeStates'))) && (await this.#saveInSteps()) ? 'saved' : 'refused';
+      return (await confirmDeletions(this.values.codeStates)) && (await this.#saveInSteps()) ? 'saved' : 'refused';
     } catch (error) {
       if (error instanceof Problem && ['outdated', 'moved'].includes(error.type)) {
         return 'outdated';
       }
-      this.errors = explain(error, this.value('rules'));
+      this.errors = errorsOf(error, this);
       return 'refused';
     } finally {
       this.isBusy = false;
@@ -208,7 +86,7 @@ export class Draft {
 
   /** @returns {Promise<boolean>} false if the user cancelled */
   async #saveInSteps() {
-    const { changes, changesKey, utmChanges } = this;
+    const { changes, changesKey, urlChanges } = this;
     const { newCodes = [], codeStates = {} } = changes;
     const oldKey = keyOf(this.link);
     if (otherKeys(this.link).length + newCodes.length + Number(changesKey) > MAX_CODES) {
@@ -221,7 +99,7 @@ export class Draft {
     const second = changesKey && changes.newCodes ? ['newCodes'] : [];
     const last = changes.codeStates || second.length > 0 ? ['owner'] : [];
     const first = Object.keys(changes).filter((name) => ![...second, 'codeStates', ...last].includes(name));
-    const more = { ...utmChanges, ...(changesKey && codeStates[oldKey] === 'disabled' && { redirectOldCode: false }) };
+    const more = { ...urlChanges, ...(changesKey && codeStates[oldKey] === 'disabled' && { redirectOldCode: false }) };
     if (!(await this.#patch(changes, first, more)) || !(await this.#patch(changes, second))) {
       return false;
     }
@@ -244,13 +122,16 @@ export class Draft {
       return true;
     }
     const { newCodes, ...fields } = sent;
+    delete fields.labelsVariants;
+    const [where, query] = [path('links/{shortCode}', link.shortCode), { domain: link.domain }];
     const body = { ...fields, ...(newCodes && { aliases: [...link.aliases, ...newCodes.filter(Boolean)] }), ...more };
-    const takeovers = (URL_FIELDS.some((name) => name in sent) ? await takeoversOf(link, body) : null) ?? [];
+    const takeovers =
+      (URL_FIELDS.some((name) => name in sent) ? await findTakeovers('PATCH', where, { query, body }) : null) ?? [];
     if (!(await confirmTakeovers(takeovers))) {
       return false;
     }
-    const saved = await callJson('PATCH', path('links/{shortCode}', link.shortCode), {
-      query: { domain: link.domain },
+    const saved = await callJson('PATCH', where, {
+      query,
       headers: { 'If-Match': `"${link.version}"` },
       body,
       hidesWarnings: takeovers.length > 0,
@@ -258,7 +139,7 @@ export class Draft {
     this.link = saved ?? (await getLink(link));
     const rest = Object.entries(this.changes).filter(([name, value]) => value !== Reflect.get(sent, name));
     this.changes = Object.fromEntries(rest);
-    this.#variant = 'longUrl' in this.changes ? this.#variant : null;
+    this.keptVariant = 'longUrl' in this.changes ? this.keptVariant : null;
     return true;
   }
 
@@ -266,7 +147,7 @@ export class Draft {
     for (const [key, state] of states.sort(([, a], [, b]) => Number(a === 'released') - Number(b === 'released'))) {
       await saveCodeState(this.link, key, state);
       this.merge(await getLink(this.link));
-      if (this.value('codeStates')[key] === state) {
+      if (this.values.codeStates[key] === state) {
         this.setCodeState(key, null);
       }
     }
@@ -313,49 +194,4 @@ export class Draft {
       redraw();
     }
   }
-}
-
-/**
- * Returns the errors in URLs that the server would accept: it reads several URLs as one with encoded spaces, a
- * placeholder in a destination as ordinary text, and an empty template as none.
- * @param {Partial<Fields>} changes
- * @returns {Record<string, string>}
- */
-function checkUrls({ longUrl = '', ogImage, template, rules = [] }) {
-  const rule = rules.findIndex((each) => hasSeveralUrls(each.longUrl));
-  const empty = rules.findIndex((each) => !each.longUrl.trim());
-  const placeholder = placeholderError(longUrl);
-  return {
-    ...(placeholder && { longUrl: placeholder }),
-    ...(template?.trim() === '' && { template: t.paths.noTemplate }),
-    ...(hasSeveralUrls(template ?? '') && { template: t.common.oneUrl }),
-    ...(hasSeveralUrls(longUrl) && { longUrl: t.common.oneUrl }),
-    ...(hasSeveralUrls(ogImage ?? '') && { ogImage: t.common.oneUrl }),
-    ...(rule >= 0 && { rules: t.common.labelled(ruleName(rules, rule), t.common.oneUrl) }),
-    ...(empty >= 0 && { rules: t.common.labelled(ruleName(rules, empty), t.rules.missing.target) }),
-  };
-}
-
-/**
- * Maps an API error to messages by field name.
- *
- * @param {unknown} error
- * @param {Link['rules']} rules
- * @returns {Record<string, string>}
- */
-function explain(error, rules) {
-  if (!(error instanceof Problem)) {
-    return { '': String(error) };
-  }
-  if (error.type === 'code-taken' && !('aliases' in error.errors)) {
-    return { shortCode: t.link.code.taken };
-  }
-  /** @type {Record<string, string>} */
-  const errors = {};
-  for (const [place, reason] of Object.entries(error.errors)) {
-    const [, name = '', rule] = /^(\w+)(?:\[(\d+)\])?/.exec(place.replace(/^aliases/, 'newCodes')) ?? [];
-    const text = name === 'rules' && rule ? t.common.labelled(ruleName(rules, Number(rule)), reason) : reason;
-    errors[name] = errors[name] ? `${errors[name]} ${text}` : text;
-  }
-  return Object.keys(errors).length > 0 ? errors : { '': error.message };
 }

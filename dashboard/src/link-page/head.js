@@ -24,7 +24,7 @@ import { changeLimit, scopeLimit, unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
- * @typedef {import('./draft.js').Draft} Draft
+ * @typedef {import('./draft.js').SavedDraft} Draft
  */
 
 /** Returns an event handler that runs an action and reports its failure. */

@@ -11,7 +11,7 @@ import { selectField } from '../ui/select-field.js';
 import { lazyRemote } from '../api/lazy-remote.js';
 import { t, withMarkup } from '../texts.js';
 import { conditionText, isAboutLanguage, valuesOf } from '../fields/conditions.js';
-import { textOf } from './field.js';
+import { textOf } from '../fields/link-fields.js';
 import { nameOf, ruleName, variantName } from '../fields/names.js';
 import { firstVariant } from '../fields/variants.js';
 import { BROWSERS } from './user-agents.js';

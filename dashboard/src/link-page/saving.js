@@ -4,16 +4,15 @@ import { html, nothing } from '../lib/lit-html.js';
 import { currentKey } from '../api/code-reference.js';
 import { openDialog } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
-import { afterDrawing } from '../ui/redraw.js';
 import { many, t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
-import { expandCardOf } from './card.js';
 import { resolveConflict } from './conflict.js';
 import { getLink } from './draft.js';
-import { idOf } from './field.js';
+import { INVALID } from '../link-editor/errors.js';
+import { incompleteInputs } from '../link-editor/field.js';
 import { currentTab, openTab, tabOfField } from './tabs.js';
 
-/** @typedef {import('./draft.js').Draft} Draft */
+/** @typedef {import('./draft.js').SavedDraft} Draft */
 
 export const FORM_ID = 'link-form';
 
@@ -30,7 +29,7 @@ const form = () => /** @type {HTMLFormElement | null} */ (document.getElementByI
  * @returns {Promise<boolean>} whether no unsaved changes remain
  */
 async function save(draft, merges = 0) {
-  if (!draft.isDirty || draft.isBusy) {
+  if ((!draft.isDirty && incompleteInputs(draft).length === 0) || draft.isBusy) {
     return !draft.isDirty;
   }
   const outcome = await draft.save();
@@ -63,13 +62,11 @@ async function settle(/** @type {Draft} */ draft, /** @type {Api.Link} */ curren
 }
 
 /**
- * Returns a selector for what gets the focus when the save bar closes: the card that was edited last, or the open tab.
+ * Returns a selector for what gets the focus when the save bar closes: the form that was edited last, or the open tab.
  */
 function placeOf(/** @type {Draft} */ draft) {
   const name = Object.keys(draft.changes).at(-1) ?? '';
-  return tabOfField(name) === currentTab()
-    ? `.link-card:has(#${idOf(name)}) :is(summary, h2)`
-    : '.link-tabs [aria-current]';
+  return tabOfField(name) === currentTab() ? `#${draft.idOf(currentTab())}` : '.link-tabs [aria-current]';
 }
 
 /** Opens a tab that has an invalid field, preferably the current one, and focuses that field. */
@@ -78,21 +75,13 @@ export function revealErrors(/** @type {Draft} */ draft) {
   const tab = tabs.find((each) => each === currentTab()) ?? tabs[0];
   if (tab) {
     openTab(tab);
-    afterDrawing(() => Object.keys(draft.errors).forEach((name) => expandCardOf(document.getElementById(idOf(name)))));
-    focusOn(`#${FORM_ID} > :not([hidden]) :is([aria-invalid="true"], .invalid)`);
+    focusOn(`#${FORM_ID} > :not([hidden]) ${INVALID}`);
   }
 }
 
 /** Saves the form, or leads the user to the field that prevents it. */
 export async function submit(/** @type {Event} */ event, /** @type {Draft} */ draft) {
   event.preventDefault();
-  const [incomplete] = incompleteInputs();
-  if (incomplete) {
-    openTab(incomplete.closest(`#${idOf('rules')}`) ? 'rules' : 'edit');
-    expandCardOf(incomplete);
-    afterDrawing(() => incomplete.reportValidity());
-    return;
-  }
   const place = placeOf(draft);
   const isByButton = !!document.activeElement?.closest('.save-bar');
   if (!(await save(draft))) {
@@ -105,14 +94,8 @@ export async function submit(/** @type {Event} */ event, /** @type {Draft} */ dr
   }
 }
 
-/** Returns the inputs that hold an incomplete date or number. */
-const incompleteInputs = () =>
-  [...(form()?.elements ?? [])]
-    .filter((each) => each instanceof HTMLInputElement)
-    .filter(({ validity }) => validity.badInput);
-
 function discard(/** @type {Draft} */ draft) {
-  incompleteInputs().forEach((each) => (each.value = ''));
+  incompleteInputs(draft).forEach((each) => (each.value = ''));
   focusOn(placeOf(draft));
   toast(t.link.done.discarded, { undo: draft.discard() });
 }

@@ -29,7 +29,8 @@ const tabsOf = (/** @type {Link | undefined} */ link) => (link?.movedTo ? [DEFAU
 export const currentTab = (link) => tabsOf(link).find((tab) => tab === route().query.get('tab')) ?? DEFAULT;
 
 /** Returns the tab that edits a field. @returns {Tab} */
-export const tabOfField = (/** @type {string} */ name) => (name === 'rules' ? 'rules' : 'edit');
+export const tabOfField = (/** @type {string} */ name) =>
+  name === 'rules' || name === 'labelsVariants' ? 'rules' : 'edit';
 
 export const openTab = (/** @type {Tab} */ tab) => change({ tab: tab === DEFAULT ? null : tab });
 
@@ -39,7 +40,7 @@ export function tabUrl(/** @type {Tab} */ tab) {
   return linkTo('link', query);
 }
 
-/** @param {import('./draft.js').Draft} draft */
+/** @param {import('./draft.js').SavedDraft} draft */
 export function tabBar({ link, changes }) {
   const edited = Object.keys(changes).map(tabOfField);
   const count =

@@ -2,13 +2,8 @@
 
 import { get, path } from '../api/client.js';
 import { lazyRemote } from '../api/lazy-remote.js';
-import { firstVariant } from '../fields/variants.js';
+import { variantUrls } from '../fields/variants.js';
 import { countVariants, isSameVariant } from '../statistics/destinations.js';
-
-const variantUrls = (/** @type {Pick<Api.Link, 'longUrl' | 'rules'>} */ { longUrl, rules }) => [
-  longUrl,
-  ...rules.slice(firstVariant(rules)).map((rule) => rule.longUrl),
-];
 
 /** Counts from the time when the newest variant was added, so that no variant has a head start. */
 const resultsOf = lazyRemote(async (/** @type {Api.Link} */ link) => {
@@ -28,8 +23,9 @@ const resultsOf = lazyRemote(async (/** @type {Api.Link} */ link) => {
 });
 
 /** Returns the clicks of the variants in the form, or null if they have not loaded, or if the form has other variants. */
-export function testResults(/** @type {import('./draft.js').Draft} */ { link, destinations }) {
-  const [saved, edited] = [variantUrls(link), variantUrls(destinations)];
+export function testResults(/** @type {import('./draft.js').SavedDraft} */ draft) {
+  const { link } = draft;
+  const [saved, edited] = [variantUrls(link), variantUrls(draft.finalUrls())];
   const isSaved = saved.length === edited.length && saved.every((url, at) => isSameVariant(url, edited[at] ?? ''));
   return isSaved && saved.length > 1 ? resultsOf(link).value : null;
 }

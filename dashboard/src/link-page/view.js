@@ -18,11 +18,13 @@ import { statisticsPanel } from '../statistics/panel.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { utmTemplates } from '../fields/utm-builder.js';
-import { card } from './card.js';
 import { findCode, keyOf } from './codes.js';
-import { Draft, getLink } from './draft.js';
-import { idOf } from './field.js';
-import { editCards, rulesCard } from './fields.js';
+import { SavedDraft, getLink } from './draft.js';
+import { keyed } from '../lib/directives/keyed.js';
+import { LinkForm } from '../link-editor/form.js';
+import { rulesEditor, rulesText } from '../link-editor/rules.js';
+import { shortLinks } from './short-links.js';
+import { testResults } from './test-results.js';
 import { head } from './head.js';
 import { linkHistory } from './history.js';
 import { qrCode } from '../qr/panel.js';
@@ -35,8 +37,11 @@ import { currentTab, openTab, tabBar } from './tabs.js';
 /** The link selected by the URL's parameters. */
 let choice = /** @type {Choice} */ ({ shortCode: '', domain: null });
 
-/** @type {Draft | null} null while loading or after an error */
+/** @type {SavedDraft | null} null while loading or after an error */
 let draft = null;
+
+/** @type {LinkForm | undefined} */
+let editor;
 
 /** @type {unknown} */
 let failure = null;
@@ -66,7 +71,7 @@ async function load() {
     const named = await getLink(choice, signal);
     const link = await linkOf(named);
     if (!signal.aborted) {
-      draft = new Draft(link);
+      draft = new SavedDraft(link);
       if (link !== named) {
         followCode();
         if (named.state !== 'moved') {
@@ -85,7 +90,7 @@ async function load() {
 }
 
 /** Reloads the link, and merges it with any unsaved edits. */
-async function reload(/** @type {Draft} */ open) {
+async function reload(/** @type {SavedDraft} */ open) {
   const before = open.link;
   const isIdle = () => draft === open && open.link === before && !open.isBusy;
   try {
@@ -134,22 +139,33 @@ function followCode() {
   }
 }
 
+const card = (/** @type {'rules' | 'history'} */ tab, /** @type {unknown} */ content) =>
+  html`<section class="card link-card" aria-labelledby="card-${tab}">
+    <h2 id="card-${tab}" tabindex="-1">${t.link.tabs[tab]}</h2>${content}
+  </section>`;
+
 /**
  * The form stays in the page while other tabs are open. It holds input that is not part of the draft yet, such as half
  * a date, and the save bar submits it.
  */
-function form(/** @type {Draft} */ open, /** @type {boolean} */ isLocked) {
+function form(/** @type {SavedDraft} */ open, /** @type {boolean} */ isLocked) {
   const tab = currentTab(open.link);
+  const results = tab === 'rules' ? testResults(open) : null;
+  const rules = mayChange(open.link)
+    ? rulesEditor(open, results)
+    : rulesText(open.link.rules, open.link.longUrl, results);
+  editor = editor?.draft === open ? editor : new LinkForm(open);
   return html`<form id=${FORM_ID} class="link-form" novalidate aria-label=${t.link.formLabel(open.link.shortCode)}
     ?hidden=${tab !== 'edit' && tab !== 'rules'} @submit=${(/** @type {Event} */ event) => submit(event, open).then(followCode)}>
     ${may('write') ? nothing : html`<p class="notice">${icon('info')}${t.link.readOnly}</p>`}
-    <fieldset ?hidden=${tab !== 'edit'} ?disabled=${isLocked}>${editCards(open)}</fieldset>
-    <fieldset ?hidden=${tab !== 'rules'} ?disabled=${isLocked}>${rulesCard(open)}</fieldset>
+    <fieldset class="card link-card" ?hidden=${tab !== 'edit'} ?disabled=${isLocked}
+      >${keyed(open, editor.render(shortLinks(open, editor), { isLocked }))}</fieldset>
+    <fieldset ?hidden=${tab !== 'rules'} ?disabled=${isLocked}>${card('rules', rules)}</fieldset>
   </form>`;
 }
 
 /** Renders the part of the current tab that is not in the form. */
-function tabContent(/** @type {Draft} */ open) {
+function tabContent(/** @type {SavedDraft} */ open) {
   const { link } = open;
   switch (currentTab(link)) {
     case 'statistics':
@@ -168,7 +184,7 @@ function tabContent(/** @type {Draft} */ open) {
   }
 }
 
-function page(/** @type {Draft} */ open) {
+function page(/** @type {SavedDraft} */ open) {
   const isLocked = !mayChange(open.link) || open.link.state === 'binned';
   return html`<div class="link-page" @keydown=${saveByKey}>
     ${head(open)} ${tabBar(open)} ${open.link.movedTo ? nothing : form(open, isLocked)} ${tabContent(open)}
@@ -194,7 +210,7 @@ function loadTab() {
 
 function editDestination() {
   openTab('edit');
-  focusOn(`#${idOf('longUrl')}`);
+  focusOn('#link-longUrl');
 }
 
 function render() {

@@ -6,7 +6,7 @@ import { operatorLogo, siteName } from '../ui/brand.js';
 import { icon } from '../ui/icons.js';
 import { redraw } from '../ui/redraw.js';
 import { locale, t } from '../texts.js';
-import { textOf } from '../link-page/field.js';
+import { textOf } from '../fields/link-fields.js';
 import { changeDesign, contrast, design, DPI, resetDesign } from './design.js';
 import { LEVELS, MARGINS, SIZES } from './stored-design.js';
 import { customLogo, logoChoice, useCustomLogo } from './logo.js';

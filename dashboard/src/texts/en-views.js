@@ -1,7 +1,7 @@
 // The English texts of the views that load on demand.
 
 import { audit } from './en/audit.js';
-import { createDialog } from './en/create-dialog.js';
+import { editor } from './en/editor.js';
 import { fields } from './en/fields.js';
 import { home } from './en/home.js';
 import { limits } from './en/limits.js';
@@ -15,7 +15,7 @@ import { webhooks } from './en/webhooks.js';
 
 export const views = {
   ...audit,
-  ...createDialog,
+  ...editor,
   ...fields,
   ...home,
   ...limits,

@@ -1,12 +1,10 @@
 // Applies the UTM parameters of a link's destination to its other web destinations: its rules and its URL template.
 
 import { unwrap } from './parse.js';
+import { hasUtm, isWebUrl } from './utm-fields.js';
 import { readUtm, UTM_NAMES, withoutUtm, writeUtm } from './utm.js';
 
 /** @typedef {Pick<Api.Link, 'longUrl' | 'rules' | 'template'>} Destinations */
-
-/** Matches an HTTP URL, or one without a scheme. The parameters mean nothing to mailto: or to an app. */
-const WEB_URL = /^(https?:|[^:/?#]+([/?#]|$)|\/\/|(localhost|[^:/]+\.[^:/]+):\d)/i;
 
 /**
  * Returns a URL with the UTM parameters of the link's destination. The URL keeps each value of its own, which is one that
@@ -23,12 +21,10 @@ export function inheritUtm(url, destination, previous, names = UTM_NAMES) {
     const value = readUtm(plain, name);
     return value !== readUtm(destination, name) && (!value || previous.some((each) => readUtm(each, name) === value));
   });
-  return outdated.length > 0 && WEB_URL.test(plain)
+  return outdated.length > 0 && isWebUrl(plain)
     ? outdated.reduce((result, name) => writeUtm(result, name, readUtm(destination, name)), plain)
     : url;
 }
-
-const hasUtm = (/** @type {string} */ url) => UTM_NAMES.some((name) => readUtm(url, name));
 
 /** Lists the URLs of the rules and the template, each with a key that survives an edit of the URL. */
 const otherUrls = (/** @type {Destinations} */ { rules, template }) => [
@@ -80,11 +76,3 @@ export function rewriteUrls({ rules, template }, rewrite) {
     ...(newTemplate !== template && { template: newTemplate }),
   };
 }
-
-/**
- * Returns the changes that apply the link's UTM parameters to all its rules and its template.
- *
- * @param {Destinations} link
- * @param {string[]} previous the link's previous destinations
- */
-export const campaignChanges = (link, previous) => rewriteUrls(link, (url) => inheritUtm(url, link.longUrl, previous));

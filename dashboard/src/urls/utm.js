@@ -3,12 +3,12 @@
 export const UTM_NAMES = /** @type {const} */ (['source', 'medium', 'campaign', 'term', 'content']);
 
 /** Splits a URL into the part before the query, the query parameters and the fragment. */
-function partsOf(/** @type {string} */ target) {
+export function partsOf(/** @type {string} */ target) {
   const [, start = '', query = '', end = ''] = /^([^?#]*)\??([^#]*)(.*)$/s.exec(target) ?? [];
   return { start, pairs: query ? query.split('&') : [], end };
 }
 
-const isOf = (/** @type {string} */ name) => (/** @type {string} */ pair) =>
+export const isOf = (/** @type {string} */ name) => (/** @type {string} */ pair) =>
   pair.split('=', 1)[0]?.toLowerCase() === `utm_${name}`;
 
 export function readUtm(/** @type {string} */ target, /** @type {string} */ name) {

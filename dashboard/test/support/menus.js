@@ -1,4 +1,4 @@
-// Chooses items in the menus of the link list and the create dialog.
+// Chooses items in the menus of the link list, and sections of the link form.
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -8,8 +8,13 @@ export async function chooseForSelection(page, menu, item) {
   await page.getByRole('menuitem', { name: item }).click();
 }
 
-/** Opens a section of the create dialog that is in the More menu. */
-export async function addSection(/** @type {Page} */ page, /** @type {string} */ name) {
-  await page.getByRole('dialog').getByRole('button', { name: 'More', exact: true }).click();
-  await page.getByRole('menuitem', { name }).click();
+/** Shows or hides a section of the link form. */
+export const toggleSection = (/** @type {Page} */ page, /** @type {string} */ name) =>
+  page.getByRole('group', { name: 'More options' }).getByRole('button', { name }).click();
+
+/** Opens every section of the link form, if the page has one. */
+export async function openSections(/** @type {Page} */ page) {
+  const closed = page.locator('.section-buttons > [aria-expanded=false]');
+  await closed.evaluateAll((buttons) => buttons.forEach((each) => /** @type {HTMLElement} */ (each).click()));
+  await closed.first().waitFor({ state: 'detached' });
 }

@@ -35,6 +35,7 @@ export const fields = {
       label: 'Besuchslimit',
     },
     rules: { label: 'Regeln' },
+    labelsVariants: { label: 'Eigenen utm_content für jede Variante setzen' },
     password: { label: 'Passwort' },
     hasPassword: { turnedOff: 'Passwort entfernt', turnedOn: 'Passwort gesetzt' },
     ogTitle: { label: 'Vorschautitel' },

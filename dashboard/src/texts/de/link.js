@@ -82,45 +82,10 @@ export const link = {
         'Andernfalls leiten sie einen Teil der Besucher weiterhin zu anderen Zielen, etwa bei einem A/B-Test. Diese Ziele erhalten dieselben UTM-Parameter.',
       expiryTitle: (count) => `Ablauf von ${many(count, ['Link', 'Links'])} festlegen`,
       expiryHint:
-        'Ab diesem Zeitpunkt leiten die Links nicht mehr weiter. Behalten Sie ihn, um sie sofort zu beenden, oder leeren Sie das Feld, um den Ablauf zu entfernen.',
+        'Zu diesem Zeitpunkt laufen die Links ab. Behalten Sie ihn, um sie sofort zu beenden, oder leeren Sie das Feld, um den Ablauf zu entfernen.',
       expiryChanged: (count) => `Ablauf von ${many(count, ['Link', 'Links'])} geändert.`,
     },
-    create: {
-      more: 'Weitere Optionen',
-      sections: {
-        utm: 'UTM',
-        rules: 'Regeln',
-        schedule: 'Zeitplan',
-        access: 'Zugriff',
-        owner: 'Eigentümer',
-        paths: 'Pfade',
-        social: 'Social-Media-Vorschau',
-        qr: 'QR-Code',
-        advanced: 'Erweitert',
-      },
-      staysOpen: 'Dieser Abschnitt bleibt geöffnet, solange er Werte enthält.',
-      unfinishedRule: 'Vervollständigen oder entfernen Sie diese Regel.',
-      noNumber: 'Geben Sie eine ganze Zahl ein, oder leeren Sie das Feld.',
-    },
-    cards: {
-      campaign: {
-        title: 'UTM-Parameter',
-      },
-      name: { title: 'Details' },
-      path: { title: 'Pfade' },
-      social: { title: 'Social-Media-Vorschau' },
-      time: { title: 'Zeitplan und Limits' },
-      access: { title: 'Zugriff' },
-      advanced: { title: 'Erweitert' },
-      rules: {
-        title: 'Weiterleitungsregeln',
-      },
-      history: {
-        title: 'Verlauf',
-      },
-    },
     social: {
-      label: 'Beispiel der Vorschau',
       imageFrom: (host) => `Bild von ${host}`,
       noImage: 'Kein Bild',
       unset: 'Solange diese Felder leer sind, zeigen Apps die Vorschau des Ziels.',
@@ -132,11 +97,6 @@ export const link = {
       303: 'See Other (aus POST wird GET)',
       307: 'Temporär (behält die HTTP-Methode)',
       308: 'Dauerhaft (behält die HTTP-Methode)',
-    },
-    code: {
-      taken: 'Dieser Kurzcode ist bereits vergeben. Wählen Sie einen anderen.',
-      inTrash: 'Dieser Kurzcode gehört zu einem Link im Papierkorb.',
-      available: 'Dieser Kurzcode ist verfügbar.',
     },
     codes: {
       title: 'Kurzlinks',
@@ -212,7 +172,8 @@ export const link = {
     variant: (letter) => `Variante ${letter}`,
     removeVariant: (letter) => `Variante ${letter} entfernen`,
     removedVariant: 'Variante entfernt.',
-    clicksSince: (time) => `Klicks seit ${time}`,
+    since: (time) => `Seit ${time}`,
+    visitsSent: (count) => `${many(count, ['Besuch', 'Besuche'])} zugeteilt`,
     keep: 'Diese Variante behalten',
     shareOfRest: 'Der Prozentsatz gilt für die Besucher, auf die keine frühere Regel zutrifft.',
     addCondition: 'Bedingung hinzufügen',

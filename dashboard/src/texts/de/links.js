@@ -55,7 +55,6 @@ export const links = {
     clearSelection: 'Auswahl aufheben',
     clicks: ['Klick', 'Klicks'],
     clicksOf: (all, days) => `Klicks: ${all} insgesamt, ${days} in den letzten 30 Tagen`,
-    codeTaken: 'Dieser Kurzcode ist bereits vergeben. Wählen Sie einen anderen.',
     codeOf: (link) => `Kurzcode von ${link}`,
     compare: 'Vergleichen',
     copiedAll: 'Die Kurzlinks wurden kopiert, einer pro Zeile.',

@@ -30,6 +30,7 @@ export const fields = {
     },
     maxVisits: { label: 'Visit limit' },
     rules: { label: 'Rules' },
+    labelsVariants: { label: 'Give each variant its own utm_content' },
     password: { label: 'Password' },
     hasPassword: { turnedOff: 'Password removed', turnedOn: 'Password set' },
     ogTitle: { label: 'Preview title' },

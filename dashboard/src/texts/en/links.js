@@ -55,7 +55,6 @@ export const links = {
     clicks: ['click', 'clicks'],
     clicksOf: (/** @type {string} */ all, /** @type {string} */ days) =>
       `Clicks: ${all} in total, ${days} in the last 30 days`,
-    codeTaken: 'This short code is already in use. Choose another one.',
     codeOf: (/** @type {string} */ link) => `Short code of ${link}`,
     compare: 'Compare',
     copiedAll: 'The short links were copied, one per line.',

@@ -31,6 +31,7 @@ export const fields = {
     },
     maxVisits: { label: 'Límite de visitas' },
     rules: { label: 'Reglas' },
+    labelsVariants: { label: 'Dar a cada variante su propio utm_content' },
     password: { label: 'Contraseña' },
     hasPassword: { turnedOff: 'Contraseña eliminada', turnedOn: 'Contraseña establecida' },
     ogTitle: { label: 'Título de la vista previa' },

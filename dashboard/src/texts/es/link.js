@@ -1,6 +1,6 @@
 // The Spanish texts of a link's page.
 
-import { forms, linkCount } from './plurals.js';
+import { count, forms, linkCount } from './plurals.js';
 
 /** @type {Translation} */
 export const link = {
@@ -80,39 +80,10 @@ export const link = {
         'Si no, seguirán enviando a algunos visitantes a otros destinos, como en una prueba A/B. Esos destinos reciben los mismos parámetros UTM.',
       expiryTitle: (n) => `Definir la caducidad de ${linkCount(n)}`,
       expiryHint:
-        'Los enlaces dejan de redirigir en ese momento. Déjalo así para finalizarlos ahora, o bórralo para quitar su caducidad.',
+        'Los enlaces caducan en ese momento. Déjalo así para finalizarlos ahora, o bórralo para quitar su caducidad.',
       expiryChanged: (n) => `Se ha cambiado la caducidad de ${linkCount(n)}.`,
     },
-    create: {
-      more: 'Más opciones',
-      sections: {
-        utm: 'UTM',
-        rules: 'Reglas',
-        schedule: 'Programación',
-        access: 'Acceso',
-        owner: 'Propietario',
-        paths: 'Rutas',
-        social: 'Vista previa',
-        qr: 'Código QR',
-        advanced: 'Avanzado',
-      },
-      staysOpen: 'Esta sección permanece abierta mientras tenga valores.',
-      unfinishedRule: 'Completa esta regla o elimínala.',
-      noNumber: 'Introduce un número entero o vacía el campo.',
-    },
-    cards: {
-      campaign: { title: 'Parámetros UTM' },
-      name: { title: 'Detalles' },
-      path: { title: 'Rutas' },
-      social: { title: 'Vista previa en redes' },
-      time: { title: 'Programación y límites' },
-      access: { title: 'Acceso' },
-      advanced: { title: 'Avanzado' },
-      rules: { title: 'Reglas de redirección' },
-      history: { title: 'Historial' },
-    },
     social: {
-      label: 'Ejemplo de la vista previa',
       imageFrom: (host) => `Imagen de ${host}`,
       noImage: 'Sin imagen',
       unset: 'Mientras estos campos estén vacíos, las aplicaciones muestran la vista previa del destino.',
@@ -124,11 +95,6 @@ export const link = {
       303: 'Ver otro (POST pasa a GET)',
       307: 'Temporal (conserva el método)',
       308: 'Permanente (conserva el método)',
-    },
-    code: {
-      taken: 'Este código corto ya está en uso. Elige otro.',
-      inTrash: 'Este código corto pertenece a un enlace de la papelera.',
-      available: 'Este código corto está disponible.',
     },
     codes: {
       title: 'Enlaces cortos',
@@ -205,7 +171,8 @@ export const link = {
     variant: (letter) => `Variante ${letter}`,
     removeVariant: (letter) => `Eliminar la variante ${letter}`,
     removedVariant: 'Variante eliminada.',
-    clicksSince: (time) => `Clics desde el ${time}`,
+    since: (time) => `Desde el ${time}`,
+    visitsSent: (n) => count(n, 'visita enviada', 'visitas enviadas'),
     keep: 'Conservar esta variante',
     shareOfRest: 'El porcentaje se aplica a los visitantes que no coinciden con ninguna regla anterior.',
     addCondition: 'Añadir condición',

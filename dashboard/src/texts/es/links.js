@@ -56,7 +56,6 @@ export const links = {
     clearSelection: 'Borrar selección',
     clicks: forms('clic', 'clics'),
     clicksOf: (all, days) => `Clics: ${all} en total, ${days} en los últimos 30 días`,
-    codeTaken: 'Este código corto ya está en uso. Elige otro.',
     codeOf: (link) => `Código corto de ${link}`,
     compare: 'Comparar',
     copiedAll: 'Se han copiado los enlaces cortos, uno por línea.',

@@ -1,7 +1,7 @@
 // The Spanish texts of the views that load on demand.
 
 import { audit } from './audit.js';
-import { createDialog } from './create-dialog.js';
+import { editor } from './editor.js';
 import { fields } from './fields.js';
 import { home } from './home.js';
 import { limits } from './limits.js';
@@ -15,7 +15,7 @@ import { webhooks } from './webhooks.js';
 
 export const views = {
   ...audit,
-  ...createDialog,
+  ...editor,
   ...fields,
   ...home,
   ...limits,

@@ -35,6 +35,7 @@ export const fields = {
       label: 'Limite de visites',
     },
     rules: { label: 'Règles' },
+    labelsVariants: { label: 'Donner à chaque variante son propre utm_content' },
     password: { label: 'Mot de passe' },
     hasPassword: { turnedOff: 'Mot de passe supprimé', turnedOn: 'Mot de passe défini' },
     ogTitle: { label: 'Titre de l’aperçu' },

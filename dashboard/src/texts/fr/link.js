@@ -1,6 +1,6 @@
 // The French texts of a link's page.
 
-import { forms, linkCount } from './plurals.js';
+import { count, forms, linkCount } from './plurals.js';
 
 /** @type {Translation} */
 export const link = {
@@ -80,45 +80,10 @@ export const link = {
         'Sinon, ils continuent d’envoyer certains visiteurs vers d’autres destinations, comme dans un test A/B. Celles-ci reçoivent les mêmes paramètres UTM.',
       expiryTitle: (n) => `Définir l’expiration de ${linkCount(n)}`,
       expiryHint:
-        'Les liens cessent de rediriger à cette date. Gardez-la pour les arrêter maintenant, ou effacez-la pour supprimer leur expiration.',
+        'Les liens expirent à cette date. Gardez-la pour les arrêter maintenant, ou effacez-la pour supprimer leur expiration.',
       expiryChanged: (n) => `Expiration modifiée pour ${linkCount(n)}.`,
     },
-    create: {
-      more: 'Plus d’options',
-      sections: {
-        utm: 'UTM',
-        rules: 'Règles',
-        schedule: 'Planification',
-        access: 'Accès',
-        owner: 'Propriétaire',
-        paths: 'Chemins',
-        social: 'Aperçu social',
-        qr: 'Code QR',
-        advanced: 'Avancé',
-      },
-      staysOpen: 'Cette section reste ouverte tant qu’elle contient des valeurs.',
-      unfinishedRule: 'Complétez cette règle ou supprimez-la.',
-      noNumber: 'Saisissez un nombre entier ou videz le champ.',
-    },
-    cards: {
-      campaign: {
-        title: 'Paramètres UTM',
-      },
-      name: { title: 'Détails' },
-      path: { title: 'Chemins' },
-      social: { title: 'Aperçu social' },
-      time: {
-        title: 'Planification et limites',
-      },
-      access: { title: 'Accès' },
-      advanced: { title: 'Avancé' },
-      rules: {
-        title: 'Règles de redirection',
-      },
-      history: { title: 'Historique' },
-    },
     social: {
-      label: 'Exemple d’aperçu',
       imageFrom: (host) => `Image de ${host}`,
       noImage: 'Aucune image',
       unset: 'Tant que ces champs sont vides, les applications affichent l’aperçu de la destination.',
@@ -130,11 +95,6 @@ export const link = {
       303: 'Voir ailleurs (POST devient GET)',
       307: 'Temporaire (conserve la méthode)',
       308: 'Permanente (conserve la méthode)',
-    },
-    code: {
-      taken: 'Ce code court est déjà utilisé. Choisissez-en un autre.',
-      inTrash: 'Ce code court appartient à un lien de la corbeille.',
-      available: 'Ce code court est disponible.',
     },
     codes: {
       title: 'Liens courts',
@@ -214,7 +174,8 @@ export const link = {
     variant: (letter) => `Variante ${letter}`,
     removeVariant: (letter) => `Supprimer la variante ${letter}`,
     removedVariant: 'Variante supprimée.',
-    clicksSince: (time) => `Clics depuis le ${time}`,
+    since: (time) => `Depuis le ${time}`,
+    visitsSent: (n) => count(n, 'visite envoyée', 'visites envoyées'),
     keep: 'Garder cette variante',
     shareOfRest: 'Le pourcentage s’applique aux visiteurs qui ne correspondent à aucune règle précédente.',
     addCondition: 'Ajouter une condition',

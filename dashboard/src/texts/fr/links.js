@@ -56,7 +56,6 @@ export const links = {
     clearSelection: 'Effacer la sélection',
     clicks: forms('clic', 'clics'),
     clicksOf: (all, days) => `Clics : ${all} au total, ${days} ces 30 derniers jours`,
-    codeTaken: 'Ce code court est déjà utilisé. Choisissez-en un autre.',
     codeOf: (link) => `Code court de ${link}`,
     compare: 'Comparer',
     copiedAll: 'Les liens courts ont été copiés, un par ligne.',

@@ -33,6 +33,7 @@ export const fields = {
     },
     maxVisits: { label: 'アクセス上限' },
     rules: { label: 'ルール' },
+    labelsVariants: { label: 'パターンごとに固有の utm_content を付ける' },
     password: { label: 'パスワード' },
     hasPassword: { turnedOff: 'パスワードを削除', turnedOn: 'パスワードを設定' },
     ogTitle: { label: 'プレビューのタイトル' },

@@ -79,44 +79,10 @@ export const link = {
       removeRulesHint:
         '削除しない場合、A/Bテストなどで一部の訪問者は引き続き別のリンク先に移動します。そのリンク先にも同じUTMパラメータが付きます。',
       expiryTitle: (n) => `${number(n)}件のリンクの有効期限を設定`,
-      expiryHint:
-        'この日時にリダイレクトを停止します。今すぐ終了するにはそのままにし、有効期限をなくすには空欄にします。',
+      expiryHint: 'この日時に期限切れになります。今すぐ終了するにはそのままにし、有効期限をなくすには空欄にします。',
       expiryChanged: (n) => `${number(n)}件のリンクの有効期限を変更しました。`,
     },
-    create: {
-      more: 'その他のオプション',
-      sections: {
-        utm: 'UTM',
-        rules: 'ルール',
-        schedule: '期間',
-        access: 'アクセス',
-        owner: '所有者',
-        paths: 'パス',
-        social: 'SNSプレビュー',
-        qr: 'QRコード',
-        advanced: '詳細設定',
-      },
-      staysOpen: '値が入力されている間、このセクションは開いたままになります。',
-      unfinishedRule: 'このルールを完成させるか、削除してください。',
-      noNumber: '整数を入力するか、空欄にしてください。',
-    },
-    cards: {
-      campaign: {
-        title: 'UTMパラメータ',
-      },
-      name: { title: '詳細' },
-      path: { title: 'パス' },
-      social: { title: 'SNSプレビュー' },
-      time: { title: '期間と上限' },
-      access: { title: 'アクセス' },
-      advanced: { title: '詳細設定' },
-      rules: {
-        title: 'リダイレクトルール',
-      },
-      history: { title: '履歴' },
-    },
     social: {
-      label: 'プレビューの例',
       imageFrom: (host) => `${host} の画像`,
       noImage: '画像なし',
       unset: 'これらの欄が空の場合、アプリにはリンク先のプレビューが表示されます。',
@@ -128,11 +94,6 @@ export const link = {
       303: '他を参照（POSTをGETに変更）',
       307: '一時的（メソッドを維持）',
       308: '恒久的（メソッドを維持）',
-    },
-    code: {
-      taken: 'この短縮コードはすでに使用されています。別のコードを指定してください。',
-      inTrash: 'この短縮コードはゴミ箱のリンクで使用されています。',
-      available: 'この短縮コードは使用できます。',
     },
     codes: {
       trashText: (url) =>
@@ -208,7 +169,8 @@ export const link = {
     variant: (letter) => `パターン${letter}`,
     removeVariant: (letter) => `パターン${letter}を削除`,
     removedVariant: 'パターンを削除しました。',
-    clicksSince: (time) => `${time}以降のクリック数`,
+    since: (time) => `${time}以降`,
+    visitsSent: (n) => `${number(n)}件を振り分け`,
     keep: 'このパターンを採用',
     shareOfRest: 'この割合は、前のルールに一致しない訪問者に適用されます。',
     addCondition: '条件を追加',

@@ -55,7 +55,6 @@ export const links = {
     clearSelection: '選択を解除',
     clicks: { other: '# クリック' },
     clicksOf: (all, days) => `クリック数：合計 ${all}、過去30日間 ${days}`,
-    codeTaken: 'この短縮コードはすでに使用されています。別のコードを指定してください。',
     codeOf: (link) => `${link} の短縮コード`,
     compare: '比較',
     copiedAll: '短縮リンクを1行に1つずつコピーしました。',

@@ -28,6 +28,7 @@ export const fields = {
     },
     maxVisits: { label: '访问次数上限' },
     rules: { label: '规则' },
+    labelsVariants: { label: '为每个版本设置单独的 utm_content' },
     password: { label: '密码' },
     hasPassword: { turnedOff: '已移除密码', turnedOn: '已设置密码' },
     ogTitle: { label: '预览标题' },

@@ -53,7 +53,6 @@ export const links = {
     clearSelection: '取消选择',
     clicks: { other: '# 次点击' },
     clicksOf: (all, days) => `点击次数：累计 ${all}，过去 30 天 ${days}`,
-    codeTaken: '此短码已被使用，请换一个。',
     codeOf: (link) => `${link} 的短码`,
     compare: '对比',
     copiedAll: '已复制短链接，每行一个。',

@@ -1,11 +1,12 @@
-// The Spanish texts of the create dialog.
+// The Spanish texts of the link form and the create dialog.
 
 /** @type {Translation} */
-export const createDialog = {
-  createDialog: {
+export const editor = {
+  editor: {
     clear: 'Vaciar formulario',
     codeAvailable: 'Este código corto está disponible.',
     codeEndsWithPlus: 'Un código corto no puede terminar en «+».',
+    codeTaken: 'Este código corto ya está en uso. Elige otro.',
     codeHint: 'Déjalo vacío para generar uno.',
     codesGenerated: 'Cada enlace recibe un código generado.',
     codeHasCharacter: (character) => `Un código corto no puede contener «${character}».`,
@@ -16,18 +17,31 @@ export const createDialog = {
     destinationHint: 'Para crear varios enlaces, pega una URL por línea.',
     duplicateTitle: 'Duplicar enlace',
     finalUrl: (url) => `Los visitantes van a ${url}`,
-    incompleteDate: 'Introduce una fecha y una hora, o vacía el campo.',
+    incompleteDate: 'Completa la fecha o la hora, o vacía el campo.',
     noUrl: 'Introduce la URL a la que debe redirigir el enlace corto.',
     passwordNotCopied: 'La contraseña no se copia. Introduce una para proteger el nuevo enlace.',
     pastDate: 'Esta fecha ya ha pasado. Elige una posterior o vacía el campo.',
     qrForEach: 'Cada enlace recibe su propio código QR.',
     qrNeedsCode: 'El código QR aparece cuando el enlace tiene un código corto.',
-    qrOf: (url) => `Código QR de ${url}`,
     randomCode: 'Elegir un código aleatorio',
     restored: 'Se han restaurado los datos sin guardar.',
     titleFetched: 'Si está vacío, el de la página',
     useCode: (code) => `Usar ${code}`,
     utm: 'Parámetros UTM',
     utmForAll: 'Estos parámetros se añaden a todas las URL.',
+    time: 'Hora',
+    viewLink: 'Ver enlace',
+    sections: {
+      utm: 'UTM',
+      rules: 'Reglas',
+      schedule: 'Programación y límites',
+      access: 'Acceso',
+      paths: 'Rutas',
+      social: 'Vista previa',
+      advanced: 'Avanzado',
+    },
+    staysOpen: 'Esta sección permanece abierta mientras tenga valores.',
+    unfinishedRule: 'Completa esta regla o elimínala.',
+    noNumber: 'Introduce un número entero o vacía el campo.',
   },
 };

@@ -1,10 +1,11 @@
-// The English texts of the create dialog.
+// The English texts of the link form and the create dialog.
 
-export const createDialog = {
-  createDialog: {
+export const editor = {
+  editor: {
     clear: 'Clear form',
     codeAvailable: 'This short code is available.',
     codeEndsWithPlus: 'A short code cannot end with “+”.',
+    codeTaken: 'This short code is already in use. Choose another one.',
     codeHint: 'Leave empty to generate one.',
     codesGenerated: 'Each link gets a generated code.',
     codeHasCharacter: (/** @type {string} */ character) => `A short code cannot contain “${character}”.`,
@@ -15,18 +16,31 @@ export const createDialog = {
     destinationHint: 'To create several links, paste one URL per line.',
     duplicateTitle: 'Duplicate link',
     finalUrl: (/** @type {string} */ url) => `Visitors go to ${url}`,
-    incompleteDate: 'Enter both a date and a time, or clear the field.',
+    incompleteDate: 'Complete the date or time, or clear the field.',
     noUrl: 'Enter the URL that the short link should redirect to.',
     passwordNotCopied: 'The password is not copied. Enter one to protect the new link.',
     pastDate: 'This time is in the past. Choose a later one, or clear the field.',
     qrForEach: 'Each link gets its own QR code.',
     qrNeedsCode: 'The QR code appears once the link has a short code.',
-    qrOf: (/** @type {string} */ url) => `QR code for ${url}`,
     randomCode: 'Pick a random code',
     restored: 'Your unsaved input was restored.',
     titleFetched: 'Taken from the page if empty',
     useCode: (/** @type {string} */ code) => `Use ${code}`,
     utm: 'UTM parameters',
     utmForAll: 'These parameters are added to every URL.',
+    time: 'Time',
+    viewLink: 'View link',
+    sections: {
+      utm: 'UTM',
+      rules: 'Rules',
+      schedule: 'Schedule and limits',
+      access: 'Access',
+      paths: 'Paths',
+      social: 'Social preview',
+      advanced: 'Advanced',
+    },
+    staysOpen: 'This section stays open while it has values.',
+    unfinishedRule: 'Complete this rule or remove it.',
+    noNumber: 'Enter a whole number, or clear the field.',
   },
 };

@@ -1,11 +1,12 @@
-// The French texts of the create dialog.
+// The French texts of the link form and the create dialog.
 
 /** @type {Translation} */
-export const createDialog = {
-  createDialog: {
+export const editor = {
+  editor: {
     clear: 'Vider le formulaire',
     codeAvailable: 'Ce code court est disponible.',
     codeEndsWithPlus: 'Un code court ne peut pas se terminer par « + ».',
+    codeTaken: 'Ce code court est déjà utilisé. Choisissez-en un autre.',
     codeHint: 'Laissez vide pour en générer un.',
     codesGenerated: 'Chaque lien reçoit un code généré.',
     codeHasCharacter: (character) => `Un code court ne peut pas contenir « ${character} ».`,
@@ -17,18 +18,31 @@ export const createDialog = {
     destinationHint: 'Pour créer plusieurs liens, collez une URL par ligne.',
     duplicateTitle: 'Dupliquer le lien',
     finalUrl: (url) => `Les visiteurs arrivent sur ${url}`,
-    incompleteDate: 'Saisissez une date et une heure, ou videz le champ.',
+    incompleteDate: 'Complétez la date ou l’heure, ou videz le champ.',
     noUrl: 'Saisissez l’URL vers laquelle le lien court doit rediriger.',
     passwordNotCopied: 'Le mot de passe n’est pas copié. Saisissez-en un pour protéger le nouveau lien.',
     pastDate: 'Cette date est passée. Choisissez-en une ultérieure ou videz le champ.',
     qrForEach: 'Chaque lien reçoit son propre code QR.',
     qrNeedsCode: 'Le code QR apparaît dès que le lien a un code court.',
-    qrOf: (url) => `Code QR de ${url}`,
     randomCode: 'Choisir un code aléatoire',
     restored: 'Votre saisie non enregistrée a été restaurée.',
     titleFetched: 'Par défaut, celui de la page',
     useCode: (code) => `Utiliser ${code}`,
     utm: 'Paramètres UTM',
     utmForAll: 'Ces paramètres sont ajoutés à chaque URL.',
+    time: 'Heure',
+    viewLink: 'Voir le lien',
+    sections: {
+      utm: 'UTM',
+      rules: 'Règles',
+      schedule: 'Planification et limites',
+      access: 'Accès',
+      paths: 'Chemins',
+      social: 'Aperçu social',
+      advanced: 'Avancé',
+    },
+    staysOpen: 'Cette section reste ouverte tant qu’elle contient des valeurs.',
+    unfinishedRule: 'Complétez cette règle ou supprimez-la.',
+    noNumber: 'Saisissez un nombre entier ou videz le champ.',
   },
 };

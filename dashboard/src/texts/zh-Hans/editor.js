@@ -1,11 +1,12 @@
-// The Simplified Chinese texts of the create dialog.
+// The Simplified Chinese texts of the link form and the create dialog.
 
 /** @type {Translation} */
-export const createDialog = {
-  createDialog: {
+export const editor = {
+  editor: {
     clear: '清空表单',
     codeAvailable: '此短码可用。',
     codeEndsWithPlus: '短码不能以“+”结尾。',
+    codeTaken: '此短码已被使用，请换一个。',
     codeHint: '留空则自动生成。',
     codesGenerated: '将为每个链接自动生成短码。',
     codeHasCharacter: (character) => `短码不能包含“${character}”。`,
@@ -16,18 +17,31 @@ export const createDialog = {
     destinationHint: '要创建多个链接，请每行粘贴一个网址。',
     duplicateTitle: '创建链接副本',
     finalUrl: (url) => `访客将跳转到 ${url}`,
-    incompleteDate: '请同时输入日期和时间，或清空此字段。',
+    incompleteDate: '请填写完整的日期或时间，或清空此字段。',
     noUrl: '请输入短链接要跳转到的网址。',
     passwordNotCopied: '密码不会被复制。如需保护新链接，请输入密码。',
     pastDate: '此时间已过。请选择更晚的时间，或清空此字段。',
     qrForEach: '每个链接都有各自的二维码。',
     qrNeedsCode: '链接有短码后即会显示二维码。',
-    qrOf: (url) => `${url} 的二维码`,
     randomCode: '随机生成短码',
     restored: '已恢复您未保存的内容。',
     titleFetched: '留空则使用网页标题',
     useCode: (code) => `使用 ${code}`,
     utm: 'UTM 参数',
     utmForAll: '这些参数将添加到每个网址。',
+    time: '时间',
+    viewLink: '查看链接',
+    sections: {
+      utm: 'UTM',
+      rules: '规则',
+      schedule: '有效期和上限',
+      access: '访问权限',
+      paths: '路径',
+      social: '社交预览',
+      advanced: '高级',
+    },
+    staysOpen: '此部分有内容时会保持展开。',
+    unfinishedRule: '请补全或移除此规则。',
+    noNumber: '请输入整数，或清空此字段。',
   },
 };

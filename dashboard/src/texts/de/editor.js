@@ -1,11 +1,12 @@
-// The German texts of the create dialog.
+// The German texts of the link form and the create dialog.
 
 /** @type {Translation} */
-export const createDialog = {
-  createDialog: {
+export const editor = {
+  editor: {
     clear: 'Formular leeren',
     codeAvailable: 'Dieser Kurzcode ist verfügbar.',
     codeEndsWithPlus: 'Ein Kurzcode darf nicht auf „+“ enden.',
+    codeTaken: 'Dieser Kurzcode ist bereits vergeben. Wählen Sie einen anderen.',
     codeHint: 'Leer lassen, um einen zu generieren.',
     codesGenerated: 'Jeder Link erhält einen generierten Code.',
     codeHasCharacter: (character) => `Ein Kurzcode darf kein „${character}“ enthalten.`,
@@ -16,18 +17,31 @@ export const createDialog = {
     destinationHint: 'Für mehrere Links fügen Sie eine URL pro Zeile ein.',
     duplicateTitle: 'Link duplizieren',
     finalUrl: (url) => `Besucher gelangen zu ${url}`,
-    incompleteDate: 'Geben Sie Datum und Uhrzeit ein, oder leeren Sie das Feld.',
+    incompleteDate: 'Vervollständigen Sie Datum oder Uhrzeit, oder leeren Sie das Feld.',
     noUrl: 'Geben Sie die URL ein, zu der der Kurzlink weiterleiten soll.',
     passwordNotCopied: 'Das Passwort wird nicht übernommen. Geben Sie eines ein, um den neuen Link zu schützen.',
     pastDate: 'Dieser Zeitpunkt liegt in der Vergangenheit. Wählen Sie einen späteren, oder leeren Sie das Feld.',
     qrForEach: 'Jeder Link erhält einen eigenen QR-Code.',
     qrNeedsCode: 'Der QR-Code erscheint, sobald der Link einen Kurzcode hat.',
-    qrOf: (url) => `QR-Code für ${url}`,
     randomCode: 'Zufälligen Code wählen',
     restored: 'Ihre nicht gespeicherten Eingaben wurden wiederhergestellt.',
     titleFetched: 'Wird sonst von der Seite übernommen',
     useCode: (code) => `${code} verwenden`,
     utm: 'UTM-Parameter',
     utmForAll: 'Diese Parameter werden an jede URL angehängt.',
+    time: 'Uhrzeit',
+    viewLink: 'Link ansehen',
+    sections: {
+      utm: 'UTM',
+      rules: 'Regeln',
+      schedule: 'Zeitplan und Limits',
+      access: 'Zugriff',
+      paths: 'Pfade',
+      social: 'Social-Media-Vorschau',
+      advanced: 'Erweitert',
+    },
+    staysOpen: 'Dieser Abschnitt bleibt geöffnet, solange er Werte enthält.',
+    unfinishedRule: 'Vervollständigen oder entfernen Sie diese Regel.',
+    noNumber: 'Geben Sie eine ganze Zahl ein, oder leeren Sie das Feld.',
   },
 };

@@ -1,11 +1,12 @@
-// The Japanese texts of the create dialog.
+// The Japanese texts of the link form and the create dialog.
 
 /** @type {Translation} */
-export const createDialog = {
-  createDialog: {
+export const editor = {
+  editor: {
     clear: 'フォームをクリア',
     codeAvailable: 'この短縮コードは使用できます。',
     codeEndsWithPlus: '短縮コードの末尾に「+」は使用できません。',
+    codeTaken: 'この短縮コードはすでに使用されています。別のコードを指定してください。',
     codeHint: '空欄の場合は自動生成されます。',
     codesGenerated: 'リンクごとにコードが自動生成されます。',
     codeHasCharacter: (character) => `短縮コードに「${character}」は使用できません。`,
@@ -16,18 +17,31 @@ export const createDialog = {
     destinationHint: '複数作成するには、1行に1つずつURLを貼り付けます。',
     duplicateTitle: 'リンクを複製',
     finalUrl: (url) => `訪問者は ${url} に移動します`,
-    incompleteDate: '日付と時刻の両方を入力するか、空欄にしてください。',
+    incompleteDate: '日付または時刻を最後まで入力するか、空欄にしてください。',
     noUrl: '短縮リンクのリダイレクト先のURLを入力してください。',
     passwordNotCopied: 'パスワードはコピーされません。新しいリンクを保護するには入力してください。',
     pastDate: '過去の日時です。未来の日時を選ぶか、空欄にしてください。',
     qrForEach: 'リンクごとにQRコードが作成されます。',
     qrNeedsCode: '短縮コードが決まるとQRコードが表示されます。',
-    qrOf: (url) => `${url} のQRコード`,
     randomCode: 'ランダムなコードを生成',
     restored: '未保存の入力内容を復元しました。',
     titleFetched: '空欄の場合はページから取得',
     useCode: (code) => `${code} を使用`,
     utm: 'UTMパラメータ',
     utmForAll: 'これらのパラメータはすべてのURLに追加されます。',
+    time: '時刻',
+    viewLink: 'リンクを表示',
+    sections: {
+      utm: 'UTM',
+      rules: 'ルール',
+      schedule: '期間と上限',
+      access: 'アクセス',
+      paths: 'パス',
+      social: 'SNSプレビュー',
+      advanced: '詳細設定',
+    },
+    staysOpen: '値が入力されている間、このセクションは開いたままになります。',
+    unfinishedRule: 'このルールを完成させるか、削除してください。',
+    noNumber: '整数を入力するか、空欄にしてください。',
   },
 };

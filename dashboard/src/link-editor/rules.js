@@ -9,20 +9,21 @@ import { icon } from '../ui/icons.js';
 import { hasFeature } from '../api/session.js';
 import { t, withMarkup } from '../texts.js';
 import { toast } from '../ui/toasts.js';
-import { conditionField } from './condition-field.js';
-import { EMPTY, isTarget, ruleText, types } from './conditions.js';
-import { textOf } from '../link-page/field.js';
-import { isUnfinished } from './rules-draft.js';
-import { abTestTable } from './ab-test.js';
-import { variantName } from './names.js';
-import { firstVariant, isAbTest } from './variants.js';
+import { conditionField } from '../fields/condition-field.js';
+import { EMPTY, isTarget, ruleText, types } from '../fields/conditions.js';
+import { textOf } from '../fields/link-fields.js';
+import { isUnfinished } from '../fields/rules-draft.js';
+import { abTestTable } from '../fields/ab-test.js';
+import { variantName } from '../fields/names.js';
+import { firstVariant, isAbTest } from '../fields/variants.js';
+import { checkbox } from './field.js';
 
 /**
  * @typedef {import('../types.js').Rule} Rule
  * @typedef {import('../types.js').Condition} Condition
- * @typedef {import('./rules-draft.js').Row} Row
- * @typedef {import('./rules-draft.js').RulesDraft} RulesDraft
- * @typedef {import('./ab-test.js').Results | null} Results
+ * @typedef {import('../fields/rules-draft.js').Row} Row
+ * @typedef {import('../fields/rules-draft.js').RulesDraft} RulesDraft
+ * @typedef {import('../fields/ab-test.js').Results | null} Results
  * @typedef {(how: (rule: Rule) => Partial<Rule>) => void} Change
  */
 
@@ -41,44 +42,51 @@ export function rulesText(/** @type {Rule[]} */ rules, /** @type {string} */ fal
   </div>`;
 }
 
-/**
- * Renders the rule editor.
- *
- * @param {RulesDraft} draft
- * @param {string} fallback the destination if no rule matches
- * @param {(rules: Rule[]) => void} changed called with all complete rules after each change
- * @param {object} more
- * @param {(url: string) => string} more.finalUrl returns a rule's URL as it is saved
- * @param {(row: Row) => string} [more.warningOf] says what happens to an incomplete rule
- * @param {((url: string | null) => void) | undefined} [more.keep] ends the A/B test with a rule's URL, or with the link's own
- * @param {Results} [more.results]
- */
-export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = unsavedWarning, keep, results }) {
-  const { plainRows: rows, variants } = draft;
-  draft.onChange = changed;
+/** @param {import('./draft.js').Draft} link @param {Results} [results] */
+export function rulesEditor(link, results) {
+  const draft = link.rules;
+  draft.follow(link.values.rules, !link.changes.rules);
+  draft.onChange = (rules) => link.set('rules', rules);
+  const { plainRows: rows, variants, completeRules } = draft;
+  const final = link.finalUrls();
+  const fallback = link.urls.length === 1 ? link.targetOf() : '…';
+  const error = link.errors['rules'];
+  // Ends the A/B test. The link gets a variant's URL, or keeps its own.
+  const keep = (/** @type {Row | undefined} */ kept) => {
+    if (kept) {
+      link.keepVariant(kept.rule.longUrl);
+    }
+    draft.rows.filter(({ rule }) => isAbTest(rule)).forEach((row) => draft.remove(row));
+    focusOn('.save-bar [type=submit]');
+  };
   const keepButton = (/** @type {Row | undefined} */ row) =>
-    keep && (!row || (isAbTest(row.rule) && !isUnfinished(row)))
-      ? html`<button type="button" class="quiet" @click=${() => keep(row?.rule.longUrl ?? null)}>${t.rules.keep}</button>`
+    !link.isNew && link.saved.rules.some(isAbTest) && (!row || (isAbTest(row.rule) && !isUnfinished(row)))
+      ? html`<button type="button" class="quiet" @click=${() => keep(row)}>${t.rules.keep}</button>`
       : nothing;
-  const notes = (/** @type {Row} */ row) => {
+  const notes = (/** @type {Row | undefined} */ row) => {
+    if (!row) {
+      return finalUrlHint(link.targetOf(), final.longUrl);
+    }
     const url = row.rule.longUrl;
-    const warning = isUnfinished(row) && warningOf(row);
-    return html`${isTarget(url) ? finalUrlHint(url, finalUrl(url)) : nothing}
+    const warning = isUnfinished(row) && (link.isNew ? error : unsavedWarning(row));
+    return html`${isTarget(url) ? finalUrlHint(url, final.rules[completeRules.indexOf(row.rule)]?.longUrl) : nothing}
       <p class="unfinished" role="status">${warning ? (row.isVariant ? t.rules.missing.target : warning) : nothing}</p>`;
   };
-  /** @type {import('./ab-test.js').Editor} */
+  /** @type {import('../fields/ab-test.js').Editor} */
   const editor = {
     destination(index) {
       const row = variants[index - 1];
-      return row && [targetInput(row, draft, variantName(index)), notes(row)];
+      return row && targetInput(row, draft, variantName(index));
     },
+    notes: (index) => notes(variants[index - 1]),
+    option: checkbox(link, 'labelsVariants'),
     setShare: (index, share) => draft.setShare(index, share),
     remove: (index) => removeVariant(index, draft),
     keepButton: (index) => keepButton(variants[index - 1]),
   };
   const addRule = () => focusOn(`#${idOf(draft.add(), 'condition-0')}`);
   const tested = variants.map(({ rule }) => rule);
-  return html`<div class="rules">
+  return html`<div class="rules ${error ? 'invalid' : ''}" id=${draft.id} tabindex="-1">
     <ol aria-label=${t.rules.title}>
       ${repeat(
         rows,
@@ -92,6 +100,7 @@ export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = un
       <button type="button" class="quiet" ?disabled=${isFull(draft)} @click=${() => focusTarget(draft.addVariant())}
         >${icon('shuffle')} ${tested.length > 0 ? t.rules.addVariant : t.rules.addAbTest}</button>
     </div>
+    ${error && !(link.isNew && draft.rows.some(isUnfinished)) ? html`<p class="error">${error}</p>` : nothing}
   </div>`;
 }
 
@@ -103,10 +112,10 @@ const isFull = (/** @type {RulesDraft} */ { rows }) => rows.length >= MAX_RULES;
 export const focusTarget = (/** @type {Row} */ row) => focusOn(`#${idOf(row, 'target')}`);
 
 /** Shows a URL as it is saved, if the link's UTM parameters change it. */
-export const finalUrlHint = (/** @type {string} */ url, /** @type {string} */ saved) =>
+const finalUrlHint = (/** @type {string} */ url, saved = url) =>
   saved === url
     ? nothing
-    : html`<p class="hint saved-url">${withMarkup(t.createDialog.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
+    : html`<p class="hint saved-url">${withMarkup(t.editor.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
 
 /** @param {boolean} hasRules @param {string} fallback */
 const otherwise = (hasRules, fallback) => html`<div class="otherwise">${icon('destination')}

@@ -1,0 +1,73 @@
+// Tests how a destination is split into its page, its UTM fields and the labels of an A/B test.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { variantUrls } from '../src/fields/variants.js';
+import { hasUtm, keepUtm, pageOf, utmOf, withUtm } from '../src/urls/utm-fields.js';
+import { partsOf, UTM_NAMES } from '../src/urls/utm.js';
+import { hasLabels, withLabels, withoutLabels } from '../src/urls/variant-labels.js';
+
+const STARTS = ['https://a.example/', 'https://a.example/%7e/{1}', 'mailto:a@example.org', 'app://open'];
+const KEYS = ['q', 'utm_id', 'UTM_Source', 'xutm_term', '', ...UTM_NAMES.map((name) => `utm_${name}`)];
+const VALUES = ['', '=', '=a+b', '=a%20b', '=%e4', '=%', '={keyword}', '=a=b', '=ü', '=a?b'];
+const ENDS = ['', '#', '#top', '#/page?utm_source=fragment'];
+
+test('an edit changes only the bytes that it is about', () => {
+  let seed = 1;
+  const below = (/** @type {number} */ limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+  const pick = (/** @type {readonly string[]} */ all) => all[below(all.length)] ?? '';
+  for (let round = 0; round < 5000; round++) {
+    const pairs = Array.from({ length: below(7) }, () => pick(KEYS) + pick(VALUES));
+    const url = pick(STARTS) + (pairs.length > 0 ? `?${pairs.join('&')}` : '') + pick(ENDS);
+    assert.ok(!hasUtm(pageOf(url)), url);
+    assert.equal(withUtm(url, utmOf(url)), url);
+
+    const moved = keepUtm('https://b.example/?x=%7e#new', url);
+    assert.deepEqual([pageOf(moved), utmOf(moved)], ['https://b.example/?x=%7e#new', utmOf(url)], url);
+    assert.ok(
+      partsOf(moved)
+        .pairs.slice(1)
+        .every((pair) => pairs.includes(pair)),
+      url,
+    );
+    assert.equal(keepUtm(pageOf(url), moved, url), url);
+
+    const name = pick(UTM_NAMES);
+    const rest = (/** @type {string} */ each) => ({
+      ...partsOf(each),
+      pairs: partsOf(each).pairs.filter((pair) => !pair.toLowerCase().startsWith(`utm_${name}`)),
+    });
+    const edited = withUtm(url, { [name]: 'new & #' });
+    assert.deepEqual([utmOf(edited), rest(edited)], [{ ...utmOf(url), [name]: 'new & #' }, rest(url)], url);
+  }
+});
+
+test("a URL's own parameters take precedence, and a phone number gets none", () => {
+  const previous = 'https://a.example/?utm_source=ads&utm_campaign=old';
+  assert.equal(keepUtm('b.example?utm_campaign=new', previous), 'b.example?utm_campaign=new&utm_source=ads');
+  assert.equal(keepUtm('tel:+123', previous), 'tel:+123');
+});
+
+/** @returns {import('../src/urls/campaign.js').Destinations} */
+const abTest = (longUrl = '', /** @type {string[]} */ ...others) => ({
+  longUrl,
+  rules: others.map((url) => ({ longUrl: url, conditions: [{ type: 'share', value: '50' }] })),
+  template: null,
+});
+
+test('each variant gets its own label, and keeps it when others come and go', () => {
+  const [a, b, c] = ['a?utm_content=top+ad-variant-a', 'b?utm_content=variant-b&x', 'c?utm_content=variant-c'];
+  const saved = abTest(a, b, c);
+  const plain = withoutLabels(saved);
+  const labelled = (/** @type {string[]} */ ...urls) => {
+    const link = abTest(plain.longUrl, ...urls);
+    return variantUrls(withLabels(link, saved, link));
+  };
+  assert.deepEqual(variantUrls(plain), ['a?utm_content=top%20ad', 'b?x', 'c']);
+  assert.deepEqual(labelled('b?x', 'c'), [a, b, c]);
+  assert.deepEqual(labelled('c'), [a, c]);
+  assert.deepEqual(labelled('c', 'c'), [a, c, 'c?utm_content=variant-d']);
+  assert.deepEqual(labelled('new', 'c', 'tel:1'), [a, 'new?utm_content=variant-b', c, 'tel:1']);
+  assert.deepEqual(labelled(), [plain.longUrl]);
+  assert.deepEqual([abTest(a), abTest(a, 'b'), abTest(a, a)].map(hasLabels), [false, false, false]);
+});
