@@ -157,3 +157,11 @@ browserTest('a domain that is newer than the page receives the links of its list
   await page.goto('/-/#/links?domain=late.example&new=true');
   await eventually(() => page.getByRole('dialog').getByLabel('Domain').inputValue(), 'late.example');
 });
+
+browserTest('a deleted domain is no longer selected', async ({ page, server }) => {
+  await server.call('POST', 'domains', { name: 'gone.example' });
+  await page.goto('/-/#/settings?part=domains&in=gone.example');
+  await page.getByRole('button', { name: 'Actions for gone.example' }).click();
+  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await eventually(() => selector(page).inputValue(), '');
+});

@@ -5,7 +5,7 @@ import { change, go, link as linkTo } from '../route.js';
 import { Problem } from '../api/client.js';
 import { currentKey, hasCode } from '../api/code-reference.js';
 import { copyShortUrl } from '../ui/copy.js';
-import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { lastListUrl } from '../link-list/query.js';
@@ -64,9 +64,6 @@ async function load() {
   draft = null;
   failure = null;
   redraw();
-  if (may('read')) {
-    allDomains.refresh();
-  }
   try {
     const named = await getLink(choice, signal);
     const link = await linkOf(named);

@@ -2,7 +2,8 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { iconTile } from '../ui/labels.js';
-import { change, link } from '../route.js';
+import { selectDomain } from '../domain-switcher.js';
+import { change, link, selectedDomain } from '../route.js';
 import { callJson, path, Problem } from '../api/client.js';
 import { allDomains, domainName, DEFAULT_DOMAIN, defaultHost, hostName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
@@ -35,6 +36,9 @@ async function remove(/** @type {Domain} */ domain) {
     toast(t.settings.domains.removed(domainName(domain.name)), {
       undo: () => callJson('POST', 'domains', { body: domain, hidesWarnings: true }),
     });
+    if (selectedDomain() === domain.name) {
+      selectDomain('');
+    }
     focusOn('#part');
   } catch (error) {
     const isUsed = error instanceof Problem && error.type === 'domain-in-use';
