@@ -166,7 +166,7 @@ public final class Api {
                     quotas,
                     directory,
                     new TagReferences(shares, webhooks, services.keys()),
-                    features.icons(),
+                    features,
                     urls,
                     queries),
                 new ClickApi(callers::ofShare, totals, shares, passwords, urls, queries),

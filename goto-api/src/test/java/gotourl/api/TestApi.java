@@ -16,6 +16,7 @@ import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.Ranking;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.FakeOutbound;
@@ -101,7 +102,7 @@ final class TestApi {
             new TestWebhooks().of(store, base),
             Optional.empty(),
             () -> REPORT,
-            new Features(true, false, outbound, outbound.isEnabled(), false, false),
+            new Features(true, KnownPlaces.NONE, outbound, outbound.isEnabled(), false, false),
             null,
             base);
   }

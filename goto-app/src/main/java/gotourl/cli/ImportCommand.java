@@ -12,6 +12,7 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.link.UnreachableException;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.ServerAssembly;
 import gotourl.server.SystemTrustStore;
@@ -118,7 +119,9 @@ final class ImportCommand implements Command {
                   configuration.base(),
                   configuration.http().redirectStatus())
               .withClicks(data.clicks())
-              .withAudit(data.audit());
+              .withAudit(data.audit())
+              // This command does not open the GeoIP database, so it always says what cities need.
+              .withPlaces(new KnownPlaces(configuration.knowsCountries(), () -> false));
       ImportTask importing = transfer.importing(name, options, row -> printRow(row, rows, rowsTo));
       try (Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         Report report =

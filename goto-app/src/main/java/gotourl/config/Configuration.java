@@ -90,6 +90,10 @@ public record Configuration(
     return geoip != null || outbound.flatMap(OutboundSettings::geoipSource).isPresent();
   }
 
+  public boolean knowsCountries() {
+    return hasGeoIp() || !http.proxies().countryHeader().isEmpty();
+  }
+
   /** Returns whether the server only redirects, and leaves all other work to other servers. */
   public boolean isRedirectOnly() {
     return http.isRedirectOnly();

@@ -18,6 +18,7 @@ import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.Shortener;
 import gotourl.link.redirect.Explainer;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.UrlPolicy;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.embedded.OpenException;
@@ -85,6 +86,9 @@ final class HttpSetup {
       Jobs jobs,
       Supplier<ServerReport> reporter) {
     LinkStore store = links.engine.links();
+    KnownPlaces places =
+        new KnownPlaces(
+            configuration.knowsCountries(), links.redirects.visitors().countries()::hasCities);
     return new Api(
         services.keys(),
         services,
@@ -106,7 +110,8 @@ final class HttpSetup {
                 links.policy,
                 configuration.base(),
                 configuration.http().redirectStatus())
-            .withClicks(links.clicks),
+            .withClicks(links.clicks)
+            .withPlaces(places),
         jobs,
         links.engine.audit(),
         links.webhooks,
@@ -114,7 +119,7 @@ final class HttpSetup {
         reporter,
         new Features(
             configuration.clicks().isRecorded(),
-            configuration.hasGeoIp() || !configuration.http().proxies().countryHeader().isEmpty(),
+            places,
             links.outbound.icons(),
             links.outbound.brokenLinks().isEnabled(),
             configuration.http().apis().shlink(),

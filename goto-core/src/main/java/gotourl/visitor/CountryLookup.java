@@ -3,6 +3,7 @@ package gotourl.visitor;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out where an IP address is. */
@@ -29,9 +30,39 @@ public interface CountryLookup {
    */
   @Nullable String of(@Nullable InetAddress address);
 
-  /** Returns the location of an address. By default, this is the country of just that address. */
+  /**
+   * Returns the location that a click records. By default, this is the country of just that
+   * address.
+   */
   default Match locate(InetAddress address) {
     return new Match(Location.of(of(address), null, null), address.getAddress().length * Byte.SIZE);
+  }
+
+  /**
+   * Returns the location for redirect rules, which has the city even if clicks do not record it.
+   */
+  default Location place(@Nullable InetAddress address) {
+    return Location.of(of(address), null, null);
+  }
+
+  /** Returns whether {@link #place} can find regions and cities. */
+  default boolean hasCities() {
+    return false;
+  }
+
+  /** Returns a lookup for a visitor whose country is given, and whose place is found on demand. */
+  static CountryLookup given(String country, Function<@Nullable InetAddress, Location> places) {
+    return new CountryLookup() {
+      @Override
+      public @Nullable String of(@Nullable InetAddress address) {
+        return country.isEmpty() ? null : country;
+      }
+
+      @Override
+      public Location place(@Nullable InetAddress address) {
+        return places.apply(address).withCountry(country);
+      }
+    };
   }
 
   /**
@@ -78,6 +109,14 @@ public interface CountryLookup {
       return country == null || !CountryLookup.isCode(country)
           ? UNKNOWN
           : new Location(country, name(region), name(city));
+    }
+
+    /**
+     * Applies the country that a trusted proxy reports, if any. The region and city are kept only
+     * if they are in that country.
+     */
+    public Location withCountry(String reported) {
+      return reported.isEmpty() || reported.equals(country) ? this : new Location(reported, "", "");
     }
 
     private static String name(@Nullable String name) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -83,8 +84,8 @@ public final class GeoIpFile implements CountryLookup {
    *
    * @param directories the directories to try, in order, for the private copy of the file. The copy
    *     is deleted as soon as it has been memory-mapped.
-   * @param withCities whether to look up regions and cities too, if the file {@linkplain #hasCities
-   *     has them}
+   * @param withCities whether {@link #locate} finds regions and cities too, if the file {@linkplain
+   *     #hasCities has them}
    * @throws IOException with a message for users if the file is not a country database
    */
   public static GeoIpFile open(Path file, List<Path> directories, boolean withCities)
@@ -100,9 +101,10 @@ public final class GeoIpFile implements CountryLookup {
     return new GeoIpFile(file, null, withCities);
   }
 
-  /** Returns whether cities were requested and the file has them. A reload can change this. */
+  @Override
   public boolean hasCities() {
-    return loaded.cities != null;
+    Loaded data = loaded;
+    return data.detailedLayout() != data.countries;
   }
 
   /**
@@ -134,7 +136,15 @@ public final class GeoIpFile implements CountryLookup {
   @Override
   public Match locate(InetAddress address) {
     Loaded data = loaded;
-    return data.locate(address, Objects.requireNonNullElse(data.cities, data.countries));
+    return data.locate(address, withCities ? data.detailedLayout() : data.countries);
+  }
+
+  @Override
+  public Location place(@Nullable InetAddress address) {
+    Loaded data = loaded;
+    return address == null
+        ? Location.UNKNOWN
+        : data.locate(address, data.detailedLayout()).location();
   }
 
   @Override
@@ -187,13 +197,13 @@ public final class GeoIpFile implements CountryLookup {
    * The loaded data. Its reader holds no open file, and need not be closed.
    *
    * @param countries the layout for countries, which redirect rules use because it decodes less
-   * @param cities the layout for cities, or null if they are not requested or not in the file
+   * @param detailed the result of {@link #detailedLayout}, which most servers never need
    */
   private record Loaded(
       Path file,
       Reader reader,
       Class<? extends GeoIpRecord> countries,
-      @Nullable Class<? extends GeoIpRecord> cities,
+      AtomicReference<@Nullable Class<? extends GeoIpRecord>> detailed,
       AtomicBoolean hasLoggedDamage) {
 
     /** Loads the database from {@code content}, which is the file itself or its copy. */
@@ -203,9 +213,12 @@ public final class GeoIpFile implements CountryLookup {
         Reader reader = new Reader(content.toFile(), mode, new CHMCache(MAX_CACHED_VALUES));
         var countries = findLayout(reader, GeoIpRecord.COUNTRY_LAYOUTS, Location::country);
         if (countries != null) {
-          var cities =
-              withCities ? findLayout(reader, GeoIpRecord.CITY_LAYOUTS, Location::city) : null;
-          return new Loaded(file, reader, countries, cities, new AtomicBoolean());
+          Loaded data =
+              new Loaded(file, reader, countries, new AtomicReference<>(), new AtomicBoolean());
+          if (withCities) {
+            data.probeCities();
+          }
+          return data;
         }
       } catch (IOException | InvalidNetworkException | RuntimeException e) {
         // The MaxMind library does not validate the file, so a damaged file can cause any
@@ -215,6 +228,24 @@ public final class GeoIpFile implements CountryLookup {
         throw new IOException(file + " is not an .mmdb file, or it is damaged: " + reason, e);
       }
       throw new IOException(file + " is an .mmdb file, but not a country database");
+    }
+
+    /** Returns the layout for cities if the file has them, and otherwise the one for countries. */
+    Class<? extends GeoIpRecord> detailedLayout() {
+      if (detailed.get() == null) {
+        try {
+          probeCities();
+        } catch (IOException | InvalidNetworkException | RuntimeException e) {
+          LOG.log(Level.WARNING, file + " is damaged, so cities cannot be determined: " + e);
+          detailed.set(countries);
+        }
+      }
+      return Objects.requireNonNull(detailed.get());
+    }
+
+    private void probeCities() throws IOException, InvalidNetworkException {
+      var cities = findLayout(reader, GeoIpRecord.CITY_LAYOUTS, Location::city);
+      detailed.set(cities == null ? countries : cities);
     }
 
     private static String name(Path path) {

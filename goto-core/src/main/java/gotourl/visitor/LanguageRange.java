@@ -85,9 +85,25 @@ public final class LanguageRange {
    * zero. The wildcard {@code *} never matches. Allocates nothing per language.
    */
   boolean isAcceptedBy(String field) {
+    return isListed(field, text, 1);
+  }
+
+  /**
+   * Returns whether the header gives a matching language a weight of at least 0.9. Like Shlink,
+   * this compares two subtags at most, and accepts {@code de_CH} for {@code de-CH}.
+   */
+  boolean isMainIn(String field) {
+    int third = text.indexOf('-', text.indexOf('-') + 1);
+    return isListed(
+        field.replace('_', '-'),
+        third < 0 ? text : text.substring(0, third),
+        AcceptedLanguages.MAX_WEIGHT / 10 * 9);
+  }
+
+  private static boolean isListed(String field, String range, int minWeight) {
     AcceptedLanguages languages = new AcceptedLanguages(field);
     while (languages.next()) {
-      if (languages.isIn(text) && languages.weight() > 0) {
+      if (languages.isIn(range) && languages.weight() >= minWeight) {
         return true;
       }
     }

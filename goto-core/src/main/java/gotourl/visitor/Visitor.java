@@ -1,5 +1,6 @@
 package gotourl.visitor;
 
+import gotourl.visitor.CountryLookup.Location;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public final class Visitor {
   private @Nullable QueryParameters parameters;
   private boolean isCountryKnown;
   private @Nullable String country;
+  private @Nullable Location place;
   private @Nullable Long hash;
 
   Visitor(
@@ -89,6 +91,10 @@ public final class Visitor {
     return range.isAcceptedBy(languages);
   }
 
+  public boolean hasMainLanguage(LanguageRange range) {
+    return range.isMainIn(languages);
+  }
+
   /**
    * Returns a number that is higher the more the visitor prefers one of these ranges, or {@link
    * LanguageRange#NOT_ACCEPTED}.
@@ -108,6 +114,15 @@ public final class Visitor {
       isCountryKnown = true;
     }
     return Optional.ofNullable(country);
+  }
+
+  public Location place() {
+    Location known = place;
+    if (known == null) {
+      known = visitors.countries().place(address);
+      place = known;
+    }
+    return known;
   }
 
   public boolean isIn(AddressBlock block) {

@@ -193,7 +193,7 @@ class GeoIpFileTest {
       assertThat(cities.of(ADDRESS)).isEqualTo("DE");
 
       GeoIpFile countries = GeoIpFile.open(file, List.of(directory), false);
-      assertThat(countries.hasCities()).isFalse();
+      assertThat(countries.place(ADDRESS).city()).as("the city for rules").isEqualTo("Munich");
       assertThat(countries.locate(ADDRESS).location()).isEqualTo(new Location("DE", "", ""));
     }
   }

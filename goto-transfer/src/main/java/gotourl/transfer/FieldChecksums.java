@@ -13,11 +13,14 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
+import gotourl.link.rule.Rules;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -63,6 +66,8 @@ final class FieldChecksums {
 
   /** A checksum that matches no value. */
   static final int UNKNOWN = 2;
+
+  private static final String MAIN_LANGUAGE = "mainLanguage";
 
   private static final int ROW_BYTES = Short.BYTES;
   private static final int FIELD_BYTES = 1 + Integer.BYTES;
@@ -146,7 +151,7 @@ final class FieldChecksums {
               .sorted()
               .collect(Collectors.joining(","));
       case STATE -> settings.trashed() ? "true" : "";
-      case RULES -> text(settings.rules().texts());
+      case RULES -> text(settings.rules().texts(), MAIN_LANGUAGE);
       case PASSWORD -> settings.password().map(PasswordHash::text).orElse("");
       default ->
           switch (field.getUnlessDefault(settings, metadata)) {
@@ -157,12 +162,19 @@ final class FieldChecksums {
     };
   }
 
-  private static String text(List<RuleText> rules) {
+  /** Returns the checksums of Shlink's rules as releases up to 0.6.0 and 0.2.0 imported them. */
+  static IntStream ofEarlierImports(Rules rules) {
+    return Stream.of("preferredLanguage", "language")
+        .mapToInt(type -> checksum(text(rules.texts(), type)));
+  }
+
+  private static String text(List<RuleText> rules, String mainLanguage) {
     StringBuilder text = new StringBuilder();
     for (RuleText rule : rules) {
       text.append(rule.target());
       for (ConditionText each : rule.conditions()) {
-        text.append(' ').append(String.join(" ", each.type(), each.name(), each.value()));
+        String type = each.type().equals(MAIN_LANGUAGE) ? mainLanguage : each.type();
+        text.append(' ').append(String.join(" ", type, each.name(), each.value()));
       }
       text.append('\n');
     }

@@ -4,6 +4,7 @@ import static gotourl.transfer.FieldChecksums.FIELDS;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
 import gotourl.link.ImportBaseline;
+import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -22,6 +23,8 @@ import java.util.Set;
  *     value
  */
 record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
+
+  private static final int RULES = FIELDS.indexOf(LinkField.RULES);
 
   private static final List<LinkField> DATES =
       List.of(LinkField.VALID_SINCE, LinkField.VALID_UNTIL);
@@ -43,6 +46,18 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     int[] base = base(row, link);
     int[] ours = FieldChecksums.of(link.content());
     int[] theirs = FieldChecksums.of(source);
+    // Shlink's rules have not changed just because Goto reads them better. Goto's own rows have a
+    // number.
+    if (!source.settings().rules().isEmpty()
+        && row.origin().number() == ImportOrigin.NO_NUMBER
+        && theirs[RULES] != ours[RULES]
+        && theirs[RULES] != base[RULES]) {
+      theirs[RULES] =
+          FieldChecksums.ofEarlierImports(source.settings().rules())
+              .filter(earlier -> earlier == base[RULES] || earlier == ours[RULES])
+              .findFirst()
+              .orElse(theirs[RULES]);
+    }
     LinkContent merged = link.content();
     Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
     Set<LinkField> conflicts = EnumSet.noneOf(LinkField.class);
@@ -75,7 +90,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
             .metadata()
             .withImportedVisits(Math.max(known, source.metadata().importedVisits()))
             .withOtherCodes(source.metadata().otherCodes(), source.metadata().aliases())
-            .withBaseline(nextBaseline(row, link, base, conflicts));
+            .withBaseline(nextBaseline(row, link, base, theirs[RULES], conflicts));
     int author = merged.settings().trashed() ? link.author() : source.author();
     return new LinkMerge(merged.withMetadata(metadata).withAuthor(author), conflicts);
   }
@@ -105,7 +120,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
    * A conflicting field keeps its old checksum, so that each update reports it until it is fixed.
    */
   private static ImportBaseline nextBaseline(
-      Valid row, Link link, int[] base, Set<LinkField> conflicts) {
+      Valid row, Link link, int[] base, int rules, Set<LinkField> conflicts) {
     ImportBaseline stored = link.metadata().baseline();
     if (stored.isNone()
         ? !hasSameCreationTime(row, link)
@@ -113,6 +128,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
       return stored;
     }
     int[] next = FieldChecksums.of(baseline(row));
+    next[RULES] = rules;
     conflicts.stream().map(FIELDS::indexOf).forEach(i -> next[i] = base[i]);
     return FieldChecksums.baseline(baseline(row), next);
   }

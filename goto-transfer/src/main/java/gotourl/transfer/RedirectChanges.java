@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.link.LinkSettings;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.text.Plural;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.Row;
@@ -24,13 +25,15 @@ final class RedirectChanges {
           Code.SLASHES_KEPT);
 
   private final int defaultStatus;
+  private final KnownPlaces places;
   private final ImportPipeline pipeline;
   private final Map<Code, Row.Warning> firstWarnings = new EnumMap<>(Code.class);
   private final Map<Code, Long> counts = new EnumMap<>(Code.class);
   private boolean isNextChanged;
   private boolean hasWarnedOfStatus;
 
-  RedirectChanges(int defaultStatus, ImportPipeline pipeline) {
+  RedirectChanges(int defaultStatus, KnownPlaces places, ImportPipeline pipeline) {
+    this.places = places;
     this.defaultStatus = defaultStatus;
     this.pipeline = pipeline;
   }
@@ -41,9 +44,21 @@ final class RedirectChanges {
       isNextChanged |= CHANGES.contains(warning.diagnostic().code());
       return false;
     }
+    if (row instanceof Row.Read read && !read.link().rules().isEmpty()) {
+      checkPlaces(read);
+    }
     boolean wasWarned = isNextChanged;
     isNextChanged = row instanceof Row.Changed;
     return row instanceof Row.Read read && (checkStatus(read) || wasWarned);
+  }
+
+  private void checkPlaces(Row.Read row) {
+    places
+        .countryWarning(row.link().rules())
+        .ifPresent(text -> count(new Row.Warning(row.position(), text, Code.NEEDS_COUNTRIES.of())));
+    places
+        .cityWarning(row.link().rules())
+        .ifPresent(text -> count(new Row.Warning(row.position(), text, Code.NEEDS_CITIES.of())));
   }
 
   /** Holds back a warning, so that {@link #finish} reports each kind once. */

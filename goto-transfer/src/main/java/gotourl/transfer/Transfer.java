@@ -12,6 +12,7 @@ import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWriter;
 import gotourl.link.ShortUrls;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -44,6 +45,7 @@ public final class Transfer {
   private final BaseUrl base;
   private final int redirectStatus;
   private final Pause pause;
+  private final KnownPlaces places;
 
   /** The click store, or empty if clicks are not imported or exported. */
   private final Optional<ClickStore> clicks;
@@ -70,7 +72,8 @@ public final class Transfer {
         redirectStatus,
         Thread::sleep,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        KnownPlaces.ALL);
   }
 
   public Transfer(
@@ -83,7 +86,8 @@ public final class Transfer {
         DEFAULT_STATUS,
         pause,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        KnownPlaces.ALL);
   }
 
   private Transfer(
@@ -94,7 +98,9 @@ public final class Transfer {
       int redirectStatus,
       Pause pause,
       Optional<ClickStore> clicks,
-      Optional<AuditTrail> audit) {
+      Optional<AuditTrail> audit,
+      KnownPlaces places) {
+    this.places = places;
     this.store = store;
     this.credentials = credentials;
     this.policy = policy;
@@ -107,13 +113,35 @@ public final class Transfer {
 
   public Transfer withClicks(ClickStore store) {
     return new Transfer(
-        this.store, credentials, policy, base, redirectStatus, pause, Optional.of(store), audit);
+        this.store,
+        credentials,
+        policy,
+        base,
+        redirectStatus,
+        pause,
+        Optional.of(store),
+        audit,
+        places);
   }
 
   /** Returns a transfer that records its actions, and also exports and imports the audit log. */
   public Transfer withAudit(AuditTrail trail) {
     return new Transfer(
-        store, credentials, policy, base, redirectStatus, pause, clicks, Optional.of(trail));
+        store,
+        credentials,
+        policy,
+        base,
+        redirectStatus,
+        pause,
+        clicks,
+        Optional.of(trail),
+        places);
+  }
+
+  /** Returns a transfer whose imports warn of rules that need to know more than this. */
+  public Transfer withPlaces(KnownPlaces known) {
+    return new Transfer(
+        store, credentials, policy, base, redirectStatus, pause, clicks, audit, known);
   }
 
   /**
@@ -195,7 +223,8 @@ public final class Transfer {
     OverlayStore overlay = new OverlayStore(store, TemporaryFile.defaultDirectory());
     UrlPolicy own =
         policy.withOwnHosts(host -> policy.isOwnHost(host) || overlay.hasAddedDomain(host));
-    return new Transfer(overlay, credentials, own, base, redirectStatus, pause, clicks, audit)
+    return new Transfer(
+            overlay, credentials, own, base, redirectStatus, pause, clicks, audit, places)
         .run(options, choice, reports, author, ChangeListener.UNRECORDED, now, overlay::close);
   }
 
@@ -234,7 +263,7 @@ public final class Transfer {
         importAudit,
         clickImport,
         new OwnerMapping(credentials.users()),
-        new RedirectChanges(redirectStatus, pipeline),
+        new RedirectChanges(redirectStatus, places, pipeline),
         author,
         owned);
   }

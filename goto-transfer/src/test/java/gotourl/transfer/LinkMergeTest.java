@@ -13,6 +13,7 @@ import gotourl.link.LinkWriter;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.field.LinkField;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.JsonTree;
@@ -46,10 +47,11 @@ class LinkMergeTest {
   private final MemoryStore store = new MemoryStore(false, clock);
   private final Transfer transfer =
       new Transfer(
-          store,
-          new MemoryCredentials(),
-          new UrlPolicy(new UrlPolicy.Options(BASE, Set.of())),
-          BASE);
+              store,
+              new MemoryCredentials(),
+              new UrlPolicy(new UrlPolicy.Options(BASE, Set.of())),
+              BASE)
+          .withPlaces(KnownPlaces.NONE);
   private final Jobs jobs;
   private long lastJob;
 
@@ -70,6 +72,29 @@ class LinkMergeTest {
     assertThat(link("a").metadata().note()).isEqualTo("Ours");
     assertThat(link("a").metadata().importedVisits()).isEqualTo(53);
     assertThat(load(UPDATE, file)).containsExactly("same", "update-conflict [a, note]");
+  }
+
+  @Test
+  void aLanguageRuleOfAnEarlierImportStaysUntilTheSourceChangesIt() throws Exception {
+    load(KEEP, withRule("preferredLanguage", "en"));
+
+    assertThat(load(UPDATE, withRule("mainLanguage", "en"))).containsExactly("same");
+    assertThat(link("a").version()).isOne();
+    assertThat(load(UPDATE, withRule("mainLanguage", "fr"))).containsExactly("replaced");
+    assertThat(link("a").settings().rules().texts().toString()).contains("mainLanguage");
+  }
+
+  @Test
+  void anImportWarnsOfRulesByPlacesThatTheServerCannotTell() throws Exception {
+    assertThat(load(UPDATE, withRule("country", "DE")))
+        .anyMatch(line -> line.startsWith("needs-countries"));
+    assertThat(load(UPDATE, withRule("city", "Ulm")))
+        .anyMatch(line -> line.startsWith("needs-cities"));
+  }
+
+  private static String withRule(String type, String value) {
+    return "{'type':'link','shortCode':'a','longUrl':'http://a/','rules':[{'longUrl':'http://b/','conditions':[{'type':'%s','value':'%s'}]}]}\n"
+        .formatted(type, value);
   }
 
   @Test

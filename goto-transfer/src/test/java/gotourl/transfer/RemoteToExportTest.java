@@ -100,7 +100,7 @@ class RemoteToExportTest {
     reading.shlink.rules(
         "rules",
         "[{\"longUrl\":\"https://one.example\",\"priority\":1,\"conditions\":["
-            + "{\"type\":\"geolocation-city-name\",\"matchKey\":null,\"matchValue\":\"Ulm\"}]}]");
+            + "{\"type\":\"nearest-station\",\"matchKey\":null,\"matchValue\":\"Ulm\"}]}]");
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
     new RemoteToExport(instance(), true, reading.pauses::add)
         .run(rows, true, row -> left.add(row.toString()));
@@ -111,7 +111,7 @@ class RemoteToExportTest {
             .run(new ByteArrayInputStream(rows.toByteArray()));
     assertThat(report).isEqualTo(importing(new MemoryStore()).run(instance()));
     assertThat(report.refused()).isOne();
-    assertThat(reported).singleElement().asString().contains("\"rules\"", "geolocation-city-name");
+    assertThat(reported).singleElement().asString().contains("\"rules\"", "nearest-station");
     assertThat(left).isEmpty();
     assertThat(rows.toString(StandardCharsets.UTF_8)).doesNotContain("one.example");
   }

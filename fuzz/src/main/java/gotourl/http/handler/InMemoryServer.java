@@ -36,6 +36,7 @@ import gotourl.link.SiteIcons;
 import gotourl.link.ranking.Ranking;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
+import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.store.webhook.WebhookFiles;
@@ -150,7 +151,7 @@ public final class InMemoryServer implements AutoCloseable {
             webhooks,
             Optional.empty(),
             () -> REPORT,
-            new Features(true, false, SiteIcons.OFF, false, true, true),
+            new Features(true, KnownPlaces.NONE, SiteIcons.OFF, false, true, true),
             null,
             BASE);
     cookies = new SessionCookies(api.creationAuthorization().sessions(), BASE);

@@ -30,7 +30,7 @@ enum ExplainParameter implements RequestField.OfQuery<ExplainParameter.Query> {
       JsonType.TEXT),
   COUNTRY(
       "country",
-      (text, query) -> query.country = Optional.of(country(text)),
+      (text, query) -> query.country = country(text),
       "The visitor's country, as a two-letter ISO 3166 code in upper case. Defaults to unknown.",
       JsonType.text(2, 2)),
   QUERY(
@@ -47,12 +47,24 @@ enum ExplainParameter implements RequestField.OfQuery<ExplainParameter.Query> {
       "path",
       (text, query) -> query.suffix = suffix(text),
       "The visit's path after the short code, such as api/v2. Percent-encode the whole value.",
+      JsonType.TEXT),
+  REGION(
+      "region",
+      (text, query) -> query.region = text.strip(),
+      "The visitor's region, such as Bavaria. Defaults to unknown.",
+      JsonType.TEXT),
+  CITY(
+      "city",
+      (text, query) -> query.city = text.strip(),
+      "The visitor's city, such as Munich. Defaults to unknown.",
       JsonType.TEXT);
 
   static final class Query {
     String userAgent = "";
     String languages = "";
-    Optional<String> country = Optional.empty();
+    String country = "";
+    String region = "";
+    String city = "";
     String query = "";
     PathSuffix suffix = PathSuffix.NONE;
     Optional<Instant> at = Optional.empty();

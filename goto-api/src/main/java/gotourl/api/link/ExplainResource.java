@@ -21,6 +21,7 @@ import gotourl.link.redirect.Redirector.Locked;
 import gotourl.link.rule.Rules;
 import gotourl.link.rule.Rules.Explanation.OfCondition;
 import gotourl.link.rule.Rules.Explanation.OfRule;
+import gotourl.visitor.CountryLookup.Location;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +43,11 @@ final class ExplainResource {
         explainer.explain(
             link,
             new Explainer.SimulatedVisitor(
-                query.userAgent, query.languages, query.country, query.query, query.suffix),
+                query.userAgent,
+                query.languages,
+                new Location(query.country, query.region, query.city),
+                query.query,
+                query.suffix),
             at);
     return ApiResponse.json(200, Json.EXPLANATION, new Visit(link, at, explained));
   }

@@ -23,13 +23,13 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.api.openapi.Operation.Content;
+import gotourl.api.server.Features;
 import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
-import gotourl.link.SiteIcons;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.Ranking;
 import gotourl.link.redirect.Explainer;
@@ -65,11 +65,12 @@ public final class LinkApi {
       CreationQuotas quotas,
       OwnerDirectory directory,
       TagReferences tagReferences,
-      SiteIcons icons,
+      Features features,
       ShortUrls urls,
       QueryPool queries) {
     ResultMapper mapper =
-        new ResultMapper(urls, links::states, links.brokenLinks(), totals, directory);
+        new ResultMapper(
+            urls, links::states, links.brokenLinks(), totals, directory, features.places());
     LinkCreation creation = new LinkCreation(passwords, quotas, urls.domains());
     this.links = new LinksResource(creation, retries, mapper, urls, ranking, queries);
     this.bulk = new BulkCreation(creation, mapper, urls);
@@ -80,7 +81,7 @@ public final class LinkApi {
     this.simulations = new SimulationResource(mapper);
     this.lookup = new LookupResource(mapper, urls);
     this.qrCodes = new QrCodeResource(passwords, urls);
-    this.icons = new IconResource(icons);
+    this.icons = new IconResource(features.icons());
     this.tags = new TagsResource(links.tags(), tagReferences);
     this.hosts = new HostResource(links.changes().hostDisabling());
     this.owners = new OwnersResource(mapper::of);

@@ -46,6 +46,8 @@ import gotourl.link.field.LinkValues;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.LinkRanking;
 import gotourl.link.ranking.RankCursor;
+import gotourl.link.rule.KnownPlaces;
+import gotourl.link.rule.Rules;
 import gotourl.owner.OwnerDirectory;
 import gotourl.text.Plural;
 import java.net.URLEncoder;
@@ -71,18 +73,21 @@ final class ResultMapper {
   private final BrokenLinks brokenLinks;
   private final LinkClicks totals;
   private final OwnerDirectory owners;
+  private final KnownPlaces places;
 
   ResultMapper(
       ShortUrls urls,
       Supplier<LinkStates> states,
       BrokenLinks brokenLinks,
       LinkClicks totals,
-      OwnerDirectory owners) {
+      OwnerDirectory owners,
+      KnownPlaces places) {
     this.urls = urls;
     this.states = states;
     this.brokenLinks = brokenLinks;
     this.totals = totals;
     this.owners = owners;
+    this.places = places;
   }
 
   List<LinkView> views(List<Link> shown, Optional<ClickDays> days, CallerAccess access) {
@@ -251,16 +256,26 @@ final class ResultMapper {
         guard.isDryRun() && shortened instanceof Existing
             ? ApiResponse.empty(204).uncached()
             : of(shortened, access),
-        guard);
+        guard,
+        shortened instanceof Saved(Link link) ? link.settings().rules() : Rules.NONE);
   }
 
   /** Returns the response to a guarded edit. */
   ApiResponse of(LinkChangeService.Edited edited, UrlGuard guard, CallerAccess access) {
-    return warned(guard.isDryRun() ? binned(edited, access) : of(edited, access), guard);
+    return warned(
+        guard.isDryRun() ? binned(edited, access) : of(edited, access),
+        guard,
+        edited instanceof Saved(Link link) ? link.settings().rules() : Rules.NONE);
   }
 
-  private static ApiResponse warned(ApiResponse response, UrlGuard guard) {
-    return response.withWarnings(guard.warnings());
+  private ApiResponse warned(ApiResponse response, UrlGuard guard, Rules saved) {
+    ApiResponse warned = response.withWarnings(guard.warnings());
+    return saved.isEmpty()
+        ? warned
+        : places
+            .cityWarning(saved.texts())
+            .map(text -> warned.withWarning("needs-cities", "The link's " + text + "."))
+            .orElse(warned);
   }
 
   ApiResponse binned(LinkChangeService.Edited edited, CallerAccess access) {

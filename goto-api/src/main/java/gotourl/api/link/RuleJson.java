@@ -41,25 +41,14 @@ final class RuleJson {
           .required()
           .ignoringNull();
   private static final JsonField<String> TYPE =
-      JsonField.of(
-              "type",
-              JsonType.oneOf(
-                  "device",
-                  "browser",
-                  "language",
-                  "preferredLanguage",
-                  "country",
-                  "address",
-                  "query",
-                  "date",
-                  "share"))
+      JsonField.of("type", JsonType.oneOf(Condition.types().toArray(String[]::new)))
           .required()
           .ignoringNull();
   private static final JsonField<String> NAME =
       JsonField.of(
               "name",
               TEXT_OR_NULL,
-              "The name of the query parameter, for conditions of type query.")
+              "The name of the query parameter for the type query, or a time zone such as Europe/Berlin for the type time.")
           .ignoringNull();
   private static final JsonField<String> VALUE = JsonField.of("value", TEXT_OR_NULL).ignoringNull();
 

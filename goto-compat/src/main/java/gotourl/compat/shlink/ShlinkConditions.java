@@ -49,14 +49,16 @@ final class ShlinkConditions {
               : value.isEmpty() ? "valueless-query-param" : "query-param";
       return List.of(shlink(kind, condition.get("name"), value.isEmpty() ? null : value));
     }
-    if (value.contains(",")) {
+    if (value.contains(",") && !type.equals("city")) {
       return List.of();
     }
     return switch (type) {
       case "device" -> List.of(shlink(type, null, value));
       case "browser" -> BROWSERS.contains(value) ? List.of(shlink(type, null, value)) : List.of();
-      case "language", "preferredLanguage" -> List.of(shlink("language", null, value));
+      case "language", "preferredLanguage", "mainLanguage" ->
+          List.of(shlink("language", null, value));
       case "country" -> List.of(shlink("geolocation-country-code", null, value));
+      case "city" -> List.of(shlink("geolocation-city-name", null, value));
       case "address" -> List.of(shlink("ip-address", null, value));
       case "date" -> {
         String[] ends = value.split("/", 2);
@@ -89,6 +91,7 @@ final class ShlinkConditions {
       case "browser" -> own(type, browser(singleValue(condition)));
       case "language" -> language(singleValue(condition).replace('_', '-'), current);
       case "geolocation-country-code" -> own("country", singleValue(condition));
+      case "geolocation-city-name" -> own("city", condition.requiredText("matchValue"));
       case "ip-address" -> own("address", cidr(singleValue(condition)));
       case "before-date" -> own("date", OPEN_END + "/" + time(condition));
       case "after-date" -> own("date", time(condition) + "/" + OPEN_END);
@@ -107,12 +110,16 @@ final class ShlinkConditions {
     return object("type", "query", "name", condition.requiredText("matchKey"), "value", value);
   }
 
-  /** Goto has two conditions for languages. One that the link already has keeps its type. */
+  /**
+   * Goto has three conditions for languages. One that the link already has keeps its type, and a
+   * link that was imported from Shlink keeps Shlink's meaning for further ones.
+   */
   private static Object language(String language, List<Map<String, @Nullable Object>> current) {
-    Object accepted = own("language", language);
-    return current.stream().anyMatch(accepted::equals)
-        ? accepted
-        : own("preferredLanguage", language);
+    boolean hasMain = current.stream().anyMatch(each -> "mainLanguage".equals(each.get("type")));
+    return Stream.of(own("language", language), own("preferredLanguage", language))
+        .filter(each -> current.stream().anyMatch(each::equals))
+        .findFirst()
+        .orElse(own(hasMain ? "mainLanguage" : "preferredLanguage", language));
   }
 
   private static String singleValue(ShlinkBody condition) throws ApiException {

@@ -3,35 +3,37 @@ package gotourl.link.redirect;
 import gotourl.link.Link;
 import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.PathSuffix;
+import gotourl.visitor.CountryLookup;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
- * Explains how the server would respond to a simulated visitor. The visitor has a country but no IP
- * address, so IP range conditions never match. In a traffic split, the visitor is assigned to the
- * same group as a real client without an IP address, such as one on a Unix socket.
+ * Explains how the server would respond to a simulated visitor. The visitor has a location but no
+ * IP address, so IP range conditions never match. In a traffic split, the visitor is assigned to
+ * the same group as a real client without an IP address, such as one on a Unix socket.
  *
  * @param visitors the same factory that real requests use
  */
 public record Explainer(Redirector redirector, VisitorFactory visitors) {
 
   /**
-   * A simulated visitor. An empty value means that the header is absent or the country is unknown.
+   * A simulated visitor. An empty value means that the header is absent or the place is unknown.
    *
    * @param query the query string, without the question mark
    */
   public record SimulatedVisitor(
       String userAgent,
       String languages,
-      Optional<String> country,
+      CountryLookup.Location place,
       String query,
       PathSuffix suffix) {}
 
   public Redirector.Explained explain(Link link, SimulatedVisitor simulated, Instant at) {
     VisitorFactory there =
-        new VisitorFactory(_ -> simulated.country().orElse(null), visitors.salt());
+        new VisitorFactory(
+            CountryLookup.given(simulated.place().country(), _ -> simulated.place()),
+            visitors.salt());
     Visitor visitor =
         there.of(simulated.userAgent(), simulated.languages(), null, simulated.query());
     return redirector.explain(

@@ -313,7 +313,8 @@ public final class Redirector {
   }
 
   /**
-   * Returns the cache lifetime, capped at the time until the link expires or a date rule changes.
+   * Returns the cache lifetime, capped at the time until the link expires or a date or time rule
+   * changes.
    */
   private static int cacheSeconds(LinkSettings settings, Instant now) {
     if (settings.cacheSeconds() == 0 || settings.isPrivate() || settings.hasVisitLimit()) {

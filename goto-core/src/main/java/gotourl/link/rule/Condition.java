@@ -31,6 +31,20 @@ public sealed interface Condition {
    */
   record PrefersLanguage(List<LanguageRange> ranges) implements Condition {}
 
+  /**
+   * The visitor gives one of these language ranges a weight of at least 0.9, as Shlink requires.
+   */
+  record InMainLanguage(List<LanguageRange> ranges) implements Condition {}
+
+  /** The visitor's IP address is located in a city with this name, ignoring case. */
+  record InCity(String name) implements Condition {}
+
+  /** The visitor's IP address is located in a region with this name, ignoring case. */
+  record InRegion(String name) implements Condition {}
+
+  /** The visit happens on certain days of the week, or at certain hours. */
+  record During(WeeklyHours hours) implements Condition {}
+
   /** The visitor's IP address is located in one of these countries. */
   record InCountry(List<String> codes) implements Condition {}
 
@@ -78,6 +92,11 @@ public sealed interface Condition {
       }
       case PrefersLanguage(List<LanguageRange> ranges) ->
           visitor.rank(ranges) >= visit.minLanguageRank();
+      case InMainLanguage(List<LanguageRange> ranges) ->
+          ranges.stream().anyMatch(visitor::hasMainLanguage);
+      case InCity(String name) -> name.equalsIgnoreCase(visitor.place().city());
+      case InRegion(String name) -> name.equalsIgnoreCase(visitor.place().region());
+      case During(WeeklyHours hours) -> hours.contains(visit.at());
       case InCountry(List<String> codes) -> visitor.country().filter(codes::contains).isPresent();
       case FromAddress(List<AddressBlock> blocks) -> {
         for (AddressBlock block : blocks) {
@@ -111,6 +130,11 @@ public sealed interface Condition {
             ? "the visitor prefers one of these languages"
             : "the visitor prefers the language of another rule";
       }
+      case InMainLanguage _ ->
+          (holds(visit, rule) ? "one" : "none") + " of these is a main language of the visitor";
+      case InCity _ -> "the city is " + orUnknown(visitor.place().city());
+      case InRegion _ -> "the region is " + orUnknown(visitor.place().region());
+      case During(WeeklyHours hours) -> hours.describe(visit.at());
       case InCountry condition ->
           visitor.country().map(code -> "the country is " + code).orElse("the country is unknown");
       case FromAddress condition ->
@@ -128,6 +152,10 @@ public sealed interface Condition {
         switch (this) {
           case InLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case PrefersLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
+          case InMainLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
+          case InCity(String name) -> Footprint.of(name);
+          case InRegion(String name) -> Footprint.of(name);
+          case During(WeeklyHours hours) -> Footprint.OBJECT * (3 + hours.windows().size());
           case InCountry(List<String> codes) -> Footprint.OBJECT * codes.size();
           case FromAddress(List<AddressBlock> blocks) -> Footprint.OBJECT * blocks.size();
           case WithParameter(String name, String value) ->
@@ -152,6 +180,12 @@ public sealed interface Condition {
           ConditionText.of(ConditionKind.LANGUAGE, joined(ranges));
       case PrefersLanguage(List<LanguageRange> ranges) ->
           ConditionText.of(ConditionKind.PREFERRED_LANGUAGE, joined(ranges));
+      case InMainLanguage(List<LanguageRange> ranges) ->
+          ConditionText.of(ConditionKind.MAIN_LANGUAGE, joined(ranges));
+      case InCity(String name) -> ConditionText.of(ConditionKind.CITY, name);
+      case InRegion(String name) -> ConditionText.of(ConditionKind.REGION, name);
+      case During(WeeklyHours hours) ->
+          new ConditionText(ConditionKind.TIME.label(), hours.zoneName(), joined(hours.windows()));
       case InCountry(List<String> codes) -> ConditionText.of(ConditionKind.COUNTRY, joined(codes));
       case FromAddress(List<AddressBlock> blocks) ->
           ConditionText.of(ConditionKind.ADDRESS, joined(blocks));
@@ -161,6 +195,31 @@ public sealed interface Condition {
           ConditionText.of(ConditionKind.DATE, end(from) + "/" + end(until));
       case OfShare(int basisPoints) -> ConditionText.of(ConditionKind.SHARE, percent(basisPoints));
     };
+  }
+
+  /** Returns whether releases up to 0.2.0 can read this condition. */
+  default boolean isKnownToAllReleases() {
+    return switch (this) {
+      case OnDevice _,
+          InBrowser _,
+          InLanguage _,
+          InCountry _,
+          FromAddress _,
+          WithParameter _,
+          Between _,
+          OfShare _ ->
+          true;
+      case PrefersLanguage _, InMainLanguage _, InCity _, InRegion _, During _ -> false;
+    };
+  }
+
+  /** Returns the values of {@link ConditionText#type}. */
+  static List<String> types() {
+    return ConditionKind.labels();
+  }
+
+  private static String orUnknown(String name) {
+    return name.isEmpty() ? "unknown" : name;
   }
 
   private static String lower(Enum<?> name) {
@@ -194,14 +253,18 @@ public sealed interface Condition {
    *   browser   -          chrome, firefox, safari, edge, opera, samsung, other
    *   language  -          ranges like de or de-CH (RFC 4647)
    *   preferredLanguage    as for language
+   *   mainLanguage         as for language
    *   country   -          codes like DE (ISO 3166)
    *   address   -          addresses and blocks like 10.0.0.0/8
+   *   time      a zone     windows like mon-fri 11:00-14:30
+   *   city      -          one name like Munich
+   *   region    -          one name like Bavaria
    *   query     required   the decoded value; empty: an empty value; null: any value or none
    *   date      -          FROM/UNTIL, each like 2026-01-31T12:00:00Z, or .. for open
    *   share     -          percent of the visitors, with up to two decimals
    * </pre>
    *
-   * The first six take several values separated by commas, of which one must match.
+   * The first eight take several values separated by commas, of which one must match.
    */
   public record ConditionText(String type, @Nullable String name, @Nullable String value) {
 

@@ -1,7 +1,7 @@
 package gotourl.link.rule;
 
 import java.util.Arrays;
-import java.util.stream.Collectors;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 enum ConditionKind {
@@ -13,7 +13,11 @@ enum ConditionKind {
   ADDRESS("address"),
   QUERY("query"),
   DATE("date"),
-  SHARE("share");
+  SHARE("share"),
+  TIME("time"),
+  CITY("city"),
+  REGION("region"),
+  MAIN_LANGUAGE("mainLanguage");
 
   private final String label;
 
@@ -34,7 +38,7 @@ enum ConditionKind {
     return null;
   }
 
-  static String labels() {
-    return Arrays.stream(values()).map(ConditionKind::label).collect(Collectors.joining(", "));
+  static List<String> labels() {
+    return Arrays.stream(values()).map(ConditionKind::label).toList();
   }
 }

@@ -17,9 +17,11 @@ import gotourl.visitor.CountryLookup;
 import gotourl.visitor.Device.DeviceGroup;
 import gotourl.visitor.LanguageRange;
 import gotourl.visitor.Visitor;
+import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +84,9 @@ final class ConditionReader {
     if (kind == null) {
       refuse(
           "type",
-          quoted(text.type()) + " is not a condition type; use one of " + ConditionKind.labels());
+          quoted(text.type())
+              + " is not a condition type; use one of "
+              + String.join(", ", ConditionKind.labels()));
       return null;
     }
     checkName(kind, text.name());
@@ -94,17 +98,21 @@ final class ConditionReader {
     Condition condition =
         value == null || kind == ConditionKind.QUERY
             ? new WithParameter(String.valueOf(text.name()), value)
-            : read(kind, value);
+            : read(kind, String.valueOf(text.name()), value);
     return faulty ? null : condition;
   }
 
   private void checkName(ConditionKind kind, @Nullable String name) {
-    if (kind != ConditionKind.QUERY) {
+    if (kind != ConditionKind.QUERY && kind != ConditionKind.TIME) {
       if (name != null) {
         refuse("name", "must not be set for the condition type " + kind.label());
       }
     } else if (name == null || name.isEmpty()) {
-      refuse("name", "the name of the query parameter is missing");
+      refuse(
+          "name",
+          kind == ConditionKind.TIME
+              ? "the time zone is missing; use a name such as Europe/Berlin"
+              : "the name of the query parameter is missing");
     } else {
       checkText("name", name, MAX_NAME_CHARS);
     }
@@ -126,7 +134,7 @@ final class ConditionReader {
     }
   }
 
-  private @Nullable Condition read(ConditionKind kind, String value) {
+  private @Nullable Condition read(ConditionKind kind, String name, String value) {
     return switch (kind) {
       case DEVICE -> new OnDevice(each(value, ConditionReader::group));
       case BROWSER -> new InBrowser(each(value, ConditionReader::browser));
@@ -137,7 +145,30 @@ final class ConditionReader {
       case QUERY -> throw new IllegalArgumentException("query conditions are parsed by the caller");
       case DATE -> between(value);
       case SHARE -> share(value);
+      case TIME -> during(name, each(value, TimeWindow::parse));
+      case CITY -> new Condition.InCity(place(value));
+      case REGION -> new Condition.InRegion(place(value));
+      case MAIN_LANGUAGE -> new Condition.InMainLanguage(each(value, LanguageRange::parse));
     };
+  }
+
+  private Condition during(String zone, List<TimeWindow> windows) {
+    try {
+      return new Condition.During(new WeeklyHours(zone, ZoneId.of(zone), windows));
+    } catch (DateTimeException unknown) {
+      if (!isStored) {
+        refuse(
+            "name", quoted(zone) + " is not a known time zone; use a name such as Europe/Berlin");
+      }
+      return new Condition.During(new WeeklyHours(zone, null, windows));
+    }
+  }
+
+  private String place(String value) {
+    if (value.isBlank()) {
+      refuse("value", "must be the name of a place as the statistics show it, such as Munich");
+    }
+    return isStored ? value : Normalizer.normalize(value.strip(), Normalizer.Form.NFC);
   }
 
   /** Parses a comma-separated list of values, ignoring spaces around each value. */
@@ -262,7 +293,7 @@ final class ConditionReader {
     return number;
   }
 
-  private static String quoted(String text) {
+  static String quoted(String text) {
     String some =
         Utf16.fits(text, MAX_SHOWN_CHARS) ? text : Utf16.truncate(text, MAX_SHOWN_CHARS) + "…";
     return "\"" + some + "\"";

@@ -72,7 +72,7 @@ public record Rules(List<Rule> rules) {
   public boolean mustBeWithheld() {
     for (Rule rule : rules) {
       for (Condition condition : rule.conditions()) {
-        if (condition instanceof Condition.PrefersLanguage) {
+        if (!condition.isKnownToAllReleases()) {
           return true;
         }
       }
@@ -108,7 +108,7 @@ public record Rules(List<Rule> rules) {
   }
 
   /**
-   * Returns the next time at which the result of a date condition can change, or {@link
+   * Returns the next time at which the result of a date or time condition can change, or {@link
    * Instant#MAX} if there is no such time.
    */
   public Instant nextChange(Instant now) {
@@ -118,6 +118,8 @@ public record Rules(List<Rule> rules) {
         if (condition instanceof Condition.Between(Instant from, Instant until)) {
           next = sooner(next, from, now);
           next = sooner(next, until, now);
+        } else if (condition instanceof Condition.During(WeeklyHours hours)) {
+          next = sooner(next, hours.nextChange(now), now);
         }
       }
     }

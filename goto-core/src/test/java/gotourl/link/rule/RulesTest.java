@@ -10,6 +10,7 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules.Explanation;
 import gotourl.link.rule.Rules.Explanation.OfCondition;
 import gotourl.link.rule.Rules.Valid;
+import gotourl.visitor.CountryLookup;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
@@ -299,6 +300,40 @@ class RulesTest {
             new OfCondition(prefers("de"), true, "the visitor prefers one of these languages"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          en         | de-DE,de;q=0.9,en-US;q=0.8,en;q=0.7 | false
+          en         | de,en-US;q=0.9                      | true
+          en         | en;q=0.899                          | false
+          en         | *                                   | false
+          en-GB      | en,en-US                            | false
+          en-GB      | EN_gb                               | true
+          zh-Hans-CN | zh-Hans-SG                          | true
+          """)
+  void aMainLanguageMatchesTheBrowsersThatItMatchesInShlink(
+      String language, String header, boolean holds) {
+    assertThat(condition(on("mainLanguage", language)).holds(occasion(speaking(header)), 0))
+        .isEqualTo(holds);
+  }
+
+  @Test
+  void aPlaceMatchesInAnyCaseUnlessAProxyReportsAnotherCountry() {
+    assertHolds(inZurich("CH"), on("city", "ZÜRICH"), on("region", "zurich"));
+    assertFails(inZurich("CH"), on("city", "Zurich"));
+    assertFails(inZurich("DE"), on("city", "Zürich"));
+    assertFails(german, on("city", "unknown"));
+  }
+
+  private Visitor inZurich(String reportedCountry) {
+    var lookup =
+        CountryLookup.given(
+            reportedCountry, _ -> new CountryLookup.Location("CH", "Zurich", "Zürich"));
+    return new VisitorFactory(lookup, visitors.salt()).of(LINUX, "", null, "");
+  }
+
   private Visitor speaking(String header) {
     return visitors.of(LINUX, header, null, "");
   }
@@ -323,13 +358,20 @@ class RulesTest {
   }
 
   @Test
-  void onlyAPreferredLanguageIsWithheldFromOlderReleases() {
+  void newerConditionsAreWithheldFromOlderReleases() {
     Rule old = new Rule("https://example.org/", List.of(new Condition.InLanguage(List.of())));
     Rule newer =
         new Rule("https://example.org/", List.of(new Condition.PrefersLanguage(List.of())));
 
     assertThat(new Rules(List.of(old)).mustBeWithheld()).isFalse();
     assertThat(new Rules(List.of(old, newer)).mustBeWithheld()).isTrue();
+    assertThat(
+            List.of(
+                on("city", "Ulm"),
+                on("region", "Bavaria"),
+                on("mainLanguage", "de"),
+                new ConditionText("time", "UTC", "sat")))
+        .allMatch(each -> rules(rule(page("a"), each)).mustBeWithheld());
   }
 
   @Test

@@ -4,6 +4,7 @@ import gotourl.http.message.HeaderLookup;
 import gotourl.http.proxy.Peer;
 import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.PathSuffix;
+import gotourl.visitor.CountryLookup;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -59,6 +60,9 @@ final class RequestContext implements RedirectContext {
   /** Prefers the country that a trusted proxy reports to the GeoIP database. */
   private VisitorFactory factory() {
     String country = peer.country(fields::header);
-    return country.isEmpty() ? visitors : new VisitorFactory(_ -> country, visitors.salt());
+    return country.isEmpty()
+        ? visitors
+        : new VisitorFactory(
+            CountryLookup.given(country, visitors.countries()::place), visitors.salt());
   }
 }

@@ -189,7 +189,9 @@ class ShlinkLinksTest {
           {'type': 'language', 'value': 'de'}, {'type': 'preferredLanguage', 'value': 'fr'},
           {'type': 'query', 'name': 'a', 'value': '1,2'}, {'type': 'query', 'name': 'b'},
           {'type': 'query', 'name': 'c', 'value': ''}, {'type': 'country', 'value': 'DE'},
-          {'type': 'date', 'value': '../2030-01-01T00:00:00Z'}]}]}
+          {'type': 'date', 'value': '../2030-01-01T00:00:00Z'}]},
+          {'longUrl': 'https://example.org/2', 'conditions': [
+          {'type': 'mainLanguage', 'value': 'en'}, {'type': 'city', 'value': 'Washington, D.C.'}]}]}
         """);
     Link before = shlink.stored("a");
 

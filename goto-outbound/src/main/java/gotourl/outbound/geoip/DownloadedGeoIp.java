@@ -83,6 +83,16 @@ final class DownloadedGeoIp implements CountryLookup {
   }
 
   @Override
+  public Location place(@Nullable InetAddress address) {
+    return current.lookup.place(address);
+  }
+
+  @Override
+  public boolean hasCities() {
+    return current.lookup.hasCities();
+  }
+
+  @Override
   public int version() {
     return current.version;
   }

@@ -186,6 +186,8 @@ public record Diagnostic(Code code, List<String> values) {
      * The values are an import option, its value, and the source and target that a row has with it.
      */
     POSSIBLE_READING,
+    NEEDS_COUNTRIES,
+    NEEDS_CITIES,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,

@@ -29,13 +29,13 @@ final class ShlinkCondition {
     return switch (type) {
       case "device" -> onDevice(value(condition));
       case "browser" -> of("browser", value(condition));
-      // Shlink ignores languages with a q below 0.9, so that a fallback language does not match.
-      case "language" -> of("preferredLanguage", value(condition).replace('_', '-'));
+      case "language" -> of("mainLanguage", value(condition).replace('_', '-'));
       case "query-param" -> query(condition, condition.text("matchValue"));
       case "any-value-query-param" -> new ConditionText("query", name(condition), null);
       case "valueless-query-param" -> query(condition, "");
       case "ip-address" -> of("address", block(value(condition)));
       case "geolocation-country-code" -> of("country", value(condition));
+      case "geolocation-city-name" -> of("city", condition.text("matchValue"));
       case "before-date" -> of("date", "../" + time(condition));
       case "after-date" -> of("date", time(condition) + "/..");
       default ->

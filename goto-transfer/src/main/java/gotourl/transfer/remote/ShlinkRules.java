@@ -84,7 +84,9 @@ final class ShlinkRules {
       for (JsonMembers condition : rule.objects("conditions")) {
         conditions.add(ShlinkCondition.read(condition));
       }
-      rules.add(new RuleText(rule.text("longUrl"), conditions));
+      if (!conditions.isEmpty()) { // In Shlink, a rule without conditions never matches.
+        rules.add(new RuleText(rule.text("longUrl"), conditions));
+      }
     }
     return rules;
   }

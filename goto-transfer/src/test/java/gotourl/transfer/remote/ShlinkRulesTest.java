@@ -90,7 +90,7 @@ class ShlinkRulesTest {
                 "https://example.com/android-en-us",
                 List.of(
                     condition("device", null, "android"),
-                    condition("preferredLanguage", null, "en-US"))),
+                    condition("mainLanguage", null, "en-US"))),
             new RuleText(
                 "https://example.com/q",
                 List.of(
@@ -130,10 +130,31 @@ class ShlinkRulesTest {
   }
 
   @Test
+  void aCityCanHaveAComma() throws IOException {
+    reading.shlink.add(ruled("x"));
+    reading.shlink.rules(
+        "x",
+        rule(
+            "https://one.example",
+            conditionJson("geolocation-city-name", null, "Washington, D.C.")));
+
+    assertThat(Rows.links(reading.rows()).getFirst().rules().getFirst().conditions())
+        .containsExactly(condition("city", null, "Washington, D.C."));
+  }
+
+  @Test
+  void aRuleWithoutConditionsIsLeftOut() throws IOException {
+    reading.shlink.add(ruled("x"));
+    reading.shlink.rules("x", rule("https://one.example", ""));
+
+    assertThat(Rows.links(reading.rows()).getFirst().rules()).isEmpty();
+  }
+
+  @Test
   void anUnsupportedConditionRejectsItsLink() throws IOException {
     for (String condition :
         List.of(
-            conditionJson("geolocation-city-name", null, "Madrid"),
+            conditionJson("nearest-station", null, "Madrid"),
             conditionJson("phase-of-the-moon", null, "full"),
             conditionJson("ip-address", null, "10.*.0.1"),
             conditionJson("language", null, "de,en"),
@@ -151,7 +172,7 @@ class ShlinkRulesTest {
     assertThat(Rows.links(rows)).isEmpty();
     assertThat(Rows.unreadable(rows).stream().map(line -> line.replaceFirst("link \\d+: ", "")))
         .containsExactlyInAnyOrder(
-            "code \"c0\": a redirect rule uses the unsupported condition \"geolocation-city-name\"",
+            "code \"c0\": a redirect rule uses the unsupported condition \"nearest-station\"",
             "code \"c1\": a redirect rule uses the unsupported condition \"phase-of-the-moon\"",
             "code \"c2\": a redirect rule matches the IP addresses \"10.*.0.1\", which are not a CIDR block",
             "code \"c3\": a redirect rule matches \"de,en\", which Goto would treat as several values",

@@ -42,6 +42,26 @@ class ApiExplainTest {
   }
 
   @Test
+  void aPlaceCanBeSimulatedOnAServerThatWarnsOfItsMissingCities() throws IOException {
+    Reply created =
+        new ApiClient(server, secrets.of(Scope.ADMIN))
+            .post(
+                """
+                {"longUrl": "https://example.org/own", "shortCode": "menu", "rules": [{"longUrl": "https://example.org/lunch",
+                  "conditions": [{"type": "city", "value": "Munich"}, {"type": "region", "value": "Bavaria"},
+                    {"type": "time", "name": "Europe/Berlin", "value": "11:00-14:30"}]}]}
+                """);
+
+    assertThat(created.header("Goto-Warning")).startsWith("needs-cities=");
+    assertThat(
+            client
+                .get(LINKS + "/menu/explain?city=munich&region=Bavaria&at=2030-06-03T09:00:00Z")
+                .response()
+                .body())
+        .contains("\"decidedBy\":0", "the city is munich", "the local time is Mon 11:00");
+  }
+
+  @Test
   void reportsTheDecidingRuleAndTheInputOfEachCondition() throws IOException {
     ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
     admin.post(

@@ -117,17 +117,10 @@ public final class ClickDetails {
         .orElse(campaigns.of(recorded.get(OptionalField.TARGET_QUERY)));
   }
 
-  /**
-   * Returns the visitor's location. A country that a trusted proxy reports overrides the GeoIP
-   * database, whose region and city are then kept only if they are in that country.
-   */
   private Location location(RecordedClick recorded) {
     Field address = recorded.address();
     Location found = locations.of(address.bytes(), address.start(), address.end());
-    String reported = text(codes, recorded.get(OptionalField.COUNTRY));
-    return reported.isEmpty() || reported.equals(found.country())
-        ? found
-        : new Location(reported, "", "");
+    return found.withCountry(text(codes, recorded.get(OptionalField.COUNTRY)));
   }
 
   private static String text(BytesCache<String> cache, Field field) {
