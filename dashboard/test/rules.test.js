@@ -52,6 +52,29 @@ browserTest(
   },
 );
 
+browserTest('days and hours are picked, and the tester shows the time in their zone', async (fixture) => {
+  const { page } = fixture;
+  const city = { type: 'city', value: 'Munich' };
+  await open(fixture, 'menu', [RULE('lunch', { type: 'time', name: 'UTC', value: 'sun-fri 11:00-24:00' }, city)]);
+  await page.getByText('the server has no city database').waitFor();
+  await page.getByRole('button', { name: 'Tue', pressed: true }).click();
+  await page.getByLabel('until', { exact: true }).fill('14:30');
+  await page.getByRole('button', { name: 'Add hours' }).click();
+  await page.getByText('Select days').waitFor();
+  await page.getByRole('button', { name: 'Sat' }).nth(1).click();
+  await page.getByLabel('Time zone').selectOption('Europe/Berlin');
+  assert.deepEqual(await axeViolations(page), []);
+  const value = 'mon 11:00-14:30,wed-fri 11:00-14:30,sun 11:00-14:30,sat';
+  assert.deepEqual(await save(fixture, 'menu'), [RULE('lunch', { type: 'time', name: 'Europe/Berlin', value }, city)]);
+
+  await page.getByText('Test rules').click();
+  await page.getByLabel('City', { exact: true }).fill('munich');
+  await page.getByLabel('Time (default: now)').fill('2030-06-01T12:00');
+  await page.getByText(/Mon\/Wed–Fri\/Sun 11:00–14:30 or Sat \(Europe\/Berlin\)\s+\(actual: Sat/).waitFor();
+  await page.getByText('Rule 1 applies').waitFor();
+  assert.equal(await page.locator('.hours').count(), 2);
+});
+
 browserTest('an incomplete rule stays on the page with a warning, and is not saved', async (fixture) => {
   const { page } = fixture;
   await open(fixture, 'half', [RULE('app', IOS)]);

@@ -8,6 +8,7 @@ import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { choiceField } from './multi-select.js';
 import { endsOf, isAboutLanguage, isComplete, period, typesFor, valuesOf, withType } from './conditions.js';
+import { hoursField } from './hours-field.js';
 import { textOf } from './link-fields.js';
 import { browsers, devices, nameOf } from './names.js';
 
@@ -27,8 +28,11 @@ const OPTIONS = {
   browser: () => browsers,
   language: languages,
   preferredLanguage: languages,
+  mainLanguage: languages,
   country: countries,
 };
+
+const EXAMPLES = { region: 'Bavaria', city: 'Munich', address: '10.0.0.0/8' };
 
 const toggled = (/** @type {string[]} */ values, /** @type {string} */ value) =>
   values.includes(value) ? values.filter((each) => each !== value) : [...values, value];
@@ -57,6 +61,7 @@ function valueField(field) {
     case 'browser':
     case 'language':
     case 'preferredLanguage':
+    case 'mainLanguage':
     case 'country':
       return choiceField({
         id: `${id}-value`,
@@ -69,9 +74,13 @@ function valueField(field) {
         hint: t.rules.hints[type],
         describedBy,
       });
+    case 'time':
+      return hoursField(field, describedBy);
+    case 'region':
+    case 'city':
     case 'address':
-      return html`<input aria-label=${t.rules.conditions.address.label} aria-describedby=${describedBy} autocomplete="off"
-        spellcheck="false" maxlength="1024" placeholder="10.0.0.0/8" .value=${live(condition.value ?? '')}
+      return html`<input aria-label=${t.rules.conditions[type].label} aria-describedby=${describedBy} autocomplete="off"
+        spellcheck="false" maxlength="1024" placeholder=${EXAMPLES[type]} .value=${live(condition.value ?? '')}
         @input=${(/** @type {Event} */ event) => set({ value: textOf(event) })}>`;
     case 'share':
       return html`<input type="number" aria-label=${t.rules.percent} aria-describedby=${describedBy} min="0" max="100"

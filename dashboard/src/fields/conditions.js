@@ -2,7 +2,9 @@
 
 import { anyOf, moment, number } from '../ui/format.js';
 import { t } from '../texts.js';
-import { nameOf } from './names.js';
+import { zone } from '../api/zone.js';
+import { dayName, nameOf } from './names.js';
+import { areComplete, readHours, runsOf } from './weekly-hours.js';
 
 /**
  * @typedef {import('../types.js').Rule} Rule
@@ -22,21 +24,26 @@ export const EMPTY = {
   browser: { type: 'browser', value: '' },
   language: { type: 'language', value: '' },
   preferredLanguage: { type: 'preferredLanguage', value: '' },
+  mainLanguage: { type: 'mainLanguage', value: '' },
   country: { type: 'country', value: '' },
+  region: { type: 'region', value: '' },
+  city: { type: 'city', value: '' },
+  time: { type: 'time', name: zone, value: 'mon-fri 09:00-17:00' },
   date: { type: 'date', value: `${OPEN}/${OPEN}` },
   query: { type: 'query', name: '', value: null },
   share: { type: 'share', value: '50' },
   address: { type: 'address', value: '' },
 };
 
-/** The types of new conditions. "language" is left out, because a rule for English would match nearly every browser. */
-export const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter((type) => type !== 'language');
+/** The types of new conditions. English as a "language" matches nearly every browser, and "mainLanguage" is for imports. */
+export const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter(
+  (type) => type !== 'language' && type !== 'mainLanguage',
+);
 
 /** Returns the types that a condition can be given, which include its own. */
 export const typesFor = (/** @type {Condition} */ { type }) => [...new Set([...types, type])];
 
-export const isAboutLanguage = (/** @type {Condition} */ { type }) =>
-  type === 'language' || type === 'preferredLanguage';
+export const isAboutLanguage = (/** @type {Condition} */ { type }) => /language$/i.test(type);
 
 /** Returns a condition of another type. It keeps its languages if both types have them. @returns {Condition} */
 export const withType = (/** @type {Condition} */ condition, /** @type {Type} */ type) =>
@@ -76,8 +83,10 @@ export function isComplete(/** @type {Condition} */ condition) {
       const [from, until] = endsOf(condition);
       return from && until ? new Date(from) < new Date(until) : !!(from || until);
     }
+    case 'time':
+      return readHours(value).every(areComplete);
     default:
-      return !!value;
+      return !!value.trim();
   }
 }
 
@@ -86,6 +95,11 @@ export const isTarget = (/** @type {string} */ text) => TARGET.test(text.trim())
 export const isWhole = (/** @type {Rule} */ { longUrl, conditions }) =>
   isTarget(longUrl) && conditions.length > 0 && conditions.every(isComplete);
 
+function hoursText(/** @type {import('./weekly-hours.js').Hours} */ { days, from, until }) {
+  const names = runsOf(days).map((run) => run.map(dayName).join('–'));
+  return names.join('/') + (from && ` ${from}–${until}`);
+}
+
 function valueText(/** @type {Condition} */ condition) {
   const { type, name, value } = condition;
   switch (type) {
@@ -93,10 +107,16 @@ function valueText(/** @type {Condition} */ condition) {
     case 'browser':
     case 'language':
     case 'preferredLanguage':
+    case 'mainLanguage':
     case 'country':
       return anyOf(valuesOf(condition).map((each) => nameOf(type, each)));
     case 'address':
       return anyOf(valuesOf(condition));
+    case 'region':
+    case 'city':
+      return value ?? '';
+    case 'time':
+      return `${anyOf(readHours(value).map(hoursText))} (${name})`;
     case 'query':
       return `?${name}${value === null ? '' : `=${value}`}`;
     case 'share':

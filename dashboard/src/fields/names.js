@@ -2,7 +2,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { countryName, languageName, products } from '../ui/names.js';
-import { t } from '../texts.js';
+import { language, t } from '../texts.js';
 import { firstVariant, letterOf } from './variants.js';
 
 /** @typedef {import('../ui/names.js').Option} Option */
@@ -20,7 +20,7 @@ export const browsers = ['chrome', 'firefox', 'safari', 'edge', 'opera', 'samsun
 ]);
 
 /**
- * @param {'device' | 'browser' | 'language' | 'preferredLanguage' | 'country'} type
+ * @param {'device' | 'browser' | 'language' | 'preferredLanguage' | 'mainLanguage' | 'country'} type
  * @param {string} value
  * @returns {string} the value itself if it has no name
  */
@@ -32,11 +32,17 @@ export function nameOf(type, value) {
       return value === 'other' ? t.rules.names.other : (products[value] ?? value);
     case 'language':
     case 'preferredLanguage':
+    case 'mainLanguage':
       return languageName(value);
     case 'country':
       return countryName(value);
   }
 }
+
+const WEEKDAY = new Intl.DateTimeFormat(language, { weekday: 'short' });
+
+/** Names a day of the week, where 0 is Monday. The year 2024 began on a Monday. */
+export const dayName = (/** @type {number} */ day) => WEEKDAY.format(new Date(2024, 0, 1 + day));
 
 /** Returns the host of a URL without "www.", or an empty string if it has none. */
 export const hostOf = (/** @type {string} */ url) =>

@@ -36,7 +36,7 @@ export function rulesText(/** @type {Rule[]} */ rules, /** @type {string} */ fal
   const first = firstVariant(rules);
   return html`<div class="rules">
     <ol aria-label=${t.rules.title}>
-      ${rules.slice(0, first).map((rule) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)}</li>`)}
+      ${rules.slice(0, first).map((rule) => html`<li class="rule">${ruleText(rule)} ${placeWarning(rule.conditions)}</li>`)}
     </ol>
     ${first < rules.length ? abTestTable(rules.slice(first), fallback, first > 0, results) : otherwise(first > 0, fallback)}
   </div>`;
@@ -122,11 +122,17 @@ const otherwise = (hasRules, fallback) => html`<div class="otherwise">${icon('de
   <span class="soft">${withMarkup(hasRules ? t.rules.otherwise : t.rules.none, html`<bdi class="fallback">${readable(fallback)}</bdi>`)}</span>
 </div>`;
 
-const countryWarning = (/** @type {Condition[]} */ conditions) =>
-  !hasFeature('countries') && conditions.some(({ type }) => type === 'country')
-    ? html`<p class="notice warning">${icon('warning')}<span>${t.rules.noCountries} ${t.rules.enableCountries}
-        <code>-geoip-url</code>, <code>-geoip</code>, <code>-country-header</code></span></p>`
+function placeWarning(/** @type {Condition[]} */ conditions) {
+  const warning = (/** @type {string} */ text, /** @type {unknown} */ more = nothing) =>
+    html`<p class="notice warning">${icon('warning')}<span>${text} ${t.rules.enableCountries}
+      <code>-geoip-url</code>, <code>-geoip</code>${more}</span></p>`;
+  if (!hasFeature('cities') && conditions.some(({ type }) => type === 'city' || type === 'region')) {
+    return warning(t.rules.noCities);
+  }
+  return !hasFeature('countries') && conditions.some(({ type }) => type === 'country')
+    ? warning(t.rules.noCountries, html`, <code>-country-header</code>`)
     : nothing;
+}
 
 const idOf = (/** @type {Row} */ { id }, /** @type {string} */ part) => `rule-${id}-${part}`;
 
@@ -190,7 +196,7 @@ function conditionLine(row, condition, index, change) {
       condition,
       change: (how) =>
         change(({ conditions }) => ({ conditions: conditions.map((each, at) => (at === index ? how(each) : each)) })),
-    })}${countryWarning([condition])}</div>
+    })}${placeWarning([condition])}</div>
     <button type="button" class="bare" aria-label=${t.rules.removeCondition(index + 1)} @click=${removeCondition}
       >${icon('close')}</button>
   </div>`;

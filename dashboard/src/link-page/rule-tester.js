@@ -12,8 +12,9 @@ import { lazyRemote } from '../api/lazy-remote.js';
 import { t, withMarkup } from '../texts.js';
 import { conditionText, isAboutLanguage, valuesOf } from '../fields/conditions.js';
 import { textOf } from '../fields/link-fields.js';
-import { nameOf, ruleName, variantName } from '../fields/names.js';
+import { dayName, nameOf, ruleName, variantName } from '../fields/names.js';
 import { firstVariant } from '../fields/variants.js';
+import { DAYS } from '../fields/weekly-hours.js';
 import { BROWSERS } from './user-agents.js';
 
 /**
@@ -32,6 +33,8 @@ const visitor = {
   lang: languageOf(navigator.language)?.[0] ?? '',
   secondLang: '',
   country: '',
+  region: '',
+  city: '',
   path: '',
   query: '',
   at: '',
@@ -39,9 +42,8 @@ const visitor = {
 
 let isOpen = false;
 
-/** Whether the order of the visitor's languages matters. */
-const ranksLanguages = (/** @type {import('../types.js').Rule[]} */ rules) =>
-  rules.some(({ conditions }) => conditions.some((condition) => condition.type === 'preferredLanguage'));
+const uses = (/** @type {import('../types.js').Rule[]} */ rules, /** @type {string} */ kind) =>
+  rules.some(({ conditions }) => conditions.some((condition) => condition.type === kind));
 
 /** @param {Link} link */
 function visitorQuery({ domain, rules }) {
@@ -49,8 +51,10 @@ function visitorQuery({ domain, rules }) {
   return {
     domain,
     ua: browser === OTHER ? userAgent : browser || navigator.userAgent,
-    lang: secondLang && ranksLanguages(rules) ? `${lang},${secondLang};q=0.5` : lang,
+    lang: secondLang && uses(rules, 'preferredLanguage') ? `${lang},${secondLang};q=0.5` : lang,
     country,
+    region: visitor.region,
+    city: visitor.city,
     path: visitor.path,
     // Encodes the query string the way a browser would.
     query: new URL(`http://localhost/?${query.replace(/^.*\?/, '')}`).search.slice(1),
@@ -82,8 +86,10 @@ function form({ rules }) {
     ${choose('browser', texts.device, [['', texts.thisBrowser], ...BROWSERS, [OTHER, texts.otherBrowser]])}
     ${visitor.browser === OTHER ? type('userAgent', texts.userAgent) : nothing}
     ${choose('lang', texts.language, languageOptions)}
-    ${ranksLanguages(rules) ? choose('secondLang', texts.secondLanguage, languageOptions) : nothing}
+    ${uses(rules, 'preferredLanguage') ? choose('secondLang', texts.secondLanguage, languageOptions) : nothing}
     ${choose('country', texts.country, [['', texts.anyCountry], ...countries()])}
+    ${uses(rules, 'region') ? type('region', t.statistics.of.region) : nothing}
+    ${uses(rules, 'city') ? type('city', t.statistics.of.city) : nothing}
     ${type('path', texts.path, '/api/v2')}
     ${type('query', texts.query, '?ref=mail')}
     ${type('at', texts.time)}
@@ -165,6 +171,14 @@ function factText({ type: kind, holds, fact }) {
       return /^[A-Z]{2}$/.test(value) ? texts.is(nameOf(kind, value)) : texts.unknown;
     case 'date':
       return texts.is(moment(value));
+    case 'region':
+    case 'city':
+      return visitor[kind] ? texts.is(visitor[kind]) : texts.unknown;
+    case 'time': {
+      const day = DAYS.indexOf(fact.split(' ').at(-2)?.toLowerCase() ?? '');
+      return day < 0 ? fact : texts.is(`${dayName(day)} ${value}`);
+    }
+    case 'mainLanguage':
     case 'language':
       return holds ? texts.accepted : texts.notAccepted;
     case 'preferredLanguage':

@@ -110,6 +110,10 @@ export const CODES = {
     `Das Targeting ${quoted(value)} wird nicht importiert. Alle Besucher erhalten dasselbe Ziel.`,
   'changed-status': ([before, now]) =>
     `Die Quelle hat mit dem Statuscode ${before} weitergeleitet, dieser Server verwendet standardmäßig ${now}. Starten Sie ihn mit -redirect ${before}, um das beizubehalten.`,
+  'needs-countries': () =>
+    'Regeln nach Land treffen nur zu, wenn der Server mit -geoip, -geoip-url oder -country-header läuft.',
+  'needs-cities': () =>
+    'Regeln nach Stadt oder Region treffen nur zu, wenn der Server in -geoip oder -geoip-url eine Städtedatenbank hat.',
   'default-status': () => 'Regeln ohne Statuscode verwenden den Standard-Statuscode dieses Servers.',
   'expiry-start-of-day': (date) =>
     `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen zu Beginn dieses Tages ab. Sie können das in den Importoptionen ändern.`,

@@ -102,6 +102,8 @@ const CODES = {
     `The targeting ${quoted(value)} is not imported, so all visitors get the same destination.`,
   'changed-status': ([before, now]) =>
     `The source redirected with status ${before}, but this server’s default is ${now}. To keep the status, start the server with -redirect ${before}.`,
+  'needs-countries': () => 'Rules by country match only if the server has -geoip, -geoip-url or -country-header.',
+  'needs-cities': () => 'Rules by city or region match only if the server has a city database in -geoip or -geoip-url.',
   'default-status': () => 'Rules without a status use this server’s default redirect status.',
   'expiry-start-of-day': (date) =>
     `Links with an expiry date but no time, such as ${quoted(date)}, expire at the start of that day. You can change this in the import options.`,

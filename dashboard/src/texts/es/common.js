@@ -34,6 +34,7 @@ export const common = {
     warnings: {
       'more-public':
         'El enlace es ahora más accesible. Revisa su estado, su contraseña, sus fechas y su límite de visitas.',
+      'needs-cities': 'Las reglas por ciudad o región necesitan una base de datos de ciudades.',
       'hides-default-link': 'Este enlace oculta ahora un enlace del dominio predeterminado.',
       'hides-similar-code': 'Este enlace recibe ahora los visitantes de un enlace con un código corto similar.',
       'spellings-unchecked':

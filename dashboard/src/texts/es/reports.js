@@ -105,6 +105,10 @@ export const CODES = {
     `La segmentación ${quoted(value)} no se importa, así que todos los visitantes van al mismo destino.`,
   'changed-status': ([before, now]) =>
     `El origen redirigía con el estado ${before}, pero el predeterminado de este servidor es ${now}. Para conservarlo, inicia el servidor con -redirect ${before}.`,
+  'needs-countries': () =>
+    'Las reglas por país solo coinciden si el servidor tiene -geoip, -geoip-url o -country-header.',
+  'needs-cities': () =>
+    'Las reglas por ciudad o región solo coinciden si el servidor tiene una base de datos de ciudades en -geoip o -geoip-url.',
   'default-status': () => 'Las reglas sin código de estado usan el predeterminado de este servidor.',
   'expiry-start-of-day': (date) =>
     `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al inicio de ese día. Puedes cambiarlo en las opciones de importación.`,

@@ -34,6 +34,7 @@ export const common = {
     warnings: {
       'more-public':
         'Le lien est désormais plus accessible. Vérifiez son statut, son mot de passe, ses dates et sa limite de visites.',
+      'needs-cities': 'Les règles par ville ou région nécessitent une base de données de villes.',
       'hides-default-link': 'Ce lien masque désormais un lien du domaine par défaut.',
       'hides-similar-code': 'Ce lien reçoit désormais les visiteurs d’un lien au code court similaire.',
       'spellings-unchecked':

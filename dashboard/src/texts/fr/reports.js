@@ -109,6 +109,10 @@ export const CODES = {
     `Le ciblage ${quoted(value)} n’est pas importé. Tous les visiteurs obtiennent donc la même destination.`,
   'changed-status': ([before, now]) =>
     `La source redirigeait avec le code HTTP ${before}, mais ce serveur utilise ${now} par défaut. Pour garder ce code, démarrez le serveur avec -redirect ${before}.`,
+  'needs-countries': () =>
+    'Les règles par pays ne s’appliquent que si le serveur a -geoip, -geoip-url ou -country-header.',
+  'needs-cities': () =>
+    'Les règles par ville ou région ne s’appliquent que si le serveur a une base de données de villes dans -geoip ou -geoip-url.',
   'default-status': () => 'Les règles sans code HTTP utilisent le code de redirection par défaut de ce serveur.',
   'expiry-start-of-day': (date) =>
     `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent au début de ce jour. Vous pouvez changer cela dans les options d’import.`,

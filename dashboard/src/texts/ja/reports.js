@@ -103,6 +103,10 @@ export const CODES = {
     `ターゲティング${quoted(value)}はインポートされないため、すべての訪問者が同じリンク先に移動します。`,
   'changed-status': ([before, now]) =>
     `移行元はステータス${before}でリダイレクトしていましたが、このサーバーのデフォルトは${now}です。維持するには、-redirect ${before} でサーバーを起動してください。`,
+  'needs-countries': () =>
+    '国のルールは、サーバーに -geoip、-geoip-url、-country-header のいずれかがある場合にのみ一致します。',
+  'needs-cities': () =>
+    '都市または地域のルールは、サーバーの -geoip または -geoip-url が都市データベースの場合にのみ一致します。',
   'default-status': () => 'ステータスのないルールには、このサーバーのデフォルトのステータスが使用されます。',
   'expiry-start-of-day': (date) =>
     `${quoted(date)}のように有効期限に時刻がないリンクは、その日の始まりに期限切れになります。「インポートのオプション」で変更できます。`,

@@ -29,6 +29,7 @@ export const common = {
     },
     warnings: {
       'more-public': '此链接的公开范围已扩大。请检查其状态、密码、日期和访问次数上限。',
+      'needs-cities': '按城市或省/州的规则需要城市数据库。',
       'hides-default-link': '此链接现在会覆盖默认域名的一个链接。',
       'hides-similar-code': '此链接现在会接收短码相似的另一个链接的访客。',
       'spellings-unchecked': '服务器刚刚启动，无法检查是否存在短码相似的链接。',

@@ -85,6 +85,8 @@ export const CODES = {
   'dropped-rule': (value) => `定向设置${quoted(value)}不会导入，因此所有访客都会跳转到同一目标网址。`,
   'changed-status': ([before, now]) =>
     `原服务使用状态码 ${before} 跳转，而此服务器默认使用 ${now}。如需保持不变，请使用 -redirect ${before} 启动服务器。`,
+  'needs-countries': () => '仅当服务器设置了 -geoip、-geoip-url 或 -country-header 时，按国家/地区的规则才会匹配。',
+  'needs-cities': () => '仅当服务器的 -geoip 或 -geoip-url 是城市数据库时，按城市或省/州的规则才会匹配。',
   'default-status': () => '未指定状态码的规则会使用此服务器默认的跳转状态码。',
   'expiry-start-of-day': (date) =>
     `过期日期不含时间（如${quoted(date)}）的链接会在当天开始时过期。您可以在“导入选项”中更改。`,
