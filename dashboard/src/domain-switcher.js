@@ -18,7 +18,7 @@ export function selectDomain(/** @type {string} */ domain) {
 export function domainSwitcher() {
   const selected = selectedDomain();
   const choices = ownDomains().map((name) => [name || DEFAULT_DOMAIN, domainLabel(name)]);
-  return choices.length > 1 || (selected && selected !== choices[0]?.[0])
+  return choices.length > 1
     ? html`<div class="switcher">${icon(selected && isPrivateDomain(selected) ? 'lock' : 'globe')}
         ${filterSelect('selectedDomain', [['', t.links.allDomains], ...choices], selected, selectDomain)}</div>`
     : nothing;

@@ -204,7 +204,8 @@ browserTest(
     await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
     await row(page, 'Tags', 'print').click();
     await figure(page, 'Clicks', '6');
-    await page.getByRole('button', { name: 'Remove filter Tag: print' }).click();
+    await page.locator('#picker').click();
+    await page.getByRole('option', { name: 'All links' }).click();
     await figure(page, 'Clicks', '20');
   },
   { skip: notInCluster('a cluster cannot break a domain down by tag') },

@@ -46,6 +46,7 @@ test("a URL's own parameters take precedence, and a phone number gets none", () 
   const previous = 'https://a.example/?utm_source=ads&utm_campaign=old';
   assert.equal(keepUtm('b.example?utm_campaign=new', previous), 'b.example?utm_campaign=new&utm_source=ads');
   assert.equal(keepUtm('tel:+123', previous), 'tel:+123');
+  assert.equal(keepUtm('tel:+123', keepUtm('', previous)), 'tel:+123');
 });
 
 /** @returns {import('../src/urls/campaign.js').Destinations} */

@@ -131,6 +131,8 @@ browserTest(
     await page.getByLabel('API key').fill(secret);
     await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
     await shorten(page, 'example.org/kiosk', 'goto.test');
+    await page.goto('/-/#/home?domain=client.example');
+    await shorten(page, 'example.org/selected', 'client.example');
   },
   { insecure: true },
 );
@@ -162,6 +164,19 @@ browserTest('a deleted domain is no longer selected', async ({ page, server }) =
   await server.call('POST', 'domains', { name: 'gone.example' });
   await page.goto('/-/#/settings?part=domains&in=gone.example');
   await page.getByRole('button', { name: 'Actions for gone.example' }).click();
-  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await page.getByRole('menuitem', { name: 'Remove' }).click();
   await eventually(() => selector(page).inputValue(), '');
+});
+
+browserTest('a key with one domain has no switcher, also at the URL of another domain', async ({ page, server }) => {
+  const { secret } = await server.call('POST', 'secrets', {
+    name: 'Client',
+    scopes: ['read'],
+    domains: ['client.example'],
+  });
+  await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { secret } });
+  await page.goto('/-/#/links?domain=shop.example');
+  await page.reload();
+  await page.getByRole('link', { name: 'client.example/theirs', exact: true }).waitFor();
+  assert.equal(await selector(page).count(), 0);
 });

@@ -30,11 +30,34 @@ browserTest(
     assert.deepEqual(await save(page), { title: 'Ads' });
 
     await destination.fill('https://b.example/');
-    await destination.pressSequentially('?utm_campaign=new');
-    assert.deepEqual(await save(page), { longUrl: 'https://b.example/?utm_campaign=new&utm_source=a+b' });
-    assert.equal(await destination.inputValue(), 'https://b.example/');
+    assert.deepEqual(await save(page), { longUrl: 'https://b.example/?utm_source=a+b&utm_campaign=old' });
+
+    await destination.fill('https://c.example/?utm_campaign=own');
+    await destination.press('Enter');
+    await eventually(() => destination.inputValue(), 'https://c.example/');
+    await page.locator('.save-bar').waitFor({ state: 'hidden' });
+    await destination.fill('https://d.example/');
+    assert.deepEqual(await save(page), { longUrl: 'https://d.example/?utm_campaign=own' });
+
+    await page.getByRole('button', { name: 'Remove all' }).click();
+    assert.deepEqual(await save(page), { longUrl: 'https://d.example/' });
   },
 );
+
+browserTest('the parameters that one URL has brought do not spread to a second one', async ({ page, server }) => {
+  await page.goto('/-/#/links?new=true');
+  await field(page, 'Destination URL').fill('https://list.example/1?utm_source=own');
+  await field(page, 'Medium').fill('all');
+  await field(page, 'Destination URL').fill('https://list.example/1\nhttps://list.example/2');
+  await page.locator('#new-submit').click();
+  await page.getByRole('region', { name: 'Just created' }).waitFor();
+  /** @type {{links: Api.Link[]}} */
+  const { links } = await server.call('GET', 'links?search=list.example');
+  assert.deepEqual(links.map(({ longUrl }) => longUrl).sort(), [
+    'https://list.example/1?utm_source=own&utm_medium=all',
+    'https://list.example/2?utm_medium=all',
+  ]);
+});
 
 browserTest(
   'a taken code links to its link only for a user who may see it, and has no QR code',

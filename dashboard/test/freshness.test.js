@@ -154,7 +154,7 @@ browserTest('statistics, filters and settings show new tags and domains', async 
   await page.getByText('Default domain').first().waitFor();
   await server.call('POST', 'domains', { name: 'one.example' });
   await returnToTab(page);
-  await page.getByText('one.example').first().waitFor();
+  await page.getByRole('main').getByText('one.example').first().waitFor();
   await server.add({ ...link('tagged'), tags: ['fresh'] });
   await open(page, 'Statistics');
   await page.getByLabel('Clicks on').fill('fresh');

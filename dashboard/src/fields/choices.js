@@ -19,8 +19,9 @@ const exists = (/** @type {string} */ name) => allDomains.value?.some((domain) =
 export const ownDomains = () =>
   currentUser()
     ?.domains?.filter(exists)
-    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ??
-  [...new Set(['', ...domainNames(), hostDomain()])].filter((name) => !name || exists(name));
+    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ?? [
+    ...new Set(['', ...[...domainNames(), hostDomain()].filter(exists), selectedDomain().replace(DEFAULT_DOMAIN, '')]),
+  ];
 
 /** Returns whether new links can have another domain than the default one. */
 export const hasDomainChoice = () => ownDomains().some((name) => name !== '');

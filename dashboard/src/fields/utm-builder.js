@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { callJson, get, path } from '../api/client.js';
 import { openDialog } from '../ui/dialogs.js';
+import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { mayChangeAll } from '../api/ownership.js';
 import { redraw } from '../ui/redraw.js';
@@ -103,7 +104,11 @@ export function utmBuilder(id, values, change) {
     const names = UTM_NAMES.filter((name) => chosen?.[name] || current?.[name]);
     change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])));
   };
-  const canSave = !exact && UTM_NAMES.some((name) => values[name]);
+  const hasValues = UTM_NAMES.some((name) => values[name]);
+  const clear = () => {
+    change(utmOf(''));
+    focusOn(`#${id}-source`);
+  };
   return html`<div class="field-grid utm-builder" @focusin=${suggest}>
     ${
       templates.length === 0
@@ -126,7 +131,7 @@ export function utmBuilder(id, values, change) {
       </div>`,
     )}
     ${
-      canSave
+      hasValues && !exact
         ? unlessLimited(
             templateLimit(),
             t.utm.saveTemplate,
@@ -134,5 +139,6 @@ export function utmBuilder(id, values, change) {
           )
         : nothing
     }
+    ${hasValues ? html`<button type="button" class="quiet" @click=${clear}>${icon('close')}${t.utm.clear}</button>` : nothing}
   </div>`;
 }

@@ -6,7 +6,7 @@ import { isList } from '../fields/url-fields.js';
 import { redraw } from '../ui/redraw.js';
 import { inheritUtm, rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
 import { findUrls, unwrap } from '../urls/parse.js';
-import { keepUtm, pageOf, withUtm } from '../urls/utm-fields.js';
+import { hasUtm, keepUtm, pageOf, withUtm } from '../urls/utm-fields.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js';
 
@@ -48,7 +48,10 @@ export class Draft {
   #replaced = '';
   #entered = '';
 
-  /** The UTM fields that the user has changed. They replace the values of the URLs in a list. */
+  /** The destination before the user added more URLs. The parameters that it has brought stay its own. */
+  #first = '';
+
+  /** The UTM fields that the user has changed. They replace the values that a URL brings. */
   #utm = {};
 
   #listed = { list: '', ...findUrls('') };
@@ -150,9 +153,29 @@ export class Draft {
       this.#replaced = this.values.longUrl;
     }
     const list = this.isNew && isList(text) ? text : '';
+    if (list && !this.values.list) {
+      this.#first = this.#replaced;
+      this.#replaced = withUtm(this.saved.longUrl, this.#chosenIn(this.#replaced));
+    }
     this.#entered = list ? '' : unwrap(text.trim());
     this.set('list', list);
-    this.set('longUrl', keepUtm(this.#entered, this.#replaced, this.saved.longUrl), text);
+    this.set('longUrl', this.#withFields(this.#entered, this.#replaced), text);
+  }
+
+  /** Returns the unsaved changes to the UTM fields that a destination still has. */
+  #chosenIn(/** @type {string} */ url) {
+    return Object.fromEntries(
+      Object.entries(this.#utm).filter(
+        ([name, value]) => (value ?? '') === readUtm(url, name) && (value ?? '') !== readUtm(this.saved.longUrl, name),
+      ),
+    );
+  }
+
+  /** Returns an entered URL with the UTM parameters of the form's destination, unless it brings its own. */
+  #withFields(/** @type {string} */ entered, /** @type {string} */ current) {
+    const url = entered && entered === pageOf(this.#first) ? this.#first : entered;
+    const chosen = Object.entries(this.#chosenIn(current)).filter(([, value]) => value);
+    return hasUtm(url) ? withUtm(url, Object.fromEntries(chosen)) : keepUtm(url, current, this.saved.longUrl);
   }
 
   /** Leaves the UTM parameters of a typed destination to their own fields. */
@@ -190,8 +213,7 @@ export class Draft {
   /** Returns one of `urls` with the form's UTM parameters. */
   targetOf(url = this.urls[0] ?? '') {
     const { list, longUrl } = this.values;
-    const chosen = Object.entries(this.#utm).filter(([name, value]) => value === readUtm(longUrl, name));
-    return list ? keepUtm(withUtm(unwrap(url), Object.fromEntries(chosen)), longUrl) : longUrl;
+    return list ? this.#withFields(unwrap(url), longUrl) : longUrl;
   }
 
   /** The destination with the UTM values that other URLs inherit. A kept variant's own values are left out. */

@@ -76,7 +76,7 @@ function campaign(/** @type {Link} */ { longUrl }) {
   const name = readUtm(longUrl, 'campaign');
   const href = hasFeature('clicks') ? linkTo('statistics', { utmCampaign: name, period: 'all' }) : nothing;
   return name
-    ? html`<a class="row-campaign" href=${href}>${icon('campaign')}<span class="hidden">${t.utm.campaign}: </span><bdi>${name}</bdi></a>`
+    ? html`<a class="row-campaign" href=${href}>${icon('campaign')}<span class="hidden">${t.links.campaign}: </span><bdi>${name}</bdi></a>`
     : nothing;
 }
 

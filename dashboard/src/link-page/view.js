@@ -120,7 +120,7 @@ function closeDraft() {
         request.abort();
         draft = left;
         choice = left.link;
-        go(linkTo('link', { ...at, code: choice.shortCode, domain: choice.domain }));
+        go(linkTo('link', { ...at, code: choice.shortCode, domain: choice.domain }, at['in'] ?? ''));
         revealErrors(left);
         redraw();
       }

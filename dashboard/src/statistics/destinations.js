@@ -9,10 +9,11 @@ import { readUtm, withoutUtm, writeUtm } from '../urls/utm.js';
  */
 
 /** Removes the campaign from a URL. Its utm_term and utm_content stay, because they tell variants apart. */
-const pageOf = (/** @type {string} */ url) =>
+const withoutCampaign = (/** @type {string} */ url) =>
   ['term', 'content'].reduce((page, name) => writeUtm(page, name, readUtm(url, name)), withoutUtm(url));
 
-export const isSameVariant = (/** @type {string} */ a, /** @type {string} */ b) => pageOf(a) === pageOf(b);
+export const isSameVariant = (/** @type {string} */ a, /** @type {string} */ b) =>
+  withoutCampaign(a) === withoutCampaign(b);
 
 /** Divides the clicks of a rule ID by URL. Only the default destination can have had several. */
 function partsOf(/** @type {Source} */ link, /** @type {RuleClicks} */ { value, clicks }) {
@@ -30,7 +31,7 @@ export function countDestinations(/** @type {Source} */ link, /** @type {RuleCli
   const rows = new Map();
   for (const entry of values.filter(({ value }) => value)) {
     for (const part of partsOf(link, entry)) {
-      const page = pageOf(part.longUrl ?? '');
+      const page = withoutCampaign(part.longUrl ?? '');
       const key = page || entry.value;
       const { clicks = 0, ids = [] } = rows.get(key) ?? {};
       rows.set(key, { key, page, clicks: clicks + part.clicks, ids: [...new Set([...ids, entry.value])].sort() });
@@ -48,7 +49,7 @@ export function countDestinations(/** @type {Source} */ link, /** @type {RuleCli
  */
 export function countVariants({ longUrl, rules, ruleIds = [], destinations }, values) {
   const variants = rules.slice(firstVariant(rules));
-  const keys = [pageOf, (/** @type {string} */ url) => writeUtm(url, 'campaign', ''), String];
+  const keys = [withoutCampaign, (/** @type {string} */ url) => writeUtm(url, 'campaign', ''), String];
   const ruleOf = (/** @type {string} */ id) => {
     const old = destinations.rules.find((rule) => rule.id === id && rule.variant);
     const matches = old && keys.map((key) => variants.filter((rule) => key(rule.longUrl) === key(old.longUrl)));

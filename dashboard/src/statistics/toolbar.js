@@ -128,7 +128,7 @@ export function periodFields(/** @type {URLSearchParams} */ query) {
  * @param {string[]} [scope] names the links
  */
 export const printedSelection = (query, scope = []) =>
-  html`<p class="printed">${[selectedDomain() && hostName(selectedDomain()), ...scope, datesOf(query)].filter(Boolean).join(' · ')}</p>`;
+  html`<p class="printed">${[!query.has('code') && selectedDomain() && hostName(selectedDomain()), ...scope, datesOf(query)].filter(Boolean).join(' · ')}</p>`;
 
 /** @type {import('../ui/menu.js').MenuItem} */
 export const printItem = { label: t.statistics.print, icon: 'image', run: () => print() };

@@ -38,7 +38,10 @@ export function keepUtm(url, previous, saved = previous) {
   }
   const names = UTM_NAMES.filter((name) => readUtm(previous, name) && !readUtm(url, name));
   // The parameters of a web page would break a URL such as tel:+123.
-  if (names.length === 0 || (url && isWebUrl(previous) && !isWebUrl(url) && !url.includes('://'))) {
+  if (
+    names.length === 0 ||
+    (url && (isWebUrl(previous) || !pageOf(previous)) && !isWebUrl(url) && !url.includes('://'))
+  ) {
     return url;
   }
   const isKept = (/** @type {string} */ pair) => names.some((name) => isOf(name)(pair));

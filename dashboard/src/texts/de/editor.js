@@ -44,4 +44,26 @@ export const editor = {
     unfinishedRule: 'Vervollständigen oder entfernen Sie diese Regel.',
     noNumber: 'Geben Sie eine ganze Zahl ein, oder leeren Sie das Feld.',
   },
+
+  utm: {
+    source: 'Quelle',
+    medium: 'Medium',
+    campaign: 'Kampagne',
+    term: 'Suchbegriff',
+    content: 'Inhalt',
+    examples: {
+      source: 'z. B. newsletter',
+      medium: 'z. B. email',
+      campaign: 'z. B. Sommeraktion',
+      term: 'z. B. rote Schuhe',
+      content: 'z. B. Button oben',
+    },
+    template: 'Vorlage',
+    noTemplate: 'Keine',
+    clear: 'Alle entfernen',
+    saveTemplate: 'Als Vorlage speichern',
+    templateName: 'Name der Vorlage',
+    shared: 'Alle auf diesem Server können die Vorlage verwenden.',
+    replaces: 'Die vorhandene Vorlage mit diesem Namen wird ersetzt.',
+  },
 };

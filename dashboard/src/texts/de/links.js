@@ -44,6 +44,7 @@ export const links = {
     by: (name) => `von ${name}`,
     changeDestination: 'Ziel ändern',
     setExpiry: 'Ablauf festlegen',
+    campaign: 'Kampagne',
     changeDomain: 'In andere Domain verschieben',
     changeOwner: 'Eigentümer ändern',
     move: 'Verschieben',

@@ -43,4 +43,26 @@ export const editor = {
     unfinishedRule: 'Complete this rule or remove it.',
     noNumber: 'Enter a whole number, or clear the field.',
   },
+
+  utm: {
+    source: 'Source',
+    medium: 'Medium',
+    campaign: 'Campaign',
+    term: 'Term',
+    content: 'Content',
+    examples: {
+      source: 'e.g. newsletter',
+      medium: 'e.g. email',
+      campaign: 'e.g. spring sale',
+      term: 'e.g. red shoes',
+      content: 'e.g. header button',
+    },
+    template: 'Template',
+    noTemplate: 'None',
+    clear: 'Remove all',
+    saveTemplate: 'Save as template',
+    templateName: 'Template name',
+    shared: 'Everyone on this server can use the template.',
+    replaces: 'This replaces the existing template with the same name.',
+  },
 };

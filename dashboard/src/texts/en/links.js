@@ -43,6 +43,7 @@ export const links = {
     by: (/** @type {string} */ name) => `by ${name}`,
     changeDestination: 'Change destination',
     setExpiry: 'Set expiration',
+    campaign: 'Campaign',
     changeDomain: 'Move to another domain',
     changeOwner: 'Change owner',
     move: 'Move',

@@ -44,4 +44,26 @@ export const editor = {
     unfinishedRule: 'Completa esta regla o elimínala.',
     noNumber: 'Introduce un número entero o vacía el campo.',
   },
+
+  utm: {
+    source: 'Fuente',
+    medium: 'Medio',
+    campaign: 'Campaña',
+    term: 'Término',
+    content: 'Contenido',
+    examples: {
+      source: 'p. ej., newsletter',
+      medium: 'p. ej., email',
+      campaign: 'p. ej., rebajas de verano',
+      term: 'p. ej., zapatos rojos',
+      content: 'p. ej., botón superior',
+    },
+    template: 'Plantilla',
+    noTemplate: 'Ninguna',
+    clear: 'Quitar todos',
+    saveTemplate: 'Guardar como plantilla',
+    templateName: 'Nombre de la plantilla',
+    shared: 'Todos los usuarios de este servidor pueden usar la plantilla.',
+    replaces: 'Se sustituirá la plantilla existente con el mismo nombre.',
+  },
 };

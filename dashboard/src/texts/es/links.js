@@ -45,6 +45,7 @@ export const links = {
     by: (name) => `por ${name}`,
     changeDestination: 'Cambiar destino',
     setExpiry: 'Definir caducidad',
+    campaign: 'Campaña',
     changeDomain: 'Mover a otro dominio',
     changeOwner: 'Cambiar propietario',
     move: 'Mover',

@@ -45,4 +45,26 @@ export const editor = {
     unfinishedRule: 'Complétez cette règle ou supprimez-la.',
     noNumber: 'Saisissez un nombre entier ou videz le champ.',
   },
+
+  utm: {
+    source: 'Source',
+    medium: 'Support',
+    campaign: 'Campagne',
+    term: 'Terme',
+    content: 'Contenu',
+    examples: {
+      source: 'ex. : newsletter',
+      medium: 'ex. : email',
+      campaign: 'ex. : soldes d’été',
+      term: 'ex. : chaussures rouges',
+      content: 'ex. : bouton d’en-tête',
+    },
+    template: 'Modèle',
+    noTemplate: 'Aucun',
+    clear: 'Tout supprimer',
+    saveTemplate: 'Enregistrer comme modèle',
+    templateName: 'Nom du modèle',
+    shared: 'Tous les utilisateurs de ce serveur peuvent utiliser le modèle.',
+    replaces: 'Le modèle existant du même nom sera remplacé.',
+  },
 };

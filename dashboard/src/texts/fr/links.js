@@ -45,6 +45,7 @@ export const links = {
     by: (name) => `par ${name}`,
     changeDestination: 'Changer la destination',
     setExpiry: 'Définir l’expiration',
+    campaign: 'Campagne',
     changeDomain: 'Changer de domaine',
     changeOwner: 'Changer de propriétaire',
     move: 'Déplacer',

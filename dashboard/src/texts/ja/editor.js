@@ -44,4 +44,26 @@ export const editor = {
     unfinishedRule: 'このルールを完成させるか、削除してください。',
     noNumber: '整数を入力するか、空欄にしてください。',
   },
+
+  utm: {
+    source: '参照元',
+    medium: 'メディア',
+    campaign: 'キャンペーン',
+    term: 'キーワード',
+    content: 'コンテンツ',
+    examples: {
+      source: '例：newsletter',
+      medium: '例：email',
+      campaign: '例：spring_sale',
+      term: '例：red_shoes',
+      content: '例：header_button',
+    },
+    template: 'テンプレート',
+    noTemplate: 'なし',
+    clear: 'すべて削除',
+    saveTemplate: 'テンプレートとして保存',
+    templateName: 'テンプレート名',
+    shared: 'このサーバーのすべてのユーザーがテンプレートを使用できます。',
+    replaces: '同じ名前の既存のテンプレートは置き換えられます。',
+  },
 };

@@ -44,6 +44,7 @@ export const links = {
     by: (name) => `編集者：${name}`,
     changeDestination: 'リンク先を変更',
     setExpiry: '有効期限を設定',
+    campaign: 'キャンペーン',
     changeDomain: '別のドメインに移動',
     changeOwner: '所有者を変更',
     move: '移動',

@@ -44,4 +44,26 @@ export const editor = {
     unfinishedRule: '请补全或移除此规则。',
     noNumber: '请输入整数，或清空此字段。',
   },
+
+  utm: {
+    source: '来源',
+    medium: '媒介',
+    campaign: '广告系列',
+    term: '关键词',
+    content: '内容',
+    examples: {
+      source: '例如 newsletter',
+      medium: '例如 email',
+      campaign: '例如 spring_sale',
+      term: '例如 red_shoes',
+      content: '例如 header_button',
+    },
+    template: '模板',
+    noTemplate: '无',
+    clear: '全部移除',
+    saveTemplate: '保存为模板',
+    templateName: '模板名称',
+    shared: '此服务器上的所有用户都可以使用该模板。',
+    replaces: '这将替换现有的同名模板。',
+  },
 };

@@ -42,6 +42,7 @@ export const links = {
     by: (name) => `编辑者：${name}`,
     changeDestination: '更改目标网址',
     setExpiry: '设置过期时间',
+    campaign: '广告系列',
     changeDomain: '移至其他域名',
     changeOwner: '更改所有者',
     move: '移动',
