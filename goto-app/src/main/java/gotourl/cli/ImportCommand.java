@@ -65,7 +65,8 @@ final class ImportCommand implements Command {
         "-from-data migrates a whole data directory into the cluster (-store). With "
             + "-follow, it keeps copying changes until the source server stops.",
         "Clicks are imported only for existing links, so import the links first.",
-        "Rows that were not imported are listed on standard error. The last line shows "
+        "Rows that were not imported are listed on standard error, where -dry-run "
+            + "also shows how each column is read. The last line shows "
             + "the totals.",
         "Exit codes: 0 the whole file was read (even if rows were rejected), 1 failure or"
             + " no row was understood, 2"
@@ -135,9 +136,17 @@ final class ImportCommand implements Command {
                         : importing.run(progress.counting(in, size(name))));
         progress.end();
         ImportResult.print(
-            ResultPrinter.of(terminal, input), name, report, options.dryRun(), data.where());
-      } catch (IOException e) {
-        throw importing.failed(e);
+            ResultPrinter.of(terminal, input),
+            name,
+            report,
+            ReadingTable.json(importing.reading()),
+            options.dryRun(),
+            data.where());
+      } catch (IOException | TransferException e) {
+        if (options.dryRun()) {
+          ReadingTable.print(ReadingTable.json(importing.reading()), terminal);
+        }
+        throw e instanceof IOException cause ? importing.failed(cause) : (TransferException) e;
       }
       return ExitCode.DONE;
     } catch (UnreachableException e) {

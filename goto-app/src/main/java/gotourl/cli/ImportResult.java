@@ -15,9 +15,19 @@ final class ImportResult {
 
   /** Prints the result of an import into the data directory {@code where}. */
   static void print(
-      ResultPrinter results, String source, Report report, boolean isDryRun, String where) {
+      ResultPrinter results,
+      String source,
+      Report report,
+      @Nullable Object reading,
+      boolean isDryRun,
+      String where) {
     printReport(
-        results, source, report, isDryRun, (isDryRun ? "; nothing was changed" : "") + where);
+        results,
+        source,
+        report,
+        reading,
+        isDryRun,
+        (isDryRun ? "; nothing was changed" : "") + where);
   }
 
   /**
@@ -32,17 +42,27 @@ final class ImportResult {
       String where) {
     String message = JsonTree.text(job, "message");
     String more = message.isEmpty() ? "" : "; " + message;
-    printReport(results, source, report(job), isDryRun, more + where);
+    printReport(results, source, report(job), job.get("reading"), isDryRun, more + where);
   }
 
   private static void printReport(
-      ResultPrinter results, String source, Report report, boolean isDryRun, String more) {
+      ResultPrinter results,
+      String source,
+      Report report,
+      @Nullable Object reading,
+      boolean isDryRun,
+      String more) {
+    Map<String, Object> members = members(source, report, isDryRun);
+    if (reading != null) {
+      members.put("reading", reading);
+    }
+    if (isDryRun && !results.json()) {
+      ReadingTable.print(reading, results.terminal());
+    }
     if (!report.redirectSummary().isEmpty()) {
       results.note(report.redirectSummary());
     }
-    results.print(
-        members(source, report, isDryRun),
-        source + ": " + report.summary(results.links(report.added())) + more);
+    results.print(members, source + ": " + report.summary(results.links(report.added())) + more);
   }
 
   static Map<String, Object> members(String source, Report report, boolean isDryRun) {

@@ -71,18 +71,24 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
       ApiClient api = ApiClient.of(server);
       access.warn(terminal);
       String path = "import" + ApiClient.query(ImportCommandOptions.parameters(input));
-      HttpReply reply = api.upload(path, progress.counting(in, ImportCommand.size(file)));
+      boolean isDryRun = ImportCommandOptions.options(input).dryRun();
+      HttpReply reply =
+          api.upload(
+              path,
+              progress.counting(in, ImportCommand.size(file)),
+              failure -> {
+                progress.end();
+                if (isDryRun) {
+                  ReadingTable.print(failure.get("reading"), terminal);
+                }
+              });
       progress.end();
       Map<String, @Nullable Object> job = reply.object();
       api.download(
           "jobs/" + JsonTree.text(job, "id") + "/report",
           body -> JobsCommand.printRows(body, ResultPrinter.of(terminal, input).forRows()));
       ImportResult.print(
-          ResultPrinter.of(terminal, input),
-          input.first(),
-          job,
-          ImportCommandOptions.options(input).dryRun(),
-          access.locationSuffix());
+          ResultPrinter.of(terminal, input), input.first(), job, isDryRun, access.locationSuffix());
     } catch (IOException e) {
       throw new CommandException(input.first() + " cannot be read: " + e.getMessage(), e);
     }

@@ -92,6 +92,18 @@ class ImportExportTest {
   }
 
   @Test
+  void aDryRunShowsItsColumnsOnStandardError() throws IOException {
+    String file = Files.writeString(dir.resolve("a.csv"), "Ann's,url\na,http://a/\n").toString();
+    assertThat(run("import", file, "-dry-run", "-file", data("d"))).isEqualTo(1);
+    assertThat(complained()).contains("2       url    longUrl  http://a/");
+
+    run("import", file, "-dry-run", "-columns", "code=Ann's", "-file", data("d"));
+    assertThat(said()).hasSize(1);
+    assertThat(complained().getLast())
+        .endsWith("-columns 'shortCode=Ann'\\''s,1=shortCode,2=longUrl'");
+  }
+
+  @Test
   void aDryRunSaysSoAndShowsEachRow() throws Exception {
     assertThat(run("import", "-dry-run", "-rows", rows().toString(), "-file", data("d")))
         .isEqualTo(ExitCode.DONE);

@@ -592,6 +592,17 @@ class OpenApiTest {
     }
     ApiClient reader = clients[1];
     reader.delete(reader.get("/-/api/v1/export").header("Location"));
+    for (ApiClient client : clients) {
+      Reply table =
+          client.send(
+              "POST",
+              imports + "?dryRun=true&allRows=true&fallbackDomain=default",
+              "code,url,ios\na,https://example.org/,https://example.org/ios\n",
+              type);
+      if (table.status() == 200) {
+        client.get(table.header("Location") + "/report");
+      }
+    }
   }
 
   private static void draw(String link, ApiClient... clients) throws IOException {

@@ -1,11 +1,13 @@
 package gotourl.transfer;
 
 import gotourl.transfer.Jobs.Job;
+import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An import job, which writes a report and an undo log. It runs on a single thread. */
@@ -55,6 +57,10 @@ final class ImportJob implements Jobs.Work {
       throw e;
     }
     return job.succeed(options.dryRun() ? JobSummary.NOTHING_CHANGED : "");
+  }
+
+  Optional<ColumnReading> reading() {
+    return Optional.ofNullable(importing).flatMap(ImportTask::reading);
   }
 
   @Override

@@ -98,10 +98,11 @@ public final class ImportOption {
               TEXT,
               "Maps fields to the columns of a table, by name or number. Example: "
                   + "code=Alias,url=Target. Each ignore=NAME names a column that is not read. "
-                  + "With prefer=NAME, that column replaces each target to which it adds parameters.")
+                  + "With prefer=NAME, that column replaces each target to which it adds parameters. "
+                  + "An entry such as 3=title corrects one column, and leaves the others as detected.")
           .withFlag(
               "columns LIST",
-              "map fields to table columns by name or number, such as code=Alias,url=Target; ignore=NAME skips a column, and prefer=NAME uses one that adds parameters to the target");
+              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, and prefer=NAME uses one that adds parameters to the target");
 
   public static final OptionSpec DATES =
       OptionSpec.of(

@@ -4,6 +4,7 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainName;
 import gotourl.text.OptionSpec;
 import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.file.ColumnCorrections;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TableOptions.Inactive;
@@ -59,13 +60,7 @@ public final class ImportOptionsParser {
             hosts(faults),
             charset(faults),
             zone(faults),
-            new TableOptions(
-                columns(faults),
-                DateOrder.named(choice(ImportOption.DATES, faults)),
-                Inactive.named(choice(ImportOption.INACTIVE, faults)).orElseThrow(),
-                choice(ImportOption.EXPIRY, faults).equals("end"),
-                TableOptions.listed("ignore", text(ImportOption.COLUMNS)),
-                TableOptions.listed("prefer", text(ImportOption.COLUMNS))),
+            table(faults),
             site(faults),
             choice(ImportOption.VISITS, faults).equals("clicks"));
     return faults.isEmpty() ? new Valid(options) : new Invalid(faults);
@@ -161,13 +156,23 @@ public final class ImportOptionsParser {
     }
   }
 
-  private Map<String, String> columns(List<Fault> faults) {
+  private TableOptions table(List<Fault> faults) {
     String word = text(ImportOption.COLUMNS);
+    Map<String, String> columns = Map.of();
+    ColumnCorrections corrections = ColumnCorrections.NONE;
     try {
-      return word.isEmpty() ? Map.of() : TableOptions.columns(word);
+      columns = word.isEmpty() ? columns : TableOptions.columns(word);
+      corrections = ColumnCorrections.parse(word);
     } catch (IllegalArgumentException e) {
       faults.add(new Fault(ImportOption.COLUMNS, String.valueOf(e.getMessage())));
-      return Map.of();
     }
+    return new TableOptions(
+        columns,
+        DateOrder.named(choice(ImportOption.DATES, faults)),
+        Inactive.named(choice(ImportOption.INACTIVE, faults)).orElseThrow(),
+        choice(ImportOption.EXPIRY, faults).equals("end"),
+        TableOptions.listed("ignore", word),
+        TableOptions.listed("prefer", word),
+        corrections);
   }
 }

@@ -14,6 +14,7 @@ import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.AmbiguousColumnsException;
+import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Report;
@@ -151,6 +152,8 @@ final class ImportRun implements CodeImport.Saver {
     } catch (IOException e) {
       if (e instanceof AmbiguousColumnsException ambiguous) {
         ambiguous.readings().forEach(this::take);
+      } else if (e instanceof AmbiguousDateException ambiguous) {
+        take(ambiguous.example());
       }
       isComplete = false;
       saveWaiting(true);

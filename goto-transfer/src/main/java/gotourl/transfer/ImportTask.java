@@ -7,6 +7,7 @@ import gotourl.transfer.file.OwnUrls;
 import gotourl.transfer.file.ReadAhead;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.file.TextOptions;
+import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.Report;
@@ -33,6 +34,7 @@ public final class ImportTask {
   private final OwnUrls ownUrls;
   private volatile @Nullable ImportRun run;
   private volatile boolean isCancelled;
+  private volatile @Nullable ColumnReading reading;
 
   ImportTask(
       String name,
@@ -60,8 +62,19 @@ public final class ImportTask {
     if (input.isEmpty()) {
       return Report.NONE;
     }
-    ImportFormat format = format(input, name, options, ownUrls);
-    try (ReadAhead ahead = new ReadAhead(input.source(format, options.textOptions(ownUrls)))) {
+    TextOptions text = options.textOptions(ownUrls).reportingTo(latest -> reading = latest);
+    ImportFormat format;
+    try {
+      format = format(input, name, options, ownUrls);
+    } catch (TransferException unknown) {
+      try {
+        input.reportColumns(text);
+      } catch (IOException e) {
+        unknown.addSuppressed(e);
+      }
+      throw unknown;
+    }
+    try (ReadAhead ahead = new ReadAhead(input.source(format, text))) {
       UnderstoodRows rows = new UnderstoodRows(ahead, format, options.format().isPresent());
       Report report = run(BasePathSource.of(rows, format, ownUrls.path()), format.defaultDomains());
       // A crash of the original program can leave a data file with only a part of its first link.
@@ -131,6 +144,11 @@ public final class ImportTask {
   public Report report() {
     ImportRun begun = run;
     return begun == null ? Report.NONE : begun.report();
+  }
+
+  /** Returns how the columns were read, even after a failure, or empty if the source has none. */
+  public Optional<ColumnReading> reading() {
+    return Optional.ofNullable(reading).filter(found -> !found.columns().isEmpty());
   }
 
   /** Cancels the import. {@link #run} then throws an exception that includes the counts so far. */

@@ -39,7 +39,9 @@ public record JobReportLine(
           .field("importedVisits", COUNT, RowLink::visits)
           .doc("The number of clicks that the source has counted.")
           .optional("movedTo", TEXT, link -> unlessEmpty(link.movedTo()))
-          .doc("If the row is an alias or a previous code, the short code of its link.");
+          .doc("If the row is an alias or a previous code, the short code of its link.")
+          .optional("changed", JsonType.FLAG, link -> link.isChanged() ? true : null)
+          .doc("True if the link redirects differently than in the source.");
 
   public static final JsonObject<JobReportLine> JSON =
       new JsonObject<JobReportLine>()
@@ -59,6 +61,16 @@ public record JobReportLine(
           .doc("The parts of the source that the code refers to, such as the invalid URL.")
           .optional("link", LINK, JobReportLine::link)
           .doc("The link in a valid row of an import.")
+          .optional(
+              "remark",
+              JsonType.FLAG,
+              line -> line.outcome == null && line.diagnostic.code().isRemark() ? true : null)
+          .doc("True for a warning that only informs. Every other warning is serious.")
+          .optional(
+              "wholeFile",
+              JsonType.FLAG,
+              line -> line.outcome == null && line.diagnostic.code().isAboutFile() ? true : null)
+          .doc("True for a warning about the whole file rather than its row.")
           .named(
               "JobRow",
               "The outcome of one row or link. If the report reaches its size limit, the last line says how many entries were omitted.");

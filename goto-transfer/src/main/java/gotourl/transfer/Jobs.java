@@ -9,6 +9,7 @@ import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportTask;
+import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.TransferException;
@@ -350,6 +351,9 @@ public final class Jobs {
     }
   }
 
+  /** A finished import, with the reading that is not stored with its job. */
+  public record Imported(JobSummary job, Optional<ColumnReading> reading) {}
+
   /**
    * Runs an import as a job on the calling thread, and returns its final state.
    *
@@ -357,7 +361,7 @@ public final class Jobs {
    * @param onStart receives the job's ID, so that the job can be cancelled
    * @throws IOException if the report cannot be written
    */
-  public JobSummary runImport(
+  public Imported runImport(
       Transfer transfer,
       String name,
       ImportOptions options,
@@ -369,7 +373,7 @@ public final class Jobs {
     ImportJob work = new ImportJob(store, transfer, options, allRows);
     Job job = begin(Kind.IMPORT, name, author, work);
     onStart.accept(job.id());
-    return work.run(job, name, author, in);
+    return new Imported(work.run(job, name, author, in), work.reading());
   }
 
   /** Starts undoing another job on a new thread, and returns the new job's initial state. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.transfer.ImportOptionsParser.Fault;
 import gotourl.transfer.ImportOptionsParser.Invalid;
 import gotourl.transfer.ImportOptionsParser.Valid;
+import gotourl.transfer.file.ColumnCorrections;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.DateOrder;
@@ -37,7 +38,8 @@ class ImportOptionsParserTest {
                 Inactive.SKIP,
                 true,
                 List.of(),
-                List.of()));
+                List.of(),
+                ColumnCorrections.NONE));
   }
 
   @Test

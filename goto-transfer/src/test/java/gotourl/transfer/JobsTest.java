@@ -62,7 +62,7 @@ class JobsTest {
   }
 
   private JobSummary run(Jobs jobs, InputStream in) throws Exception {
-    return jobs.runImport(transfer, "rows", ImportOptions.DEFAULT, false, 7, in, _ -> {});
+    return jobs.runImport(transfer, "rows", ImportOptions.DEFAULT, false, 7, in, _ -> {}).job();
   }
 
   private static String report(Jobs jobs, long id) throws IOException {
@@ -151,7 +151,7 @@ class JobsTest {
     assertThat(report(jobs, 1))
         .isEqualTo(
             """
-            {"row":"line 1","words":"line 1: ignored columns: \\"colour\\"","code":"ignored-columns","values":["colour"]}
+            {"row":"line 1","words":"line 1: ignored columns: \\"colour\\"","code":"ignored-columns","values":["colour"],"remark":true,"wholeFile":true}
             {"row":"line 2","words":"line 2: code \\"a\\": importedVisits \\"many\\" is not a number; the value was ignored","code":"ignored-value","values":["many"]}
             """);
   }

@@ -99,7 +99,7 @@ class KeptLinkWarningsTest {
 
   private String report(ImportOptions options, String file) throws Exception {
     var in = new ByteArrayInputStream(file.replace('\'', '"').getBytes(UTF_8));
-    JobSummary job = jobs.runImport(transfer, "rows", options, true, ADMIN, in, _ -> {});
+    JobSummary job = jobs.runImport(transfer, "rows", options, true, ADMIN, in, _ -> {}).job();
     assertThat(job.state()).as(job.message()).isEqualTo(JobSummary.State.DONE);
     return TestImports.report(jobs, job.id());
   }

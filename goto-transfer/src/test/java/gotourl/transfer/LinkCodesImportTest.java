@@ -453,7 +453,7 @@ class LinkCodesImportTest {
 
   private Report load(ImportOptions options, String file) throws Exception {
     var in = new ByteArrayInputStream(file.replace('\'', '"').getBytes(UTF_8));
-    JobSummary job = jobs.runImport(transfer(), "rows", options, true, 0, in, _ -> {});
+    JobSummary job = jobs.runImport(transfer(), "rows", options, true, 0, in, _ -> {}).job();
     assertThat(job.state()).as(job.message()).isEqualTo(State.DONE);
     lastJob = job.id();
     return job.report();

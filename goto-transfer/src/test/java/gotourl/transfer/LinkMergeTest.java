@@ -490,7 +490,7 @@ class LinkMergeTest {
 
   private String report(ImportOptions options, String file) throws Exception {
     var in = new ByteArrayInputStream(file.replace('\'', '"').getBytes(UTF_8));
-    JobSummary job = jobs.runImport(transfer, "rows", options, true, ADMIN, in, _ -> {});
+    JobSummary job = jobs.runImport(transfer, "rows", options, true, ADMIN, in, _ -> {}).job();
     assertThat(job.state()).as(job.message()).isEqualTo(JobSummary.State.DONE);
     lastJob = job.id();
     return TestImports.report(jobs, lastJob);

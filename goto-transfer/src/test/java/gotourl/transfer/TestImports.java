@@ -42,7 +42,7 @@ public final class TestImports {
             .map(code -> "{\"shortCode\":\"" + code + "\",\"longUrl\":\"http://new/\"}\n")
             .collect(Collectors.joining());
     InputStream in = new ByteArrayInputStream(rows.getBytes(UTF_8));
-    return jobs.runImport(transfer, "rows", options, true, 7, in, _ -> {});
+    return jobs.runImport(transfer, "rows", options, true, 7, in, _ -> {}).job();
   }
 
   /** Undoes a job, and waits for the result. */

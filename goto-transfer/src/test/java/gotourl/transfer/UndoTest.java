@@ -85,7 +85,8 @@ class UndoTest {
     ImportOptions options = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
     return jobs()
         .runImport(
-            transfer, "rows", options, false, IMPORTER, new ByteArrayInputStream(bytes), _ -> {});
+            transfer, "rows", options, false, IMPORTER, new ByteArrayInputStream(bytes), _ -> {})
+        .job();
   }
 
   @Test

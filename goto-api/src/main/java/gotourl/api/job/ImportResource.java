@@ -45,9 +45,9 @@ final class ImportResource {
 
     ImportParameter.Read wanted = ImportParameter.read(call);
     ContentTypes.requireReadable(call, TYPES);
-    JobSummary job;
+    Jobs.Imported result;
     try {
-      job =
+      result =
           jobs.runImport(
               transfer.withAudit(audit.by(AuditParty.of(credential), call.clientIp())),
               NAME,
@@ -59,16 +59,17 @@ final class ImportResource {
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }
-    return response(job, call).with("Location", JobsResource.location(job.id()));
+    return response(result, call).with("Location", JobsResource.location(result.job().id()));
   }
 
-  private static ApiResponse response(JobSummary job, StreamingApiRequest call) {
+  private static ApiResponse response(Jobs.Imported result, StreamingApiRequest call) {
+    JobSummary job = result.job();
     if (job.state() == JobSummary.State.DONE) {
-      return ApiResponse.json(200, JobJson.JOB, job);
+      return ApiResponse.json(200, JobJson.withReading(result.reading()), job);
     }
     return call.isAccessLost()
         ? AccessDenied.accessLost()
-        : Problem.of(Problem.NOT_FINISHED, sentence(job));
+        : Problem.importFailed(sentence(job), result.reading());
   }
 
   private static String sentence(JobSummary job) {

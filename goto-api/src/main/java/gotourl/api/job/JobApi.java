@@ -21,6 +21,7 @@ import gotourl.transfer.JobReportLine;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
+import gotourl.transfer.model.ColumnReading;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,6 +70,7 @@ public final class JobApi {
           JobJson.JOB,
           JobJson.LIST,
           JobReportLine.JSON,
+          ColumnReading.JSON,
           ReplacementInput.JSON,
           ReplacementsResource.Json.PREVIEW);
     }

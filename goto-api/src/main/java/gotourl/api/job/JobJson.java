@@ -13,11 +13,13 @@ import gotourl.transfer.JobSummary;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.JobSummary.UndoReport;
+import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.model.RedirectCounts;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.Report.AliasReport;
 import gotourl.transfer.model.Report.ClickReport;
 import java.util.List;
+import java.util.Optional;
 
 /** The JSON form of jobs. */
 final class JobJson {
@@ -65,7 +67,7 @@ final class JobJson {
           .doc(
               "Links that were skipped because they have changed since the original job or cannot be restored. The report lists them.");
 
-  static final JsonObject<JobSummary> JOB =
+  private static final JsonObject<JobSummary> STORED =
       new JsonObject<JobSummary>()
           .field("id", POSITIVE, JobSummary::id)
           .doc("The job ID. Later jobs have higher IDs.")
@@ -115,11 +117,16 @@ final class JobJson {
               "undoes", POSITIVE, job -> job.undoes().isPresent() ? job.undoes().getAsLong() : null)
           .doc("The ID of the job that an undo reverts.")
           .optional("replacement", FLAG, job -> job.isReplacement() ? true : null)
-          .doc("True for a replacement and its undos. Omitted otherwise.")
-          .named("Job");
+          .doc("True for a replacement and its undos. Omitted otherwise.");
+
+  static final JsonObject<JobSummary> JOB = withReading(Optional.empty());
 
   static final JsonObject<List<JobSummary>> LIST =
       JsonObject.of("jobs", JOB.list()).named("JobList");
 
   private JobJson() {}
+
+  static JsonObject<JobSummary> withReading(Optional<ColumnReading> reading) {
+    return STORED.optional("reading", ColumnReading.JSON, _ -> reading.orElse(null)).named("Job");
+  }
 }

@@ -6,8 +6,10 @@ import static gotourl.json.JsonType.TEXT;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
+import gotourl.transfer.model.ColumnReading;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The problem types of the API (RFC 9457). Clients rely on the {@link #type}, so it must never
@@ -119,9 +121,17 @@ public enum Problem {
    * Creates an error response that also lists the errors of individual fields, if there are any.
    */
   public static ApiResponse of(Problem problem, String detail, List<FieldError> faults) {
-    byte[] body = Json.PROBLEM.toBytes(new Details(problem, detail, faults));
+    return response(new Details(problem, detail, faults, Optional.empty()));
+  }
+
+  public static ApiResponse importFailed(String detail, Optional<ColumnReading> reading) {
+    return response(new Details(NOT_FINISHED, detail, List.of(), reading));
+  }
+
+  private static ApiResponse response(Details details) {
+    byte[] body = Json.PROBLEM.toBytes(details);
     return new ApiResponse(
-            problem.status(), List.of(new ApiResponse.Field("Content-Type", TYPE)), body)
+            details.problem.status(), List.of(new ApiResponse.Field("Content-Type", TYPE)), body)
         .uncached();
   }
 
@@ -143,7 +153,8 @@ public enum Problem {
     return rejected(BUSY.status(), "Too many requests are in progress. Try again in a moment.");
   }
 
-  private record Details(Problem problem, String detail, List<FieldError> faults) {}
+  private record Details(
+      Problem problem, String detail, List<FieldError> faults, Optional<ColumnReading> reading) {}
 
   /** The JSON form of an error response. */
   public static final class Json {
@@ -173,6 +184,7 @@ public enum Problem {
                 "errors",
                 ERROR.list().with("maxItems", FieldErrors.MAX_LISTED),
                 details -> details.faults.isEmpty() ? null : details.faults)
+            .optional("reading", ColumnReading.JSON, details -> details.reading.orElse(null))
             .named("Problem");
 
     /** The schema of the body that {@link Problem#of} writes. */

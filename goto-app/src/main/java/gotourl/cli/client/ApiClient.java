@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,12 +255,20 @@ public final class ApiClient {
             .withMethod("POST", Content.of(rows)));
   }
 
-  public HttpReply upload(String path, InputStream in) throws CommandException {
-    return send(
+  /** Uploads a file. If its job fails, {@code onFailure} gets the problem before it is thrown. */
+  public HttpReply upload(
+      String path, InputStream in, Consumer<Map<String, @Nullable Object>> onFailure)
+      throws CommandException {
+    OutboundRequest request =
         request(path)
             .withResponseTimeout(ServerClient.UPLOAD_TIMEOUT)
             .withHeader("Content-Type", "application/octet-stream")
-            .withMethod("POST", Content.of(in)));
+            .withMethod("POST", Content.of(in));
+    HttpReply reply = server.exchange(request);
+    if (reply.status() == 422 && reply.hasContentType(ErrorMapper.PROBLEM)) {
+      onFailure.accept(reply.object());
+    }
+    return requireSuccess(reply, request);
   }
 
   public void download(String path, ServerClient.BodyReader reader) throws CommandException {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -69,7 +69,7 @@ final class ColumnCheck {
   }
 
   /** Returns the header with the roles that the values give to "link" and the code beside it. */
-  TableHeader resolveLink(RowPosition place, Consumer<Row> warnings) {
+  TableHeader resolveLink(RowPosition place, BiConsumer<Integer, Row> warnings) {
     Integer code = header.codeBesideLink();
     if (code == null) {
       return header;
@@ -89,14 +89,14 @@ final class ColumnCheck {
     if (isNamed(target, "value") && links > 0 && all(row -> !isTarget(row.url(target)))) {
       indexes.remove(TableColumn.SHORT_URL);
       indexes.put(TableColumn.TARGET, link);
-      warnings.accept(dropped(place, target, "URLs", "url"));
+      warnings.accept(target, dropped(place, target, "URLs", "url"));
     } else if (isNamed(code, "source") && arePaths && matching == 0) {
       indexes.remove(TableColumn.SHORT_URL);
-      warnings.accept(dropped(place, link, "URLs that end with their source", "shortUrl"));
+      warnings.accept(link, dropped(place, link, "URLs that end with their source", "shortUrl"));
     } else if (links == rows.size() || !isCode) {
       boolean isDropped = code != index(TableColumn.CODE);
       if (isDropped && matching == 0 && count(row -> !row.url(code).isEmpty()) > 0) {
-        warnings.accept(dropped(place, code, "codes that match their link", "code"));
+        warnings.accept(code, dropped(place, code, "codes that match their link", "code"));
       }
       return header;
     }
@@ -138,9 +138,9 @@ final class ColumnCheck {
   /**
    * Refuses a crawler's report, in which the source is the page that has a link, and two other
    * columns hold the redirect. It only warns if their names or values leave doubt, or if the last
-   * of them is the usual partner of a source.
+   * of them is the usual partner of a source, or if the user has chosen the source.
    */
-  Optional<Row> checkSource(RowPosition place) {
+  Optional<Row> checkSource(RowPosition place, ColumnCorrections stated) {
     int source = index(TableColumn.CODE);
     if (!isNamed(source, "(?:source|from|origin)(?:url)?") || !all(row -> hasUrl(row, source))) {
       return Optional.empty();
@@ -161,6 +161,7 @@ final class ColumnCheck {
                 QuotedText.of("code=" + header.name(from) + ",url=" + header.name(to)));
     return Optional.of(
         !isCertain
+                || stated.has(source)
                 || (to == index(TableColumn.TARGET)
                     && isNamed(to, "to|(?:target|destination)(?:url)?"))
             ? new Row.Warning(place, message, Code.DOUBTFUL_COLUMN.of(header.name(source)))

@@ -60,7 +60,7 @@ final class CsvSource implements Source {
 
   /** Returns whether a mapping or a header makes the file a table, even if its cells have rules. */
   static boolean isStatedTable(LookaheadBuffer window, TextOptions options) throws IOException {
-    return !options.table().columns().isEmpty()
+    return options.table().statesColumns()
         || headerAt(window, options)
             .filter(header -> header.rows() == 1 && header.hasCodes() && !header.isComment())
             .isPresent();
@@ -133,7 +133,7 @@ final class CsvSource implements Source {
       }
     }
     if (most.equals(Fit.NONE) && declaredSeparator.isEmpty()) {
-      best = widest(head, options).orElse(best);
+      best = unknownSeparator(head, options).orElse(best);
     }
     Table table = table(whole, options, best);
     if (declaredSeparator.isPresent()) {
@@ -149,6 +149,27 @@ final class CsvSource implements Source {
         ? Optional.empty()
         : Optional.of(
             new HeaderFinder(first(head, options, separator.get()), options.table()).reason());
+  }
+
+  /** Returns the separator of a table with unknown columns, whose rows may differ in length. */
+  static Optional<Character> unknownSeparator(byte[] head, TextOptions options) throws IOException {
+    Optional<Character> widest = widest(head, options);
+    if (widest.isPresent() || !options.table().columns().isEmpty()) {
+      return widest;
+    }
+    Optional<Character> best = Optional.empty();
+    long most = 0;
+    for (int i = 0; i < SEPARATORS.length(); i++) {
+      long links =
+          first(head, options, SEPARATORS.charAt(i)).stream()
+              .filter(row -> HeaderFinder.filled(row.cells()) > 1 && UnknownTable.hasTarget(row))
+              .count();
+      if (links > most) {
+        best = Optional.of(SEPARATORS.charAt(i));
+        most = links;
+      }
+    }
+    return best;
   }
 
   /** Returns the separator that yields the most columns, or empty if the file is not a table. */

@@ -73,6 +73,13 @@ final class HeaderFinder {
     return layout.filter(TableHeader::hasTargets);
   }
 
+  /** Returns the columns that are known if {@link #find} fails, for the user to complete. */
+  TableHeader partial(boolean startsWithNames) {
+    int count = startsWithNames ? 1 : UnknownTable.headerRows(rows);
+    List<String> names = count == 0 ? List.of() : withoutIgnored(rows.get(count - 1).cells());
+    return TableHeader.of(startsWithNames ? names : UnknownTable.safeNames(names), count);
+  }
+
   /** Returns the names in a header row, with an empty one for each column that the user ignores. */
   private List<String> withoutIgnored(List<String> cells) {
     List<String> names = new ArrayList<>();
@@ -83,7 +90,7 @@ final class HeaderFinder {
     return names;
   }
 
-  private static long filled(List<String> cells) {
+  static long filled(List<String> cells) {
     return cells.stream().filter(cell -> !cell.isBlank()).count();
   }
 
@@ -145,18 +152,18 @@ final class HeaderFinder {
   }
 
   /** Returns warnings for skipped rows that might have been data, including a guessed header. */
-  List<Row> skipped(TableHeader header) {
+  List<Row> skipped(TableHeader header, boolean isGuessed) {
     List<Row> warnings = new ArrayList<>();
     if (header.rows() == 0) {
       return warnings;
     }
     TableRow names = rows.get(header.rows() - 1);
     for (TableRow row : rows.subList(0, header.rows() - 1)) {
-      if (!row.isBlank() && (!chosen.isEmpty() || hasUrl(row))) {
+      if (!row.isBlank() && (isGuessed || !chosen.isEmpty() || hasUrl(row))) {
         warnings.add(skipped(row, "it is above the header at " + names.place()));
       }
     }
-    if (numbered.isPresent() && !numbered.get().isHeader(names)) {
+    if (isGuessed || (numbered.isPresent() && !numbered.get().isHeader(names))) {
       warnings.add(skipped(names, "it looks like a header"));
     }
     return warnings;
@@ -226,8 +233,15 @@ final class HeaderFinder {
         header.hasTargets()
             ? "the code (or short URL)"
             : header.hasCodes() ? "the target" : "the code (or short URL) and the target";
+    // The message is stored with the job, and a row of data may have secrets.
+    boolean isData =
+        UnknownTable.hasTarget(shown) || (hasUrl(shown) && UnknownTable.headerRows(rows) == 0);
     String found =
-        names.stream().limit(MAX_NAMES_SHOWN).map(QuotedText::of).collect(Collectors.joining(", "));
+        names.stream()
+            .limit(MAX_NAMES_SHOWN)
+            .map(name -> isData ? SampleText.of(name, false) : name)
+            .map(QuotedText::of)
+            .collect(Collectors.joining(", "));
     return "no column found for "
         + missing
         + "; line "

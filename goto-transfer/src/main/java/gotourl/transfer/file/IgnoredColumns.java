@@ -69,11 +69,11 @@ final class IgnoredColumns {
     return !fields.isEmpty();
   }
 
-  void reportNames(TableHeader header, RowPosition place, Consumer<Row> warnings) {
+  void reportNames(TableHeader.Layout layout, RowPosition place, Consumer<Row> warnings) {
     List<String> names =
-        header.layout().ignored().stream()
+        layout.ignored().stream()
             .filter(index -> dropped.get(index) || !used.get(index))
-            .map(header::name)
+            .map(layout.header()::name)
             .distinct()
             .toList();
     if (!names.isEmpty()) {

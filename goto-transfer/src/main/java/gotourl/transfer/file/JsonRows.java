@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -46,6 +47,7 @@ final class JsonRows {
   private final List<Integer> ignored;
   private final int keyColumn;
   private final int codeColumn;
+  private final int correctedCodeColumn;
   private final int targetColumn;
 
   /** The column that {@link ColumnCheck} may use instead of {@link #codeColumn}. */
@@ -63,7 +65,11 @@ final class JsonRows {
     this.keyColumn = columns.indexOf(JsonMaps.KEY);
     Optional<TableHeader> header = JsonShape.header(columns, options);
     Map<TableColumn, Integer> indexes = header.map(TableHeader::indexes).orElse(Map.of());
-    this.ignored = header.map(found -> found.layout().ignored()).orElse(List.of());
+    TableHeader.Layout corrected =
+        options.corrections().applyTo(header.orElseGet(() -> TableHeader.of(columns, 1)).layout());
+    this.ignored = corrected.ignored();
+    this.correctedCodeColumn =
+        corrected.header().indexes().getOrDefault(TableColumn.CODE, JsonShape.NO_COLUMN);
     this.sourceColumn = header.map(TableHeader::codeBesideLink).orElse(JsonShape.NO_COLUMN);
     this.codeColumn =
         indexes.getOrDefault(
@@ -239,7 +245,9 @@ final class JsonRows {
 
     TableRow toRow(long line) {
       String code = get(codeColumn);
-      if (!condition.isEmpty() && (code.startsWith("/") || get(sourceColumn).startsWith("/"))) {
+      if (!condition.isEmpty()
+          && IntStream.of(codeColumn, sourceColumn, correctedCodeColumn)
+              .anyMatch(column -> get(column).startsWith("/"))) {
         damage = Refusals.condition(condition).reason();
       }
       if (chars > CellSplitter.MAX_ROW_CHARS) {

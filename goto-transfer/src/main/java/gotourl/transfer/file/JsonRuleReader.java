@@ -51,7 +51,7 @@ final class JsonRuleReader implements RuleReader {
   /** Returns whether the file is in this format. A user who maps columns wants a plain table. */
   static boolean beginsAt(RuleFormat.Json format, LookaheadBuffer window, TextOptions options)
       throws IOException {
-    if (!options.table().columns().isEmpty()) {
+    if (options.table().statesColumns()) {
       return false;
     }
     byte[] head = head(window);

@@ -8,6 +8,7 @@ import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.redirects.JsonMaps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -197,6 +198,26 @@ final class JsonShape {
   boolean findLinks(TableOptions options) {
     find(root, false, options);
     return !columns.isEmpty();
+  }
+
+  /**
+   * Locates the objects whose fields the user can choose from, and returns whether there are any.
+   * They are the items of the outermost list with the most fields, or else the documents.
+   */
+  boolean findUnknownLinks() {
+    Node node =
+        listItems(root).max(Comparator.comparingInt(each -> each.names.size())).orElse(root);
+    if (!hasMaps && node.names.size() > 1 && !isColumnOriented()) {
+      node.isLink = true;
+      addColumns(node, "");
+    }
+    return !columns.isEmpty();
+  }
+
+  private static Stream<Node> listItems(Node node) {
+    return node.items != null && node.items.names.size() > 1
+        ? Stream.of(node.items)
+        : node.names.stream().map(node::member).flatMap(JsonShape::listItems);
   }
 
   private void find(Node node, boolean isListed, TableOptions options) {

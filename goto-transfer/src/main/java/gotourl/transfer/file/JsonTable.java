@@ -70,7 +70,9 @@ final class JsonTable implements Table {
       if (shape.isTooWide()) {
         throw new IOException("the JSON has too many distinct field names to be a list of links");
       }
-      var _ = shape.findLinks(options);
+      if (!shape.findLinks(options) && options.columns().isEmpty()) {
+        var _ = shape.findUnknownLinks();
+      }
       rows = new JsonRows(shape, options);
       in = open(copy);
       return new JsonDocuments(in, isLines);

@@ -24,7 +24,7 @@ record NumberedColumns(Map<TableColumn, Integer> indexes, int target) {
   private static final Pattern NAME = Pattern.compile("\\p{L}[^:/]*:?");
 
   /** Matches the start of a path or a URL, which cannot be a column name. */
-  private static final Pattern PATH_OR_URL =
+  static final Pattern PATH_OR_URL =
       Pattern.compile("(?i)/|[a-z][a-z0-9+.-]*://|(?:mailto|tel|sms):");
 
   /** Returns the mapping, or empty if a column is mapped by name or the target is not mapped. */

@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Source;
+import gotourl.transfer.redirects.TomlToJson;
+import gotourl.transfer.redirects.YamlHead;
 import gotourl.transfer.workbook.WorkbookArchive;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -104,7 +106,41 @@ public final class SourceFile implements Closeable {
             ? Optional.empty()
             : ImportFormat.ofDamaged(head, text(options.charset()), options.inUtf8());
     boolean isTable = format.isEmpty() && hasColumns && reason(options).isEmpty();
-    return isTable ? Optional.of(ImportFormat.CSV) : format;
+    if (isTable) {
+      return Optional.of(ImportFormat.CSV);
+    }
+    return format.isEmpty() && !options.table().corrections().isEmpty()
+        ? unknownTableFormat(options)
+        : format;
+  }
+
+  /** Reports the columns of a file without a {@link #format}, if it has any to choose from. */
+  public void reportColumns(TextOptions options) throws IOException {
+    Optional<ImportFormat> format = unknownTableFormat(options);
+    if (format.isPresent()) {
+      try (Source rows = source(format.get(), options)) {
+        var _ = rows.next();
+      }
+    }
+  }
+
+  private Optional<ImportFormat> unknownTableFormat(TextOptions options) throws IOException {
+    byte[] text = text(options.charset());
+    if (FileKind.of(FileKind.latin(head)).or(() -> FileKind.of(FileKind.latin(text))).isPresent()) {
+      return Optional.empty();
+    }
+    if (JsonTable.shapeAt(text).findUnknownLinks()) {
+      return Optional.of(ImportFormat.JSON);
+    }
+    if (JsonTable.shapeAt(TomlToJson.ofHead(text)).findUnknownLinks()) {
+      return Optional.of(ImportFormat.TOML);
+    }
+    if (JsonTable.shapeAt(YamlHead.toJson(text)).findUnknownLinks()) {
+      return Optional.of(ImportFormat.YAML);
+    }
+    return reason(options).isEmpty()
+        ? CsvSource.unknownSeparator(text, options.inUtf8()).map(_ -> ImportFormat.CSV)
+        : Optional.empty();
   }
 
   /** Returns whether this zip archive is an Excel workbook. Its entries may be in any order. */

@@ -40,6 +40,8 @@ final class SqlDump implements Source {
     LINKS,
     /** Its name is unusual, so it is imported only if the dump has no other links. */
     POSSIBLE_LINKS,
+    /** Its columns are unknown, so it is imported only if the user chooses them. */
+    UNKNOWN,
     OTHER
   }
 
@@ -49,7 +51,11 @@ final class SqlDump implements Source {
   private final PastVisits visits = new PastVisits();
   private final Queue<Row> ready = new ArrayDeque<>();
   private final ReportedNames skipped = new ReportedNames();
+  private final UnknownSqlTable unknown;
   private @Nullable SqlRows rows;
+
+  /** The first table that was opened, to which the reading and its corrections refer. */
+  private @Nullable SqlTable shown;
 
   /** The row that ended the previous table. */
   private @Nullable SqlRow ahead;
@@ -74,12 +80,13 @@ final class SqlDump implements Source {
   SqlDump(InputStream in, TextOptions options) {
     this.in = in;
     this.options = options;
+    this.unknown = new UnknownSqlTable(!options.table().corrections().isEmpty());
   }
 
   @Override
   public @Nullable Row next() throws IOException {
     if (rows == null) {
-      rows = new SqlRows(in, options, table -> content(table) != Content.OTHER);
+      rows = new SqlRows(in, options, this::isWanted);
     }
     while (ready.isEmpty() && (links != null || !hasEnded)) {
       if (links == null) {
@@ -94,6 +101,14 @@ final class SqlDump implements Source {
       links = null;
     }
     return ready.poll();
+  }
+
+  private boolean isWanted(SqlTable table) {
+    return switch (content(table)) {
+      case OTHER -> false;
+      case UNKNOWN -> !hasLinks && fallbackRows == null && unknown.wants(table);
+      default -> true;
+    };
   }
 
   private void read(SqlRows from) throws IOException {
@@ -114,9 +129,13 @@ final class SqlDump implements Source {
         open(row.table(), row.line(), from, () -> nextOf(row.table(), from));
       }
       case POSSIBLE_LINKS -> putAside(row);
-      case OTHER -> {
-        isCutOff = true;
-        ready.add(new Row.Unreadable(at(row.line()), row.damage()));
+      case UNKNOWN, OTHER -> {
+        if (content(row.table()) == Content.OTHER || row.damage().startsWith(SqlRows.CUT_OFF)) {
+          isCutOff = true;
+          ready.add(new Row.Unreadable(at(row.line()), row.damage()));
+        } else if (isWanted(row.table())) {
+          unknown.add(row.table(), cells(row));
+        }
       }
     }
   }
@@ -157,7 +176,24 @@ final class SqlDump implements Source {
   /** Starts reading a table, whose column names become its header row. */
   private void open(SqlTable table, long line, SqlRows from, Table body) {
     Queue<TableRow> header = new ArrayDeque<>(List.of(new TableRow(line, table.columns(), "")));
-    links = new TableSource(() -> header.isEmpty() ? body.next() : header.remove(), from.options());
+    Table named =
+        new Table() {
+          @Override
+          public @Nullable TableRow next() throws IOException {
+            return header.isEmpty() ? body.next() : header.remove();
+          }
+
+          @Override
+          public boolean startsWithNames() {
+            return true;
+          }
+        };
+    TextOptions own =
+        shown == null
+            ? from.options()
+            : from.options().forLaterTable(shown.columns().equals(table.columns()));
+    shown = shown == null ? table : shown;
+    links = new TableSource(named, own);
   }
 
   /** Reads a row of YOURLS, and reports if the zone of its time is assumed. */
@@ -212,16 +248,24 @@ final class SqlDump implements Source {
         && !isCutOff
         && from.definitions().stream()
             .allMatch(table -> content(table) != Content.POSSIBLE_LINKS)) {
+      openUnknown(from);
+    }
+    skipped
+        .warning("skipped tables that may contain links; to import one, dump it alone", Code.NONE)
+        .ifPresent(ready::add);
+  }
+
+  private void openUnknown(SqlRows from) {
+    if (unknown.table().equals(SqlRows.NO_TABLE)) {
       ready.add(
           new Row.Unreadable(
               at(1),
               "the dump has no table with known columns for a code and a target; include its CREATE"
                   + " TABLE statement, or map the columns with -columns code=NAME,url=NAME",
               Code.UNKNOWN_COLUMNS.of()));
+    } else {
+      open(unknown.table(), unknown.line(), from, unknown::take);
     }
-    skipped
-        .warning("skipped tables that may contain links; to import one, dump it alone", Code.NONE)
-        .ifPresent(ready::add);
   }
 
   private Content content(SqlTable table) {
@@ -239,11 +283,17 @@ final class SqlDump implements Source {
     if (YourlsColumn.haveLinks(table) && options.table().columns().isEmpty()) {
       return Content.YOURLS_LINKS;
     }
-    if (!JsonShape.areLinkFields(table.columns(), options.table())
-        || OTHER_NAME.matcher(table.name()).find()) {
+    if (table.columns().size() < 2 || OTHER_NAME.matcher(table.name()).find()) {
       return Content.OTHER;
     }
-    return LINKS_NAME.matcher(table.name()).find() ? Content.LINKS : Content.POSSIBLE_LINKS;
+    if (!JsonShape.areLinkFields(table.columns(), options.table())) {
+      return options.table().columns().isEmpty() ? Content.UNKNOWN : Content.OTHER;
+    }
+    return hasLinksName(table) ? Content.LINKS : Content.POSSIBLE_LINKS;
+  }
+
+  static boolean hasLinksName(SqlTable table) {
+    return LINKS_NAME.matcher(table.name()).find();
   }
 
   static RowPosition at(long line) {
@@ -252,7 +302,8 @@ final class SqlDump implements Source {
 
   @Override
   public void close() throws IOException {
-    try (TableSource _ = links;
+    try (unknown;
+        TableSource _ = links;
         SpooledRows _ = fallbackRows) {}
   }
 }

@@ -63,7 +63,7 @@ final class SqlRows {
           "CHECK",
           "PERIOD");
 
-  private static final String CUT_OFF = "the dump ends in the middle of a statement";
+  static final String CUT_OFF = "the dump ends in the middle of a statement";
 
   /**
    * A table of the dump.

@@ -28,6 +28,11 @@ interface Table extends Closeable {
     return false;
   }
 
+  /** Returns whether the format guarantees that the first row has the column names. */
+  default boolean startsWithNames() {
+    return hasObjects();
+  }
+
   /** Returns and forgets the warnings about the whole table, once its last row has been read. */
   default List<Row> takeWarnings() {
     return List.of();

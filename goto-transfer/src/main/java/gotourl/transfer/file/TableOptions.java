@@ -28,7 +28,8 @@ public record TableOptions(
     Inactive inactive,
     boolean expiresAtEndOfDay,
     List<String> ignored,
-    List<String> preferred) {
+    List<String> preferred,
+    ColumnCorrections corrections) {
 
   public static final TableOptions DEFAULT =
       new TableOptions(Map.of(), Optional.empty(), Inactive.AUTO);
@@ -37,7 +38,7 @@ public record TableOptions(
    * Matches a comma between two mappings, as in {@code code=Alias,url=Target}. A field name must
    * follow the comma, because column names may contain commas too.
    */
-  private static final Pattern BETWEEN = Pattern.compile(",(?=\\s*\\w+\\s*=)");
+  static final Pattern BETWEEN = Pattern.compile(",(?=\\s*\\w+\\s*=)");
 
   /** Matches the start of a mapping that names a column to ignore or prefer. */
   private static final Pattern VERB = Pattern.compile("(?i)^\\s*(ignore|prefer)\\s*=(?=\\s*\\S)");
@@ -61,7 +62,16 @@ public record TableOptions(
   }
 
   public TableOptions(Map<String, String> columns, Optional<DateOrder> dates, Inactive inactive) {
-    this(columns, dates, inactive, false, List.of(), List.of());
+    this(columns, dates, inactive, false, List.of(), List.of(), ColumnCorrections.NONE);
+  }
+
+  TableOptions with(ColumnCorrections other) {
+    return new TableOptions(columns, dates, inactive, expiresAtEndOfDay, ignored, preferred, other);
+  }
+
+  /** Returns whether the user has chosen any column, and so takes the file for a table. */
+  boolean statesColumns() {
+    return !columns.isEmpty() || !corrections.isEmpty();
   }
 
   /** Returns whether the user has chosen the column of the codes or short URLs. */
@@ -76,7 +86,9 @@ public record TableOptions(
   }
 
   boolean prefers(String name, int index) {
-    return has(preferred, name, index);
+    return corrections.has(index)
+        ? corrections.is(index, ColumnCorrections.PREFER)
+        : has(preferred, name, index);
   }
 
   private static boolean has(List<String> columns, String name, int index) {
@@ -97,11 +109,17 @@ public record TableOptions(
 
   /** Returns the user's mapping with one more entry. */
   String columnsWith(String entry) {
+    return mapping().isEmpty() ? entry : mapping() + "," + entry;
+  }
+
+  /** Returns the value of {@code -columns} for these options. */
+  String mapping() {
     StringJoiner list = new StringJoiner(",");
     columns.forEach((field, name) -> list.add(field + "=" + name));
     ignored.forEach(name -> list.add("ignore=" + name));
     preferred.forEach(name -> list.add("prefer=" + name));
-    return list.add(entry).toString();
+    corrections.fields().forEach((index, field) -> list.add((index + 1) + "=" + field));
+    return list.toString();
   }
 
   boolean skipsInactive() {
@@ -116,7 +134,7 @@ public record TableOptions(
   public static Map<String, String> columns(String list) {
     Map<String, String> columns = new LinkedHashMap<>();
     for (String each : BETWEEN.split(list, -1)) {
-      if (VERB.matcher(each).find()) {
+      if (VERB.matcher(each).find() || ColumnCorrections.ENTRY.matcher(each).matches()) {
         continue;
       }
       int sign = each.indexOf('=');
@@ -125,11 +143,7 @@ public record TableOptions(
       if (field.isEmpty() || column.isEmpty()) {
         throw new IllegalArgumentException("must have the form code=Alias,url=Target");
       }
-      TableColumn known =
-          TableColumn.named(field, false)
-              .orElseThrow(() ->
-                  new IllegalArgumentException(
-                      "has an unknown field; use one of " + fields() + ", ignore, prefer"));
+      TableColumn known = field(field);
       if (columns.put(known.label(), column) != null) {
         throw new IllegalArgumentException("maps two columns to " + known.label());
       }
@@ -137,10 +151,18 @@ public record TableOptions(
     return columns;
   }
 
-  private static String fields() {
+  static TableColumn field(String name) {
+    return TableColumn.named(name, false)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "has an unknown field; use one of "
+                    + fields().collect(Collectors.joining(", "))
+                    + ", ignore, prefer"));
+  }
+
+  static Stream<String> fields() {
     return Arrays.stream(TableColumn.values())
         .filter(column -> !column.isGotoOnly())
-        .map(TableColumn::label)
-        .collect(Collectors.joining(", "));
+        .map(TableColumn::label);
   }
 }

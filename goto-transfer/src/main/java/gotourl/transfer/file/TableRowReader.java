@@ -58,7 +58,7 @@ final class TableRowReader {
   private final RedirectRows pending;
   private final IgnoredColumns ignored;
   private final TargetChoice targets;
-  private final Optional<NumberedColumns> numbered;
+  private final boolean isNumbered;
   private final AssumedZone assumedZone = new AssumedZone();
 
   /** The columns of short URLs that mostly have whole URLs, so that other text is suspect. */
@@ -76,7 +76,7 @@ final class TableRowReader {
     this.pending = pending;
     this.ignored = ignored;
     this.targets = targets;
-    this.numbered = NumberedColumns.of(options.table());
+    this.isNumbered = NumberedColumns.of(options.table()).isPresent();
   }
 
   /** Notes what the header and the first rows show about the whole table. */
@@ -92,7 +92,6 @@ final class TableRowReader {
             mostlyUrls.add(column);
           }
         });
-    targets.inspect(head, urls, ignored);
   }
 
   /** Returns whether a row was a complete link, even one that is refused for its values. */
@@ -110,7 +109,7 @@ final class TableRowReader {
     TableLink link = new TableLink(options.zone(), dates, head);
     try {
       rejectExtraCells(row, head);
-      requireNumberedTarget(row);
+      requireNumberedTarget(row, head);
       for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
         String cell = readCell(row, column, head, link);
         if (DATES.contains(column.getKey())) {
@@ -234,11 +233,11 @@ final class TableRowReader {
   }
 
   /** Rejects a row without a target, typically a comment or a row padded with spaces or tabs. */
-  private void requireNumberedTarget(TableRow row) throws InvalidRowException {
-    if (numbered.isPresent() && numbered.get().targetCell(row).isEmpty()) {
+  private void requireNumberedTarget(TableRow row, TableHeader head) throws InvalidRowException {
+    if (isNumbered && head.hasTargets() && row.url(head.target()).isEmpty()) {
       throw new InvalidRowException(
           "the row has no URL in column "
-              + (numbered.get().target() + 1)
+              + (head.target() + 1)
               + (row.sheetCells().isEmpty()
                   ? "; separate cells with exactly one comma, semicolon, tab or |"
                   : ""),

@@ -14,13 +14,9 @@ import gotourl.transfer.redirects.RedirectRows;
 import gotourl.transfer.redirects.RedirectRows.Precedence;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the header and date order of a table, and passes its rows to a {@link TableRowReader}. */
@@ -32,14 +28,12 @@ final class TableSource implements Source {
   /** How many characters to search for the header. Each can take up to 25 bytes of heap. */
   private static final int MAX_FIRST_CHARS = 1 << 16;
 
-  private static final int MAX_LAYOUTS = 256;
-
   private final Table table;
   private final TextOptions options;
   private final IgnoredColumns ignored = new IgnoredColumns();
 
-  /** The layouts by the cells that an object fills. Other tables have only one. */
-  private final Map<BitSet, Layout> layouts = new HashMap<>();
+  /** Null until the first row is requested, and if the table is empty or starts with damage. */
+  private @Nullable TableLayouts layouts;
 
   private final Optional<NumberedColumns> numbered;
   private final TableRowReader reader;
@@ -65,8 +59,14 @@ final class TableSource implements Source {
   /** The error that ended reading. It is thrown after the rows that were held back. */
   private @Nullable IOException failure;
 
-  /** Creates the error for a table without links, or is {@code null} if there is no error. */
-  private @Nullable Supplier<Row> fault;
+  /** The rows that may contain the header. */
+  private List<TableRow> first = List.of();
+
+  /** The same rows, without a damaged or truncated last one. */
+  private List<TableRow> whole = List.of();
+
+  /** Whether the import has stopped because the user must choose the code and the target. */
+  private boolean isInDoubt;
 
   private boolean hasBegun;
   private boolean hasSettled;
@@ -86,13 +86,18 @@ final class TableSource implements Source {
     this.dates = options.table().dates();
   }
 
-  /** Returns the layout of the table, or empty if it has no links. */
+  /** Returns the detected layout, without corrections, or empty if no links were found. */
   Optional<TableHeader> header() throws IOException {
     if (!hasBegun) {
       hasBegun = true;
       begin();
     }
     return Optional.ofNullable(header);
+  }
+
+  /** Returns whether the rows in which {@link #header} has searched have URLs. */
+  boolean hasTargets() {
+    return whole.stream().anyMatch(UnknownTable::hasTarget);
   }
 
   ColumnCheck.Fit fit() throws IOException {
@@ -109,9 +114,9 @@ final class TableSource implements Source {
   }
 
   private void begin() throws IOException {
-    List<TableRow> first = firstRows();
+    first = firstRows();
     boolean isLastCutOff = table.endedWithinRow() && first.size() > 2 && numbered.isEmpty();
-    List<TableRow> whole =
+    whole =
         first.stream()
             .limit(isLastCutOff ? first.size() - 1 : first.size())
             .filter(row -> !row.isMalformed())
@@ -122,9 +127,10 @@ final class TableSource implements Source {
       List<TableRow> body = whole.subList(header.rows(), whole.size());
       header = header.refinedBy(body);
       sample = body;
-      finder.skipped(header).forEach(pending::add);
+      finder.skipped(header, false).forEach(pending::add);
       if (!options.table().mapsCodes()) {
-        header = new ColumnCheck(header, body).resolveLink(placeOf(header, first), pending::add);
+        header =
+            new ColumnCheck(header, body).resolveLink(placeOf(header), this::warnUnlessCorrected);
         header = new ColumnCheck(header, body).withoutTaggedTargets();
       }
       if (!header.hasHeader()
@@ -133,16 +139,67 @@ final class TableSource implements Source {
         pairs = new UrlPairs(header, body, table instanceof TabTable, options);
         header = pairs.header();
       }
-      applyHeader(header, first);
-    } else if (numbered.isPresent() && !first.isEmpty()) {
-      applyHeader(numbered.get().withoutHeader(), first);
-    } else if (!first.isEmpty()) {
-      TableRow row = first.getFirst();
-      fault =
-          () ->
-              row.isMalformed()
-                  ? new Row.Unreadable(row.place(), row.damage())
-                  : new Row.Unreadable(row.place(), finder.reason(), Code.UNKNOWN_COLUMNS.of());
+    }
+  }
+
+  private void warnUnlessCorrected(int index, Row warning) {
+    if (!options.table().corrections().has(index)) {
+      pending.add(warning);
+    }
+  }
+
+  /** Applies the user's corrections. The table ends here if it then has no targets. */
+  private void settle() throws IOException {
+    // If the user mapped columns by number, use the mapping even if no row looks like a link, so
+    // that every row is reported.
+    Optional<TableHeader> found = header().or(() -> numbered.map(NumberedColumns::withoutHeader));
+    if (first.isEmpty()) {
+      hasEnded = true;
+      return;
+    }
+    TableRow top = first.getFirst();
+    if (found.isEmpty() && top.isMalformed()) {
+      stop(new Row.Unreadable(top.place(), top.damage()));
+      return;
+    }
+    TableOptions chosen = options.table();
+    HeaderFinder finder = new HeaderFinder(whole, chosen);
+    TableHeader detected = found.orElseGet(() -> finder.partial(table.startsWithNames()));
+    if (found.isEmpty()) {
+      sample = whole.subList(detected.rows(), whole.size());
+      detected = detected.refinedBy(sample);
+    }
+    TableLayouts all = new TableLayouts(detected, whole, table.hasObjects(), chosen);
+    layouts = all;
+    if (found.isEmpty() && (chosen.corrections().isEmpty() || !chosen.columns().isEmpty())) {
+      stop(new Row.Unreadable(top.place(), finder.reason(), Code.UNKNOWN_COLUMNS.of()));
+    } else if (!all.corrected().header().hasTargets()) {
+      stop(
+          new Row.Unreadable(
+              top.place(),
+              "no column is read as the target; add an entry such as 2=longUrl to -columns",
+              Code.UNKNOWN_COLUMNS.of()));
+    } else {
+      if (found.isEmpty() && !table.startsWithNames()) {
+        finder.skipped(detected, true).forEach(pending::add);
+      }
+      applyHeader(all);
+      checkSample(all);
+    }
+  }
+
+  private void stop(Row reason) throws IOException {
+    hasEnded = true;
+    pending.add(reason);
+    pending.end();
+    while (table.startsWithNames() && !table.hasObjects() && remaining.next() != null) {
+      // An SQL dump would take the remaining rows for another table.
+    }
+  }
+
+  private void reportReading() {
+    if (layouts != null && !layouts.detected().header().isOurs()) {
+      options.readings().accept(layouts.reading(targets.campaigns(), isInDoubt));
     }
   }
 
@@ -151,38 +208,40 @@ final class TableSource implements Source {
    * far as the first URL.
    */
   private List<TableRow> firstRows() throws IOException {
-    List<TableRow> first = new ArrayList<>();
+    List<TableRow> rows = new ArrayList<>();
     int chars = 0;
     boolean lacksUrl = numbered.isPresent();
-    while ((first.size() < HeaderFinder.MAX_ROWS || lacksUrl) && chars < MAX_FIRST_CHARS) {
+    while ((rows.size() < HeaderFinder.MAX_ROWS || lacksUrl) && chars < MAX_FIRST_CHARS) {
       TableRow row = table.next();
       if (row == null) {
         break;
       }
-      first.add(row);
+      rows.add(row);
       if (row.isMalformed()) {
         break;
       }
       chars += row.chars();
       lacksUrl = lacksUrl && !HeaderFinder.isUrl(row, numbered.orElseThrow().target());
     }
-    return first;
+    return rows;
   }
 
-  private static RowPosition placeOf(TableHeader header, List<TableRow> first) {
-    return first.get(Math.max(0, header.rows() - 1)).place();
+  private RowPosition placeOf(TableHeader found) {
+    return first.get(Math.max(0, found.rows() - 1)).place();
   }
 
-  private void applyHeader(TableHeader found, List<TableRow> first) {
+  private void applyHeader(TableLayouts all) {
+    TableHeader found = all.corrected().header();
     remaining.startWith(first.subList(found.rows(), first.size()));
     if (dates.isEmpty()) {
       dates = found.dates();
     }
-    RowPosition place = placeOf(found, first);
+    RowPosition place = placeOf(found);
     headerPlace = place;
     reader.begin(found, sample);
+    targets.inspect(all, new UrlColumns(sample), ignored);
     if (!table.hasObjects()) {
-      ignored.reportNames(found, place, pending::add);
+      ignored.reportNames(all.corrected(), place, pending::add);
     }
     if (!found.hasCodes()) {
       pending.add(
@@ -199,35 +258,31 @@ final class TableSource implements Source {
 
   @Override
   public @Nullable Row next() throws IOException {
-    // If the user mapped columns by number, use the mapping even if no row looks like a link, so
-    // that every row is reported.
-    Optional<TableHeader> head = header().or(() -> numbered.map(NumberedColumns::withoutHeader));
-    if (fault != null) {
-      Row row = fault.get();
-      fault = null;
-      return row;
-    }
-    if (!hasSettled && head.isPresent()) {
+    if (!hasSettled) {
       hasSettled = true;
-      checkSample(head.get());
+      try {
+        settle();
+      } finally {
+        reportReading();
+      }
     }
-    Row row = poll(head);
+    Row row = poll();
     if (row instanceof Row.Read && !hasCheckedTargets && targets.dependsOnLaterRows()) {
       hasCheckedTargets = true;
       remaining.lookAhead(later -> {
-        targets.check(later, layout(later, head.orElseThrow()).header());
+        targets.check(later, layout(later).header());
         return true;
       });
     }
     return row;
   }
 
-  private @Nullable Row poll(Optional<TableHeader> head) throws IOException {
+  private @Nullable Row poll() throws IOException {
     Row ready = pending.poll();
     try {
-      return ready != null || head.isEmpty() || hasEnded || failure != null
+      return ready != null || layouts == null || hasEnded || failure != null
           ? orFailure(ready)
-          : readNext(head.get());
+          : readNext(layouts.corrected());
     } catch (AmbiguousColumnsException e) {
       throw e; // The rows that are held back must not be saved.
     } catch (IOException e) {
@@ -238,29 +293,33 @@ final class TableSource implements Source {
   }
 
   /** Reports what the first rows leave in doubt, and fails before any link is saved. */
-  private void checkSample(TableHeader head) throws IOException {
+  private void checkSample(TableLayouts all) throws IOException {
+    TableHeader head = all.corrected().header();
+    ColumnCorrections stated = options.table().corrections();
     List<TableRow> rows = sample;
     sample = List.of();
-    if (pairs != null) {
-      pairs.requireUnambiguous();
+    if (pairs != null && head.target() == pairs.header().target()) {
+      isInDoubt = pairs.needsChoice() && !stated.has(0) && !stated.has(1);
+      if (isInDoubt) {
+        throw pairs.ambiguity();
+      }
       pending.add(pairs.warning());
     }
     if (head.hasHeader() && !head.isOurs() && !options.table().mapsCodes()) {
       List<TableRow> alike =
-          rows.stream().filter(row -> head.hasLinkColumnsOf(layout(row, head).header())).toList();
+          rows.stream().filter(row -> head.hasLinkColumnsOf(layout(row).header())).toList();
       ColumnCheck check = new ColumnCheck(head, alike);
-      Optional<Row> doubt = check.checkSource(headerPlace);
-      doubt.ifPresentOrElse(
-          pending::add, () -> check.checkValues(headerPlace).forEach(pending::add));
-      if (doubt.orElse(null) instanceof Row.Unreadable) {
-        while (remaining.next() != null) {
-          // An SQL dump would take the remaining rows for another table.
-        }
+      Optional<Row> doubt = check.checkSource(headerPlace, stated);
+      if (doubt.orElse(null) instanceof Row.Unreadable refusal) {
+        isInDoubt = true;
+        stop(refusal);
         return;
       }
+      doubt.ifPresentOrElse(
+          pending::add, () -> check.checkValues(headerPlace).forEach(pending::add));
     }
     for (TableRow row : remaining.first()) {
-      targets.check(row, layout(row, head).header());
+      targets.check(row, layout(row).header());
       detectDateOrder(row, head);
     }
   }
@@ -272,7 +331,8 @@ final class TableSource implements Source {
     return row;
   }
 
-  private @Nullable Row readNext(TableHeader head) throws IOException {
+  private @Nullable Row readNext(Layout columns) throws IOException {
+    TableHeader head = columns.header();
     Row ready = null;
     while (ready == null) {
       TableRow row = remaining.next();
@@ -284,8 +344,9 @@ final class TableSource implements Source {
                   headerPlace, "no row has both a readable code and a readable target"));
         }
         hasEnded = true;
+        reportReading();
         if (table.hasObjects()) {
-          ignored.reportNames(head, headerPlace, pending::add);
+          ignored.reportNames(columns, headerPlace, pending::add);
         }
         ignored.reportLinks(headerPlace, pending::add);
         table.takeWarnings().forEach(pending::add);
@@ -297,7 +358,7 @@ final class TableSource implements Source {
       detectDateOrder(row, head);
       if (!row.isBlank() && !(head.isRedirectList() && HeaderlessTable.isComment(row))) {
         hasRows = true;
-        Layout layout = layout(row, head);
+        Layout layout = layout(row);
         if (!hasCheckedTargets) {
           targets.check(row, layout.header());
         }
@@ -308,17 +369,8 @@ final class TableSource implements Source {
     return ready;
   }
 
-  private Layout layout(TableRow row, TableHeader head) {
-    BitSet filled = new BitSet(0);
-    for (int i = 0; table.hasObjects() && i < row.cells().size(); i++) {
-      filled.set(i, !row.cells().get(i).isBlank());
-    }
-    if (layouts.size() > MAX_LAYOUTS) {
-      layouts.clear();
-    }
-    Set<String> mapped = options.table().columns().keySet();
-    return layouts.computeIfAbsent(
-        filled, _ -> (filled.isEmpty() ? head : head.forObject(filled, mapped)).layout());
+  private Layout layout(TableRow row) {
+    return Objects.requireNonNull(layouts).of(row);
   }
 
   private void warnIfTruncated() {
@@ -337,12 +389,12 @@ final class TableSource implements Source {
     if (dates.isPresent() || head.isOurs()) {
       return;
     }
-    String date = ambiguousDate(row, head);
+    String date = ambiguousDate(row);
     if (date.isEmpty() || dates.isPresent()) {
       return;
     }
     remaining.lookAhead(later -> {
-      var _ = ambiguousDate(later, head);
+      var _ = ambiguousDate(later);
       aheadChars += later.chars();
       return dates.isEmpty() && aheadChars < MAX_AHEAD_CHARS;
     });
@@ -355,9 +407,9 @@ final class TableSource implements Source {
    * Returns an ambiguous date from the row, or an empty string. Also sets the date order if the row
    * reveals it.
    */
-  private String ambiguousDate(TableRow row, TableHeader head) {
+  private String ambiguousDate(TableRow row) {
     String found = "";
-    TableHeader own = layout(row, head).header();
+    TableHeader own = layout(row).header();
     for (TableColumn column : TableRowReader.DATES) {
       Integer place = own.indexes().get(column);
       if (place != null && place < row.cells().size() && dates.isEmpty()) {

@@ -15,8 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -36,7 +38,7 @@ final class TargetChoice {
   private final TableOptions options;
   private final BiConsumer<String, Diagnostic> warnings;
   private final List<Integer> preferred = new ArrayList<>();
-  private final List<Integer> candidates = new ArrayList<>();
+  private final Set<Integer> candidates = new TreeSet<>();
   private final Set<Integer> reported = new HashSet<>();
 
   /** The candidates that have added a campaign parameter. */
@@ -51,18 +53,41 @@ final class TargetChoice {
   }
 
   /** Finds the candidates among the ignored columns, and marks those that the sample uses. */
-  void inspect(TableHeader head, UrlColumns sample, IgnoredColumns ignored) {
-    boolean mayGuess = !head.isOurs() && !options.columns().containsKey(TableColumn.TARGET.label());
-    for (int index : head.layout().ignored()) {
+  void inspect(TableLayouts layouts, UrlColumns sample, IgnoredColumns ignored) {
+    TableHeader head = layouts.corrected().header();
+    for (int index : layouts.corrected().ignored()) {
       if (options.prefers(head.name(index), index)) {
         preferred.add(index);
-      } else if (mayGuess
+      } else if (options.corrections().is(index, ColumnCorrections.CAMPAIGN)) {
+        candidates.add(index);
+      }
+    }
+    TableHeader detected = layouts.detected().header();
+    boolean mayGuess =
+        !head.isOurs()
+            && !options.columns().containsKey(TableColumn.TARGET.label())
+            && detected.hasTargets()
+            && detected.target() == head.target();
+    for (int index : layouts.detected().ignored()) {
+      if (mayGuess
+          && !preferred.contains(index)
           && !CONDITIONAL.matcher(head.name(index)).find()
           && sample.mayTag(index, head.target())) {
         candidates.add(index);
       }
     }
     sample.rows().forEach(row -> ignored.use(best(row, head.target())));
+  }
+
+  /** Returns the columns that have replaced a target because of their campaign parameters. */
+  Set<Integer> campaigns() {
+    return reported;
+  }
+
+  /** Returns whether the user rules a candidate out. It still keeps unchosen ones from winning. */
+  private boolean isRuledOut(int index) {
+    return options.corrections().has(index)
+        && !options.corrections().is(index, ColumnCorrections.CAMPAIGN);
   }
 
   /** Throws an exception once a column has added both campaign parameters and others. */
@@ -74,7 +99,7 @@ final class TargetChoice {
     }
     for (int index : candidates) {
       List<String> added = UrlColumns.addedParameters(row, index, head.target());
-      if (added.isEmpty()) {
+      if (added.isEmpty() || isRuledOut(index)) {
         continue;
       }
       if (added.stream().anyMatch(IS_CAMPAIGN)) {
@@ -129,8 +154,14 @@ final class TargetChoice {
     }
     // With one column for each channel, nothing says which of them the link is for.
     return tagged.entrySet().stream()
-        .filter(each -> tagged.values().stream().allMatch(each.getValue()::containsAll))
+        .filter(each ->
+            tagged.entrySet().stream()
+                .allMatch(other ->
+                    each.getValue().containsAll(other.getValue())
+                        || (isRuledOut(other.getKey())
+                            && options.corrections().has(each.getKey()))))
         .map(Map.Entry::getKey)
+        .filter(index -> !isRuledOut(index))
         .max(Comparator.comparing(row::url))
         .orElse(plain);
   }
@@ -143,7 +174,12 @@ final class TargetChoice {
     for (String part : AddedParameters.DELIMITER.splitWithDelimiters(row.url(index), 0)) {
       shown.append(others.contains(part) ? part.substring(0, part.indexOf('=') + 1) + "…" : part);
     }
-    String column = head.reference(index);
+    UnaryOperator<String> mapping =
+        role ->
+            options.columnsWith(
+                options.corrections().has(index)
+                    ? (index + 1) + "=" + role
+                    : role + "=" + head.reference(index));
     String source = head.sourceOf(row);
     return new AmbiguousColumnsException(
         row.place(),
@@ -151,9 +187,9 @@ final class TargetChoice {
             .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
         new Reading(
             "columns",
-            options.columnsWith("ignore=" + column),
+            mapping.apply(ColumnCorrections.IGNORE),
             source,
             row.url(best(row, head.target()))),
-        new Reading("columns", options.columnsWith("prefer=" + column), source, shown.toString()));
+        new Reading("columns", mapping.apply(ColumnCorrections.PREFER), source, shown.toString()));
   }
 }

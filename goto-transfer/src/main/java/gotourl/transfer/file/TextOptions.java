@@ -1,11 +1,13 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.redirects.TargetSite;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Options for reading a text file.
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param zone the time zone for times that do not specify one
  * @param site the site that relative targets belong to
  * @param assumesZone whether the zone is only the default, which the report then mentions
+ * @param readings receives the reading of a table, and again once all its rows have been read
  */
 public record TextOptions(
     Optional<Charset> charset,
@@ -21,18 +24,39 @@ public record TextOptions(
     TableOptions table,
     TargetSite site,
     boolean assumesZone,
-    OwnUrls ownUrls) {
+    OwnUrls ownUrls,
+    Consumer<ColumnReading> readings) {
 
   public static final TextOptions DEFAULT = new TextOptions(Optional.empty(), ZoneOffset.UTC);
 
   /** Returns these options for text that has already been converted to UTF-8. */
   TextOptions inUtf8() {
     return new TextOptions(
-        Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone, ownUrls);
+        Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone, ownUrls, readings);
   }
 
   TextOptions inZone(ZoneId stated) {
-    return new TextOptions(charset, stated, table, site, false, ownUrls);
+    return new TextOptions(charset, stated, table, site, false, ownUrls, readings);
+  }
+
+  public TextOptions reportingTo(Consumer<ColumnReading> other) {
+    return new TextOptions(charset, zone, table, site, assumesZone, ownUrls, other);
+  }
+
+  /** Returns the options for a table after the one that the reading describes. */
+  TextOptions forLaterTable(boolean hasSameColumns) {
+    TableOptions own = hasSameColumns ? table : table.with(ColumnCorrections.NONE);
+    return new TextOptions(charset, zone, own, site, assumesZone, ownUrls);
+  }
+
+  public TextOptions(
+      Optional<Charset> charset,
+      ZoneId zone,
+      TableOptions table,
+      TargetSite site,
+      boolean assumesZone,
+      OwnUrls ownUrls) {
+    this(charset, zone, table, site, assumesZone, ownUrls, _ -> {});
   }
 
   public TextOptions(Optional<Charset> charset, ZoneId zone, TableOptions table) {

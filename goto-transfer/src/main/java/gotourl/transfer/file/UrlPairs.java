@@ -72,15 +72,17 @@ final class UrlPairs {
     return new TableHeader(indexes, List.of(), 0, false);
   }
 
-  void requireUnambiguous() throws AmbiguousColumnsException {
-    if (order == Order.AMBIGUOUS) {
-      TableRow row = example();
-      throw new AmbiguousColumnsException(
-          row.place(),
-          "either of the two URLs can be the short URL",
-          reading(row, 1),
-          reading(row, 0));
-    }
+  boolean needsChoice() {
+    return order == Order.AMBIGUOUS;
+  }
+
+  AmbiguousColumnsException ambiguity() {
+    TableRow row = example();
+    return new AmbiguousColumnsException(
+        row.place(),
+        "either of the two URLs can be the short URL",
+        reading(row, 1),
+        reading(row, 0));
   }
 
   private TableRow example() {

@@ -94,14 +94,19 @@ final class WorkbookSource implements Source {
     if (sheets.isEmpty()) {
       throw new IOException("it has no sheets");
     }
+    Sheet withTargets = null;
     for (Sheet sheet : sheets) {
       TableSource table = select(opened, sheet);
       if (table.header().isPresent()) {
         return table;
       }
+      if (withTargets == null && table.hasTargets()) {
+        withTargets = sheet;
+      }
       table.close();
     }
-    return select(opened, sheets.getFirst()); // Reading this sheet reports why it has no links.
+    // Unless the user has chosen its columns, reading this sheet reports why it has no links.
+    return select(opened, withTargets == null ? sheets.getFirst() : withTargets);
   }
 
   /** Selects the sheet to read and queues the warnings about that choice. */

@@ -192,11 +192,70 @@ public record Diagnostic(Code code, List<String> values) {
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
     UNKNOWN_COLUMNS,
+    /** In a report, the value is the date. */
     AMBIGUOUS_DATE,
     AMBIGUOUS_COLUMNS;
 
     public Diagnostic of(String... values) {
       return new Diagnostic(this, List.of(values));
+    }
+
+    /** Returns whether a warning only informs. Every other warning is serious. */
+    public boolean isRemark() {
+      return switch (this) {
+        case IGNORED_COLUMNS,
+            IGNORED_TAG,
+            TEXT_TRUNCATED,
+            DISABLED_RULE,
+            TRAILING_SLASH,
+            COMBINED_RULES,
+            DERIVED_URL,
+            DEFAULT_STATUS,
+            IGNORED_DIRECTIVES,
+            EXPIRY_END_OF_DAY,
+            ASSUMED_UTC,
+            DOMAIN_ADDED,
+            UNKNOWN_HOST ->
+            true;
+        default -> false;
+      };
+    }
+
+    /** Returns whether a warning is about the whole file, so that its position does not matter. */
+    public boolean isAboutFile() {
+      return switch (this) {
+        case IGNORED_COLUMNS,
+            IGNORED_SETTING,
+            IGNORED_SHEETS,
+            IGNORED_KEYS,
+            IGNORED_DIRECTIVES,
+            IGNORED_HOSTS,
+            UNKNOWN_OWNERS,
+            UNKNOWN_CHARSET,
+            PARTIAL_LIST,
+            NOT_IN_SOURCE,
+            NO_LINKS,
+            GENERATED_CODES,
+            TARGET_COLUMN,
+            DOUBTFUL_COLUMN,
+            POSSIBLE_READING,
+            DEFAULT_STATUS,
+            CHANGED_STATUS,
+            TRAILING_SLASH,
+            EXPIRY_START_OF_DAY,
+            EXPIRY_END_OF_DAY,
+            ASSUMED_UTC,
+            DOMAIN_ADDED,
+            DOMAIN_STAYS_PUBLIC,
+            UNKNOWN_HOST,
+            PROVIDER_HOST,
+            OTHER_DOMAIN,
+            HIDES_DEFAULT_LINKS,
+            HIDES_PARENT_LINKS,
+            LACKS_DEFAULT_LINKS ->
+            true;
+        default -> false;
+      };
     }
 
     /** Returns the name in the API, such as {@code second-code}. It is empty for {@link #NONE}. */

@@ -197,7 +197,8 @@ class AliasImportTest {
   void anUndoMovesTheAliasesToTheTrash(@TempDir Path directory) throws Exception {
     Jobs jobs = new Jobs(directory, InstantSource.system());
     JobSummary job =
-        jobs.runImport(transfer(), "rows", ImportOptions.DEFAULT, false, 0, bytes(BITLY), _ -> {});
+        jobs.runImport(transfer(), "rows", ImportOptions.DEFAULT, false, 0, bytes(BITLY), _ -> {})
+            .job();
 
     long undo = jobs.startUndo(transfer(), job, new UndoOptions(false, false), 0).id();
     TestImports.awaitEnd(jobs, undo);

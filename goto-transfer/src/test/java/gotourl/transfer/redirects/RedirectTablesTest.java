@@ -3,6 +3,7 @@ package gotourl.transfer.redirects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.transfer.file.ColumnCorrections;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TextOptions;
 import java.io.IOException;
@@ -161,7 +162,13 @@ class RedirectTablesTest {
         """;
     TableOptions end =
         new TableOptions(
-            Map.of(), Optional.empty(), TableOptions.Inactive.DISABLE, true, List.of(), List.of());
+            Map.of(),
+            Optional.empty(),
+            TableOptions.Inactive.DISABLE,
+            true,
+            List.of(),
+            List.of(),
+            ColumnCorrections.NONE);
     TextOptions azores = new TextOptions(Optional.empty(), ZoneId.of("Atlantic/Azores"), end);
 
     assertThat(Imported.file(file))

@@ -74,6 +74,18 @@ class ApiTransferTest {
   }
 
   @Test
+  void onlyTheResponseToAnUploadHasItsSamples() throws IOException {
+    for (String header : List.of("code,url,note", "Skrót,Cel,note")) {
+      Reply reply = runImport("?allRows=true", header + "\na,https://example.org/,Remember\n");
+      assertThat(reply.field("reading")).asString().contains("sample=Remember");
+      for (String part : List.of("", "/report")) {
+        assertThat(admin.get(reply.header("Location") + part).response().body())
+            .doesNotContain("Remember");
+      }
+    }
+  }
+
+  @Test
   void anyFormatIsRecognisedAndGzipUnpacked() throws IOException {
     assertThat(runImport("", "keyword;url;title\nyourls;https://example.org/y;A\n").json())
         .containsEntry("rows", counts(1, 0, 0));

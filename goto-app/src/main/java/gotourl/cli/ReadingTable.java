@@ -1,0 +1,40 @@
+package gotourl.cli;
+
+import gotourl.console.CommandException;
+import gotourl.console.JsonInput;
+import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
+import gotourl.transfer.model.ColumnReading;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints how an import reads its columns. It uses standard error, because scripts parse the rest.
+ */
+final class ReadingTable {
+  private ReadingTable() {}
+
+  /** Returns a reading in the form that a server sends. */
+  static @Nullable Object json(Optional<ColumnReading> reading) throws CommandException {
+    return reading.isEmpty() ? null : JsonInput.parse(ColumnReading.JSON.toText(reading.get()));
+  }
+
+  static void print(@Nullable Object json, Terminal terminal) {
+    if (!(json instanceof Map<?, ?> reading)) {
+      return;
+    }
+    Terminal errors = new Terminal(terminal.err(), terminal.err());
+    Columns.headed("COLUMN", "NAME", "READ AS", "SAMPLE")
+        .addAll(JsonTree.objects(reading.get("columns")), "position", "name", "field", "sample")
+        .lines(terminal.columns().getAsInt())
+        .forEach(errors::println);
+    String mapping = JsonTree.text(reading, "mapping");
+    errors.println(
+        mapping.isEmpty()
+            ? "To choose the columns, pass a list such as -columns 1=shortCode,2=longUrl"
+            : "To repeat or edit this reading, pass -columns '"
+                + mapping.replace("'", "'\\''")
+                + "'");
+  }
+}

@@ -1,0 +1,120 @@
+package gotourl.transfer.file;
+
+import gotourl.transfer.file.TableHeader.Layout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The entries of {@code -columns} that say what a column becomes, such as {@code 3=title}. Unlike
+ * {@code title=3}, they apply after detection, so that no other column is detected differently.
+ *
+ * @param fields the label of a {@link TableColumn}, or one of {@link #ROLES}, by cell index
+ */
+public record ColumnCorrections(Map<Integer, String> fields) {
+  public static final ColumnCorrections NONE = new ColumnCorrections(Map.of());
+
+  /** The column is not read, and the report says so. */
+  static final String UNUSED = "unused";
+
+  static final String IGNORE = "ignore";
+  static final String PREFER = "prefer";
+
+  /** The column replaces a target to which it adds only campaign parameters. */
+  static final String CAMPAIGN = "campaign";
+
+  private static final List<String> ROLES = List.of(CAMPAIGN, PREFER, UNUSED, IGNORE);
+
+  static final Pattern ENTRY = Pattern.compile("\\s*([1-9]\\d{0,2})\\s*=\\s*(\\S+)\\s*");
+
+  static List<String> choices() {
+    return Stream.concat(TableOptions.fields(), ROLES.stream()).toList();
+  }
+
+  /**
+   * Parses the corrections in a mapping. A later entry takes its field from an earlier one.
+   *
+   * @throws IllegalArgumentException if a field is unknown
+   */
+  public static ColumnCorrections parse(String list) {
+    Map<Integer, String> fields = new TreeMap<>();
+    for (String each : TableOptions.BETWEEN.split(list, -1)) {
+      Matcher entry = ENTRY.matcher(each);
+      if (entry.matches()) {
+        String field = entry.group(2).toLowerCase(Locale.ROOT);
+        if (!ROLES.contains(field)) {
+          TableColumn column = TableOptions.field(field);
+          field = column.label();
+          if (!TableColumn.REPEATABLE.contains(column)) {
+            fields.replaceAll((_, held) -> held.equals(column.label()) ? UNUSED : held);
+          }
+        }
+        fields.put(Integer.parseInt(entry.group(1)) - 1, field);
+      }
+    }
+    return new ColumnCorrections(fields);
+  }
+
+  boolean isEmpty() {
+    return fields.isEmpty();
+  }
+
+  boolean has(int index) {
+    return fields.containsKey(index);
+  }
+
+  boolean is(int index, String field) {
+    return field.equals(fields.get(index));
+  }
+
+  /** Returns whether the column is given a field of the link. */
+  boolean reads(int index) {
+    return !ROLES.contains(fields.getOrDefault(index, UNUSED));
+  }
+
+  /** Omits the entries that only confirm a column, so that objects still use their own names. */
+  ColumnCorrections differingFrom(Layout detected) {
+    Map<Integer, String> rest = new TreeMap<>(fields);
+    detected.cells().forEach(cell -> rest.remove(cell.getValue(), cell.getKey().label()));
+    return new ColumnCorrections(rest);
+  }
+
+  Layout applyTo(Layout detected) {
+    if (isEmpty()) {
+      return detected;
+    }
+    List<Map.Entry<TableColumn, Integer>> cells = new ArrayList<>();
+    List<Integer> unread = new ArrayList<>(detected.ignored());
+    for (Map.Entry<TableColumn, Integer> cell : detected.cells()) {
+      boolean isTaken =
+          fields.containsValue(cell.getKey().label())
+              && !TableColumn.REPEATABLE.contains(cell.getKey());
+      if (isTaken || has(cell.getValue())) {
+        unread.add(cell.getValue());
+      } else {
+        cells.add(cell);
+      }
+    }
+    unread.removeIf(this::has);
+    fields.forEach((index, field) -> {
+      if (reads(index) && !is(index, TableColumn.TARGETING.label())) {
+        cells.add(Map.entry(TableOptions.field(field), index));
+      } else if (!is(index, IGNORE)) {
+        unread.add(index);
+      }
+    });
+    cells.sort(Map.Entry.comparingByKey());
+    Map<TableColumn, Integer> indexes = new TreeMap<>();
+    cells.forEach(cell -> indexes.putIfAbsent(cell.getKey(), cell.getValue()));
+    TableHeader head = detected.header();
+    return new Layout(
+        new TableHeader(indexes, head.names(), head.rows(), head.isOurs()),
+        cells,
+        unread.stream().distinct().sorted().toList());
+  }
+}
