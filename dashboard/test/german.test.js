@@ -108,7 +108,7 @@ browserTest(
     await choose(page, '%PDF-1.7');
     await waitForText(page, 'Dieses Dateiformat wird nicht unterstützt');
     await choose(page, 'Wort,Wohin', 'buch,https://example.org/buch');
-    await waitForText(page, 'Die Spalten wurden nicht erkannt');
+    await waitForText(page, t.transfer.chooseReading);
     await choose(page, 'Kurzcode,Ziel,Datum', 'mai,https://example.org/mai,05/06/2023');
     await waitForText(page, t.transfer.ambiguous);
     await choose(
@@ -122,7 +122,6 @@ browserTest(
     );
     for (const text of [
       'nicht in UTF-8',
-      'ignoriert: „Farbe“',
       'Der Wert „viele“',
       '3x Yz (Zeile 2)',
       'ein anderes Ziel',
@@ -131,6 +130,7 @@ browserTest(
     ]) {
       await waitForText(page, text);
     }
+    assert.equal(await page.getByLabel('Farbe').locator(':checked').textContent(), 'Ignoriert');
     await page.getByLabel(t.transfer.policies.rename).check();
     await waitForText(page, 'den Kurzcode „karte-2“');
     await page.getByRole('button', { name: t.transfer.oldLinks.addAndImport('go.example') }).click();

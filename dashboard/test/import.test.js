@@ -99,13 +99,55 @@ browserTest('an import can be undone, and so can the undo', async ({ page, serve
     .waitFor();
 });
 
-browserTest('a table with unknown columns is accepted after the user has mapped them', async ({ page }) => {
-  await choose(page, 'ours.csv', 'Our word,Leads to\nlibrary,https://example.org/books\n');
-  await heading(page, 'No links found in this file').waitFor();
-  await page.getByLabel('Short code column').fill('Our word');
-  await page.getByLabel('Destination URL column').fill('Leads to');
-  await page.getByLabel('Destination URL column').press('Enter');
-  await heading(page, '1 link ready to import').waitFor();
+const column = (/** @type {Page} */ page, /** @type {string} */ name) =>
+  page.getByRole('group', { name: 'Columns' }).getByRole('combobox', { name });
+
+browserTest('a sheet in another language is imported without typing', async ({ page, server }) => {
+  await choose(
+    page,
+    'linki.csv',
+    'Skrót;Stary adres;Nowy adres;Hasło\nbiblioteka;https://old.example/a;https://example.org/books;hunter2\n',
+  );
+  await heading(page, 'Select how to read this file').waitFor();
+  await page.getByText('•••').waitFor();
+  await column(page, 'Skrót').selectOption('Short code');
+  await column(page, 'Stary adres').selectOption('Destination URL');
+  await page.getByRole('row', { name: /biblioteka.*old\.example/ }).waitFor();
+  await column(page, 'Nowy adres').selectOption('Destination URL');
+  await page.getByText('The field “Stary adres” is not imported').waitFor();
+  await startImport(page);
+  await page.getByText('Nowy adres → Destination URL').waitFor();
+  assert.equal((await server.call('GET', 'links/biblioteka')).longUrl, 'https://example.org/books');
+});
+
+browserTest(
+  'a large sheet without full URLs gets its menus, although the server stops reading it',
+  async ({ page }) => {
+    await choose(page, 'links.csv', `略称,行き先\n${`hon,example.org/${'a'.repeat(4000)}\n`.repeat(5000)}`);
+    await column(page, '略称').selectOption('Short code');
+    await column(page, '行き先').selectOption('Destination URL');
+    await heading(page, '1 link ready to import').waitFor();
+    await page.getByRole('button', { name: 'Reset columns' }).click();
+    await heading(page, 'Select how to read this file').waitFor();
+  },
+);
+
+browserTest('the keys of a map can replace the codes of its links', async ({ page }) => {
+  await choose(page, 'map.json', '{"outer": {"code": "inner", "url": "https://example.org/"}}');
+  await page.getByRole('button', { name: 'Use keys as short codes' }).click();
+  await page.getByRole('row', { name: /outer/ }).waitFor();
+});
+
+browserTest('every serious warning is unfolded, and names its column once', async ({ page }) => {
+  const other = 'https://example.org/other';
+  const data = [{ code: 'paged', url: 'https://example.org/', ios: other, android: other, tablet: other }];
+  await choose(page, 'page.json', JSON.stringify({ data, pagination: { currentPage: 1, pagesCount: 40 } }));
+  await page
+    .locator('.notice.warning')
+    .getByText(/^The file is only part of a longer list/)
+    .waitFor();
+  await page.getByText(/^The field “tablet”/).waitFor();
+  assert.equal(await page.getByText('“tablet”').count(), 1);
 });
 
 browserTest('the preview counts the links that will not redirect as before', async ({ page }) => {
@@ -115,12 +157,13 @@ browserTest('the preview counts the links that will not redirect as before', asy
     'code,url,enabled\npaused,https://example.org/a,no\n^/board,https://example.org/b,yes\nadd,https://example.org/c,yes\n',
   );
   await page.getByText('1 link is disabled and will not redirect').waitFor();
-  await page.getByText('1 link redirects differently than before').waitFor();
+  await page.getByText('1 link redirects differently than before (board)').waitFor();
 });
 
 browserTest('an ambiguous date asks for the date format', async ({ page, server }) => {
   await choose(page, 'sale.csv', 'code,url,created\nsale,https://example.org/sale,05/06/2023\n');
   await heading(page, 'Select a date format').waitFor();
+  await page.getByText('05/06/2023 (line 2)').waitFor();
   await page.getByRole('combobox', { name: 'Date format' }).selectOption('Day first (31/12/2024)');
   await heading(page, '1 link ready to import').waitFor();
   await startImport(page);

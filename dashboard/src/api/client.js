@@ -80,6 +80,8 @@ export class Problem extends Error {
     /** The server's own message, in English. */
     this.original = original;
     this.retryAfter = retryAfter;
+    /** How a failed import has read its columns. */
+    this.reading = body.reading;
   }
 
   get isOffline() {

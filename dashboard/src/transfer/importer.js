@@ -50,6 +50,9 @@ const NOTHING = {
 
 export let state = { ...NOTHING };
 
+/** @type {Api.Job | null} the response to the last import, whose reading the server does not keep */
+export let lastImport = null;
+
 /** Renders the current step. If the focused element has disappeared, the focus moves to the step's heading. */
 export function showStep() {
   afterDrawing(() => {
@@ -88,6 +91,7 @@ export async function take(files) {
 
 export async function chooseMember(/** @type {number} */ member) {
   state.member = member;
+  state.options = { ...state.options, columns: '' };
   await open();
 }
 
@@ -112,7 +116,8 @@ async function open() {
 
 /** Sets an import parameter and repeats the dry run. An empty value selects the default. */
 export async function setOption(/** @type {string} */ name, /** @type {string} */ value) {
-  state.options = { ...state.options, [name]: value };
+  // Another format has other columns.
+  state.options = { ...state.options, ...(name === 'from' && { columns: '' }), [name]: value };
   await check();
 }
 
@@ -185,6 +190,7 @@ export async function startImport() {
     const allRows = isSmall(content) || options['onConflict'] === 'rename';
     const job = await inZone((zone) => upload.run(content, { ...withDefaults(options, zone), allRows }));
     state = { ...NOTHING };
+    lastImport = job;
     allDomains.refresh();
     const { name, query } = route();
     if (name === 'moving' && !query.has('job')) {

@@ -10,14 +10,15 @@ import { outcomeOf, skippedLinks } from '../replace/results.js';
 import { failed, loading, technicalDetails } from '../ui/states.js';
 import { isTranslated, many, t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { showStep } from './importer.js';
+import { columns } from './columns.js';
+import { lastImport, showStep } from './importer.js';
 import { failureOf, jobName } from './job-labels.js';
 import { changed, changedText, isUndoable, undo } from './jobs.js';
-import { notice, oldLinks } from './old-links.js';
-import { isExposure, outcomes, warnings } from './outcomes.js';
+import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
 import { EMPTY_REPORT, readReport, saveReport, MAX_SHOWN } from './report.js';
 import { pause } from './upload.js';
+import { notice, redirectWarning, remarks, seriousWarnings } from './warnings.js';
 
 /** @typedef {Api.Job} Job */
 
@@ -135,17 +136,26 @@ function importResult(/** @type {Job} */ now) {
       : clicks > 0
         ? many(clicks, t.transfer.clicksImported)
         : t.transfer.nothingImported;
-  return result(
-    now,
-    title,
-    html`${links > 0 ? oldLinks(report) : nothing}${warnings(report.rows)}${outcomes(now, report.rows)}`,
-  );
+  const reading = lastImport?.id === now.id ? lastImport.reading : undefined;
+  return result(now, title, [
+    seriousWarnings(report.rows),
+    redirectWarning(now, report.rows),
+    remarks(report.rows, reading, links > 0),
+    columns(reading, { withMenus: false }),
+    outcomes(now, report.rows),
+  ]);
 }
+
+const isWarning = (/** @type {Api.JobRow} */ { code, outcome, remark }) => !!code && !outcome && !remark;
 
 function undoResult(/** @type {Job} */ now, /** @type {NonNullable<Job['undone']>} */ undone) {
   const counts = /** @type {const} */ (['binned', 'restored', 'unchanged', 'left']).filter((each) => undone[each] > 0);
   const list = html`<ul class="remarks">${counts.map((each) => html`<li>${many(undone[each], t.transfer.undoCounts[each])}</li>`)}</ul>`;
-  return result(now, t.transfer.undone, html`${list}${warnings(report.rows.filter(isExposure))}${remarks()}`);
+  return result(
+    now,
+    t.transfer.undone,
+    html`${list}${seriousWarnings(report.rows.filter(isWarning))}${otherMessages()}`,
+  );
 }
 
 /** Renders the result of an export, including any data that the file format could not represent. */
@@ -154,13 +164,13 @@ function exportResult(/** @type {Job} */ now) {
   return result(
     now,
     jobName(now),
-    html`${now.state === 'done' && now.kind === 'export' ? html`<p>${summary}</p>` : nothing}${remarks()}`,
+    html`${now.state === 'done' && now.kind === 'export' ? html`<p>${summary}</p>` : nothing}${otherMessages()}`,
   );
 }
 
 /** Renders the messages of an export or an undo that have no codes, and are therefore not translated. */
-function remarks() {
-  const messages = report.rows.filter((row) => !isExposure(row)).map(({ words }) => words);
+function otherMessages() {
+  const messages = report.rows.filter((row) => !isWarning(row)).map(({ words }) => words);
   const list = html`<ul class="remarks soft">${messages.map((words) => html`<li>${words}</li>`)}</ul>`;
   return messages.length === 0
     ? nothing

@@ -16,41 +16,6 @@ import { hasLinks } from './jobs.js';
 const choice = (name, label, choices) =>
   selectField(label, state.options[name] ?? '', choices, (value) => setOption(name, value));
 
-/** Sets the import option that maps unrecognized columns to link fields, such as "code=Alias,url=Target". */
-function nameColumns(/** @type {Event} */ event) {
-  const form = /** @type {HTMLFormElement} */ (/** @type {HTMLElement} */ (event.target).closest('form'));
-  const entered = (/** @type {string} */ field) => String(new FormData(form).get(field) ?? '');
-  const ignored = entered('ignore').split(',');
-  const named = [
-    ...['code', 'url'].map((field) => [field, entered(field).trim()]),
-    ...ignored.map((name) => ['ignore', name.trim()]),
-    // A chosen reading can have mappings for which the form has no field.
-    ...mappings().filter(
-      ([field = '']) => !form.elements.namedItem(field) && !(field === 'shortUrl' && entered('code')),
-    ),
-  ];
-  void setOption(
-    'columns',
-    named
-      .filter(([, column]) => column)
-      .map((each) => each.join('='))
-      .join(','),
-  );
-}
-
-/** Returns the entries of that option, each as a field and a column. */
-const mappings = () => (state.options['columns'] ?? '').split(',').map((each) => each.split(/=(.*)/, 2));
-
-/** Returns the columns that the user has mapped to a field. */
-const columnCalled = (/** @type {string} */ field) =>
-  mappings()
-    .filter(([name]) => name === field)
-    .map(([, column]) => column)
-    .join(', ');
-
-const column = (/** @type {'code' | 'url' | 'ignore'} */ field) => html`<label>${t.transfer.columns[field]}
-  <input name=${field} .value=${columnCalled(field)} autocomplete="off" spellcheck="false" placeholder=${t.transfer.columnExample[field]} @change=${nameColumns}></label>`;
-
 const site = () => html`<label>${t.transfer.site}
   <input name="site" type="url" .value=${state.options['site'] ?? ''} autocomplete="off" spellcheck="false" placeholder="https://example.com" @change=${nameSite}></label>`;
 
@@ -79,7 +44,6 @@ export const domainChoice = () =>
 /** @type {Record<string, () => Template>} */
 const FIELDS = {
   from: () => choice('from', t.transfer.format, [recognised(), ...Object.entries(t.transfer.formats)]),
-  columns: () => html`${column('code')} ${column('url')} ${column('ignore')}`,
   charset: () => choice('charset', t.transfer.charset, [recognised(), ...Object.entries(t.transfer.charsets)]),
   dates: () =>
     choice('dates', t.transfer.dates, [
@@ -117,12 +81,10 @@ const recognised = () => ['', t.transfer.automatic];
 
 /** The option that solves a problem, by the problem's code in the job or its report. */
 const REMEDIES = {
-  'unknown-columns': 'columns',
-  'target-column': 'columns',
-  'doubtful-column': 'columns',
   'unknown-charset': 'charset',
   'ambiguous-date': 'dates',
   'relative-url': 'site',
+  'expiry-start-of-day': 'expiry',
 };
 
 /** Returns the import options that the user has to set or check. */
@@ -147,8 +109,7 @@ export const requiredOptions = () => (requestedOptions().length > 0 ? form(reque
  */
 export function options(/** @type {{withDomain: boolean}} */ { withDomain }) {
   const { areOptionsOpen, dryRun } = state;
-  const isNeeded =
-    !!dryRun && !hasLinks(dryRun) && dryRun.code !== 'ambiguous-columns' && requestedOptions().length === 0;
+  const isNeeded = !!dryRun && !hasLinks(dryRun) && !dryRun.reading && requestedOptions().length === 0;
   const others = Object.keys(FIELDS).filter(
     (name) =>
       !requestedOptions().includes(name) && (name !== 'zone' || zone !== 'UTC') && (name !== 'domain' || withDomain),

@@ -1,4 +1,4 @@
-// The results of an import: warnings, a count for each outcome, and a table of rows. Each count also filters the table.
+// The results of an import: a count for each outcome and a table of rows. Each count also filters the table.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { DEFAULT_DOMAIN, defaultHost } from '../api/domains.js';
@@ -8,8 +8,8 @@ import { redraw } from '../ui/redraw.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { technicalDetails } from '../ui/states.js';
 import { many, t } from '../texts.js';
-import { isAboutHost, notice } from './old-links.js';
 import { isPlainAlias, positionOf } from './report.js';
+import { secondLinks } from './warnings.js';
 
 /**
  * @typedef {Api.JobRow} ReportRow
@@ -21,9 +21,6 @@ const BADGES = { refused: 'bad', taken: 'warning', renamed: 'warning', replaced:
 
 const OUTCOMES = /** @type {Outcome[]} */ (Object.keys(BADGES));
 
-/** The number of warnings, or of additional short links, that are shown before their list is expanded. */
-const FIRST_SHOWN = 3;
-
 /** @type {Outcome | null} the outcome to filter by, or null for all rows */
 let only = null;
 
@@ -32,32 +29,7 @@ function filter(/** @type {Outcome} */ outcome) {
   redraw();
 }
 
-function shortList(/** @type {string[]} */ entries, classes = 'remarks') {
-  const list = (/** @type {string[]} */ some) =>
-    html`<ul class=${classes}>${some.map((entry) => html`<li>${entry}</li>`)}</ul>`;
-  return html`${list(entries.slice(0, FIRST_SHOWN))}
-    ${entries.length > FIRST_SHOWN ? html`<details><summary>${t.transfer.showMore}</summary>${list(entries.slice(FIRST_SHOWN))}</details>` : nothing}`;
-}
-
 const isSecondCode = (/** @type {ReportRow} */ { code }) => code === 'second-code';
-
-/** Whether a warning says that something is more public than the user may expect. */
-export const isExposure = (/** @type {ReportRow} */ { code = '' }) =>
-  ['more-public', 'stays-public', 'domain-stays-public', 'shared-again'].includes(code);
-
-const secondLinks = (/** @type {ReportRow} */ { values = [] }) => values.map(readable).join(', ');
-
-/** Renders the warnings of an import. */
-export function warnings(/** @type {ReportRow[]} */ rows) {
-  const seconds = rows.filter(isSecondCode).map((row) => `${secondLinks(row)} (${positionOf(row)})`);
-  const exposed = rows.filter(isExposure).map(t.transfer.rowMessage);
-  const others = rows
-    .filter((row) => !row.outcome && !isSecondCode(row) && !isExposure(row) && !isAboutHost(row))
-    .map(t.transfer.rowMessage);
-  return html`${exposed.length > 0 ? notice(shortList(exposed), true) : nothing}
-    ${seconds.length > 0 ? notice(html`${t.transfer.secondCodes}${shortList(seconds, 'remarks verbatim')}`, true) : nothing}
-    ${others.length > 0 ? notice(shortList(others)) : nothing}`;
-}
 
 /**
  * @param {ReportRow} row
@@ -95,22 +67,11 @@ function table(/** @type {ReportRow[]} */ shown, /** @type {ReportRow[]} */ all)
   </table></div>`;
 }
 
-/** Renders the counts of the imported links that do not redirect, or redirect differently than before. */
-function redirectCounts(/** @type {Api.Job['redirects']} */ counts, /** @type {boolean} */ hasOtherRows) {
-  const kinds = /** @type {const} */ (['disabled', 'expired', 'scheduled', 'usedUp', 'binned', 'changed']);
-  const entries = kinds.flatMap((each) =>
-    counts?.[each] ? [html`<li>${many(counts[each], t.transfer.redirectCounts[each])}</li>`] : [],
-  );
-  return entries.length === 0
-    ? nothing
-    : notice(html`<ul class="remarks">${entries}</ul>${hasOtherRows ? t.transfer.otherRows : nothing}`, true);
-}
-
 /**
  * @param {Api.Job} job
  * @param {ReportRow[]} rows
  */
-export function outcomes({ rows: all, aliases, clicks, redirects }, rows) {
+export function outcomes({ rows: all, aliases, clicks }, rows) {
   const counts = { ...all, new: all.new - (aliases?.new ?? 0), same: all.same - (aliases?.same ?? 0) };
   const present = OUTCOMES.filter((each) => counts[each] > 0);
   const chosen = only && present.includes(only) ? only : null;
@@ -122,7 +83,7 @@ export function outcomes({ rows: all, aliases, clicks, redirects }, rows) {
   ) => html`<button type="button" class="quiet" aria-pressed=${chosen === each}
     @click=${() => filter(each)}><strong>${number(counts[each])}</strong> ${t.transfer.outcomes[each]}</button>`;
   const explained = rows.filter(({ outcome }) => outcome !== 'new' && outcome !== 'same');
-  return html`${redirectCounts(redirects, counts.refused + counts.taken + counts.renamed > 0)}<div class="outcomes">
+  return html`<div class="outcomes">
     ${present.length > 0 ? html`<div class="counts" role="group" aria-label=${t.transfer.filter}>${present.map(count)}</div>` : nothing}
     ${clicks ? html`<p>${t.transfer.clickCounts(number(clicks.new), number(clicks.same), number(clicks.refused))}</p>` : nothing}
     ${shown.length > 0 ? table(shown, rows) : nothing}

@@ -7,13 +7,15 @@ import { iconTile } from '../ui/labels.js';
 import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
 import { many, t } from '../texts.js';
+import { columnActions, columns } from './columns.js';
 import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
 import { changed, changedText, hasLinks } from './jobs.js';
-import { hostsWith, notice, oldLinks } from './old-links.js';
 import { domainChoice, requestedOptions, options, requiredOptions } from './options.js';
-import { outcomes, warnings } from './outcomes.js';
+import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
+import { positionOf } from './report.js';
+import { messageOf, notice, redirectWarning, remarks, seriousWarnings, valuesWith } from './warnings.js';
 
 /** @typedef {Api.Job} Job */
 
@@ -27,7 +29,7 @@ export function preview() {
   }
   return html`<section class="card import-step preview" aria-labelledby="step" aria-busy=${step === 'checking'}>
     ${chosenFile()}
-    ${error ? failed(error, check) : dryRun ? verdict(dryRun) : nothing}
+    ${error ? failed(error, check) : dryRun ? checked(dryRun) : nothing}
     ${options({ withDomain: !!error || !dryRun || !hasLinks(dryRun) })}
     <p class="hidden" role="status">${step === 'checking' && !upload?.isCancelled ? t.transfer.checking : nothing}</p>
   </section>`;
@@ -58,50 +60,71 @@ function chosenFile() {
   </div>`;
 }
 
-const head = (
-  /** @type {string} */ title,
-  /** @type {string} */ text,
-  /** @type {unknown} */ action = nothing,
-) => html`<div class="step-head">
+const head = (/** @type {string} */ title, text = '') => html`<div class="step-head">
   <div><h2 id="step" tabindex="-1">${title}</h2>${text ? html`<p>${text}</p>` : nothing}</div>
-  ${action}
 </div>`;
 
+/** The codes of the warnings for which the preview has a control instead. */
+const WITH_CONTROLS = ['ambiguous-date', 'possible-reading', 'hides-default-links'];
+
+const isAmbiguous = (/** @type {Job} */ { code }) => code === 'ambiguous-date' || code === 'ambiguous-columns';
+
+const lacksColumns = (/** @type {Job} */ { code, reading }) =>
+  !!reading && (code === 'unknown-columns' || code === 'unsupported-file');
+
+/** One template serves all verdicts, so that a column's menu keeps the focus when the verdict changes. */
+function checked(/** @type {Job} */ dryRun) {
+  const { rows } = state.report;
+  const isReady = hasLinks(dryRun) && !isAmbiguous(dryRun);
+  return html`${verdict(dryRun)}
+    ${seriousWarnings(rows.filter(({ code = '' }) => !WITH_CONTROLS.includes(code)))}
+    ${redirectWarning(dryRun, rows)}
+    ${isReady ? [defaultLinksBox(), conflicts(dryRun)] : nothing}
+    ${requiredOptions()}
+    ${columns(dryRun.reading, { withMenus: true })}
+    ${columnActions()}
+    ${isAmbiguous(dryRun) || (lacksColumns(dryRun) && dryRun.done <= 1) ? nothing : outcomes(dryRun, rows)}
+    ${remarks(rows, dryRun.reading, isReady && changed(dryRun) > 0)}
+    ${isReady ? startControls(dryRun) : nothing}`;
+}
+
 function verdict(/** @type {Job} */ dryRun) {
+  const { rows } = state.report;
   if (dryRun.code === 'ambiguous-date') {
-    return html`${head(t.transfer.ambiguous, '')}${requiredOptions()}`;
+    const date = rows.find(({ code }) => code === 'ambiguous-date');
+    return head(t.transfer.ambiguous, date && `${date.values?.[0]} (${positionOf(date)})`);
   }
   if (dryRun.code === 'ambiguous-columns') {
-    const readings = state.report.rows.filter(({ code }) => code === 'possible-reading');
-    return html`${head(t.transfer.chooseReading, '')}${readings.map(readingButton)}`;
+    return [head(t.transfer.chooseReading), rows.filter(({ code }) => code === 'possible-reading').map(readingButton)];
+  }
+  if (lacksColumns(dryRun)) {
+    return html`${head(t.transfer.chooseReading, t.transfer.requiredColumns)}
+      <details><summary>${t.problems.details}</summary><p class="server-message" lang="en">${dryRun.message}</p></details>`;
   }
   return hasLinks(dryRun) ? found(dryRun) : nothingFound(dryRun);
 }
 
 const readingButton = (/** @type {Api.JobRow} */ row) => html`<button type="button" class="quiet reading"
-  @click=${() => setOption(row.values?.[0] ?? '', row.values?.[1] ?? '')}>${t.transfer.rowMessage({ ...row, row: '' })}</button>`;
+  @click=${() => setOption(row.values?.[0] ?? '', row.values?.[1] ?? '')}>${messageOf(row)}</button>`;
 
 function nothingFound(/** @type {Job} */ dryRun) {
   const isEmpty = dryRun.state === 'done' && dryRun.done === 0;
   return html`${head(t.transfer.noLinks, isEmpty ? t.transfer.emptyFile : t.transfer.requiredColumns)}
-    ${dryRun.state === 'done' ? nothing : notice(failureOf(dryRun), requestedOptions().length === 0)}
-    ${warnings(state.report.rows)}
-    ${requiredOptions()}
-    ${outcomes(dryRun, state.report.rows)}`;
+    ${dryRun.state === 'done' ? nothing : notice(failureOf(dryRun), requestedOptions().length === 0)}`;
 }
 
 /** Names the domains that the import adds, so that none is created unexpectedly. */
 function startLabel() {
-  const [first, ...others] = hostsWith(state.report.rows, 'domain-added');
+  const [first, ...others] = valuesWith(state.report.rows, 'domain-added');
   const texts = t.transfer.oldLinks;
   return first ? (others.length > 0 ? texts.addAllAndImport : texts.addAndImport(first)) : t.transfer.start;
 }
 
 function defaultLinksBox() {
-  const hosts = hostsWith(state.report.rows, 'hides-default-links').map(domainName);
+  const hosts = valuesWith(state.report.rows, 'hides-default-links').map(domainName);
   const isOn = state.options['defaultLinks'] === 'on';
   const isChosen = 'defaultLinks' in state.options && (isOn || state.step === 'checking');
-  return hosts.length > 0 || (isChosen && hostsWith(state.report.rows, 'domain-added').length > 0)
+  return hosts.length > 0 || (isChosen && valuesWith(state.report.rows, 'domain-added').length > 0)
     ? html`<label class="choice"><input type="checkbox" .checked=${isOn} @change=${() => setOption('defaultLinks', isOn ? '' : 'on')}>
         <span>${t.settings.domainForm.useDefaultLinks(defaultHost())}
           <small class="hint">${hosts.length > 0 ? t.settings.domainWarning.text(defaultHost(), listOf(hosts)) : nothing}</small></span></label>`
@@ -111,22 +134,20 @@ function defaultLinksBox() {
 function found(/** @type {Job} */ dryRun) {
   const links = changed(dryRun);
   const clicks = dryRun.clicks?.new ?? 0;
-  const start = html`<button type="button" ?disabled=${state.step === 'checking'} @click=${startImport}>${startLabel()}</button>`;
-  const controls = html`<div class="import-start">${domainChoice()}${links + clicks > 0 ? start : nothing}</div>`;
   // An undo moves links to the trash, but keeps clicks.
   const heading =
     links > 0
-      ? head(t.transfer.ready(changedText(dryRun)), t.transfer.undoable, controls)
+      ? head(t.transfer.ready(changedText(dryRun)), t.transfer.undoable)
       : clicks > 0
-        ? head(many(clicks, t.transfer.clicksReady), '', controls)
-        : head(t.transfer.nothingNew, dryRun.rows.same > 0 ? t.transfer.trashHint : '', controls);
+        ? head(many(clicks, t.transfer.clicksReady))
+        : head(t.transfer.nothingNew, dryRun.rows.same > 0 ? t.transfer.trashHint : '');
   return html`${heading}
-    ${dryRun.state === 'done' ? nothing : notice(html`${t.transfer.truncated}${failureOf(dryRun)}`, true)}
-    ${links > 0 ? [oldLinks(state.report, 'hides-default-links'), defaultLinksBox()] : nothing}
-    ${warnings(state.report.rows)}
-    ${requiredOptions()}
-    ${conflicts(dryRun)}
-    ${outcomes(dryRun, state.report.rows)}`;
+    ${dryRun.state === 'done' ? nothing : notice(html`${t.transfer.truncated}${failureOf(dryRun)}`, true)}`;
+}
+
+function startControls(/** @type {Job} */ dryRun) {
+  const start = html`<button type="button" ?disabled=${state.step === 'checking'} @click=${startImport}>${startLabel()}</button>`;
+  return html`<div class="import-start">${domainChoice()}${changed(dryRun) > 0 || dryRun.clicks?.new ? start : nothing}</div>`;
 }
 
 function conflicts(/** @type {Job} */ { rows }) {

@@ -15,7 +15,7 @@ import { isTranslated, t } from '../texts.js';
 /** The maximum number of rows shown for each outcome and for each kind of warning. */
 export const MAX_SHOWN = 100;
 
-/** The maximum number of report rows to scan for the preview, which amounts to a few megabytes. */
+/** The number of report rows after which the preview parses only warnings. Some serious ones come last. */
 const MAX_READ = 50_000;
 
 /** @type {Report} */
@@ -30,19 +30,23 @@ export const positionOf = (/** @type {ReportRow} */ { row = '' }) => t.transfer.
 
 /**
  * @param {number} id the job ID
+ * @param {number} [maxOutcomes] how many rows with an outcome to return
  * @returns {AsyncGenerator<ReportRow>}
  */
-async function* rowsOf(id) {
+async function* rowsOf(id, maxOutcomes = Infinity) {
   const { body } = await call('GET', path('jobs/{id}/report', id));
   const reader = /** @type {ReadableStream<Uint8Array>} */ (body).getReader();
   const decoder = new TextDecoder();
   let rest = '';
+  let outcomes = 0;
   try {
     for (let { done, value } = await reader.read(); !done; { done, value } = await reader.read()) {
       const lines = (rest + decoder.decode(value, { stream: true })).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
-        yield JSON.parse(line);
+        if (!line.includes('"outcome":') || outcomes++ < maxOutcomes) {
+          yield JSON.parse(line);
+        }
       }
     }
   } finally {
@@ -51,7 +55,7 @@ async function* rowsOf(id) {
 }
 
 /**
- * Reads the beginning of a job's report.
+ * Reads the first rows of each kind in a job's report.
  *
  * @param {number} id the job ID
  * @returns {Promise<Report>}
@@ -60,15 +64,11 @@ export async function readReport(id) {
   /** @type {Record<string, number>} */
   const counts = {};
   const rows = [];
-  let read = 0;
-  for await (const row of rowsOf(id)) {
-    const kind = isPlainAlias(row) ? 'alias' : (row.outcome ?? row.code ?? '');
+  for await (const row of rowsOf(id, MAX_READ)) {
+    const kind = isPlainAlias(row) ? 'alias' : `${row.outcome ?? row.code} ${!!row.link?.changed}`;
     counts[kind] = (counts[kind] ?? 0) + 1;
     if (counts[kind] <= MAX_SHOWN) {
       rows.push(row);
-    }
-    if (++read >= MAX_READ) {
-      break;
     }
   }
   return { rows };

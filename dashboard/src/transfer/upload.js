@@ -50,7 +50,8 @@ export class Upload {
       this.job = /** @type {Job} */ (await response.json());
       return this.job;
     } catch (error) {
-      return await this.#outcome(error);
+      const job = await this.#outcome(error);
+      return error instanceof Problem && error.reading ? { ...job, reading: error.reading } : job;
     } finally {
       this.#hasResponse = true;
     }

@@ -116,7 +116,7 @@ export const CODES = {
     'Regeln nach Stadt oder Region treffen nur zu, wenn der Server in -geoip oder -geoip-url eine Städtedatenbank hat.',
   'default-status': () => 'Regeln ohne Statuscode verwenden den Standard-Statuscode dieses Servers.',
   'expiry-start-of-day': (date) =>
-    `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen zu Beginn dieses Tages ab. Sie können das in den Importoptionen ändern.`,
+    `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen zu Beginn dieses Tages ab.`,
   'expiry-end-of-day': (date) =>
     `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen am Ende dieses Tages ab.`,
   'assumed-utc': (time) => `Zeitangaben ohne Zeitzone, etwa ${quoted(time)}, werden als UTC gelesen.`,
@@ -128,8 +128,7 @@ export const CODES = {
   'ignored-hosts': (hosts) =>
     `Für ${quoted(hosts)} werden keine Links importiert. Diese URLs funktionieren nur weiter, wenn die Standarddomain sie ausliefert.`,
   'overridden-rule': (source) => `Die Regel für ${quoted(source)} griff nie, weil eine RewriteRule Vorrang hatte.`,
-  'ignored-keys': (keys) =>
-    `Schlüssel wie ${quoted(keys)} werden ignoriert, weil ihre Links eigene Kurzcodes haben. Um die Schlüssel zu verwenden, geben Sie „key“ als Spalte für den Kurzcode an.`,
+  'ignored-keys': (keys) => `Schlüssel wie ${quoted(keys)} werden ignoriert, weil ihre Links eigene Kurzcodes haben.`,
   'unknown-owners': (owners) =>
     `Eigentümer wie ${quoted(owners)} werden ignoriert, weil kein Benutzer diese E-Mail-Adresse hat.`,
   'disabled-rule': () => 'Die Regel ist deaktiviert, deshalb ist auch ihr Link deaktiviert.',

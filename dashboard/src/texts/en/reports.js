@@ -106,7 +106,7 @@ const CODES = {
   'needs-cities': () => 'Rules by city or region match only if the server has a city database in -geoip or -geoip-url.',
   'default-status': () => 'Rules without a status use this server’s default redirect status.',
   'expiry-start-of-day': (date) =>
-    `Links with an expiry date but no time, such as ${quoted(date)}, expire at the start of that day. You can change this in the import options.`,
+    `Links with an expiry date but no time, such as ${quoted(date)}, expire at the start of that day.`,
   'expiry-end-of-day': (date) =>
     `Links with an expiry date but no time, such as ${quoted(date)}, expire at the end of that day.`,
   'assumed-utc': (time) => `Times without a time zone, such as ${quoted(time)}, are read as UTC.`,
@@ -119,7 +119,7 @@ const CODES = {
     `No links are imported for ${quoted(hosts)}. Their URLs will stop working unless the default domain serves them.`,
   'overridden-rule': (source) => `The rule for ${quoted(source)} never applied, because a RewriteRule ran first.`,
   'ignored-keys': (keys) =>
-    `Keys such as ${quoted(keys)} are ignored because their links have short codes of their own. To use the keys, enter “key” as the short code column.`,
+    `Keys such as ${quoted(keys)} are ignored because their links have short codes of their own.`,
   'unknown-owners': (owners) => `Owners such as ${quoted(owners)} are ignored because no user has that email address.`,
   'disabled-rule': () => 'The rule is disabled, so its link is disabled too.',
   'path-before-query': () =>

@@ -111,7 +111,7 @@ export const CODES = {
     'Las reglas por ciudad o región solo coinciden si el servidor tiene una base de datos de ciudades en -geoip o -geoip-url.',
   'default-status': () => 'Las reglas sin código de estado usan el predeterminado de este servidor.',
   'expiry-start-of-day': (date) =>
-    `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al inicio de ese día. Puedes cambiarlo en las opciones de importación.`,
+    `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al inicio de ese día.`,
   'expiry-end-of-day': (date) =>
     `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al final de ese día.`,
   'assumed-utc': (time) => `Las horas sin zona horaria, como ${quoted(time)}, se interpretan como UTC.`,
@@ -125,7 +125,7 @@ export const CODES = {
   'overridden-rule': (source) =>
     `La regla de ${quoted(source)} nunca se aplicaba, porque antes se ejecutaba una RewriteRule.`,
   'ignored-keys': (keys) =>
-    `Las claves como ${quoted(keys)} se ignoran porque sus enlaces tienen códigos cortos propios. Para usarlas, introduce «key» como columna del código corto.`,
+    `Las claves como ${quoted(keys)} se ignoran porque sus enlaces tienen códigos cortos propios.`,
   'unknown-owners': (owners) =>
     `Los propietarios como ${quoted(owners)} se ignoran porque ningún usuario tiene ese correo electrónico.`,
   'disabled-rule': () => 'La regla está desactivada, así que su enlace también lo está.',

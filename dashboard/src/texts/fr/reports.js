@@ -115,7 +115,7 @@ export const CODES = {
     'Les règles par ville ou région ne s’appliquent que si le serveur a une base de données de villes dans -geoip ou -geoip-url.',
   'default-status': () => 'Les règles sans code HTTP utilisent le code de redirection par défaut de ce serveur.',
   'expiry-start-of-day': (date) =>
-    `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent au début de ce jour. Vous pouvez changer cela dans les options d’import.`,
+    `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent au début de ce jour.`,
   'expiry-end-of-day': (date) =>
     `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent à la fin de ce jour.`,
   'assumed-utc': (time) => `Les heures sans fuseau horaire, comme ${quoted(time)}, sont interprétées en UTC.`,
@@ -128,8 +128,7 @@ export const CODES = {
     `Aucun lien n’est importé pour ${quoted(hosts)}. Ces URL cesseront de fonctionner, sauf si le domaine par défaut les sert.`,
   'overridden-rule': (source) =>
     `La règle pour ${quoted(source)} ne s’appliquait jamais, car une RewriteRule passait avant.`,
-  'ignored-keys': (keys) =>
-    `Les clés comme ${quoted(keys)} sont ignorées, car leurs liens ont leur propre code court. Pour les utiliser, indiquez « key » comme colonne du code court.`,
+  'ignored-keys': (keys) => `Les clés comme ${quoted(keys)} sont ignorées, car leurs liens ont leur propre code court.`,
   'unknown-owners': (owners) =>
     `Les propriétaires comme ${quoted(owners)} sont ignorés, car aucun utilisateur n’a cette adresse e-mail.`,
   'disabled-rule': () => 'La règle est désactivée, son lien l’est donc aussi.',

@@ -109,7 +109,7 @@ export const CODES = {
     '都市または地域のルールは、サーバーの -geoip または -geoip-url が都市データベースの場合にのみ一致します。',
   'default-status': () => 'ステータスのないルールには、このサーバーのデフォルトのステータスが使用されます。',
   'expiry-start-of-day': (date) =>
-    `${quoted(date)}のように有効期限に時刻がないリンクは、その日の始まりに期限切れになります。「インポートのオプション」で変更できます。`,
+    `${quoted(date)}のように有効期限に時刻がないリンクは、その日の始まりに期限切れになります。`,
   'expiry-end-of-day': (date) =>
     `${quoted(date)}のように有効期限に時刻がないリンクは、その日の終わりに期限切れになります。`,
   'assumed-utc': (time) => `${quoted(time)}のようにタイムゾーンのない日時は、UTCとして読み込まれます。`,
@@ -122,8 +122,7 @@ export const CODES = {
     `${quoted(hosts)}のリンクはインポートされません。デフォルトのドメインで処理しない限り、そのURLは使えなくなります。`,
   'overridden-rule': (source) =>
     `RewriteRuleが先に実行されるため、${quoted(source)}のルールは適用されていませんでした。`,
-  'ignored-keys': (keys) =>
-    `リンクに独自の短縮コードがあるため、${quoted(keys)}などのキーは無視されます。キーを使用するには、「短縮コードの列」に「key」と入力してください。`,
+  'ignored-keys': (keys) => `リンクに独自の短縮コードがあるため、${quoted(keys)}などのキーは無視されます。`,
   'unknown-owners': (owners) =>
     `そのメールアドレスのユーザーがいないため、${quoted(owners)}などの所有者は無視されます。`,
   'disabled-rule': () => 'ルールが無効のため、リンクも無効になります。',

@@ -88,8 +88,7 @@ export const CODES = {
   'needs-countries': () => '仅当服务器设置了 -geoip、-geoip-url 或 -country-header 时，按国家/地区的规则才会匹配。',
   'needs-cities': () => '仅当服务器的 -geoip 或 -geoip-url 是城市数据库时，按城市或省/州的规则才会匹配。',
   'default-status': () => '未指定状态码的规则会使用此服务器默认的跳转状态码。',
-  'expiry-start-of-day': (date) =>
-    `过期日期不含时间（如${quoted(date)}）的链接会在当天开始时过期。您可以在“导入选项”中更改。`,
+  'expiry-start-of-day': (date) => `过期日期不含时间（如${quoted(date)}）的链接会在当天开始时过期。`,
   'expiry-end-of-day': (date) => `过期日期不含时间（如${quoted(date)}）的链接会在当天结束时过期。`,
   'assumed-utc': (time) => `不含时区的时间（如${quoted(time)}）按 UTC 处理。`,
   'ignored-directives': (names) => `以下指令不产生跳转，因此被忽略：${quoted(names)}`,
@@ -98,8 +97,7 @@ export const CODES = {
   'no-links': () => '已识别格式，但文件中没有完整的链接。',
   'ignored-hosts': (hosts) => `不会为${quoted(hosts)}导入任何链接。除非由默认域名提供跳转，否则其网址将失效。`,
   'overridden-rule': (source) => `${quoted(source)}的规则从未生效，因为有一条 RewriteRule 先于它执行。`,
-  'ignored-keys': (keys) =>
-    `${quoted(keys)}等键被忽略，因为对应的链接已有短码。要使用这些键，请在“短码列”中输入“key”。`,
+  'ignored-keys': (keys) => `${quoted(keys)}等键被忽略，因为对应的链接已有短码。`,
   'unknown-owners': (owners) => `${quoted(owners)}等所有者被忽略，因为没有用户使用该邮箱。`,
   'disabled-rule': () => '该规则已停用，因此对应的链接也会停用。',
   'path-before-query': () => '路径会添加到目标网址的查询参数或片段之前，而 golink 会将其添加到末尾。',
