@@ -197,6 +197,7 @@ final class AliasImport implements AutoCloseable {
         link.origin().created().map(ImportOrigin::at).orElse(ImportOrigin.LOCAL),
         false,
         link.isExplicitlyPublic(),
+        link.isForwardingAssumed(),
         link.details().asAliasOf(link.key().code()),
         key);
   }

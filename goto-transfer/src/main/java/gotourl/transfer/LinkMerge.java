@@ -130,6 +130,10 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     int[] next = FieldChecksums.of(baseline(row));
     next[RULES] = rules;
     conflicts.stream().map(FIELDS::indexOf).forEach(i -> next[i] = base[i]);
+    if (row.isForwardingAssumed()) {
+      int forwarding = FIELDS.indexOf(LinkField.FORWARD_QUERY);
+      next[forwarding] = base[forwarding];
+    }
     return FieldChecksums.baseline(baseline(row), next);
   }
 

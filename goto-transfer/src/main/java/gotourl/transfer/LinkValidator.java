@@ -50,6 +50,7 @@ final class LinkValidator {
    * @param hasVisitsAsClicks whether past visits are imported as clicks, and so excluded from the
    *     visit total
    * @param isExplicitlyPublic whether the source states that the link is not private
+   * @param isForwardingAssumed whether an existing link keeps its own query forwarding
    * @param sourceKey the key as the row spells it, even if its link has another one here
    */
   record Valid(
@@ -58,6 +59,7 @@ final class LinkValidator {
       ImportOrigin origin,
       boolean hasVisitsAsClicks,
       boolean isExplicitlyPublic,
+      boolean isForwardingAssumed,
       RowLink details,
       LinkKey sourceKey)
       implements Result {
@@ -94,7 +96,14 @@ final class LinkValidator {
     /** Returns the row for the key that its link has here. */
     Valid at(LinkKey other) {
       return new Valid(
-          other, content, origin, hasVisitsAsClicks, isExplicitlyPublic, details, sourceKey);
+          other,
+          content,
+          origin,
+          hasVisitsAsClicks,
+          isExplicitlyPublic,
+          isForwardingAssumed,
+          details,
+          sourceKey);
     }
 
     /** Returns a copy that lists these codes, as aliases if they are aliases in {@code source}. */
@@ -113,13 +122,21 @@ final class LinkValidator {
           origin,
           hasVisitsAsClicks,
           isExplicitlyPublic,
+          isForwardingAssumed,
           details.asChanged(),
           sourceKey);
     }
 
     Valid withContent(LinkContent other) {
       return new Valid(
-          key, other, origin, hasVisitsAsClicks, isExplicitlyPublic, details, sourceKey);
+          key,
+          other,
+          origin,
+          hasVisitsAsClicks,
+          isExplicitlyPublic,
+          isForwardingAssumed,
+          details,
+          sourceKey);
     }
 
     /**
@@ -134,6 +151,7 @@ final class LinkValidator {
           origin,
           true,
           isExplicitlyPublic,
+          isForwardingAssumed,
           details,
           sourceKey);
     }
@@ -247,7 +265,14 @@ final class LinkValidator {
             false,
             content.settings().movedTo().orElse(""));
     return new Valid(
-        key, content, link.origin(), false, link.access().isExplicitlyPublic(), details, key);
+        key,
+        content,
+        link.origin(),
+        false,
+        link.access().isExplicitlyPublic(),
+        link.isForwardingAssumed(),
+        details,
+        key);
   }
 
   private LinkMetadata metadata(NamedDomain domain, LinkKey key, SourceLink link)

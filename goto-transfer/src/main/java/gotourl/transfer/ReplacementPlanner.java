@@ -152,6 +152,10 @@ final class ReplacementPlanner {
     if (marked.fetchedTitle().isPresent()) {
       content = content.withMetadata(marked);
     }
+    if (link.isForwardingAssumed()) {
+      boolean forwards = existing.settings().forwardsQuery();
+      content = content.withSettings(content.settings().withForwardsQuery(forwards));
+    }
     if (content.metadata().owner().isNone()) {
       content = content.withMetadata(content.metadata().withOwner(existing.owner()));
     }

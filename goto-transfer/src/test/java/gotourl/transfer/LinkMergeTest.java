@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import static gotourl.transfer.ImportOptions.OnConflict.KEEP;
+import static gotourl.transfer.ImportOptions.OnConflict.REPLACE;
 import static gotourl.transfer.ImportOptions.OnConflict.UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,6 +96,27 @@ class LinkMergeTest {
   private static String withRule(String type, String value) {
     return "{'type':'link','shortCode':'a','longUrl':'http://a/','rules':[{'longUrl':'http://b/','conditions':[{'type':'%s','value':'%s'}]}]}\n"
         .formatted(type, value);
+  }
+
+  @Test
+  void onlyNewLinksGetTheQueryForwardingOfShlink() throws Exception {
+    String header = "createdAt,shortUrl,longUrl,title,tags,visits\n";
+    String rows = "2024-03-01T09:00:00Z,http://localhost:3000/old,http://t/,,,0\n";
+    load(KEEP, header.replace("visits", "clicks") + rows);
+    String file = header + rows + rows.replace("old", "new") + rows.replace("old", "edited");
+    load(UPDATE, file);
+    edit("edited", link -> link.withSettings(link.settings().withForwardsQuery(false)));
+
+    for (var policy : List.of(KEEP, UPDATE, REPLACE, UPDATE)) {
+      assertThat(load(policy, file)).containsExactly("same", "same", "same");
+    }
+    assertThat(link("old").version()).isOne();
+    assertThat(link("new").version()).isOne();
+
+    load(UPDATE, file.replace("http://t/", "http://u/"));
+    assertThat(List.of(link("old"), link("new"), link("edited")))
+        .map(link -> link.target() + " " + link.settings().forwardsQuery())
+        .containsExactly("http://u/ false", "http://u/ true", "http://u/ false");
   }
 
   @Test

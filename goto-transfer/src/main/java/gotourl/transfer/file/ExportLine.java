@@ -432,7 +432,8 @@ final class ExportLine {
           List.of(),
           access,
           LinkSettings.DEFAULT_STATUS,
-          Optional.empty());
+          Optional.empty(),
+          false);
     } catch (IllegalArgumentException e) {
       throw new InvalidRowException(QuotedText.code(code) + ": " + e.getMessage());
     }

@@ -54,6 +54,13 @@ record TableHeader(
   private static final List<String> BITLY =
       List.of("engagements", "clicksforalltime", "custombitlink");
 
+  /** The current and the earlier header that Shlink's web client exports. */
+  private static final List<List<String>> SHLINK =
+      List.of(
+          List.of(
+              "createdAt", "domain", "shortCode", "shortUrl", "longUrl", "title", "tags", "visits"),
+          List.of("createdAt", "shortUrl", "longUrl", "title", "tags", "visits"));
+
   /** Interprets a row as a header. The result may lack required columns. */
   static TableHeader of(List<String> cells, int rows) {
     return of(cells, rows, Set.of());
@@ -246,6 +253,18 @@ record TableHeader(
     Integer code =
         link != null && LINKS.contains(ColumnName.normalize(name(link))) ? codeWithout(link) : null;
     return code == null || code.equals(indexes.get(TableColumn.TARGET)) ? null : code;
+  }
+
+  /**
+   * Returns whether this is exactly Shlink's header. A column that the user ignores has no name.
+   */
+  boolean isShlink() {
+    return names.contains("longUrl")
+        && SHLINK.stream()
+            .filter(known -> known.size() <= names.size())
+            .anyMatch(known ->
+                IntStream.range(0, names.size())
+                    .allMatch(i -> names.get(i).isEmpty() || known.indexOf(names.get(i)) == i));
   }
 
   /** Returns whether the table has the columns of Kutt's links. */

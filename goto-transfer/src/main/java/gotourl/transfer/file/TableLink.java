@@ -360,7 +360,8 @@ final class TableLink {
         otherNames(given, customUrls, host(given, address), linkDomain),
         access,
         redirect.formerStatus(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   private String withSecretKey(String name) {

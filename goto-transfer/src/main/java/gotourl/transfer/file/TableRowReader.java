@@ -65,6 +65,7 @@ final class TableRowReader {
   private final Set<TableColumn> mostlyUrls = new HashSet<>();
 
   private boolean isKutt;
+  private boolean isShlink;
   private boolean hasCodes;
   private boolean hasLinks;
   private boolean hasWarnedOfExpiry;
@@ -82,6 +83,7 @@ final class TableRowReader {
   /** Notes what the header and the first rows show about the whole table. */
   void begin(TableHeader head, List<TableRow> sample) {
     isKutt = head.isKutt();
+    isShlink = head.isShlink();
     hasCodes = head.hasCodes();
     UrlColumns urls = new UrlColumns(sample);
     head.indexes()
@@ -131,6 +133,10 @@ final class TableRowReader {
         link.code = TargetCode.of(link.target);
       }
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
+      if (isShlink) {
+        built =
+            built.withSettings(each -> each.withForwardsQuery(true)).withIsForwardingAssumed(true);
+      }
       hasLinks |= !built.isPartial();
       Optional<Redirect> rule =
           head.isOurs()

@@ -31,6 +31,8 @@ import java.util.function.UnaryOperator;
  * @param formerStatus the status that the source answered with, if it is known and not part of the
  *     settings; otherwise {@link LinkSettings#DEFAULT_STATUS}
  * @param aliasOf the site's main host, if this link only repeats one of its links on another host
+ * @param isForwardingAssumed whether query forwarding is only the default of the source's product,
+ *     so that an existing link keeps its own setting
  */
 @RecordBuilder
 public record SourceLink(
@@ -48,7 +50,8 @@ public record SourceLink(
     List<SourceName> otherNames,
     SourceAccess access,
     int formerStatus,
-    Optional<String> aliasOf)
+    Optional<String> aliasOf,
+    boolean isForwardingAssumed)
     implements SourceLinkBuilder.With {
 
   /**
@@ -87,7 +90,8 @@ public record SourceLink(
         List.of(),
         SourceAccess.UNSTATED,
         LinkSettings.DEFAULT_STATUS,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   int footprint() {

@@ -77,13 +77,13 @@ class CsvFilesTest {
     assertThat(rows("shlink-web.csv"))
         .containsExactly(
             "line 2 abc -> https://example.com/ [domain=s.test, title=Example, tags=one+two words,"
-                + " visits=12, created=2024-02-01T11:00:00Z]",
-            "line 3 a/b/c -> https://example.com/deep [domain=s.test, created=2024-02-01T11:00:00Z]",
+                + " visits=12, forwardsQuery=true, created=2024-02-01T11:00:00Z]",
+            "line 3 a/b/c -> https://example.com/deep [domain=s.test, forwardsQuery=true, created=2024-02-01T11:00:00Z]",
             "line 4 add -> https://example.com/reserved [domain=s.test, visits=3,"
-                + " created=2024-02-01T11:00:00Z]",
+                + " forwardsQuery=true, created=2024-02-01T11:00:00Z]",
             "line 5 "
                 + "x".repeat(255)
-                + " -> https://example.com/long [domain=s.test, created=2024-02-01T11:00:00Z]");
+                + " -> https://example.com/long [domain=s.test, forwardsQuery=true, created=2024-02-01T11:00:00Z]");
   }
 
   @Test
