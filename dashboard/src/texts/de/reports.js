@@ -144,6 +144,8 @@ export const CODES = {
   'text-truncated': ([limit]) => `Titel oder Notiz wird auf ${limit} Zeichen gekürzt.`,
   'ignored-setting': ([field, links]) =>
     `Das Feld ${quoted([field ?? ''])} wird nicht importiert. Einige Links leiten möglicherweise anders weiter. Betroffene Links: ${links}.`,
+  'ignored-flags': (names) =>
+    `Diese Felder sind bei einigen Links aktiviert, werden aber nicht importiert: ${quoted(names)}. Möglicherweise beschränken sie den Zugriff oder ändern eine Weiterleitung.`,
   'partial-list': () =>
     'Die Datei enthält nur einen Teil einer längeren Liste. Alle Seiten müssen in einer Datei stehen.',
   'file-truncated': () => 'Die Datei endet zu früh. Möglicherweise fehlen Links.',

@@ -133,6 +133,8 @@ const CODES = {
   'text-truncated': ([limit]) => `The title or note is shortened to ${limit} characters.`,
   'ignored-setting': ([field, links]) =>
     `The field ${quoted([field ?? ''])} is not imported, so some links may redirect differently. Affected links: ${links}.`,
+  'ignored-flags': (names) =>
+    `These fields are turned on for some links, but are not imported: ${quoted(names)}. Check whether they restrict access or change a redirect.`,
   'partial-list': () => 'The file is only part of a longer list. Put all pages into one file.',
   'file-truncated': () => 'The file ends too early. Some links may be missing.',
   'target-column': (name) => `Destination URLs are read from the column ${quoted(name)}.`,

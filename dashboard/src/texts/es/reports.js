@@ -141,6 +141,8 @@ export const CODES = {
   'text-truncated': ([limit]) => `El título o la nota se recorta a ${limit} caracteres.`,
   'ignored-setting': ([field, links]) =>
     `El campo ${quoted([field ?? ''])} no se importa, por lo que algunos enlaces pueden redirigir de otra forma. Enlaces afectados: ${links}.`,
+  'ignored-flags': (names) =>
+    `Estos campos están activados en algunos enlaces, pero no se importan: ${quoted(names)}. Es posible que restrinjan el acceso o cambien una redirección.`,
   'partial-list': () =>
     'El archivo solo contiene parte de una lista más larga. Todas las páginas deben estar en un archivo.',
   'file-truncated': () => 'El archivo está incompleto. Puede que falten enlaces.',

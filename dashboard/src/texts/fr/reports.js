@@ -143,6 +143,8 @@ export const CODES = {
   'text-truncated': ([limit]) => `Le titre ou la note est tronqué à ${limit} caractères.`,
   'ignored-setting': ([field, links]) =>
     `Le champ ${quoted([field ?? ''])} n’est pas importé. Certains liens peuvent rediriger différemment. Liens concernés : ${links}.`,
+  'ignored-flags': (names) =>
+    `Ces champs sont activés pour certains liens, mais ne sont pas importés : ${quoted(names)}. Vérifiez s’ils limitent l’accès ou modifient une redirection.`,
   'partial-list': () =>
     'Le fichier ne contient qu’une partie de la liste. Regroupez toutes les pages dans un seul fichier.',
   'file-truncated': () => 'Le fichier se termine prématurément. Il peut manquer des liens.',

@@ -137,6 +137,8 @@ export const CODES = {
   'text-truncated': ([limit]) => `タイトルまたはメモは${limit}文字に切り詰められます。`,
   'ignored-setting': ([field, links]) =>
     `フィールド${quoted([field ?? ''])}はインポートされないため、${links} 件のリンクでリダイレクトが変わる可能性があります。`,
+  'ignored-flags': (names) =>
+    `フィールド${quoted(names)}は一部のリンクで有効ですが、インポートされません。アクセス制限やリダイレクトに関わる設定でないか確認してください。`,
   'partial-list': () => 'このファイルはリストの一部のみです。すべてのページを 1 つのファイルにまとめてください。',
   'file-truncated': () => 'ファイルが途中で終わっています。一部のリンクが欠けている可能性があります。',
   'target-column': (name) => `リンク先URLは列${quoted(name)}から読み込まれます。`,

@@ -26,18 +26,29 @@ final class IgnoredColumns {
   private static final Pattern DESCRIPTIVE =
       Pattern.compile("(?i)(image|icon|qr.?code)(.?url)?$|^(references|user|creator|owner)\\.");
 
-  private static final Pattern YES_OR_URL =
-      Pattern.compile("(?i)true|yes|wahr|vrai|[\\w.-]{1,250}\\.[a-z]{2,}/\\S*");
+  private static final Pattern YES = Pattern.compile("(?i)true|yes|wahr|vrai");
+  private static final Pattern HOST_AND_PATH =
+      Pattern.compile("(?i)[\\w.-]{1,250}\\.[a-z]{2,}/\\S*");
+
+  /** Matches the names of the flags that are known to change a redirect. */
+  private static final Pattern REDIRECT_FLAG = Pattern.compile("(?i)cloak|^targeting$");
 
   private final BitSet used = new BitSet();
   private final BitSet dropped = new BitSet();
   private final Map<String, Long> links = new LinkedHashMap<>();
 
+  /** The fields of unknown meaning that are true for some link. */
+  private final Set<String> flags = new LinkedHashSet<>();
+
   /** How to use each field that adds parameters to a target. */
   private final Map<String, String> remedies = new HashMap<>();
 
   static boolean isUrlOrTrue(String value) {
-    return value.contains("://") || YES_OR_URL.matcher(value).matches();
+    return isUrl(value) || YES.matcher(value).matches();
+  }
+
+  static boolean isUrl(String value) {
+    return value.contains("://") || HOST_AND_PATH.matcher(value).matches();
   }
 
   /** Notes a cell that a row's link gets. */
@@ -52,7 +63,12 @@ final class IgnoredColumns {
       String value = row.url(index);
       String name = layout.header().name(index);
       dropped.set(index, dropped.get(index) || !(value.isEmpty() || value.equals(link.target)));
-      if (isUrlOrTrue(value) && !link.hasUrl(value) && !DESCRIPTIVE.matcher(name).find()) {
+      if (!isUrlOrTrue(value) || link.hasUrl(value) || DESCRIPTIVE.matcher(name).find()) {
+        continue;
+      }
+      if (!isUrl(value) && !REDIRECT_FLAG.matcher(name).find()) {
+        flags.add(name);
+      } else {
         fields.add(name.replaceFirst("\\b\\.\\b.*", "")); // geo.DE and geo.FR are one field.
         TableHeader head = layout.header();
         if (!remedies.containsKey(name)
@@ -95,5 +111,13 @@ final class IgnoredColumns {
                         QuotedText.of(field),
                         remedies.getOrDefault(field, "")),
                 Code.IGNORED_SETTING.of(field, count.toString()))));
+    if (!flags.isEmpty()) {
+      warnings.accept(
+          new Row.Warning(
+              place,
+              "these fields are true for some links, but are not imported: %s; check whether they restrict access or change a redirect"
+                  .formatted(flags.stream().map(QuotedText::of).collect(joining(", "))),
+              new Diagnostic(Code.IGNORED_FLAGS, List.copyOf(flags))));
+    }
   }
 }

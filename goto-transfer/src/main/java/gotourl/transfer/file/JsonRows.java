@@ -188,18 +188,31 @@ final class JsonRows {
         if (at.isItem()) {
           addItem(at.column(), value);
         } else if (at.column() < 0 && IgnoredColumns.isUrlOrTrue(value) && isUnread(in)) {
-          // Different values become a flag, so that a repeat of the target hides no other URL.
-          String held = get(in.listColumn());
-          cells[in.listColumn()] = held.isEmpty() || held.equals(value) ? value : "true";
+          noteUnread(in.listColumn(), value);
         } else {
           put(at.column(), value);
         }
       }
       lists.forEach((column, items) -> {
+        String text = items.toString();
         if (!IgnoredColumns.isUrlOrTrue(cells[column])) {
-          cells[column] = items.toString();
+          cells[column] = text;
+        } else if (ignored.contains(column) && IgnoredColumns.isUrl(text)) {
+          noteUnread(column, text);
         }
       });
+    }
+
+    /**
+     * Keeps a list's first URL or else a flag. An ellipsis after the URL stands for other values,
+     * so that a repeat of the target does not hide them.
+     */
+    private void noteUnread(int column, String value) {
+      String held = cells[column];
+      String kept = IgnoredColumns.isUrl(held) ? held : value;
+      boolean hasOthers = !held.isEmpty() && !held.equals(value);
+      cells[column] =
+          hasOthers && IgnoredColumns.isUrl(kept) && !kept.endsWith("…") ? kept + "…" : kept;
     }
 
     /** Returns whether the open list is never imported, so that its cell only serves the report. */

@@ -22,8 +22,10 @@ final class PageSigns {
         "(prev|click|visit|view|tag|quota|csrf|access|auth|api).*|(user|domain|folder)s?(count|total)"),
     MORE("(more|hasnext)(pages?|results|items|links|data)?|truncated|incomplete(results)?"),
     END("completed?|done|last|islastpage"),
+    /** Without a word for paging, {@code nextId} is the counter for new links. */
     CURSOR(
-        "cursor|token|after|continuation|next(page)?(url|uri|link|href|offset|key|marker|id|number)?"),
+        "cursor|token|after|continuation|next(page)?(url|uri|link|href|offset|key|marker)?"
+            + "|(nextpage|(page|paging|pagination|pageinfo)next)(id|number)"),
     PAGES("pages(total)?|pages?count|lastpage|totalpage"),
     TOTAL("total(items|links|urls|results|records|rows|entries|elements|size)?|(?<!ac)count");
 

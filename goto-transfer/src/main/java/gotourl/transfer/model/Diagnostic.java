@@ -155,6 +155,8 @@ public record Diagnostic(Code code, List<String> values) {
 
     /** The values are an ignored field that could change a redirect, and its number of links. */
     IGNORED_SETTING,
+    /** The values are ignored fields that are true for some links, and might restrict them. */
+    IGNORED_FLAGS,
     /** The value is a target or an option that a link did not get. Only older reports have it. */
     DROPPED_RULE,
     /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.file.TableOptions.Inactive;
+import gotourl.transfer.model.Row;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -58,6 +59,7 @@ class UnreadDataTest {
             "'total':291",
             "'totalPage':5",
             "'nextPageId':'x'",
+            "'pagination':{'next_id':7}",
             "'has_more':true",
             "'count':1,'nextPageToken':'x'",
             "'pagination':{'pagesCount':2}",
@@ -81,6 +83,7 @@ class UnreadDataTest {
             "{@,'total':1,'next':null,'cursor':'','total_clicks':9,'visits':{'total':9}}",
             "{@,'total':1,'cursor':'x','domains':[{'name':'x','count':40}]}",
             "{@,'endCursor':'x','hasNextPage':false}",
+            "{@,'nextId':3,'meta':{'next_id':3,'nextNumber':3}}",
             "{@,'paging':{'cursor':'x'}}\n{@}\n",
             "{\n@,'list_complete':false}{\n@,'list_complete':true}",
             "[{'total':2,'pages':2,'next':'x',@},{'total':2,'pages':2,'next':'',@}]")) {
@@ -105,6 +108,34 @@ class UnreadDataTest {
         .containsExactly("2 links apple", "1 link geo", "1 link cloaking", "1 link variants");
     assertThat(rows("code,url,Phone\na,https://z.test/a,https://z.test/m\n"))
         .anyMatch(row -> row.contains("1 link may redirect differently"));
+  }
+
+  @Test
+  void unknownCheckboxesShareOneWarningAndAreNotCounted() throws IOException {
+    String sheet =
+        "code,url,Approved,Sent,Members only\na,http://t/,TRUE,no,\nb,http://t/,TRUE,,yes\n";
+
+    assertThat(RuleRows.read(ImportFormat.CSV, sheet))
+        .noneMatch(Row.Changed.class::isInstance)
+        .filteredOn(Row.Warning.class::isInstance)
+        .map(row -> ((Row.Warning) row).diagnostic())
+        .map(each -> each.code().word() + " " + each.values())
+        .containsExactly(
+            "ignored-columns [Approved, Sent, Members only]",
+            "ignored-flags [Approved, Members only]");
+  }
+
+  @Test
+  void aListWithUrlsIsNotACheckbox() throws IOException {
+    for (String list :
+        List.of(
+            "{'on':true,'to':'http://t/b'}",
+            "{'to':'http://t/a'},{'to':'http://t/b'}",
+            "{'on':true,'name':'http://t/b'}")) {
+      assertThat(rows("[{'slug':'a','url':'http://t/a','split':[" + list + "]}]"))
+          .as(list)
+          .anyMatch(row -> row.contains("1 link may redirect differently"));
+    }
   }
 
   @Test

@@ -98,7 +98,7 @@ class RedirectTablesTest {
   @Test
   void ignoresARedirectColumnBesideTheTarget() throws IOException {
     assertThat(Imported.file("code,link,redirect\na,https://t/a,yes\n"))
-        .containsSubsequence("warning ignored-columns", "a https://t/a", "warning ignored-setting");
+        .containsSubsequence("warning ignored-columns", "a https://t/a", "warning ignored-flags");
   }
 
   @Test
