@@ -100,18 +100,23 @@ public enum ImportFormat {
       case GOLINK, TROTTO, FIREBASE, VERCEL, REDIRECTION ->
           JsonRuleReader.open(rules(options), window, options);
       case JSON ->
-          new TableSource(new JsonTable(new WindowStream(window), options.table()), options);
+          JsonTable.source(
+              new WindowStream(window), window.head(JsonTable.LOOKAHEAD_BYTES), options, null);
       case WORKBOOK ->
           new WorkbookSource(() -> WorkbookSource.copyOf(new WindowStream(window)), options);
       case NETLIFY_TOML -> NetlifyTomlFormat.open(new WindowStream(window), options.site());
       case TOML ->
-          new TableSource(
-              new JsonTable(new WindowStream(window), options.table(), TomlToJson::convert),
-              options);
+          JsonTable.source(
+              new WindowStream(window),
+              TomlToJson.ofHead(window.head(lookaheadBytes)),
+              options,
+              TomlToJson::convert);
       case YAML ->
-          new TableSource(
-              new JsonTable(new WindowStream(window), options.table(), YamlToJson::convert),
-              options);
+          JsonTable.source(
+              new WindowStream(window),
+              YamlHead.toJson(window.head(lookaheadBytes)),
+              options,
+              YamlToJson::convert);
       case OUR_STATIC ->
           RedirectFile.EXPORT.source(new WindowStream(window), head(window), options.site());
       case CADDY ->

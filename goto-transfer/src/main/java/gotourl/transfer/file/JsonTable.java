@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -39,11 +40,29 @@ final class JsonTable implements Table {
   private boolean hasRow;
   private boolean hasEnded;
 
-  JsonTable(InputStream source, TableOptions options) {
-    this(source, options, null);
+  /** Opens a file whose start is {@code json} after its conversion. */
+  static TableSource source(
+      InputStream in, byte[] json, TextOptions options, TemporaryCopy.@Nullable Copier converter)
+      throws IOException {
+    TableOptions table = withTargetField(json, options.table());
+    return new TableSource(new JsonTable(in, table, converter), options.withTable(table));
   }
 
-  JsonTable(InputStream source, TableOptions options, TemporaryCopy.@Nullable Copier converter) {
+  /** Maps the target to the only URL field of a map's objects, unless the user has chosen. */
+  private static TableOptions withTargetField(byte[] json, TableOptions options)
+      throws IOException {
+    Optional<String> field = maps(options).findTargetField(json);
+    if (field.isEmpty()
+        || options.columns().containsKey(TableColumn.TARGET.label())
+        || options.mentions(field.get())
+        || shapeAt(json).findLinks(options)) {
+      return options;
+    }
+    return options.withTarget(field.get());
+  }
+
+  private JsonTable(
+      InputStream source, TableOptions options, TemporaryCopy.@Nullable Copier converter) {
     this.source = source;
     this.options = options;
     this.converter = converter;
@@ -100,17 +119,23 @@ final class JsonTable implements Table {
   static boolean beginsAt(LookaheadBuffer window, TableOptions options) throws IOException {
     byte[] head = window.head(LOOKAHEAD_BYTES);
     return shapeAt(head).findLinks(options)
-        || (!JsonDocuments.isJsonLines(FileKind.latin(head)) && maps(options).find(head).exist());
+        || (!JsonDocuments.isJsonLines(FileKind.latin(head)) && hasMaps(head, options));
   }
 
   /** Returns whether the start of a file has links, after it was converted to JSON. */
   static boolean hasLinks(byte[] json, TableOptions options) throws IOException {
-    return json.length > 0
-        && (shapeAt(json).findLinks(options) || maps(options).find(json).exist());
+    return json.length > 0 && (shapeAt(json).findLinks(options) || hasMaps(json, options));
+  }
+
+  private static boolean hasMaps(byte[] json, TableOptions options) throws IOException {
+    return maps(withTargetField(json, options)).find(json).exist();
   }
 
   private static JsonMaps maps(TableOptions options) {
-    return new JsonMaps(TableColumn::isKnown, names -> JsonShape.areLinkFields(names, options));
+    String target = options.columns().get(TableColumn.TARGET.label());
+    return new JsonMaps(
+        name -> TableColumn.isKnown(name) || name.equalsIgnoreCase(target),
+        names -> JsonShape.areLinkFields(names, options));
   }
 
   /** Returns the structure of the start of a file, which is empty if the file is not JSON. */

@@ -188,7 +188,7 @@ public final class SourceFile implements Closeable {
           + names.stream().limit(MAX_NAMES).map(QuotedText::of).collect(joining(", "))
           + ". Map the fields with -columns code=NAME,url=NAME";
     }
-    return "";
+    return YamlHead.syntaxError(text, head.length < ImportFormat.HEAD_BYTES).orElse("");
   }
 
   /** Explains why a table cannot be read as links. Returns empty if the file is not a table. */

@@ -122,6 +122,18 @@ public record TableOptions(
     return list.toString();
   }
 
+  /** Returns whether the user maps or ignores the column with this name. */
+  boolean mentions(String name) {
+    return Stream.concat(columns.values().stream(), ignored.stream())
+        .anyMatch(name::equalsIgnoreCase);
+  }
+
+  TableOptions withTarget(String name) {
+    Map<String, String> mapped = new LinkedHashMap<>(columns);
+    mapped.put(TableColumn.TARGET.label(), name);
+    return new TableOptions(mapped, dates, inactive, expiresAtEndOfDay, ignored, preferred);
+  }
+
   boolean skipsInactive() {
     return inactive == Inactive.SKIP;
   }

@@ -35,6 +35,10 @@ public record TextOptions(
         Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone, ownUrls, readings);
   }
 
+  TextOptions withTable(TableOptions other) {
+    return new TextOptions(charset, zone, other, site, assumesZone, ownUrls);
+  }
+
   TextOptions inZone(ZoneId stated) {
     return new TextOptions(charset, stated, table, site, false, ownUrls, readings);
   }

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -86,6 +88,33 @@ public final class JsonMaps {
             .map(entry -> entry.getKey().toString())
             .toList();
     return new Places(false, false, sections);
+  }
+
+  /**
+   * Finds the unknown name under which each object of a map has its only URL. Such objects are
+   * links, because as sections they would all have the same single code.
+   */
+  public Optional<String> findTargetField(byte[] head) {
+    if (!(JsonOutline.of(head) instanceof Map<?, ?> root) || isMap(root)) {
+      return Optional.empty();
+    }
+    List<Map<?, ?>> outer = objectsIn(root);
+    boolean isWrapped = outer.size() == 1 && !isMap(outer.getFirst());
+    List<String> names = new ArrayList<>();
+    for (Map<?, ?> object : isWrapped ? objectsIn(outer.getFirst()) : outer) {
+      if (hasTarget(object) || objectsIn(object).stream().anyMatch(this::hasTarget)) {
+        return Optional.empty();
+      }
+      // An object without a URL may be cut off. If it is complete, the import rejects its row.
+      textFields(object).stream().filter(name -> isTarget(object.get(name))).forEach(names::add);
+    }
+    return names.size() > 1 && Set.copyOf(names).size() == 1
+        ? Optional.of(names.getFirst()).filter(name -> !isField(name) && !name.matches("\\d*"))
+        : Optional.empty();
+  }
+
+  private static List<Map<?, ?>> objectsIn(Map<?, ?> object) {
+    return JsonOutline.items(List.copyOf(object.values())).toList();
   }
 
   /** Returns whether there is a list of objects, next to which URLs are metadata such as "next". */

@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
 /** Converts the start of a YAML file to JSON for format detection. */
 public final class YamlHead {
@@ -22,6 +25,9 @@ public final class YamlHead {
   /** Matches an item, a key, or an indented line, which may continue a value. */
   private static final Pattern YAML = Pattern.compile("-(?:\\s|$)|[^{\\[].*?:(?:\\s|$)|\\s");
 
+  /** Matches an item or a key, but no row of a table. */
+  private static final Pattern ENTRY = Pattern.compile("\\s*+(?:-|[^,;|\\t:{\\[]++:)(?:\\s|$)");
+
   private YamlHead() {}
 
   /**
@@ -30,8 +36,7 @@ public final class YamlHead {
    */
   public static byte[] toJson(byte[] head) {
     String text = new String(head, UTF_8); // Replaces a character that the head cuts in two.
-    List<String> lines =
-        text.lines().filter(line -> !IGNORED.matcher(line).lookingAt()).limit(LINES).toList();
+    List<String> lines = firstLines(text);
     if (lines.isEmpty()
         || lines.getFirst().stripLeading().matches("[{\\[].*")
         || !lines.stream().allMatch(line -> YAML.matcher(line).lookingAt())) {
@@ -44,5 +49,27 @@ public final class YamlHead {
       // The part before the error is enough to detect the format. The import reports real errors.
     }
     return json.toByteArray();
+  }
+
+  /** Returns the syntax error in the start of a file that clearly begins as YAML. */
+  public static Optional<String> syntaxError(byte[] head, boolean isWholeFile) {
+    List<String> lines = firstLines(new String(head, UTF_8));
+    if (lines.size() < 2 || !lines.stream().allMatch(line -> ENTRY.matcher(line).lookingAt())) {
+      return Optional.empty();
+    }
+    ByteArrayInputStream yaml = new ByteArrayInputStream(head);
+    try {
+      YamlToJson.convert(yaml, OutputStream.nullOutputStream(), MAX_JSON_BYTES);
+      return Optional.empty();
+    } catch (IOException e) {
+      boolean mayBeCutOff = !isWholeFile && yaml.available() == 0;
+      return e.getCause() instanceof MarkedYamlEngineException && !mayBeCutOff
+          ? Optional.ofNullable(e.getMessage())
+          : Optional.empty();
+    }
+  }
+
+  private static List<String> firstLines(String text) {
+    return text.lines().filter(line -> !IGNORED.matcher(line).lookingAt()).limit(LINES).toList();
   }
 }

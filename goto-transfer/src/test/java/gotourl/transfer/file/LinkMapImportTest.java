@@ -88,6 +88,46 @@ class LinkMapImportTest {
   }
 
   @Test
+  void objectsWithOneUrlUnderTheSameNameAreLinks() throws IOException {
+    String yaml = "a: {goes: 'http://x/a', title: A, by: me}\nb: {goes: 'http://x/b'}\n";
+    for (String file : List.of(yaml, "links:\n" + yaml.indent(2))) {
+      assertThat(RuleRows.links(YAML, file))
+          .extracting(link -> link.code() + " " + link.target() + " " + link.title())
+          .containsExactly("a http://x/a A", "b http://x/b ");
+    }
+    String large =
+        IntStream.range(0, 3_000)
+            .mapToObj(i -> "\"c" + i + "\": {\"by\": \"me\", \"goes\": \"http://x/\"}")
+            .collect(joining(",", "{", "}"));
+    assertThat(codes(JSON, large)).hasSize(3_000).startsWith("c0", "c1");
+    assertThat(AnyFile.rows("x: 1\ny: 2\nz: 3\n" + yaml)).containsExactly("not recognised: ");
+  }
+
+  @Test
+  void sectionsThatShareACodeStaySections() throws IOException {
+    assertThat(codes(YAML, "work: {a: 'http://x/1'}\nhome: {a: 'http://x/1', b: 'http://x/2'}\n"))
+        .containsExactly("a", "a", "b");
+    assertThat(codes(YAML, "work: {a: 'http://x/1'}\n")).containsExactly("a");
+  }
+
+  @Test
+  void aSyntaxErrorBeforeTheFirstYamlLinkIsReportedWithItsLine() throws IOException {
+    for (String yaml :
+        List.of("- code: a\n\turl: http://x/\n", "links:\n\t- code: a\n\t  url: http://x/\n")) {
+      for (int count : List.of(1, 3, 9_000)) {
+        assertThat(AnyFile.rows(yaml.repeat(count)))
+            .singleElement()
+            .asString()
+            .contains("invalid YAML at line 2");
+      }
+    }
+    for (String other :
+        List.of("Report: May\n\tx\ty\n\t1\t2\n", "a: 'b" + " c".repeat(90_000) + "'")) {
+      assertThat(AnyFile.rows(other)).noneMatch(row -> row.contains("YAML"));
+    }
+  }
+
+  @Test
   void otherFilesWithUrlsAreNotMaps() throws IOException {
     String link = "{\"slug\": \"a\", \"url\": \"http://x/a\", \"image\": \"http://x/a.png\"}";
     assertThat(codes(JSON, link)).containsExactly("a");
