@@ -35,6 +35,7 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.model.TransferException;
+import gotourl.transfer.remote.RemoteInstance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -185,7 +186,11 @@ final class CompareCommand implements Command {
     try {
       if (ImportCommandOptions.isUrl(input)) {
         urls.noteExpiryDates();
-        read(ImportCommand.instance(configuration, input).open(false, Thread::sleep), visitor);
+        RemoteInstance instance = ImportCommand.instance(configuration, input);
+        if (instance.product() == RemoteInstance.RemoteProduct.SHLINK) {
+          urls.noteVisitLimits();
+        }
+        read(instance.open(false, Thread::sleep), visitor);
         return;
       }
       try (InputStream in = ImportCommand.open(name, terminal);
@@ -195,6 +200,7 @@ final class CompareCommand implements Command {
           ImportFormat format = ImportTask.format(file, name, options, own);
           if (format == ImportFormat.GOTO || format == ImportFormat.OUR_CSV) {
             urls.noteExpiryDates();
+            urls.noteVisitLimits();
           }
           read(
               file.source(format, options.textOptions(own)),

@@ -320,7 +320,7 @@ class CompareCommandTest {
     add("docs");
     serve("docs", "302 " + SITE + "docs");
     String rows =
-        "code,url,maxVisits\nhere,%1$shere,\nthere,%1$sthere,5\ndocs,%1$sdocs,\n".formatted(SITE);
+        "code,url,maxVisits\nhere,%1$shere,1\nthere,%1$sthere,5\ndocs,%1$sdocs,\n".formatted(SITE);
 
     Output output = compare(write(rows));
 
@@ -368,6 +368,71 @@ class CompareCommandTest {
     assertThat(server.run("import", fixes, "-on-conflict", "replace").code()).isZero();
     assertThat(link("off")).containsEntry("enabled", false).containsEntry("maxVisits", 5L);
     assertThat(findings(compare(file))).contains("skipped off", "skipped spent", "skipped dated");
+    assertThat(requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"404,", "302 /soon,", "404, 5"})
+  void aScheduledLinkIsComparedWithItsRow(String reply, @Nullable Integer limit)
+      throws IOException {
+    String start =
+        ",'validSince':'2090-01-01T00:00:00Z'" + (limit == null ? "" : ",'maxVisits':" + limit);
+    String paths = exported("equal-paths", "a", start + ",'extraPath':'append'");
+    String stored =
+        exported("equal", "a", start)
+            + paths
+            + exported("target", "b", start)
+            + exported("start", "a", start.replace("2090", "2091"))
+            + exported("end", "a", start + ",'validUntil':'2092-01-01T00:00:00Z'")
+            + exported("off", "a", start + ",'enabled':false")
+            + exported("early", "a", "")
+            + exported("open", "a", start)
+            + exported("stopped", "a", start);
+    assertThat(server.run("import", write(stored), "-from", "goto").code()).isZero();
+    unknown = request -> request.getRequestURI().getPath().contains("goto-compare") ? "404" : reply;
+    String rows =
+        Stream.of("equal", "target", "start", "end", "off", "early", "lost")
+                .map(code -> exported(code, "a", start))
+                .collect(joining())
+            + paths
+            + exported("open", "a", start + ",'private':true")
+            + exported("stopped", "a", start + ",'enabled':false");
+
+    assertThat(findings(compareExport(rows)))
+        .filteredOn(finding -> !finding.startsWith("skipped equal"))
+        .containsExactly(
+            "otherTarget target",
+            "otherStatus start",
+            "otherStatus end",
+            "missingHere off",
+            "missingThere early",
+            "missingHere lost",
+            "otherStatus open",
+            "missingThere stopped");
+  }
+
+  @Test
+  void aVisitLimitThatTheSourceHasRaisedOrRemovedIsReported() throws IOException {
+    String rows =
+        """
+        code,url,maxVisits,clicks
+        equal,%1$sequal,5,%2$d
+        raised,%1$sraised,%3$d,%2$d
+        removed,%1$sremoved,%4$s,%2$d
+        lower,%1$slower,%3$d,0
+        limited,%1$slimited,%4$s,0
+        """;
+    assertThat(server.run("import", write(rows.formatted(SITE, 5, 5, "5"))).code()).isZero();
+
+    assertThat(findings(compare(write(rows.formatted(SITE, 4, 9, "")))))
+        .containsExactly(
+            "skipped equal",
+            "missingHere raised",
+            "missingHere removed",
+            "otherStatus lower",
+            "otherStatus limited");
+    assertThat(findings(compare(file("removed", "limited"))))
+        .startsWith("missingHere removed", "skipped limited");
     assertThat(requests).isEmpty();
   }
 
@@ -486,7 +551,10 @@ class CompareCommandTest {
     String fixes = directory.resolve("fixes.ndjson").toString();
 
     assertThat(findings(compare(file, "-inactive", inactive, "-fixes", fixes)))
-        .containsExactly("missingThere on");
+        .isEqualTo(
+            reply.startsWith("302")
+                ? List.of("skipped off", "missingThere on", "skipped absent")
+                : List.of("missingThere on"));
 
     assertThat(server.run("import", fixes, "-on-conflict", "replace").code()).isZero();
     assertThat(link("on")).containsEntry("enabled", false).containsEntry("longUrl", SITE + "on");
@@ -513,8 +581,28 @@ class CompareCommandTest {
     Output output = compare(file("docs"));
 
     assertThat(findings(output)).containsExactly("missingThere deleted");
+    assertThat(output.out().getFirst()).contains("another import");
     assertThat(output.out().getLast()).contains("\"same\":2");
     assertThat(compare(file("docs"), "-top", "1").code()).isZero();
+  }
+
+  @Test
+  void aCorrectMigrationFromShlinksExportPasses() throws IOException {
+    add("earlier");
+    serve("earlier", "302 " + SITE + "earlier");
+    serve("find", "302 " + SITE + "?q=red%20shoes%2C42");
+    String file =
+        write(
+            """
+            createdAt,shortUrl,longUrl,title,tags,visits,
+            ,http://old.example/earlier,%1$searlier,,,0,
+            ,http://old.example/find,"%1$s?q=red+shoes,42",,,0,
+            """
+                .formatted(SITE));
+    assertThat(server.run("import", file).code()).isZero();
+
+    assertThat(link("find")).containsEntry("forwardQuery", true);
+    assertThat(compare(file).code()).isZero();
   }
 
   @Test

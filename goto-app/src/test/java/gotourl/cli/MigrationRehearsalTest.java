@@ -121,7 +121,7 @@ class MigrationRehearsalTest {
     assertThat(findings(compare())).contains("missingThere new");
     assertThat(server.run("rm", "new").code()).isZero();
     Output last = compare();
-    assertThat(findings(last)).containsExactly("skipped later", "skipped secret");
+    assertThat(findings(last)).containsExactly("skipped spam", "skipped later", "skipped secret");
     assertThat(last.code()).isZero();
   }
 

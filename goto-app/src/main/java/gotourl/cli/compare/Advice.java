@@ -36,15 +36,21 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
     if (old().isRedirect()
         && old().matches(here.reply())
         && (here.isActive() || !isLandingPage())) {
-      return fields().expiry().filter(_ -> here.isActive());
+      return here.isActive()
+          ? fields().expiry()
+          : fields().mismatch().filter(_ -> !probe.isActive());
     }
+    return isInactiveOnBothSides() && !followsLink()
+        ? fields().mismatch()
+        : Optional.of(difference());
+  }
+
+  private boolean isInactiveOnBothSides() {
     // The row of an alias says nothing about the state of its link, so Goto's state stands in.
     boolean mayBeAlias = source.areOwnLinks() || !probe.link().settings().isCurrentCode();
     boolean isStoppedHere = !here.link().isEmpty() && !here.text("state").equals("active");
     boolean shouldRedirect = probe.isActive() && !(mayBeAlias && isStoppedHere);
-    return shouldRedirect || here.isActive() || followsLink()
-        ? Optional.of(difference())
-        : Optional.empty();
+    return !shouldRedirect && !here.isActive();
   }
 
   Finding difference() throws CommandException {
@@ -59,6 +65,11 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
       return here.isActive() ? ofActiveLink() : ofMissingLink();
     }
     Kind kind = verdict.oldKind();
+    if (kind == Kind.OWN_PAGE && verdict.result() == MISSING_HERE && isInactiveOnBothSides()) {
+      return fields()
+          .mismatchOrSkipped(
+              "The link is inactive, but the old service redirects to one of its own pages. Check whether visitors still need that page.");
+    }
     if (!probe.isActive() && here.isActive() && !(kind == Kind.PROMPT && here.isProtected())) {
       return fields().ofStoppedLink();
     }
@@ -118,8 +129,10 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
     if (here.isActive()) {
       return finding(
           MISSING_THERE,
-          "The old service treats this URL as unknown. If the link was deleted there, use goto rm %s. Otherwise, check -old."
-              .formatted(here.text("shortUrl")));
+          source.areLeftovers()
+              ? fields().leftoverAdvice()
+              : "The old service treats this URL as unknown. If the link was deleted there, use goto rm %s. Otherwise, check -old."
+                  .formatted(here.text("shortUrl")));
     }
     return switch (verdict.result()) {
       case SAME ->

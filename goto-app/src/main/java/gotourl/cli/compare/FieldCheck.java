@@ -9,7 +9,6 @@ import static gotourl.cli.compare.Finding.Result.SKIPPED;
 import gotourl.cli.compare.Finding.Result;
 import gotourl.cli.compare.PublishedUrls.Probe;
 import gotourl.json.JsonTree;
-import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.model.QuotedText;
@@ -28,55 +27,61 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
 
   /** Checks a link that has a visit limit on either side, and so must not be requested. */
   Finding ofLimitedLink() {
-    Finding skipped =
-        finding(SKIPPED, "The link has a visit limit, and a request could use up a visit.");
-    if (source.areOwnLinks()) {
-      return source.areLeftovers() && here.isActive()
-          ? finding(
-              Result.UNKNOWN,
-              "The source lacks this imported link, and a request could use up its visit limit. Check whether it was deleted in the old service.")
-          : skipped;
-    }
-    if (!probe.isActive()) {
-      return here.isActive() ? ofStoppedLink() : skipped;
-    }
-    if (here.isReserved()) {
-      return ofReservedPath();
-    }
-    if (!here.isActive()) {
-      return probe.state() == LinkState.MOVED || here.text("state").equals("used-up")
-          ? skipped
-          : finding(
-              MISSING_HERE,
-              "The source has a link with a visit limit, but Goto has no active link. Import it, and check the import's report.");
-    }
-    if (probe.isProtected() && !here.isProtected()) {
-      return ofOpenLink();
-    }
-    int limit = probe.link().settings().maxVisits();
-    long limitHere = JsonTree.count(here.link(), "maxVisits");
-    if (limit != LinkSettings.NO_VISIT_LIMIT && (limitHere == 0 || limitHere > limit)) {
-      return finding(
-          OTHER_STATUS,
-          "The link allows more visits in Goto than in the source. Use goto edit %s -max-visits COUNT."
-              .formatted(here.text("shortUrl")));
-    }
-    return target().or(this::expiry).orElse(skipped);
+    return ofHiddenLink("The link has a visit limit, and a request could use up a visit.");
   }
 
   /** Checks a link whose response shows its target on neither side. */
   Finding ofProtectedLink() {
-    if (source.areLeftovers()) {
-      return finding(
-          Result.UNKNOWN,
-          "The source lacks this imported link. Check whether it was deleted in the old service.");
+    return ofHiddenLink(
+        "Both sides require a password or a sign-in, so the redirect was not checked.");
+  }
+
+  private Finding ofHiddenLink(String reason) {
+    return source.areLeftovers() && here.isActive()
+        ? finding(Result.UNKNOWN, reason + " " + leftoverAdvice())
+        : mismatchOrSkipped(reason);
+  }
+
+  String leftoverAdvice() {
+    return "The source lacks this link. Keep it if it comes from another import. If it was deleted in the old service, use goto rm %s."
+        .formatted(here.text("shortUrl"));
+  }
+
+  Finding mismatchOrSkipped(String reason) {
+    return mismatch().orElseGet(() -> finding(SKIPPED, reason));
+  }
+
+  /**
+   * Checks a link that no response shows. If the row redirects now or later, the link must exist
+   * and have the row's protection, limit, target and dates. Otherwise it must never redirect.
+   */
+  Optional<Finding> mismatch() {
+    if (source.areOwnLinks()) {
+      return Optional.empty();
     }
-    return target()
-        .or(this::expiry)
-        .orElse(
-            finding(
-                SKIPPED,
-                "Both sides require a password or a sign-in, so the redirect was not checked."));
+    boolean isLive = here.isActive() || here.is(LinkState.SCHEDULED);
+    if (!probe.isActive() && probe.state() != LinkState.SCHEDULED) {
+      return here.isActive() || (isLive && here.isExact())
+          ? Optional.of(ofStoppedLink())
+          : Optional.empty();
+    }
+    if (here.isReserved()) {
+      return Optional.of(ofReservedPath());
+    }
+    // The row of an alias says nothing about the state of its link.
+    if (probe.state() == LinkState.MOVED && !here.isActive() && !here.link().isEmpty()) {
+      return Optional.empty();
+    }
+    if (!isLive && !here.is(LinkState.USED_UP)) {
+      return Optional.of(
+          finding(
+              MISSING_HERE,
+              "The link redirects now or later in the source, but is missing or inactive in Goto. Import it with -on-conflict update, and check the report."));
+    }
+    if (isLive && probe.isProtected() && !here.isRestricted()) {
+      return Optional.of(ofOpenLink());
+    }
+    return start().or(this::limit).or(this::target).or(this::expiry);
   }
 
   Finding ofOpenLink() {
@@ -87,17 +92,68 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
   }
 
   Finding ofStoppedLink() {
+    Optional<Finding> early = start().filter(_ -> probe.state() == LinkState.SCHEDULED);
+    if (early.isPresent()) {
+      return early.get();
+    }
     boolean isFixable = !probe.isSample() && probe.state() != LinkState.SCHEDULED;
     return finding(
         MISSING_THERE,
-        "The link is inactive in the source, but %s is active in Goto. Use goto edit %1$s -enabled=false."
-            .formatted(here.text("shortUrl")),
+        "The link is inactive in the source, but %s is %s in Goto. Use goto edit %1$s -enabled=false."
+            .formatted(here.text("shortUrl"), here.text("state")),
         isFixable ? here.replacement(Map.of("enabled", false)) : "");
   }
 
   /** Skips a path that no link can have, because no change in Goto would remove the difference. */
   Finding ofReservedPath() {
     return finding(SKIPPED, "Goto reserves this path. Redirect it in a reverse proxy.");
+  }
+
+  /** Compares the start dates, unless both have passed. */
+  private Optional<Finding> start() {
+    Optional<Instant> wanted = probe.link().settings().validSince();
+    boolean matters = probe.state() == LinkState.SCHEDULED || here.is(LinkState.SCHEDULED);
+    return matters && !wanted.equals(here.time("validSince"))
+        ? otherValue("start date", wanted, here.time("validSince"), "-valid-since TIME", "")
+        : Optional.empty();
+  }
+
+  private Optional<Finding> limit() {
+    long wanted = probe.link().settings().maxVisits();
+    long stored = JsonTree.count(here.link(), "maxVisits");
+    boolean allowsMore = wanted > 0 && (stored == 0 || stored > wanted);
+    // A refused row may lack its limit, or have the highest one in place of an unreadable one.
+    boolean isStated =
+        wanted > 0
+            ? wanted < Integer.MAX_VALUE
+            : source.hasVisitLimits() && probe.refusal().isEmpty();
+    boolean mustEqual = describesLink() && (isStated || here.is(LinkState.USED_UP));
+    return allowsMore || (mustEqual && wanted != stored)
+        ? otherValue(
+            "visit limit",
+            Optional.of(wanted).filter(count -> count > 0),
+            Optional.of(stored).filter(count -> count > 0),
+            "-max-visits COUNT",
+            "")
+        : Optional.empty();
+  }
+
+  private Optional<Finding> otherValue(
+      String name, Optional<?> wanted, Optional<?> stored, String option, String fix) {
+    boolean isWaiting = probe.state() == LinkState.SCHEDULED;
+    Result ifActive = isWaiting ? MISSING_THERE : OTHER_STATUS;
+    Result ifInactive = isWaiting ? OTHER_STATUS : MISSING_HERE;
+    return Optional.of(
+        finding(
+            here.isActive() ? ifActive : ifInactive,
+            "The %s is %s in the source, but %s in Goto. Change it with goto edit %s %s."
+                .formatted(
+                    name,
+                    wanted.map(Object::toString).orElse("not set"),
+                    stored.map(Object::toString).orElse("not set"),
+                    here.text("shortUrl"),
+                    option),
+            fix));
   }
 
   private Optional<Finding> target() {
@@ -120,15 +176,12 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
     if (change.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        finding(
-            here.isActive() ? OTHER_STATUS : MISSING_HERE,
-            "The expiry date is %s in the source, but %s in Goto. Change it with goto edit %s -valid-until TIME."
-                .formatted(
-                    probe.link().settings().validUntil().map(Instant::toString).orElse("not set"),
-                    here.validUntil().map(Instant::toString).orElse("not set"),
-                    here.text("shortUrl")),
-            isShared() ? "" : here.replacement(change)));
+    return otherValue(
+        "expiry date",
+        probe.link().settings().validUntil(),
+        here.time("validUntil"),
+        "-valid-until TIME",
+        isShared() ? "" : here.replacement(change));
   }
 
   /** Returns the field that gives the link the row's expiry date, if they are known to differ. */
@@ -137,7 +190,7 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
     return describesLink()
             && source.hasExpiryDates()
             && probe.refusal().isEmpty()
-            && !wanted.equals(here.validUntil())
+            && !wanted.equals(here.time("validUntil"))
         ? Collections.<String, @Nullable Object>singletonMap("validUntil", wanted.orElse(null))
         : Map.of();
   }
@@ -148,9 +201,14 @@ record FieldCheck(Probe probe, @Nullable Reply old, Simulation here, PublishedUr
         && !UrlParts.split(here.text("shortUrl")).host().equals(probe.url().host());
   }
 
-  /** Returns whether the row has the current fields of an active link. An alias has only copies. */
+  /**
+   * Returns whether the row has the fields of an active or scheduled link. An alias has only
+   * copies.
+   */
   private boolean describesLink() {
-    return !source.areOwnLinks() && !probe.isSample() && probe.state() == LinkState.ACTIVE;
+    return !source.areOwnLinks()
+        && !probe.isSample()
+        && (probe.state() == LinkState.ACTIVE || probe.state() == LinkState.SCHEDULED);
   }
 
   private Finding finding(Result result, String remedy) {

@@ -60,7 +60,10 @@ public final class PublishedUrls {
 
     /** Ranks the rows that have the same URL. The first row of the highest rank is compared. */
     private int rank() {
-      return isActive() ? (refusal.isEmpty() ? 2 : 1) : 0;
+      if (isActive()) {
+        return refusal.isEmpty() ? 3 : 2;
+      }
+      return state() == LinkState.SCHEDULED ? 1 : 0;
     }
 
     private UUID id() {
@@ -81,6 +84,7 @@ public final class PublishedUrls {
   private long superseded;
   private volatile boolean areLeftovers;
   private volatile boolean hasExpiryDates;
+  private volatile boolean hasVisitLimits;
   private String firstHost = "";
   private volatile boolean hasSeveralHosts;
 
@@ -124,6 +128,15 @@ public final class PublishedUrls {
     return hasExpiryDates;
   }
 
+  /** Notes that the source has visit limits, so that a row without one is unlimited. */
+  public void noteVisitLimits() {
+    hasVisitLimits = true;
+  }
+
+  boolean hasVisitLimits() {
+    return hasVisitLimits;
+  }
+
   /** Returns whether a later row has taken the place of this one. */
   boolean isSuperseded(Probe probe) {
     return probe.rank() < raised.getOrDefault(probe.id(), 0);
@@ -142,6 +155,9 @@ public final class PublishedUrls {
 
   /** Returns the row's URLs without those seen before, or empty if it has no valid URL. */
   Optional<List<Probe>> of(SourceLink row, String refusal, String change) throws CommandException {
+    if (row.settings().hasVisitLimit()) {
+      noteVisitLimits();
+    }
     List<Probe> probes = new ArrayList<>();
     for (SourceLink link :
         Stream.concat(Stream.of(row), row.otherNames().stream().map(row::copyAs)).toList()) {

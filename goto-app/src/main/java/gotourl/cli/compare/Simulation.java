@@ -87,8 +87,12 @@ public record Simulation(
     return JsonTree.text(link, field);
   }
 
-  Optional<Instant> validUntil() {
-    return Optional.of(text("validUntil")).filter(time -> !time.isEmpty()).map(Instant::parse);
+  boolean is(LinkState state) {
+    return text("state").equals(state.label());
+  }
+
+  Optional<Instant> time(String field) {
+    return Optional.of(text(field)).filter(time -> !time.isEmpty()).map(Instant::parse);
   }
 
   /** Returns whether the link has the target of a row, which may lack its scheme. */
@@ -96,7 +100,7 @@ public record Simulation(
     Reply stored = new Reply(reply.status(), text("longUrl"));
     return stored.redirectsTo(target)
         || stored.redirectsTo("https://" + target)
-        || reply.redirectsTo(target);
+        || (isActive() && reply.redirectsTo(target));
   }
 
   /** Returns whether the path belongs to one of the server's own pages. */
@@ -112,6 +116,13 @@ public record Simulation(
   /** Returns whether the link asks visitors for a password or a sign-in. */
   boolean isProtected() {
     return isActive() && (!reply.isRedirect() || Boolean.TRUE.equals(link.get("private")));
+  }
+
+  /** Returns whether the link is protected now, or will be once it is active. */
+  boolean isRestricted() {
+    return isProtected()
+        || Boolean.TRUE.equals(link.get("hasPassword"))
+        || Boolean.TRUE.equals(link.get("private"));
   }
 
   /** Returns whether the URL has the link's own code, and not an alias, prefix or variant of it. */
@@ -137,11 +148,7 @@ public record Simulation(
 
   /** Returns an import line with all fields of the existing link, unless it would be refused. */
   String replacement(Map<String, @Nullable Object> changes) {
-    boolean isRestricted =
-        isProtected()
-            || Boolean.TRUE.equals(link.get("hasPassword"))
-            || Boolean.TRUE.equals(link.get("private"));
-    if (!isExact() || isRestricted || link.get("blockedTargets") != null) {
+    if (!isExact() || isRestricted() || link.get("blockedTargets") != null) {
       return "";
     }
     Map<String, @Nullable Object> line =

@@ -29,8 +29,7 @@ record Verdict(RequestUrl url, Reply old, Reply oldUnknown, Reply here, Reply he
     boolean isSameTarget = old.redirectsTo(here.location());
     Result other = isSameTarget || !here.isRedirect() ? Result.OTHER_STATUS : Result.OTHER_TARGET;
     return switch (oldKind()) {
-      case OTHER_SITE -> isGoneHere ? Result.MISSING_HERE : other;
-      case OWN_PAGE -> isGoneHere ? Result.SAME : other;
+      case OTHER_SITE, OWN_PAGE -> isGoneHere ? Result.MISSING_HERE : other;
       case LIKE_UNKNOWN -> {
         Result ifGone = old.leaves(url) && !isSameTarget ? other : Result.SAME;
         yield isGoneHere ? ifGone : Result.MISSING_THERE;

@@ -46,9 +46,15 @@ class VerdictTest {
             ? !here.location().equals(verdict.hereUnknown().location())
             : !here.isMissing();
     var result = assertThat(verdict.result()).as(verdict::toString);
-    if (isSameRedirect || ((old.isMissing() || old.equals(OWN_PAGE)) && here.isMissing())) {
+    boolean isOwnPage = old.equals(OWN_PAGE);
+    boolean isGoneThere = old.isMissing() || (isOwnPage && old.equals(verdict.oldUnknown()));
+    if (isSameRedirect || (isGoneThere && here.isMissing())) {
       result.isEqualTo(Result.SAME);
-    } else if (losesVisitor || isLinkHere || old.status() == 401 || old.status() == 500) {
+    } else if (losesVisitor
+        || isLinkHere
+        || (isOwnPage && !isGoneThere)
+        || old.status() == 401
+        || old.status() == 500) {
       result.isNotIn(Result.SAME, Result.SKIPPED);
     }
   }
