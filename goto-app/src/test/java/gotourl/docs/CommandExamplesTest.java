@@ -65,6 +65,19 @@ class CommandExamplesTest {
     runPage("use/statistics.md");
   }
 
+  @Test
+  void theMigrationStepsMakeAllLinksForwardPaths() throws Exception {
+    assumeThat(Path.of("/usr/bin/curl")).isExecutable();
+    startServer();
+    run(
+        "for i in {1..101}; do echo https://s.example/c$i,https://example.org/$i; done | goto import - -hosts add");
+
+    runPage("start/migrate.md");
+
+    assertThat(run("curl -I http://s.example/c1/install"))
+        .anyMatch(line -> line.contains("https://example.org/1/install"));
+  }
+
   private void runPage(String page) throws Exception {
     List<MatchResult> blocks =
         BLOCK.matcher(Files.readString(Path.of("docs", page))).results().toList();
