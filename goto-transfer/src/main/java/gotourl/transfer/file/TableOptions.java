@@ -131,7 +131,8 @@ public record TableOptions(
   TableOptions withTarget(String name) {
     Map<String, String> mapped = new LinkedHashMap<>(columns);
     mapped.put(TableColumn.TARGET.label(), name);
-    return new TableOptions(mapped, dates, inactive, expiresAtEndOfDay, ignored, preferred);
+    return new TableOptions(
+        mapped, dates, inactive, expiresAtEndOfDay, ignored, preferred, corrections);
   }
 
   boolean skipsInactive() {

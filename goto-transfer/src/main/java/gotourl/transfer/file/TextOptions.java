@@ -36,7 +36,7 @@ public record TextOptions(
   }
 
   TextOptions withTable(TableOptions other) {
-    return new TextOptions(charset, zone, other, site, assumesZone, ownUrls);
+    return new TextOptions(charset, zone, other, site, assumesZone, ownUrls, readings);
   }
 
   TextOptions inZone(ZoneId stated) {

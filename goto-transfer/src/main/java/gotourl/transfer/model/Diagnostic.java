@@ -228,6 +228,9 @@ public record Diagnostic(Code code, List<String> values) {
       return switch (this) {
         case IGNORED_COLUMNS,
             IGNORED_SETTING,
+            IGNORED_FLAGS,
+            NEEDS_COUNTRIES,
+            NEEDS_CITIES,
             IGNORED_SHEETS,
             IGNORED_KEYS,
             IGNORED_DIRECTIVES,
