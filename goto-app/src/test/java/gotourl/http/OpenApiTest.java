@@ -144,7 +144,9 @@ class OpenApiTest {
     for (ApiClient client : List.of(all, reader, writer, stranger)) {
       client.get(docs + "/history");
       client.get(docs + "/history?x=1");
-      client.get(docs + "/explain?ua=a&lang=de&country=DE&query=a&at=2030-01-01T00:00:00Z&path=a");
+      client.get(
+          docs
+              + "/explain?ua=a&lang=de&country=DE&query=a&at=2030-01-01T00:00:00Z&path=a&city=a&region=a");
       client.get(docs + "/explain?x=1");
       client.send("POST", docs + "/history/1/restore", "");
       client.send("POST", docs + "/history/1/restore?x=1", "");

@@ -519,7 +519,8 @@ class ClickFilesTest {
                 false,
                 1,
                 new ByteArrayInputStream(rows.getBytes(UTF_8)),
-                _ -> {});
+                _ -> {})
+            .job();
 
     Jobs restarted = new Jobs(directory, InstantSource.system());
 
