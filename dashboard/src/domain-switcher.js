@@ -8,7 +8,7 @@ import { go, link, route, selectedDomain } from './route.js';
 import { t } from './texts.js';
 import { icon } from './ui/icons.js';
 
-/** Shows the current view for another domain. The page or report of one link gives way to that of all links. */
+/** Shows the current view for another domain. From one link's page or report, it goes to all links. */
 export function selectDomain(/** @type {string} */ domain) {
   const { name, query } = route();
   query.delete('domain');

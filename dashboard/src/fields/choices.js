@@ -26,7 +26,7 @@ export const ownDomains = () =>
 /** Returns whether new links can have another domain than the default one. */
 export const hasDomainChoice = () => ownDomains().some((name) => name !== '');
 
-/** Returns the domain for new links: the selected one, or else that of the dashboard's host. */
+/** Returns the domain for new links: the selected one, or else the one on which the dashboard is open. */
 export function chosenDomain() {
   const names = ownDomains();
   const selected = names.find((name) => (name || DEFAULT_DOMAIN) === selectedDomain());

@@ -134,7 +134,7 @@ const withDefaults = (/** @type {Options} */ options, /** @type {string} */ zone
 
 const isSmall = (/** @type {Blob} */ content) => content.size <= MAX_ALL_ROWS_BYTES;
 
-/** Returns the domain for rows that name no host: the selected one, or that of the dashboard's host if it is private. */
+/** Returns the domain for rows that name no host: the selected one, or else the dashboard's own if it is private. */
 function fallbackDomain() {
   const name = selectedDomain() || (isPrivateDomain(chosenDomain()) ? chosenDomain() : '');
   return name === DEFAULT_DOMAIN ? '' : name;

@@ -54,7 +54,7 @@ public final class ImportOption {
       OptionSpec.of(
               "fallbackDomain",
               TEXT,
-              "The domain for rows that name no host, or that of a provider such as bit.ly. It does not apply to Goto's own exports, or if the parameter domain is set.")
+              "The domain for rows that name no host, or a provider's host such as bit.ly. It does not apply to Goto's own exports, or if the parameter domain is set.")
           .withFlag(
               "fallback-domain HOST",
               "without -domain: the domain for rows that name no host or a provider's, except in Goto's own exports");

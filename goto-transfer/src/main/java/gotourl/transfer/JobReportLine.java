@@ -64,12 +64,12 @@ public record JobReportLine(
           .optional(
               "remark",
               JsonType.FLAG,
-              line -> line.outcome == null && line.diagnostic.code().isRemark() ? true : null)
+              line -> (line.outcome == null && line.diagnostic.code().isRemark()) ? true : null)
           .doc("True for a warning that only informs. Every other warning is serious.")
           .optional(
               "wholeFile",
               JsonType.FLAG,
-              line -> line.outcome == null && line.diagnostic.code().isAboutFile() ? true : null)
+              line -> (line.outcome == null && line.diagnostic.code().isAboutFile()) ? true : null)
           .doc("True for a warning about the whole file rather than its row.")
           .named(
               "JobRow",
