@@ -13,11 +13,17 @@ import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Reuse;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.ReuseRule;
+import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import gotourl.support.TagCounts;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +107,32 @@ class ReuseIndexTest {
     EmbeddedStore second = open();
     second.maintenance().maintainOnce();
     assertFindsAll(second, count);
+  }
+
+  @Test
+  void randomRequestsInRandomBatchesCreateEachLinkOnce() throws Exception {
+    Random random = new Random(Seed.next("ReuseIndexTest"));
+    EmbeddedStore store = open();
+    Set<LinkContent> seen = new HashSet<>();
+    for (int batch = 0; batch < 300; batch++) {
+      Map<CompletionStage<Added>, Boolean> isNew = new HashMap<>();
+      for (int i = random.nextInt(10); i >= 0; i--) {
+        LinkContent plain = titled(random.nextInt(20));
+        LinkContent content =
+            plain.withMetadata(
+                plain
+                    .metadata()
+                    .withTags(TagCounts.tags("a" + random.nextInt(5), "b" + random.nextInt(5))));
+        boolean reuses = random.nextInt(4) > 0;
+        isNew.put(
+            store.add(key(batch + "x" + i), content, reuses ? REUSING : AddOptions.DEFAULT),
+            seen.add(content) || !reuses);
+      }
+      store.saveOnce();
+      isNew.forEach((added, expected) ->
+          assertThat(added.toCompletableFuture().join())
+              .isInstanceOf(expected ? Saved.class : Existing.class));
+    }
   }
 
   private static void assertFindsAll(EmbeddedStore store, int count) {
