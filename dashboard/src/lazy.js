@@ -5,6 +5,7 @@ import { loadViewTexts, t } from './texts.js';
 /** The server finds these files by their relative paths, as it finds imports. */
 const STYLES = [
   './link-editor/style.css',
+  './home.css',
   './link-page/style.css',
   './owners/style.css',
   './statistics/style.css',

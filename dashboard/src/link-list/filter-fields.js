@@ -48,7 +48,7 @@ const authorField = personField('author', authors, authorText);
 function statusField() {
   const { state, archived } = Object.fromEntries(route().query);
   const choices = [
-    ['', t.links.anyState],
+    ['', t.listTools.anyState],
     ...STATES.map((each) => [each, t.links.states[each]]),
     ['true', t.links.archived],
     ['false', t.links.notArchived],
@@ -98,5 +98,5 @@ export const filterFields = () => html`<div class="field">
   ${statusField()}
   ${hostField()}
   ${route().query.has('author') || mayHaveSeveralAuthors() ? authorField(t.links.author) : nothing}
-  ${hasFeature('linkChecks') ? checkbox('broken', t.links.onlyBroken) : nothing}
-  ${anonymousLinks.value || anonymousLinks.error ? checkbox('anonymous', t.links.onlyAnonymous) : nothing}`;
+  ${hasFeature('linkChecks') ? checkbox('broken', t.listTools.onlyBroken) : nothing}
+  ${anonymousLinks.value || anonymousLinks.error ? checkbox('anonymous', t.listTools.onlyAnonymous) : nothing}`;

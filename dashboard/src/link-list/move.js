@@ -34,22 +34,22 @@ async function takeoversOfAll(/** @type {Link[]} */ links, /** @type {object} */
 /** A move never makes a link public, because the server marks a link as private when it leaves a private domain. */
 function actionLabel(/** @type {Link[]} */ links, /** @type {string} */ domain) {
   if (isPrivateDomain(domain)) {
-    return links.every(isPrivateLink) ? t.links.move : t.links.moveMakesPrivate;
+    return links.every(isPrivateLink) ? t.links.move : t.listTools.moveMakesPrivate;
   }
-  return links.some((link) => isPrivateDomain(link.domain)) ? t.links.moveKeepsPrivate : t.links.move;
+  return links.some((link) => isPrivateDomain(link.domain)) ? t.listTools.moveKeepsPrivate : t.links.move;
 }
 
 export async function showMove(/** @type {Link[]} */ links) {
   let chosen = ownDomains().find((name) => links.some(({ domain }) => name !== (domain ?? ''))) ?? '';
   const label = t.fields.newDomain.label;
   const change = await Form.open({
-    title: t.links.moveTitle(links.length),
+    title: t.listTools.moveTitle(links.length),
     action: () => actionLabel(links, chosen),
     fields: () => html`<div class="field">
         <label for="move-domain">${label}</label>
         ${domainSelect('move-domain', label, chosen, (name) => (chosen = name))}
       </div>
-      ${checkbox('redirectOldCode', t.links.moveKeepsOld, { isChecked: true })}`,
+      ${checkbox('redirectOldCode', t.listTools.moveKeepsOld, { isChecked: true })}`,
     send: async (data) => ({ newDomain: chosen || DEFAULT_DOMAIN, redirectOldCode: data.has('redirectOldCode') }),
   });
   if (!change) {
@@ -62,6 +62,6 @@ export async function showMove(/** @type {Link[]} */ links) {
       : { done: [], failed: [] },
   );
   if (done.length > 0 || moving.length === 0) {
-    toast(t.links.movedToDomain(done.length));
+    toast(t.listTools.movedToDomain(done.length));
   }
 }

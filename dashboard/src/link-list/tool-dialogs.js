@@ -23,7 +23,7 @@ export const showBookmarklet = () =>
       close(null);
       void copy(bookmarklet());
     };
-    return html`<p>${t.links.bookmarkletHint}</p>
+    return html`<p>${t.listTools.bookmarkletHint}</p>
       <a class="button quiet" href=${bookmarklet()} @click=${copyAndClose}>${icon('links')}${t.links.shorten}</a>`;
   });
 

@@ -63,7 +63,7 @@ export async function showChangeOwner(/** @type {Api.Link[]} */ links) {
     send: async () => field.required(),
   });
   if (owner) {
-    await edit(links, () => ({ owner: owner.value }), t.links.ownerChanged);
+    await edit(links, () => ({ owner: owner.value }), t.listTools.ownerChanged);
   }
 }
 

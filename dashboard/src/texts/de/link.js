@@ -379,4 +379,18 @@ export const link = {
     versions: 'Versionen, neueste zuerst',
     was: 'vorher',
   },
+
+  listTools: {
+    anyState: 'Alle',
+    bookmarkletHint:
+      'Ziehen Sie diese Schaltfläche in Ihre Lesezeichenleiste, um damit jede besuchte Seite zu kürzen. Ein Klick hier kopiert sie.',
+    moveTitle: (count) => `${many(count, ['Link', 'Links'])} in eine andere Domain verschieben`,
+    moveMakesPrivate: 'Verschieben und privat machen',
+    moveKeepsPrivate: 'Verschieben und privat lassen',
+    moveKeepsOld: 'Bisherige Kurzlinks weiterleiten',
+    movedToDomain: (count) => `${many(count, ['Link', 'Links'])} verschoben.`,
+    onlyBroken: 'Nur defekte Links',
+    onlyAnonymous: 'Nur anonyme Links',
+    ownerChanged: (count) => `Eigentümer von ${many(count, ['Link', 'Links'])} geändert.`,
+  },
 };

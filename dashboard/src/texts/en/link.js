@@ -374,4 +374,18 @@ export const link = {
     versions: 'Versions, newest first',
     was: 'before',
   },
+
+  listTools: {
+    anyState: 'Any',
+    bookmarkletHint:
+      'Drag this button to your bookmarks bar, then use it to shorten any page you visit. Click it here to copy it.',
+    moveTitle: (/** @type {number} */ count) => `Move ${many(count, ['link', 'links'])} to another domain`,
+    moveMakesPrivate: 'Move and make private',
+    moveKeepsPrivate: 'Move and keep private',
+    moveKeepsOld: 'Keep redirecting the previous short links',
+    movedToDomain: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} moved.`,
+    onlyBroken: 'Only broken links',
+    onlyAnonymous: 'Only anonymous links',
+    ownerChanged: (/** @type {number} */ count) => `Owner of ${many(count, ['link', 'links'])} changed.`,
+  },
 };

@@ -377,4 +377,18 @@ export const link = {
     versions: 'Versiones, de más reciente a más antigua',
     was: 'antes',
   },
+
+  listTools: {
+    anyState: 'Cualquiera',
+    bookmarkletHint:
+      'Arrastra este botón a la barra de marcadores y úsalo para acortar cualquier página que visites. Haz clic en él aquí para copiarlo.',
+    moveTitle: (n) => `Mover ${linkCount(n)} a otro dominio`,
+    moveMakesPrivate: 'Mover y hacer privados',
+    moveKeepsPrivate: 'Mover y mantener privados',
+    moveKeepsOld: 'Seguir redirigiendo los enlaces cortos anteriores',
+    movedToDomain: (n) => `${count(n, 'enlace movido', 'enlaces movidos')}.`,
+    onlyBroken: 'Solo enlaces rotos',
+    onlyAnonymous: 'Solo enlaces anónimos',
+    ownerChanged: (n) => `Se ha cambiado el propietario de ${linkCount(n)}.`,
+  },
 };

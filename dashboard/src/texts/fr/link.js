@@ -381,4 +381,18 @@ export const link = {
     versions: 'Versions, de la plus récente à la plus ancienne',
     was: 'avant',
   },
+
+  listTools: {
+    anyState: 'Tous',
+    bookmarkletHint:
+      'Faites glisser ce bouton dans votre barre de favoris pour raccourcir n’importe quelle page. Cliquez dessus ici pour le copier.',
+    moveTitle: (n) => `Déplacer ${linkCount(n)} vers un autre domaine`,
+    moveMakesPrivate: 'Déplacer et rendre privés',
+    moveKeepsPrivate: 'Déplacer et garder privés',
+    moveKeepsOld: 'Continuer à rediriger les anciens liens courts',
+    movedToDomain: (n) => `${count(n, 'lien déplacé', 'liens déplacés')}.`,
+    onlyBroken: 'Liens rompus uniquement',
+    onlyAnonymous: 'Liens anonymes uniquement',
+    ownerChanged: (n) => `Propriétaire modifié pour ${linkCount(n)}.`,
+  },
 };

@@ -371,4 +371,18 @@ export const link = {
     versions: 'バージョン（新しい順）',
     was: '変更前',
   },
+
+  listTools: {
+    anyState: 'すべて',
+    bookmarkletHint:
+      'このボタンをブックマークバーにドラッグすると、閲覧中のページを短縮できます。ここでクリックするとコピーします。',
+    moveTitle: (n) => `${number(n)}件のリンクを別のドメインに移動`,
+    moveMakesPrivate: '移動して非公開にする',
+    moveKeepsPrivate: '非公開のまま移動',
+    moveKeepsOld: '以前の短縮リンクからもリダイレクトする',
+    movedToDomain: (n) => `${number(n)}件のリンクを移動しました。`,
+    onlyBroken: 'リンク切れのみ',
+    onlyAnonymous: '匿名のリンクのみ',
+    ownerChanged: (n) => `${number(n)}件のリンクの所有者を変更しました。`,
+  },
 };

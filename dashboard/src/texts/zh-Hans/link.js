@@ -360,4 +360,17 @@ export const link = {
     versions: '版本（从新到旧）',
     was: '之前',
   },
+
+  listTools: {
+    anyState: '不限',
+    bookmarkletHint: '将此按钮拖到书签栏，即可缩短正在浏览的任何页面。在此点击可复制。',
+    moveTitle: (n) => `将 ${number(n)} 个链接移至其他域名`,
+    moveMakesPrivate: '移动并设为私有',
+    moveKeepsPrivate: '移动并保持私有',
+    moveKeepsOld: '原短链接继续跳转',
+    movedToDomain: (n) => `已移动 ${number(n)} 个链接。`,
+    onlyBroken: '仅显示失效链接',
+    onlyAnonymous: '仅显示匿名链接',
+    ownerChanged: (n) => `已更改 ${number(n)} 个链接的所有者。`,
+  },
 };
