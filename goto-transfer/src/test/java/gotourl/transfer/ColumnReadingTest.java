@@ -107,6 +107,45 @@ class ColumnReadingTest {
         .contains("NEW", "https://a.test/");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 20})
+  void aMapOfUnknownObjectsShowsItsKeysAndFields(int count) {
+    StringBuilder map = new StringBuilder();
+    for (int i = 0; i < count; i++) {
+      map.append(
+          "k" + i + ": {cel: 'https://a.test/', obraz: 'https://b.test/', a: 1, b: 2, c: 3}\n");
+    }
+    for (String file : List.of(map.toString(), "wersja: 1\nlinki:\n" + map.toString().indent(2))) {
+      Result unknown = read(file, "");
+      assertThat(unknown.each(ColumnReading.Column::name)).startsWith("key", "cel", "obraz");
+      assertThat(read(file, unknown.mapping() + ",2=url").report())
+          .isEqualTo(
+              read(file, "url=cel").report().stream()
+                  .filter(line -> !line.contains("wersja"))
+                  .toList());
+    }
+  }
+
+  @Test
+  void chosenColumnsApplyToEveryListWithTheseFields() {
+    String file =
+        """
+        praca: [{skrot: x, cel: 'https://a.test/', opis: X}]
+        osoby: [{imie: A, opis: B}]
+        dom: [{cel: 'https://b.test/', skrot: y}]
+        """;
+    assertThat(read(file, "1=code,2=url").report())
+        .isEqualTo(read(file, "code=skrot,url=cel").report());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sunshine,''", "Tr0ub4dor,later"})
+  void aFirstRowWithoutATargetRevealsNoSecret(String secret, String target) {
+    String file = "x," + secret + ",a," + target + "\ny,moonlight,b,https://a.test/\n";
+    assertThat(read(file, "").toString()).doesNotContain(secret);
+    assertThat(read(file, "1=code,4=url").toString()).doesNotContain(secret);
+  }
+
   @Test
   void aCorrectionChangesNoOtherColumnAndKeepsItsWarning() {
     String file = "code,url,title,name,ios\nx,https://a.test/,A,B,https://b.test/\n";

@@ -77,7 +77,8 @@ final class HeaderFinder {
   TableHeader partial(boolean startsWithNames) {
     int count = startsWithNames ? 1 : UnknownTable.headerRows(rows);
     List<String> names = count == 0 ? List.of() : withoutIgnored(rows.get(count - 1).cells());
-    return TableHeader.of(startsWithNames ? names : UnknownTable.safeNames(names), count);
+    return TableHeader.of(
+        startsWithNames ? names : names.stream().map(UnknownTable::safeName).toList(), count);
   }
 
   /** Returns the names in a header row, with an empty one for each column that the user ignores. */
@@ -234,12 +235,15 @@ final class HeaderFinder {
             ? "the code (or short URL)"
             : header.hasCodes() ? "the target" : "the code (or short URL) and the target";
     // The message is stored with the job, and a row of data may have secrets.
+    boolean mayBeLink =
+        hasUrl(shown)
+            || (header.indexes().isEmpty() && rows.stream().anyMatch(HeaderFinder::hasUrl));
     boolean isData =
-        UnknownTable.hasTarget(shown) || (hasUrl(shown) && UnknownTable.headerRows(rows) == 0);
+        UnknownTable.hasTarget(shown) || (mayBeLink && UnknownTable.headerRows(rows) == 0);
     String found =
         names.stream()
             .limit(MAX_NAMES_SHOWN)
-            .map(name -> isData ? SampleText.of(name, false) : name)
+            .map(name -> isData ? SampleText.of(name, false) : UnknownTable.safeName(name))
             .map(QuotedText::of)
             .collect(Collectors.joining(", "));
     return "no column found for "

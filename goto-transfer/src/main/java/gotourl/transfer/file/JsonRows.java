@@ -102,7 +102,8 @@ final class JsonRows {
       cells.putIfBlank(codeColumn, key);
       cells.putIfBlank(keyColumn, key);
     }
-    if (!asPath(cells.get(codeColumn)).endsWith(asPath(key))) {
+    String code = cells.get(codeColumn == JsonShape.NO_COLUMN ? correctedCodeColumn : codeColumn);
+    if (!asPath(code).endsWith(asPath(key))) {
       if (droppedKeyCount++ == 0) {
         firstDroppedKey = new RowPosition(RowPosition.Unit.LINE, line);
       }

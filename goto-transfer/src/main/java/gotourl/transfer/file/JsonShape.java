@@ -202,22 +202,63 @@ final class JsonShape {
 
   /**
    * Locates the objects whose fields the user can choose from, and returns whether there are any.
-   * They are the items of the outermost list with the most fields, or else the documents.
+   * They are in the list or map with the most text fields and in those like it, or else they are
+   * the documents.
    */
   boolean findUnknownLinks() {
-    Node node =
-        listItems(root).max(Comparator.comparingInt(each -> each.names.size())).orElse(root);
-    if (!hasMaps && node.names.size() > 1 && !isColumnOriented()) {
-      node.isLink = true;
-      addColumns(node, "");
+    if (hasMaps || isColumnOriented()) {
+      return false;
+    }
+    List<Group> groups = groups(root).toList();
+    Optional<Group> widest =
+        groups.stream().max(Comparator.comparingInt(each -> each.fields().size()));
+    if (widest.isPresent()) {
+      groups.stream().filter(widest.get()::resembles).forEach(this::addGroup);
+    } else if (root.names.size() > 1) {
+      addGroup(new Group(List.of(root), false));
     }
     return !columns.isEmpty();
   }
 
-  private static Stream<Node> listItems(Node node) {
-    return node.items != null && node.items.names.size() > 1
-        ? Stream.of(node.items)
-        : node.names.stream().map(node::member).flatMap(JsonShape::listItems);
+  /** The items of a list, or the values of a map. */
+  private record Group(List<Node> nodes, boolean hasKeys) {
+    List<String> fields() {
+      return nodes.stream().flatMap(node -> textFields(node).stream()).distinct().toList();
+    }
+
+    boolean resembles(Group other) {
+      List<String> theirs = other.fields();
+      return hasKeys == other.hasKeys
+          && 2 * theirs.stream().filter(fields()::contains).count() > theirs.size();
+    }
+  }
+
+  private static Stream<Group> groups(Node node) {
+    boolean isFull = node.objects == MAX_OBJECTS;
+    if (!isFull && node.items != null && node.items.names.size() > 1) {
+      return Stream.of(new Group(List.of(node.items), false));
+    }
+    List<Node> values =
+        Stream.concat(node.names.stream().map(node::member), Stream.ofNullable(node.items))
+            .toList();
+    Group map = new Group(values, true);
+    boolean shareFields =
+        values.stream().mapToInt(each -> textFields(each).size()).sum() > map.fields().size();
+    Stream<Group> inner = values.stream().flatMap(JsonShape::groups);
+    return shareFields && 2 * node.objects > node.names.size()
+        ? Stream.concat(inner, Stream.of(map))
+        : inner;
+  }
+
+  private void addGroup(Group group) {
+    if (group.hasKeys()) {
+      var _ = column(JsonMaps.KEY);
+    }
+    for (Node node : group.nodes()) {
+      node.isEntry = group.hasKeys();
+      node.isLink = !group.hasKeys();
+      addColumns(node, "");
+    }
   }
 
   private void find(Node node, boolean isListed, TableOptions options) {

@@ -17,8 +17,12 @@ final class UnknownTable {
   private UnknownTable() {}
 
   static boolean hasTarget(TableRow row) {
+    return targets(row).findAny().isPresent();
+  }
+
+  private static IntStream targets(TableRow row) {
     return IntStream.range(0, row.cells().size())
-        .anyMatch(i -> NumberedColumns.PATH_OR_URL.matcher(row.url(i)).lookingAt());
+        .filter(i -> NumberedColumns.PATH_OR_URL.matcher(row.url(i)).lookingAt());
   }
 
   /** Returns the number of rows up to and including the header, or 0 if there is no header. */
@@ -42,7 +46,9 @@ final class UnknownTable {
 
   /** Returns whether the row lacks the targets that the rows below it have. */
   private static boolean isHeader(TableRow row, List<TableRow> below) {
-    if (row.cells().size() > HeaderFinder.MAX_CELLS || hasTarget(row)) {
+    if (row.cells().size() > HeaderFinder.MAX_CELLS
+        || hasTarget(row)
+        || lacksOnlyItsTarget(row, below)) {
       return false;
     }
     boolean hasTargets = below.stream().anyMatch(each -> possibleTargets(each) > 0);
@@ -54,6 +60,16 @@ final class UnknownTable {
             || below.stream().filter(each -> !each.isBlank()).allMatch(UnknownTable::hasTarget);
   }
 
+  /** Returns whether the row has no known name, and is empty wherever the next link has a URL. */
+  private static boolean lacksOnlyItsTarget(TableRow row, List<TableRow> below) {
+    return row.cells().stream().noneMatch(TableColumn::isKnown)
+        && HeaderFinder.filled(row.cells()) > 1
+        && below.stream()
+            .filter(UnknownTable::hasTarget)
+            .limit(1)
+            .anyMatch(link -> targets(link).allMatch(i -> row.url(i).isEmpty()));
+  }
+
   private static long possibleTargets(TableRow row) {
     return IntStream.range(0, row.cells().size())
         .mapToObj(row::url)
@@ -61,15 +77,12 @@ final class UnknownTable {
         .count();
   }
 
-  /** Returns the names of a row that only looks like a header, and so may be data after all. */
-  static List<String> safeNames(List<String> cells) {
-    return cells.stream()
-        .map(cell ->
-            SampleText.of(
-                cell,
-                TableColumn.isKnown(cell)
-                    || SampleText.isSecret(cell, Optional.empty())
-                    || !ODD_NAME.matcher(cell).matches()))
-        .toList();
+  /** Returns a name from a row that only looks like a header, and so may be data after all. */
+  static String safeName(String cell) {
+    return SampleText.of(
+        cell,
+        TableColumn.isKnown(cell)
+            || SampleText.isSecret(cell, Optional.empty())
+            || !ODD_NAME.matcher(cell).matches());
   }
 }
