@@ -138,6 +138,15 @@ browserTest('the keys of a map can replace the codes of its links', async ({ pag
   await page.getByRole('row', { name: /outer/ }).waitFor();
 });
 
+browserTest('a mapping by name reaches a field that no menu has', async ({ page }) => {
+  const entry = { page: 'https://example.org/', logo: 'https://example.org/logo.png' };
+  await choose(page, 'map.json', JSON.stringify({ north: entry, south: entry }));
+  await page.locator('.import-options summary').click();
+  await page.getByLabel('Column mapping').fill('url=page');
+  await page.getByLabel('Column mapping').press('Enter');
+  await page.getByRole('row', { name: /south/ }).waitFor();
+});
+
 browserTest('every serious warning is unfolded, and names its column once', async ({ page }) => {
   const other = 'https://example.org/other';
   const data = [{ code: 'paged', url: 'https://example.org/', ios: other, android: other, tablet: other }];

@@ -16,13 +16,19 @@ import { hasLinks } from './jobs.js';
 const choice = (name, label, choices) =>
   selectField(label, state.options[name] ?? '', choices, (value) => setOption(name, value));
 
-const site = () => html`<label>${t.transfer.site}
-  <input name="site" type="url" .value=${state.options['site'] ?? ''} autocomplete="off" spellcheck="false" placeholder="https://example.com" @change=${nameSite}></label>`;
+/**
+ * @param {string} name the parameter name
+ * @param {string} label
+ * @param {'text' | 'url'} type
+ * @param {string} example
+ */
+const textField = (name, label, type, example) => html`<label>${label}
+  <input name=${name} type=${type} .value=${state.options[name] ?? ''} autocomplete="off" spellcheck="false" placeholder=${example} @change=${enter}></label>`;
 
-function nameSite(/** @type {Event} */ event) {
+function enter(/** @type {Event} */ event) {
   const input = /** @type {HTMLInputElement} */ (event.target);
   if (input.reportValidity()) {
-    void setOption('site', input.value.trim());
+    void setOption(input.name, input.value.trim());
   }
 }
 
@@ -44,6 +50,8 @@ export const domainChoice = () =>
 /** @type {Record<string, () => Template>} */
 const FIELDS = {
   from: () => choice('from', t.transfer.format, [recognised(), ...Object.entries(t.transfer.formats)]),
+  // Names also select another list, map or table of the file, which the menus cannot do.
+  columns: () => textField('columns', t.transfer.columnMapping, 'text', 'code=Alias,url=Target'),
   charset: () => choice('charset', t.transfer.charset, [recognised(), ...Object.entries(t.transfer.charsets)]),
   dates: () =>
     choice('dates', t.transfer.dates, [
@@ -61,7 +69,7 @@ const FIELDS = {
       ['', t.transfer.startOfDay],
       ['end', t.transfer.endOfDay],
     ]),
-  site,
+  site: () => textField('site', t.transfer.site, 'url', 'https://example.com'),
   inactive: () =>
     choice('inactive', t.transfer.inactive, [
       ['', t.transfer.disable],

@@ -175,6 +175,7 @@ export const transfer = {
     },
     columns: 'Spalten',
     columnNumber: (place) => `Spalte ${place}`,
+    columnMapping: 'Spaltenzuordnung',
     resetColumns: 'Spalten zurücksetzen',
     useKeys: 'Schlüssel als Kurzcodes verwenden',
     columnFields: {

@@ -160,6 +160,7 @@ export const transfer = {
     },
     columns: 'Columns',
     columnNumber: (/** @type {number} */ place) => `Column ${place}`,
+    columnMapping: 'Column mapping',
     resetColumns: 'Reset columns',
     useKeys: 'Use keys as short codes',
     columnFields: {

@@ -168,6 +168,7 @@ export const transfer = {
     },
     columns: 'Columnas',
     columnNumber: (place) => `Columna ${place}`,
+    columnMapping: 'Asignación de columnas',
     resetColumns: 'Restablecer columnas',
     useKeys: 'Usar las claves como códigos cortos',
     columnFields: {

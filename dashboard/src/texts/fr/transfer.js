@@ -177,6 +177,7 @@ export const transfer = {
     },
     columns: 'Colonnes',
     columnNumber: (place) => `Colonne ${place}`,
+    columnMapping: 'Correspondance des colonnes',
     resetColumns: 'Réinitialiser les colonnes',
     useKeys: 'Utiliser les clés comme codes courts',
     columnFields: {

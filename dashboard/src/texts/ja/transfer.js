@@ -147,6 +147,7 @@ export const transfer = {
     },
     columns: '列',
     columnNumber: (place) => `列${place}`,
+    columnMapping: '列のマッピング',
     resetColumns: '列をリセット',
     useKeys: 'キーを短縮コードとして使用',
     columnFields: {

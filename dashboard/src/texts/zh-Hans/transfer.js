@@ -127,6 +127,7 @@ export const transfer = {
     },
     columns: '列',
     columnNumber: (place) => `第 ${place} 列`,
+    columnMapping: '列映射',
     resetColumns: '重置列',
     useKeys: '将键用作短码',
     columnFields: {
