@@ -126,8 +126,8 @@ browserTest('a marketer ends a campaign with a new destination or an expiration'
   await user.click(button(dialog(page), 'Save'));
   await page.getByText('Destination of 6 links changed').waitFor();
   assert.deepEqual(
-    (await links()).map(({ longUrl, rules }) => [longUrl, rules]),
-    CHANNELS.map((source) => [`https://shop.example.com/sale?utm_campaign=after&utm_source=${source}`, []]),
+    (await links()).map(({ longUrl, rules }) => [longUrl, rules]).sort(),
+    CHANNELS.toSorted().map((source) => [`https://shop.example.com/sale?utm_campaign=after&utm_source=${source}`, []]),
   );
   assert.equal(user.steps, 7);
 

@@ -49,18 +49,21 @@ browserTest(
   async ({ page, server }) => {
     await server.add(...Array.from({ length: 500 }, (_, index) => link(`page-${index}`)));
     await page.reload();
-    await row(page, 'page-499').waitFor();
-    const checkbox = page.getByRole('checkbox', { name: 'Select page-290', exact: true });
+    // A cluster saves the rows of one request in parallel, and so in any order.
+    const { links } = await server.call('GET', 'links?order=created&limit=210');
+    const code = links.at(-1).shortCode;
+    await row(page, links[0].shortCode).waitFor();
+    const checkbox = page.getByRole('checkbox', { name: `Select ${code}`, exact: true });
     await eventually(async () => (await page.evaluate(() => scrollTo(0, 14_200)), checkbox.count()), 1);
     await checkbox.check();
     const scrolled = await page.evaluate(() => scrollY);
     await server.add(link('newer'));
-    await server.call('PATCH', 'links/page-290', { title: 'Changed elsewhere' });
+    await server.call('PATCH', `links/${code}`, { title: 'Changed elsewhere' });
     await returnToTab(page);
-    await row(page, 'page-290').getByText('Changed elsewhere').waitFor();
+    await row(page, code).getByText('Changed elsewhere').waitFor();
     assert.equal(await page.evaluate(() => scrollY), scrolled);
     assert.ok(await checkbox.isChecked());
-    await eventually(() => row(page, 'page-290').locator(':focus').count(), 1);
+    await eventually(() => row(page, code).locator(':focus').count(), 1);
   },
 );
 
@@ -120,7 +123,10 @@ browserTest("the list follows an undo, and a save on leaving a link's page", asy
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await page.getByRole('button', { name: 'Restore' }).first().waitFor();
   await open(page, 'Links');
-  await row(page, 'page-499').waitFor();
+  await page
+    .getByRole('link', { name: /^page-/ })
+    .first()
+    .waitFor();
   await row(page, 'newer').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.getByRole('button', { name: 'Actions for newer' }).click();
