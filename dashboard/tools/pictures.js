@@ -26,7 +26,7 @@ const SCREENSHOTS = {
   'links-dark': { hash: '#/', colorScheme: 'dark' },
   create: {
     hash: '#/links?new=true&code=spring',
-    height: 860,
+    height: 920,
     async prepare(page) {
       await page.locator('#new-longUrl').fill('https://shop.example.com/spring-collection');
       await page.locator('#new-title').fill('Spring collection');
@@ -42,7 +42,7 @@ const SCREENSHOTS = {
   statistics: { hash: '#/statistics', height: 1770 },
   import: {
     hash: '#/moving',
-    height: 860,
+    height: 1220,
     async prepare(page) {
       await page.locator('#file').setInputFiles({ name: 'links.csv', mimeType: 'text/csv', buffer: Buffer.from(CSV) });
       await page.locator('.preview table').waitFor();
