@@ -394,6 +394,7 @@ browserTest(
     await page.getByText('Tags added to 10 links').waitFor();
     assert.deepEqual((await server.call('GET', 'links/page-2494')).tags, ['theirs', 'winter']);
     assert.equal((await server.call('GET', 'links?tag=winter')).links.length, 10);
+    await row(page, 'page-2495').getByRole('link', { name: 'winter' }).waitFor();
     await page.getByRole('button', { name: 'Undo' }).click();
     await row(page, 'page-2495').getByRole('link', { name: 'winter' }).waitFor({ state: 'detached' });
     assert.equal((await server.call('GET', 'links?tag=winter')).links.length, 0);

@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { unaccented } from '../ui/accents.js';
 import { live } from '../lib/directives/live.js';
+import { repeat } from '../lib/directives/repeat.js';
 import { get } from '../api/client.js';
 import { allDomains } from '../api/domains.js';
 import { selectedDomain } from '../route.js';
@@ -10,7 +11,7 @@ import { icon } from '../ui/icons.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
 import { allCampaigns, allTags, loadCampaigns } from './choices.js';
-import { subjectLabel, subjectName } from './subject.js';
+import { subjectLabel, subjectName, subjectText } from './subject.js';
 
 /** @typedef {import('./subject.js').Subject} Subject */
 
@@ -144,7 +145,7 @@ export function createPicker({ id, label, pick, isOffered, first = [], staysOpen
         aria-controls="${id}-offers" aria-activedescendant=${offered[active] ? `${id}-${active}` : nothing}
         .value=${live(typed ?? current)} @focus=${loadCampaigns} @input=${type} @click=${search} @keydown=${press} @blur=${close}>
       <ul id="${id}-offers" class="listbox" role="listbox" tabindex="-1" aria-label=${t.statistics.compare.results} ?hidden=${offered.length === 0}
-        @mousedown=${(/** @type {Event} */ event) => event.preventDefault()}>${offered.map(option)}</ul>
+        @mousedown=${(/** @type {Event} */ event) => event.preventDefault()}>${repeat(offered, subjectText, option)}</ul>
       <div role="status">${found && offered.length === 0 ? html`<p class="listbox">${error || t.statistics.compare.noResults}</p>` : nothing}</div>
     </div>`;
   };
