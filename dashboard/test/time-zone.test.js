@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
+import { toggleSection } from './support/menus.js';
 import { addSample } from './support/sample.js';
 
 const browserTest = browserTests({ prepare: addSample });
@@ -42,7 +43,8 @@ for (const name of ['Etc/Unknown', undefined, 'America/Newly_Founded']) {
       ]);
       assert.equal(await download.failure(), null);
       await page.goto('/-/#/link?code=menu&tab=edit');
-      await page.getByText('UTC+05:30').first().waitFor({ state: 'attached' });
+      await toggleSection(page, 'Schedule and limits');
+      await page.getByText('UTC+05:30').first().waitFor();
     },
     { timezoneId: 'Asia/Kolkata' },
   );
