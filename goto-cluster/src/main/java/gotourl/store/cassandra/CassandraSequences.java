@@ -70,11 +70,13 @@ final class CassandraSequences {
   private final PreparedQuery advance;
   private final PreparedQuery identify;
   private final PreparedQuery shard;
-  private final PreparedQuery index;
+  private final PreparedQuery beginIndexing;
+  private final PreparedQuery completeIndexing;
   private final RandomGenerator random = new SecureRandom();
   private volatile State now;
   private volatile boolean hasIndexingBegun;
   private volatile boolean isIndexed;
+  private volatile boolean isCurrent;
 
   /**
    * A snapshot of the sequences table.
@@ -155,7 +157,7 @@ final class CassandraSequences {
     now = State.of(secret, foldsCase);
     read =
         session.prepare(
-            "SELECT secret, folds_case, forks, sharded_from, x_indexed, sequence, next"
+            "SELECT secret, folds_case, forks, sharded_from, x_indexed, z_current, sequence, next"
                 + " FROM sequences WHERE scope = 0");
     advance =
         session.prepare(
@@ -170,8 +172,13 @@ final class CassandraSequences {
         session.prepare(
             "UPDATE sequences SET sharded_from = :first, forks = :forks WHERE scope = 0"
                 + " IF sharded_from = null");
-    index =
-        session.prepare("UPDATE sequences SET x_indexed = ? WHERE scope = 0 IF x_indexed != true");
+    beginIndexing =
+        session.prepare(
+            "UPDATE sequences SET x_indexed = false WHERE scope = 0 IF x_indexed = null");
+    completeIndexing =
+        session.prepare(
+            "UPDATE sequences SET x_indexed = true, z_current = true WHERE scope = 0"
+                + " IF x_indexed != null");
   }
 
   /** Reloads the sequences to see which numbers other servers have claimed. */
@@ -213,6 +220,9 @@ final class CassandraSequences {
       }
       if (row.getBoolean("x_indexed")) {
         isIndexed = true;
+        if (row.getBoolean("z_current")) {
+          isCurrent = true;
+        }
       }
       if (!row.isNull("sequence")) {
         next[row.getByte("sequence")] = row.getLong("next");
@@ -241,21 +251,29 @@ final class CassandraSequences {
   }
 
   /**
-   * Returns whether every link is indexed and counted under all of today's {@link Labels}. In a
-   * keyspace of an earlier version, this is false until the {@link DataUpgrade} is complete.
+   * Returns whether every link is indexed and counted as schema version 7 requires. In a keyspace
+   * of an earlier version, this is false until the {@link DataUpgrade} is complete.
    */
   boolean isIndexed() {
     return isIndexed;
   }
 
-  /** Returns whether the {@link DataUpgrade} is known to have seen that no older server is left. */
+  /**
+   * Returns whether the {@link DataUpgrade} to schema version 8 is complete, so that no server of
+   * version 0.6.0 or earlier writes links. This implies {@link #isIndexed}.
+   */
+  boolean isCurrent() {
+    return isCurrent;
+  }
+
+  /** Returns whether no server is left that lacks the counters of schema version 7. */
   boolean hasIndexingBegun() {
     return hasIndexingBegun;
   }
 
   /** Records that the indexing has begun or is complete. A complete one stays complete. */
   void recordIndexing(boolean isComplete) {
-    var _ = session.compareAndSet(index.bind(isComplete));
+    var _ = session.compareAndSet((isComplete ? completeIndexing : beginIndexing).bind());
     refreshSerial();
   }
 

@@ -337,7 +337,7 @@ public final class CassandraStore implements LinkStore {
 
   /** Returns whether the keyspace is known to be waiting for its {@link #upgrade}. */
   public boolean needsUpgrade() {
-    return hasJoined() && !sequences.isIndexed();
+    return hasJoined() && !sequences.isCurrent();
   }
 
   /** Returns the step that completes the upgrade of a keyspace from an earlier version. */

@@ -36,11 +36,11 @@ final class CounterTables {
 
   /**
    * A change of the counts or the holder raises a slot's revision to the next multiple of this. A
-   * renewal raises it by 1, as every save of an earlier release does.
+   * renewal raises it by 1, as every save of a release before 0.6.0 does.
    */
   private static final long REVISION_STEP = 1 << 12;
 
-  /** The first half of this version's run IDs. Earlier releases use random UUIDs. */
+  /** The first half of this version's run IDs. Releases before 0.6.0 use random UUIDs. */
   private static final long RUN_PREFIX = ((long) Schema.VERSION << 32) | 0x8000;
 
   /** Returns a unique run ID, which also tells the schema version of this server. */

@@ -64,8 +64,8 @@ public final class DataUpgrade {
     this.lists = lists;
     this.writer = writer;
     this.convertTables = convertTables;
-    readPosition = session.prepare("SELECT y_indexed_until FROM schema_version WHERE id = 0");
-    savePosition = session.prepare("UPDATE schema_version SET y_indexed_until = ? WHERE id = 0");
+    readPosition = session.prepare("SELECT z_indexed_until FROM schema_version WHERE id = 0");
+    savePosition = session.prepare("UPDATE schema_version SET z_indexed_until = ? WHERE id = 0");
   }
 
   /**
@@ -75,7 +75,7 @@ public final class DataUpgrade {
    */
   public Outcome run(LongConsumer progress) {
     sequences.refresh();
-    if (sequences.isIndexed()) {
+    if (sequences.isCurrent()) {
       return new NotNeeded();
     }
     int servers = earlierServers();
@@ -115,7 +115,7 @@ public final class DataUpgrade {
 
   private long indexLinks(LongConsumer progress) {
     Row saved = session.run(readPosition.bind()).one();
-    long first = saved == null ? 0 : saved.getLong("y_indexed_until");
+    long first = saved == null ? 0 : saved.getLong("z_indexed_until");
     Slice rest = new Slice(Order.OLDEST, first, Long.MAX_VALUE, PAGE_LINKS);
     CandidateScan scan = lists.selector().select(LinkFilter.ALL, rest);
     long links = 0;

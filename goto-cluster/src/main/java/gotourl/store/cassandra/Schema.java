@@ -188,9 +188,9 @@ public final class Schema {
     Row row =
         session
             .run(
-                CassandraSession.schemaStatement("SELECT x_indexed FROM sequences WHERE scope = 0"))
+                CassandraSession.schemaStatement("SELECT z_current FROM sequences WHERE scope = 0"))
             .one();
-    return row == null || !row.getBoolean("x_indexed");
+    return row == null || !row.getBoolean("z_current");
   }
 
   /** Creates the code generator's secret unless it already exists. */
@@ -200,8 +200,8 @@ public final class Schema {
     var _ =
         session.compareAndSet(
             SimpleStatement.newInstance(
-                "UPDATE sequences SET secret = ?, folds_case = ?, sharded_from = 0, x_indexed = true"
-                    + " WHERE scope = 0 IF secret = null",
+                "UPDATE sequences SET secret = ?, folds_case = ?, sharded_from = 0, x_indexed = true,"
+                    + " z_current = true WHERE scope = 0 IF secret = null",
                 ByteBuffer.wrap(secret),
                 foldsCase));
   }

@@ -54,8 +54,8 @@ class DataUpgradeTest {
   private final CassandraStore store;
 
   DataUpgradeTest() throws ClusterException {
-    CassandraKeyspaces.run(address, "DELETE x_indexed FROM sequences WHERE scope = 0");
-    CassandraKeyspaces.run(address, "DELETE y_indexed_until FROM schema_version WHERE id = 0");
+    CassandraKeyspaces.run(address, "DELETE x_indexed, z_current FROM sequences WHERE scope = 0");
+    CassandraKeyspaces.run(address, "DELETE z_indexed_until FROM schema_version WHERE id = 0");
     store = TestStores.open(address, faults);
   }
 
@@ -174,6 +174,26 @@ class DataUpgradeTest {
 
     assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(1));
     assertThat(Listings.all(store, ListRequest.Order.NEWEST, WITH_TAG, 9)).hasSize(1);
+  }
+
+  @Test
+  void aKeyspaceOfSchema7KeepsItsTotalsWhileTheUpgradeWaits() throws Exception {
+    CassandraKeyspaces.run(address, "UPDATE sequences SET x_indexed = true WHERE scope = 0");
+    List<Link> links = List.of(add("a", TAGGED), add("b", ARCHIVED));
+    CounterTables tables = new CounterTables(store.session());
+    UUID run = new UUID((7L << 32) | 0x8000, 1);
+    Sums held = tables.read(9).next(run, Instant.now().plusSeconds(600), Map.of());
+    assertThat(tables.save(tables.read(9), held, List.of())).isTrue();
+
+    assertThat(upgrade()).isEqualTo(new DataUpgrade.Postponed(1));
+    assertThat(store.needsUpgrade()).isTrue();
+    assertTotals(store, links);
+
+    assertThat(tables.save(held, held.next(run, CounterTables.RELEASED, Map.of()), List.of()))
+        .isTrue();
+    assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(2));
+    assertThat(new CassandraSequences(store.session()).isCurrent()).isTrue();
+    assertTotals(store, links);
   }
 
   @Test
