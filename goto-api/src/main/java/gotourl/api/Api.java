@@ -169,7 +169,7 @@ public final class Api {
                     features,
                     urls,
                     queries),
-                new ClickApi(callers::ofShare, totals, shares, passwords, urls, queries),
+                new ClickApi(callers::ofShare, totals, shares, passwords, urls, jobs, queries),
                 new DomainApi(urls, shares),
                 new WebhookApi(webhooks),
                 access,

@@ -35,7 +35,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
             new ClusterClicks.Options(
                 configuration.clicks().fullDays(),
                 OfflineClicks::refuse,
-                new LinkGroups(store, System::nanoTime)::of,
+                new LinkGroups(store, store::groupsOf, System::nanoTime)::of,
                 InstantSource.system()));
     clicks.start(() -> {});
     return new ClusterConnection(store, clicks);

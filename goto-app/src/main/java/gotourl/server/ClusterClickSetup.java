@@ -1,5 +1,7 @@
 package gotourl.server;
 
+import gotourl.click.ClickStore;
+import gotourl.click.ReadLimits;
 import gotourl.config.Configuration;
 import gotourl.link.code.SipHash;
 import gotourl.store.cassandra.CassandraStore;
@@ -12,6 +14,9 @@ import gotourl.visitor.VisitorFactory;
 import java.time.InstantSource;
 
 final class ClusterClickSetup {
+
+  /** The system property with which tests lower the {@link ReadLimits}. */
+  static final String REPORT_LINKS = "gotourl.reportLinks";
 
   private ClusterClickSetup() {}
 
@@ -43,8 +48,9 @@ final class ClusterClickSetup {
             new ClusterClicks.Options(
                 configuration.clicks().fullDays(),
                 details::of,
-                new LinkGroups(links, System::nanoTime)::of,
-                links::tagName,
+                new LinkGroups(links, links::groupsOf, System::nanoTime)::of,
+                links::groups,
+                new ReadLimits(Integer.getInteger(REPORT_LINKS, ClickStore.MAX_CLUSTER_LINKS)),
                 clock));
     links.purgeClicksIn(clicks, ClusterClicks.pendingPurges(configuration.store().directory()));
     clicks.start(() -> {

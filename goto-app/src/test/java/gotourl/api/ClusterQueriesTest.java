@@ -120,13 +120,13 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void tagsAreBrokenDownExceptWithinADomain() {
+  void tagsAreBrokenDown() {
     answers("stats", "by", "tag");
     answers("stats", "by", "tag", "tag", "news");
     answers("stats", "by", "tag", "code", "docs", "country", "DE");
     answers("stats", "by", "tag", "orphans", "true");
     answers("stats", "by", "tag", "domain", "DEFAULT", "country", "DE");
-    refuses("of one domain down by tag", "stats", "by", "tag", "domain", "DEFAULT");
+    answers("stats", "by", "tag", "domain", "DEFAULT");
   }
 
   @Test

@@ -9,6 +9,7 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.http.Listener;
+import gotourl.json.JsonReader;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A complete server that runs in the test's own process. */
 final class AssembledServer implements AutoCloseable {
@@ -39,6 +43,22 @@ final class AssembledServer implements AutoCloseable {
 
     int status() {
       return Integer.parseInt(text.split(" ", 3)[1]);
+    }
+
+    /** Returns the body, or the last of its lines, as a JSON object. */
+    Map<String, @Nullable Object> json() {
+      String[] parts = text.split("\r\n\r\n", 2);
+      String body = parts[1].replaceAll("(^|\r\n)[0-9a-fA-F]+\r\n", ""); // The sizes of chunks
+      return JsonReader.object(body.strip().lines().toList().getLast()).orElseThrow();
+    }
+
+    /** Returns the first group of a pattern. */
+    Optional<String> find(String pattern) {
+      return Pattern.compile(pattern).matcher(text).results().findFirst().map(m -> m.group(1));
+    }
+
+    String require(String pattern) {
+      return find(pattern).orElseThrow(() -> new AssertionError(text));
     }
 
     String location() {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,7 +28,7 @@ public record ClickFilter(
   /** Matches all clicks on links, but not visits that failed to resolve to an active link. */
   public static final ClickFilter ALL = of(Links.All.ALL);
 
-  public sealed interface Links permits Links.All, Links.Orphans, LinkNumbers, LinkGroup {
+  public sealed interface Links permits Links.All, Links.Orphans, LinkNumbers, Aggregates {
 
     boolean has(long link);
 
@@ -127,6 +128,17 @@ public record ClickFilter(
   /** Returns whether the filter selects by anything other than link, time and audience. */
   public boolean selectsByDetails() {
     return !values.isEmpty() || visitor != ANY_VISITOR;
+  }
+
+  /** Returns the campaign if the filter accepts exactly one. */
+  public Optional<String> campaign() {
+    Set<String> names = values.getOrDefault(Dimension.UTM_CAMPAIGN, Set.of());
+    return names.stream().filter(name -> names.size() == 1 && !name.isEmpty()).findAny();
+  }
+
+  /** Returns whether a {@link #campaign} is the only detail that the filter selects by. */
+  public boolean selectsOnlyCampaign() {
+    return values.size() == 1 && visitor == ANY_VISITOR && campaign().isPresent();
   }
 
   /** Returns whether totals that are kept for all links together can answer this filter. */

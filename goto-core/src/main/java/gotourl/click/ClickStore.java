@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
  */
 public interface ClickStore {
 
-  /** The maximum number of links in one query of a cluster, which reads each link separately. */
+  /** The maximum number of links in a request to a cluster, which reads each link separately. */
   int MAX_CLUSTER_LINKS = 1_000;
 
   /** The number of values of a dimension that a cluster's aggregate keeps for a day. */
@@ -69,7 +70,7 @@ public interface ClickStore {
 
   /**
    * Returns whether clicks are aggregated by domain and tag as they arrive, so that queries can use
-   * a {@link LinkGroup} instead of listing the links.
+   * {@link Aggregates} instead of listing the links.
    */
   default boolean hasGroups() {
     return false;
@@ -80,9 +81,22 @@ public interface ClickStore {
     return hasGroups() && !(links instanceof LinkNumbers);
   }
 
-  /** Returns whether the filter selects an aggregate, and details that the aggregate lacks. */
-  default boolean needsLinkNumbers(ClickFilter filter) {
-    return false;
+  /** Returns how much a request may read if the store {@link #hasGroups}. */
+  default ReadLimits limits() {
+    return ReadLimits.DEFAULT;
+  }
+
+  /**
+   * Lists the links that have any clicks, including deleted links. Returns empty if there are more
+   * than {@code limit}, or if the store has no such list.
+   */
+  default Optional<LinkNumbers> allClicked(int limit, QueryBudget budget) {
+    return Optional.empty();
+  }
+
+  /** Counts the clicks of people and bots in a range of whole quarter hours. */
+  default long countWithin(LinkNumbers links, Periods range) {
+    return statistics(new StatisticsQuery(ClickFilter.of(links), range, Set.of(), 1)).clicks();
   }
 
   /** Returns each link's non-bot clicks per day. The last element is for {@code today}. */
@@ -172,6 +186,16 @@ public interface ClickStore {
 
   /** Streams all clicks that match a filter, grouped by link and month. */
   void forEach(ClickFilter filter, Sink sink) throws IOException;
+
+  /** Works like {@link #forEach(ClickFilter, Sink)}, but can be cancelled. */
+  default void forEach(ClickFilter filter, QueryBudget budget, Sink sink) throws IOException {
+    forEach(
+        filter,
+        click -> {
+          budget.checkCancelled();
+          sink.accept(click);
+        });
+  }
 
   /** A link's domain and short code. The default domain is an empty string. */
   record LinkName(String domain, String code) {}

@@ -8,6 +8,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 
@@ -86,6 +87,16 @@ public final class LinkNumbers implements ClickFilter.Links {
     int properties = Spliterator.ORDERED | Spliterator.IMMUTABLE;
     return StreamSupport.longStream(
         Spliterators.spliterator(iterator(), size(), properties), false);
+  }
+
+  /** Divides the numbers into sets of at most this size. */
+  public Iterable<LinkNumbers> batches(int size) {
+    return () ->
+        stream()
+            .boxed()
+            .gather(Gatherers.windowFixed(size))
+            .map(some -> of(some.stream().mapToLong(Long::longValue).toArray()))
+            .iterator();
   }
 
   /** Returns the number at an index. This is slow in a large set, so loops should iterate. */

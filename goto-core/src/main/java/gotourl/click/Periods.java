@@ -1,5 +1,6 @@
 package gotourl.click;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -50,6 +51,16 @@ public record Periods(long[] starts) {
       count++;
     }
     return new Periods(starts.add(until.getEpochSecond()).build().toArray());
+  }
+
+  /** Returns one period of the whole UTC days that these periods touch. */
+  public Periods wholeDays() {
+    long day = Duration.ofDays(1).toSeconds();
+    long last = Instant.MAX.getEpochSecond();
+    return new Periods(
+        new long[] {
+          Math.floorDiv(from(), day) * day, Math.min(last, Math.ceilDiv(until(), day) * day)
+        });
   }
 
   public int count() {

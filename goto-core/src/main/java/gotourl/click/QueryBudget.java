@@ -2,17 +2,29 @@ package gotourl.click;
 
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /**
  * The limits of one query. A query that needs more memory reads the clicks in several passes.
  *
  * @param bytes the amount of heap that the query may use
  * @param isCancelled whether the caller has stopped waiting for the result
+ * @param progress is told how many more links a cluster has read, and may pause the query
  */
-public record QueryBudget(long bytes, BooleanSupplier isCancelled) {
+public record QueryBudget(long bytes, BooleanSupplier isCancelled, IntConsumer progress) {
 
   /** A budget that suits the default heap size and never cancels the query. */
   public static final QueryBudget DEFAULT = new QueryBudget(8 << 20, () -> false);
+
+  public QueryBudget(long bytes, BooleanSupplier isCancelled) {
+    this(bytes, isCancelled, _ -> {});
+  }
+
+  /** Reports progress, which is 0 within a link, and aborts the query if it has been cancelled. */
+  public void advance(int links) {
+    progress.accept(links);
+    checkCancelled();
+  }
 
   /**
    * Aborts the query if it has been cancelled. Scans call this before each block of clicks.

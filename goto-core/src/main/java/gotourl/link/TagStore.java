@@ -33,6 +33,11 @@ public interface TagStore {
   /** Returns whether a tag exists. Reads only memory and never blocks. */
   boolean exists(TagName name);
 
+  /** Returns the key under which a cluster aggregates a tag's clicks. Never blocks. */
+  default String aggregateKey(TagName name) {
+    return name.folded();
+  }
+
   /** Creates the tag unless it already exists. A tag can exist without any links. */
   CompletionStage<CreateOutcome> create(TagName name);
 

@@ -9,6 +9,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
@@ -45,6 +46,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A click store backed by a list. It is the simple reference implementation of every query. */
 public final class MemoryClicks implements ClickStore {
@@ -86,11 +88,15 @@ public final class MemoryClicks implements ClickStore {
   }
 
   private ClickFilter withoutGroup(ClickFilter filter) {
-    if (!(filter.links() instanceof LinkGroup group)) {
+    if (!(filter.links() instanceof Aggregates selected)) {
       return filter;
     }
-    Set<Long> links = groups.getOrDefault(group, Set.of());
-    return filter.on(LinkNumbers.of(links.stream().mapToLong(Long::longValue).toArray()));
+    if (selected.groups().getFirst().isCampaign()) {
+      return filter.on(selected.publicPart().groups().isEmpty() ? LinkNumbers.of() : Links.All.ALL);
+    }
+    Stream<Long> links =
+        selected.groups().stream().flatMap(group -> groups.getOrDefault(group, Set.of()).stream());
+    return filter.on(LinkNumbers.of(links.mapToLong(Long::longValue).toArray()));
   }
 
   /**
@@ -137,7 +143,7 @@ public final class MemoryClicks implements ClickStore {
 
   @Override
   public Count count(Links links) {
-    return countOf(of(ClickFilter.of(links)));
+    return countOf(of(withoutGroup(ClickFilter.of(links))));
   }
 
   @Override

@@ -5,6 +5,7 @@ import gotourl.click.ExpiredVisits;
 import gotourl.click.Orphan;
 import gotourl.click.QrMarker;
 import gotourl.click.RecordedClick.OptionalField;
+import gotourl.click.RecordedGroups;
 import gotourl.http.message.BrowserSignals;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.HandlerResult.ClickedLink;
@@ -196,7 +197,9 @@ final class ClickRecorder {
     if (link != null) {
       String tags = link.metadata().tags().ids();
       if (tags != null) {
-        clicks.groups(link.key().domain(), tags);
+        clicks.groups(
+            link.key().domain(),
+            link.settings().isPrivate() ? RecordedGroups.markPrivate(tags) : tags);
       }
     }
   }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public interface JobStore {
 
-  /** How many exports, replacements and other jobs are retained, each. It lasts a few weeks. */
+  /** How many exports, replacements, reports and other jobs are retained, each. */
   int MAX_KEPT = 50;
 
   /**
@@ -34,6 +34,7 @@ public interface JobStore {
     List<JobSummary> rivals =
         oldestFirst.stream()
             .filter(job -> (job.kind() == Kind.EXPORT) == isExport)
+            .filter(job -> (job.kind() == Kind.REPORT) == (begun.kind() == Kind.REPORT))
             .filter(job -> job.isReplacement() == begun.isReplacement())
             .toList();
     if (!isExport && !begun.isReplacement()) {

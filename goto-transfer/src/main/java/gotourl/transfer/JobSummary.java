@@ -95,7 +95,8 @@ public record JobSummary(
     EXPORT("export"),
     BACKUP("backup"),
     UNDO("undo"),
-    REPLACE("replace");
+    REPLACE("replace"),
+    REPORT("report");
 
     private final String word;
 

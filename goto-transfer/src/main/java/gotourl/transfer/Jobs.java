@@ -36,8 +36,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the server's background jobs: imports, exports, backups, replacements and undos. Clients can
- * monitor a job, cancel it, and fetch its report later. Thread-safe.
+ * Runs the server's background jobs: imports, exports, backups, replacements, undos and reports.
+ * Clients can monitor a job, cancel it, and fetch its report later. Thread-safe.
  */
 public final class Jobs {
 
@@ -194,7 +194,7 @@ public final class Jobs {
       work.cancel();
     }
 
-    JobSummary succeed(String message) throws IOException {
+    public JobSummary succeed(String message) throws IOException {
       return end(State.DONE, message, Code.NONE);
     }
 
@@ -232,6 +232,9 @@ public final class Jobs {
       throws BusyException, IOException {
     if (isStopping) {
       throw new BusyException("the server is shutting down");
+    }
+    if (kind == Kind.REPORT && running.values().stream().anyMatch(job -> job.kind == kind)) {
+      throw new BusyException("another report is running on this server");
     }
     boolean isFirstByAdmin =
         work.isByAdmin() && running.values().stream().noneMatch(job -> job.work.isByAdmin());

@@ -3,7 +3,9 @@ package gotourl.api.click;
 import static gotourl.access.Scope.READ;
 import static gotourl.access.Scope.WRITE;
 import static gotourl.api.openapi.Operation.ResponseHeader.CONTENT_DISPOSITION;
+import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
 
+import gotourl.api.endpoint.ApiRoute;
 import gotourl.api.endpoint.ApiRoute.Guard;
 import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.ApiRoute.Streaming;
@@ -19,6 +21,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
+import gotourl.transfer.Jobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
 public final class ClickApi {
 
   private final ClicksResource clicks;
+  private final ReportJobsResource reports;
   private final SharesResource shares;
   private final SharedStatisticsResource sharedStatistics;
 
@@ -38,8 +42,10 @@ public final class ClickApi {
       Shares shared,
       Passwords passwords,
       ShortUrls urls,
+      Jobs jobs,
       QueryPool queries) {
     this.clicks = new ClicksResource(totals, urls, queries);
+    this.reports = new ReportJobsResource(clicks, totals.clicks(), jobs, queries);
     SharePasswords sharePasswords = new SharePasswords(passwords);
     this.shares = new SharesResource(shared, sharePasswords, urls);
     this.sharedStatistics =
@@ -53,6 +59,7 @@ public final class ClickApi {
 
     public Routes() {
       clicks();
+      jobs();
       shares();
     }
 
@@ -67,6 +74,7 @@ public final class ClickApi {
           ImportedVisits.JSON,
           Destinations.JSON,
           ClickPage.PAGE,
+          ReportLines.SCHEMA,
           ClicksResource.Json.DELETED);
     }
 
@@ -86,9 +94,8 @@ public final class ClickApi {
               take a list ignore case. On a single server, a query for all links without filters \
               is fastest, if its range is in dates or quarter hours. A query with millions of \
               distinct values or visitors can fail with 422, and needs a shorter range. A query \
-              stops when its client disconnects. In a cluster, filters and a tag within a domain \
-              support up to 1,000 links, and leave out deleted links. One campaign on all links \
-              has no such limit.\
+              stops when its client disconnects. A cluster marks inexact counts with "estimate", and \
+              returns 501 if it would have to read over 1,000 links. Use stats/job in both cases.\
               """)
           .needs(READ)
           .query(ClickParameter.OF_STATISTICS)
@@ -100,7 +107,7 @@ public final class ClickApi {
               """
               Sends the totals at once and then whenever they change, at most once a second. The \
               response ends after ten minutes, and browsers reconnect automatically. If the caller \
-              loses access, the last event has the type "problem".\
+              loses access, the last event has the type "problem". A cluster adds "estimate", as in "stats".\
               """)
           .needs(READ)
           .query(ClickParameter.CODE, ClickParameter.DOMAIN, ClickParameter.TAG)
@@ -127,7 +134,7 @@ public final class ClickApi {
           .describe(
               "JSON pages are sorted newest first. If the Accept header requests a file "
                   + "format, the response has all matching clicks, grouped by link. A cluster "
-                  + "supports up to 1,000 links.")
+                  + "reads up to 1,000 links, and needs clicks/job for more.")
           .needs(READ)
           .query(ClickParameter.OF_LIST)
           .returns(200, pageOrFile, CONTENT_DISPOSITION)
@@ -147,6 +154,37 @@ public final class ClickApi {
           .returns(204)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN, Problem.NOT_SUPPORTED)
           .handler((api, call) -> api.clicks.delete(call));
+    }
+
+    private void jobs() {
+      job("/stats/job", "runStatisticsJob", "Count statistics exactly in a job", "statistics")
+          .query(ClickParameter.OF_STATISTICS)
+          .streams(
+              Streaming.FILE,
+              (api, call, stream) -> api.reports.run(call, stream, api.reports.statistics(call)))
+          .handler((api, call) -> api.reports.head(call, api.reports.statistics(call)));
+      job("/clicks/job", "runClicksJob", "List or download clicks in a job", "page, complete")
+          .query(ClickParameter.OF_LIST)
+          .query(ClickParameter.FORMAT)
+          .streams(
+              Streaming.FILE,
+              (api, call, stream) -> api.reports.run(call, stream, api.reports.clickLog(call)))
+          .handler((api, call) -> api.reports.head(call, api.reports.clickLog(call)));
+    }
+
+    private ApiRoute<ClickApi> job(String path, String id, String summary, String results) {
+      return route("GET", path, id, summary)
+          .describe(
+              """
+              Reads the clicks of any number of links, which can take minutes in a cluster. The \
+              response has lines of progress, and ends with a line that has %s or problem. \
+              Location names the job, and disconnecting cancels it. Each server runs one report \
+              at a time, and returns 503 for another.\
+              """
+                  .formatted(results))
+          .needs(READ)
+          .returns(200, List.of(Content.rows("ReportLine")), LOCATION)
+          .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.BUSY);
     }
 
     private void shares() {

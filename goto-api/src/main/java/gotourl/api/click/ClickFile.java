@@ -62,16 +62,16 @@ enum ClickFile {
       QueryBudget budget)
       throws IOException {
     switch (this) {
-      case CSV -> write(clicks, filter, labels, ClickWriter.csv(out));
-      case NDJSON -> write(clicks, filter, labels, ClickWriter.lines(out));
+      case CSV -> write(clicks, filter, labels, ClickWriter.csv(out), budget);
+      case NDJSON -> write(clicks, filter, labels, ClickWriter.lines(out), budget);
       case PARQUET -> clicks.writeParquet(filter, labels::name, out, budget);
     }
   }
 
   private static void write(
-      ClickStore clicks, ClickFilter filter, LinkLabels labels, ClickWriter out)
+      ClickStore clicks, ClickFilter filter, LinkLabels labels, ClickWriter out, QueryBudget budget)
       throws IOException {
-    clicks.forEach(filter, new Named(labels, out));
+    clicks.forEach(filter, budget, new Named(labels, out));
     out.flush();
   }
 

@@ -117,7 +117,11 @@ enum ClickParameter implements RequestField {
       Dimension.FULL_CITY,
       "Filters by one city with its region and country, such as Portland|Maine|US. An unknown part"
           + " is empty, and % and | within a part are percent-encoded. A name alone selects all"
-          + " cities with that name. A cluster's aggregates list only such names.");
+          + " cities with that name. A cluster's aggregates list only such names."),
+  FORMAT(
+      "format",
+      "Sends all matching clicks as the text of a file, instead of one page.",
+      JsonType.oneOf("csv", "ndjson"));
 
   static final Set<ClickParameter> OF_STATISTICS = ofStatistics();
 
@@ -155,7 +159,7 @@ enum ClickParameter implements RequestField {
 
   private static Set<ClickParameter> ofStatistics() {
     return Collections.unmodifiableSet(
-        EnumSet.complementOf(EnumSet.of(LIMIT, CURSOR, VISITOR, DAY)));
+        EnumSet.complementOf(EnumSet.of(LIMIT, CURSOR, VISITOR, DAY, FORMAT)));
   }
 
   private static Set<ClickParameter> ofDestinations() {
@@ -166,7 +170,7 @@ enum ClickParameter implements RequestField {
 
   private static Set<ClickParameter> ofList() {
     return Collections.unmodifiableSet(
-        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY)));
+        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY, FORMAT)));
   }
 
   private static Set<ClickParameter> ofFile() {

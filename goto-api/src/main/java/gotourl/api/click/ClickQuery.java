@@ -249,7 +249,13 @@ final class ClickQuery {
       Set<Dimension> by,
       boolean byTag,
       boolean byExpiredLink,
-      int top) {}
+      int top) {
+
+    /** Limits a filter to the report's time range and the preceding one. */
+    ClickFilter inBothRanges(ClickFilter filter) {
+      return filter.between(time.previous().from().toInstant(), time.until().toInstant());
+    }
+  }
 
   private Periods periods(Timespan time, Interval interval) {
     Instant from = time.from().toInstant();
@@ -287,6 +293,23 @@ final class ClickQuery {
               + String.join(", ", TagClicks.BREAKDOWNS));
     }
     return names;
+  }
+
+  /** Returns the file that a job is to send instead of a page. */
+  Optional<ClickFile> format() {
+    return value(
+        ClickParameter.FORMAT,
+        Optional.empty(),
+        text -> {
+          if (texts.containsKey(ClickParameter.LIMIT) || texts.containsKey(ClickParameter.CURSOR)) {
+            throw InvalidValueException.shape("cannot be combined with limit or cursor");
+          }
+          return switch (text) {
+            case "csv" -> Optional.of(ClickFile.CSV);
+            case "ndjson" -> Optional.of(ClickFile.NDJSON);
+            case String _ -> throw InvalidValueException.shape("must be \"csv\" or \"ndjson\"");
+          };
+        });
   }
 
   int limit() {

@@ -14,48 +14,47 @@ import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.LinkNumbers;
-import gotourl.click.Orphan;
 import gotourl.link.CodeKind;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkFilter.OfDomain;
-import gotourl.link.LinkFilter.Tagged;
 import gotourl.link.LinkWithCodes;
-import gotourl.link.ShortUrls;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.LinkSelection;
 import gotourl.link.ranking.LinkSelection.Outcome;
 import gotourl.link.ranking.TagClicks;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Selects the links whose clicks a request covers, restricted to those that its caller can access.
+ * The links whose clicks one request covers, restricted to those that its caller can access. The
+ * methods that search for them block.
+ *
+ * @param choice a selection that has passed {@link #check}
+ * @param memory accounts for the links that a search finds
  */
-record ClickScope(CallerAccess access, LinkClicks totals, LinkLabels labels) {
-
-  /** Creates one request's scope. {@code isShown} rejects links that a share must not reveal. */
-  static ClickScope of(
-      CallerAccess access, LinkClicks totals, ShortUrls urls, Predicate<Link> isShown) {
-    LinkClicks own = new LinkClicks(access.links(), totals.clicks());
-    return new ClickScope(
-        access, totals, new LinkLabels(own, totals, urls, isShown, new HashMap<>()));
-  }
+record ClickScope(
+    ApiRequest call,
+    CallerAccess access,
+    Selection choice,
+    LinkClicks totals,
+    LinkLabels labels,
+    Reservation memory) {
 
   /** Adds an error if the request names a domain that is unknown or inaccessible. */
-  void check(Selection choice, FieldErrors faults) {
-    if (choice.code().isEmpty() && choice.domain().isPresent() && domain(choice).isEmpty()) {
+  static void check(CallerAccess access, Selection choice, FieldErrors faults) {
+    if (choice.code().isEmpty()
+        && choice.domain().filter(name -> access.findDomain(name).isEmpty()).isPresent()) {
       faults.add(FieldError.shape(ClickParameter.DOMAIN.label(), "is not a domain of this server"));
     }
   }
 
-  private Optional<NamedDomain> domain(Selection choice) {
+  Optional<NamedDomain> domain() {
     return choice.domain().flatMap(access::findDomain);
   }
 
@@ -63,81 +62,73 @@ record ClickScope(CallerAccess access, LinkClicks totals, LinkLabels labels) {
     return new TagClicks(totals, access.links());
   }
 
-  /**
-   * Finds the selected links, but may omit those without clicks. May block while it scans all
-   * links.
-   *
-   * @param choice a selection that has passed {@link #check}
-   * @param memory accounts for the links that a scan finds
-   */
-  Links links(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
-    return links(call, choice, memory, LinkSelection::clicked);
+  LinkFilter filter() {
+    return filter(access, choice);
   }
 
-  /** Finds all selected links, for a live stream that has to notice a link's first click. */
-  Links allLinks(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
-    return links(call, choice, memory, LinkSelection::all);
+  /** Returns the filter for the selected tag and domain. */
+  static LinkFilter filter(CallerAccess access, Selection choice) {
+    List<LinkFilter.Condition> conditions = new ArrayList<>();
+    choice.tag().ifPresent(tag -> conditions.add(new LinkFilter.Tagged(Set.of(tag), false)));
+    choice
+        .domain()
+        .flatMap(access::findDomain)
+        .ifPresent(named -> conditions.add(new LinkFilter.OfDomain(named.number())));
+    return new LinkFilter(conditions);
   }
 
-  private Links links(
-      ApiRequest call,
-      Selection choice,
-      Reservation memory,
-      BiFunction<LinkSelection, LinkFilter, Outcome> search)
-      throws ApiException {
+  /** Returns the condition that a link is on one of the caller's private or public domains. */
+  LinkFilter.OfDomain domains(boolean arePrivate) {
+    return new LinkFilter.OfDomain(
+        access.domains().stream()
+            .filter(domain -> domain.isPrivate() == arePrivate)
+            .map(NamedDomain::number)
+            .collect(Collectors.toSet()));
+  }
+
+  /** Returns the selected link or orphan visits, or empty if the selection is a set of links. */
+  Optional<Links> withoutSearch() throws ApiException {
     if (choice.code().isPresent()) {
       Link link = access.link(new LinkName(choice.code().get(), choice.domain()));
       // Visits through an alias are counted for its link, so it stands for the link.
       LinkWithCodes codes = totals.withCodes(link);
       boolean isAlias = codes.kindOf(link.key()).equals(Optional.of(CodeKind.ALIAS));
-      return totals.numbers(isAlias ? codes.link() : link);
+      return Optional.of(totals.numbers(isAlias ? codes.link() : link));
     }
-    if (choice.orphans()) {
-      return access.clicks().orphans(domain(choice));
-    }
-    Optional<Links> total = access.clicks().withoutSearch(choice.tag(), domain(choice));
-    return total.isPresent() ? total.get() : search(call, choice, memory, search);
+    return choice.orphans() ? Optional.of(access.clicks().orphans(domain())) : Optional.empty();
   }
 
-  /** Works like {@link #links}, but never returns one of a cluster's aggregates. */
-  Links withDetails(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
-    Links links = links(call, choice, memory);
-    if (!totals.clicks().isAggregate(links)) {
-      return links;
-    }
-    return choice.orphans()
-        ? Orphan.ofDomains(access.clicks().orphanDomains().toArray())
-        : search(call, choice, memory, LinkSelection::clicked);
+  LinkNumbers search(Function<LinkSelection, Outcome> how) throws ApiException {
+    return selected(how.apply(selection()));
   }
 
-  /** Returns whether a cluster's counters show that {@link #withDetails} would fail. */
-  boolean isTooLarge(Selection choice) {
-    return !choice.orphans() && LinkSelection.isTooLarge(access.links(), filter(choice));
+  /** Finds the links that pass a filter, or returns empty if there are more than the limit. */
+  Optional<LinkNumbers> upTo(int limit, LinkFilter filter) throws ApiException {
+    Optional<Outcome> outcome = selection().upTo(limit, filter);
+    return outcome.isEmpty() ? Optional.empty() : Optional.of(selected(outcome.get()));
   }
 
-  private Links search(
-      ApiRequest call,
-      Selection choice,
-      Reservation memory,
-      BiFunction<LinkSelection, LinkFilter, Outcome> search)
-      throws ApiException {
-    boolean isCluster = totals.clicks().hasGroups();
-    LinkSelection selection =
-        new LinkSelection(
-            access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd);
-    LinkFilter filter = filter(choice);
-    return selected(isCluster ? selection.few(filter) : search.apply(selection, filter), memory);
+  /** Returns whether no selected link meets a condition. */
+  boolean hasNone(LinkFilter.Condition condition) throws ApiException {
+    return upTo(0, filter().and(LinkFilter.of(condition))).isPresent();
   }
 
-  /** Returns the filter for the selected tag and domain. */
-  LinkFilter filter(Selection choice) {
-    List<LinkFilter.Condition> conditions = new ArrayList<>();
-    choice.tag().ifPresent(tag -> conditions.add(new Tagged(Set.of(tag), false)));
-    domain(choice).ifPresent(named -> conditions.add(new OfDomain(named.number())));
-    return new LinkFilter(conditions);
+  /** Keeps the numbers whose links exist and pass a test, even if the caller cannot see them. */
+  LinkNumbers retain(LinkNumbers numbers, Predicate<Link> test) {
+    labels.load(numbers.stream().boxed().toList());
+    return LinkNumbers.of(
+        numbers.stream()
+            .filter(
+                number -> labels.stored(number).map(totals::currentLink).filter(test).isPresent())
+            .toArray());
   }
 
-  static Links selected(Outcome outcome, Reservation memory) throws ApiException {
+  private LinkSelection selection() {
+    return new LinkSelection(
+        access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd);
+  }
+
+  private LinkNumbers selected(Outcome outcome) throws ApiException {
     return switch (outcome) {
       case LinkSelection.Selected(LinkNumbers numbers) -> numbers;
       case LinkSelection.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));

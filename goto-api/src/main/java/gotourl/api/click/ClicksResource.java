@@ -21,7 +21,6 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
-import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
 import gotourl.link.Link;
@@ -29,15 +28,16 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
-import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,17 +60,28 @@ final class ClicksResource {
     this.queries = queries;
   }
 
-  private ClickQuery read(RoutedCall call, FieldErrors faults) throws ApiException {
+  static ClickQuery read(RoutedCall call, FieldErrors faults) throws ApiException {
     return ClickQuery.read(call, call.declared(ClickParameter.class), Instant.now(), faults);
   }
 
-  private ClickScope scope(RoutedCall call) {
-    return ClickScope.of(call.access(), totals, urls, _ -> true);
+  ClickScope scope(RoutedCall call, Selection choice, Reservation memory) {
+    return new ClickScope(
+        call, call.access(), choice, totals, labels(call.access(), _ -> true), memory);
   }
 
-  private Selection choice(ClickQuery query, RoutedCall call, FieldErrors faults) {
+  private LinkLabels labels(CallerAccess access, Predicate<Link> isShown) {
+    return new LinkLabels(
+        new LinkClicks(access.links(), clicks), totals, urls, isShown, new HashMap<>());
+  }
+
+  private SourceChooser chooser(
+      RoutedCall call, Selection choice, ClickFilter filter, Reservation memory) {
+    return new SourceChooser(scope(call, choice, memory), filter, false, queries);
+  }
+
+  static Selection choice(ClickQuery query, RoutedCall call, FieldErrors faults) {
     Selection choice = query.choice();
-    scope(call).check(choice, faults);
+    ClickScope.check(call.access(), choice, faults);
     return choice;
   }
 
@@ -82,13 +93,7 @@ final class ClicksResource {
     ClickFilter filter = query.filter();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation(call)) {
-      ClickScope scope = scope(call);
-      Links links = scope.links(call, choice, memory);
-      if (clicks.needsLinkNumbers(filter.on(links))) {
-        links = scope.withDetails(call, choice, memory);
-      }
-      boolean isLarge = clicks.isAggregate(links) && scope.isTooLarge(choice);
-      return statistics(call, scope, filter.on(links), options, null, isLarge);
+      return statistics(scope(call, choice, memory), filter, options, null);
     }
   }
 
@@ -106,7 +111,7 @@ final class ClicksResource {
     Link code = access.link(new LinkName(choice.code().orElseThrow(), choice.domain()));
     Link link = access.links().linkOf(code);
     try (Reservation memory = queries.reservation(call)) {
-      ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
+      ClickFilter chosen = filter.on(scope(call, choice, memory).withoutSearch().orElseThrow());
       return queries.query(
           call,
           budget ->
@@ -130,45 +135,43 @@ final class ClicksResource {
     return ApiResponse.json(
         200,
         ImportedVisits.JSON,
-        ImportedVisits.sum(call, call.access().links(), scope(call).filter(choice)));
+        ImportedVisits.sum(call, call.access().links(), ClickScope.filter(call.access(), choice)));
   }
 
   /** Runs the validated query of a share. */
   ApiResponse sharedStatistics(
       ApiRequest call,
       CallerAccess reader,
-      Share share,
       Selection choice,
       Shares shares,
       ClickFilter filter,
       StatisticsOptions options,
       StatisticsResponse.Subject subject)
       throws ApiException {
-    ClickScope scope = ClickScope.of(reader, totals, urls, shares::isShown);
-    Timespan time = options.time();
-    Periods both = Periods.one(time.previous().from().toInstant(), time.until().toInstant());
     try (Reservation memory = queries.reservation(call)) {
-      Links chosen =
-          new SharedLinks(call, scope, shares, queries, both).select(share, choice, filter, memory);
-      return statistics(call, scope, filter.on(chosen), options, subject, false);
+      LinkLabels labels = labels(reader, shares::isShown);
+      return statistics(
+          new ClickScope(call, reader, choice, totals, labels, memory), filter, options, subject);
     }
   }
 
   private ApiResponse statistics(
-      ApiRequest call,
       ClickScope scope,
-      ClickFilter chosen,
+      ClickFilter filter,
       StatisticsOptions options,
-      StatisticsResponse.@Nullable Subject subject,
-      boolean isLarge)
+      StatisticsResponse.@Nullable Subject subject)
       throws ApiException {
+    boolean isShare = subject != null;
+    var chooser = new SourceChooser(scope, options.inBothRanges(filter), isShare, queries);
+    SourceChooser.Source source = chooser.forStatistics(options.byTag());
+    boolean isLarge = !isShare && chooser.isLarge();
     byte[] json =
         queries.query(
-            call,
+            scope.call(),
             budget ->
                 StatisticsResponse.compute(
-                        clicks, scope.tags(), chosen, options, subject != null, budget)
-                    .json(scope.labels(), subject, isLarge));
+                        clicks, scope.tags(), filter.on(source.links()), options, isShare, budget)
+                    .json(scope.labels(), subject, isLarge, source.estimate()));
     return ApiResponse.json(200, json).uncached();
   }
 
@@ -193,7 +196,7 @@ final class ClicksResource {
     int limit = query.limit();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation(call)) {
-      ClickFilter chosen = filter.on(scope(call).withDetails(call, choice, memory));
+      ClickFilter chosen = filter.on(chooser(call, choice, filter, memory).forClicks());
       byte[] json =
           queries.query(
               call,
@@ -201,7 +204,7 @@ final class ClicksResource {
                   ClickPage.json(
                       clicks.newest(chosen, cursor, limit + 1, budget),
                       limit,
-                      scope(call).labels()));
+                      labels(call.access(), _ -> true)));
       return ApiResponse.json(200, json).uncached();
     }
   }
@@ -213,7 +216,7 @@ final class ClicksResource {
     Selection choice = choice(query, call, faults);
     ClickFilter filter = query.listFilter();
     faults.throwIfAny();
-    ClickFilter chosen = filter.on(scope(call).withDetails(call, choice, memory));
+    ClickFilter chosen = filter.on(chooser(call, choice, filter, memory).forClicks());
     clicks.checkExport(chosen);
     return chosen;
   }
@@ -222,7 +225,7 @@ final class ClicksResource {
     ClickFile file = ClickFile.accepted(call.header("Accept")).orElseThrow();
     try (Reservation memory = queries.reservation(call)) {
       ClickFilter filter = filter(call, memory);
-      LinkLabels labels = scope(call).labels();
+      LinkLabels labels = labels(call.access(), _ -> true);
       if (clicks.hasGroups() && filter.links() instanceof LinkNumbers few) {
         labels.load(few.stream().boxed().toList());
       }
@@ -278,7 +281,7 @@ final class ClicksResource {
           visitor.isPresent()
               ? List.of(
                   visitor.get().filter(Links.All.ALL), visitor.get().filter(Links.Orphans.ORPHANS))
-              : List.of(ClickFilter.of(scope(call).links(call, choice, memory)));
+              : List.of(ClickFilter.of(scope(call, choice, memory).withoutSearch().orElseThrow()));
       deleted = queries.run(call, () -> purge(filters));
     }
     return access.mayRead()
@@ -327,12 +330,14 @@ final class ClicksResource {
     ClickQuery query = read(call, faults);
     Selection choice = choice(query, call, faults);
     faults.throwIfAny();
-    Links chosen = scope(call).allLinks(call, choice, memory);
+    SourceChooser.Source source = chooser(call, choice, ClickFilter.ALL, memory).forLiveTotals();
+    Links chosen = source.links();
     // Run a count first, so that an unsupported query fails before the response begins.
     var _ = clicks.count(chosen);
     return new LiveClicks(
         call.access().clicks().liveTotals(chosen),
-        chosen instanceof LinkNumbers numbers ? numbers.size() : 1);
+        chosen instanceof LinkNumbers numbers ? numbers.size() : 1,
+        source.estimate());
   }
 
   static final class Json {

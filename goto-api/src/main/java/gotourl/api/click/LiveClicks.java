@@ -42,6 +42,7 @@ final class LiveClicks {
   private static final String HEARTBEAT = ":\n\n";
 
   private final Supplier<Count> totals;
+  private final String note;
   private final long pauseNanos;
   private final CountDownLatch over = new CountDownLatch(1);
 
@@ -49,7 +50,8 @@ final class LiveClicks {
    * Creates a stream that polls {@code totals} for click counts. {@code links} is the number of
    * links that those counts cover.
    */
-  LiveClicks(Supplier<Count> totals, int links) {
+  LiveClicks(Supplier<Count> totals, int links, @Nullable Estimate estimate) {
+    this.note = estimate == null ? "" : ",\"estimate\":\"" + estimate.apiName() + "\"";
     this.totals = totals;
     this.pauseNanos = PAUSE.toNanos() * (1 + links / LINKS_A_SECOND);
   }
@@ -102,8 +104,8 @@ final class LiveClicks {
     }
   }
 
-  private static String event(Count count) {
-    return "data: {\"total\":%d,\"bots\":%d}\n\n".formatted(count.total(), count.bots());
+  private String event(Count count) {
+    return "data: {\"total\":%d,\"bots\":%d%s}\n\n".formatted(count.total(), count.bots(), note);
   }
 
   private static void send(OutputStream out, String text) throws IOException {

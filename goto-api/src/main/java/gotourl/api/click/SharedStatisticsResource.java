@@ -100,7 +100,6 @@ final class SharedStatisticsResource {
       return clicks.sharedStatistics(
           call,
           readers.apply(share),
-          share,
           shared.clicks,
           shares,
           shared.filter,

@@ -56,7 +56,11 @@ record StatisticsResponse(
       Presentation presentation) {}
 
   private record View(
-      StatisticsResponse result, LinkLabels labels, @Nullable Subject subject, boolean isLarge) {}
+      StatisticsResponse result,
+      LinkLabels labels,
+      @Nullable Subject subject,
+      boolean isLarge,
+      @Nullable Estimate estimate) {}
 
   private record Period(ZonedDateTime start, Statistics.Count count) {}
 
@@ -172,10 +176,13 @@ record StatisticsResponse(
           .doc(
               "True if a campaign's counts in either range may be too low, because a cluster had more than 256 campaigns on one day.")
           .optional("tooManyLinks", FLAG, view -> view.isLarge ? true : null)
-          .doc("True if a cluster cannot filter or list these clicks, because of over 1,000 links.")
+          .doc(
+              "True if a cluster may need a job to filter or list these clicks, because of over 1,000 links.")
           .optional("comparison", COMPARISON, view -> view.result.comparison)
           .doc(
               "The totals that the dashboard and goto stats compare: both whole ranges if this one has ended, or else the same as trend. Servers up to 0.6.0 omit it.")
+          .optional("estimate", TEXT.from(Estimate::apiName), View::estimate)
+          .doc(Estimate.DESCRIPTION)
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -230,7 +237,6 @@ record StatisticsResponse(
       StatisticsOptions query,
       boolean isShared,
       QueryBudget budget) {
-    // This comes first, because an aggregate may refuse it.
     Optional<Breakdown> byTag =
         query.byTag()
             ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
@@ -263,8 +269,9 @@ record StatisticsResponse(
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
-  byte[] json(LinkLabels labels, @Nullable Subject subject, boolean isLarge) {
-    return RESPONSE.toBytes(new View(this, labels, subject, isLarge));
+  byte[] json(
+      LinkLabels labels, @Nullable Subject subject, boolean isLarge, @Nullable Estimate estimate) {
+    return RESPONSE.toBytes(new View(this, labels, subject, isLarge, estimate));
   }
 
   private boolean isIncomplete() {

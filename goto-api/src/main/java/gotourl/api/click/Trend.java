@@ -52,15 +52,16 @@ record Trend(Totals current, Totals previous) {
       boolean isShared,
       RangeCounts counts) {
     List<Cut> cuts =
-        ends(clicks, filter, time, now, isShared).map(end -> Cut.at(end, time, now)).toList();
+        ends(clicks, filter, time, now, isShared)
+            .limit(clicks.hasGroups() ? 1 : 2) // In a cluster, another cut would take another scan.
+            .map(end -> Cut.at(end, time, now))
+            .toList();
     // An embedded scan counts both cuts at no extra cost. With summaries, the cut is chosen first,
     // because the finer one would cause the scan that the coarser one is meant to avoid.
     Stream<Timespan> parts =
         cuts.size() > 1 && filter.canUseSummaries()
             ? Stream.empty()
-            : cuts.stream()
-                .limit(clicks.hasGroups() ? 1 : 2)
-                .flatMap(cut -> Stream.of(cut.counted, cut.earlier));
+            : cuts.stream().flatMap(cut -> Stream.of(cut.counted, cut.earlier));
     counts.load(Stream.concat(Stream.of(time, time.previous()), parts));
     if (cuts.isEmpty()) {
       return Optional.empty();

@@ -1,6 +1,7 @@
 package gotourl.api.endpoint;
 
 import gotourl.api.message.ApiException;
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
@@ -13,6 +14,7 @@ import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.link.TagName;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.ranking.LinkClicks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,38 +34,36 @@ public record CallerClicks(CallerAccess access, CallerLimits limits, ClickStore 
     return limits.seesAllLinks() ? Optional.of(Links.All.ALL) : Optional.empty();
   }
 
-  /** Selects the caller's clicks with a tag and in a domain, if that needs no search for links. */
-  public Optional<Links> withoutSearch(Optional<TagName> tag, Optional<NamedDomain> domain) {
-    if (!clicks.hasGroups()) {
-      return tag.isEmpty() && domain.isEmpty() ? ofAllLinks() : Optional.empty();
-    }
-    return aggregate(tag, domain);
-  }
-
   /**
-   * Returns the one aggregate of a cluster that covers exactly the caller's links with a tag and in
-   * a domain. There is none for several domains or tags, or for a tag within a domain.
+   * Returns the aggregates of a cluster that cover exactly the caller's links with a tag and in a
+   * domain. There are none for several tags, which share clicks, or for a tag within a domain.
    */
   public Optional<Links> aggregate(Optional<TagName> tag, Optional<NamedDomain> domain) {
-    // If all of the caller's domains have been deleted, a tag alone would cover other domains.
-    if (limits.seesOnlyOwnLinks() || access.domains().isEmpty()) {
+    Set<TagName> tags = new HashSet<>();
+    tag.ifPresent(tags::add);
+    if (tag.filter(limits.tags()::contains).isEmpty()) {
+      tags.addAll(limits.tags());
+    }
+    if (limits.seesOnlyOwnLinks() || tags.size() > 1) {
       return Optional.empty();
     }
-    Set<Links> groups = new HashSet<>();
-    if (domain.isPresent() || limits.hasDomains()) {
-      domains(domain).forEach(number -> groups.add(LinkGroup.ofDomain(number)));
+    if (domain.isEmpty() && !limits.hasDomains()) {
+      return tags.stream().<Links>map(this::ofTag).findAny().or(this::ofAllLinks);
     }
-    tag.ifPresent(chosen -> groups.add(LinkGroup.ofTag(chosen.folded())));
-    if (tag.filter(limits.tags()::contains).isEmpty()) {
-      limits.tags().forEach(each -> groups.add(LinkGroup.ofTag(each.folded())));
-    }
-    return groups.size() > 1 ? Optional.empty() : groups.stream().findAny().or(this::ofAllLinks);
+    LinkGroup[] groups = domains(domain).mapToObj(LinkGroup::ofDomain).toArray(LinkGroup[]::new);
+    return tags.isEmpty() && groups.length > 0 && groups.length <= Aggregates.MAX_DOMAINS
+        ? Optional.of(Aggregates.of(groups))
+        : Optional.empty();
+  }
+
+  private Aggregates ofTag(TagName tag) {
+    return new LinkClicks(access.links(), clicks).aggregates(tag);
   }
 
   /** Returns a cluster's total for each tag, unless a limit hides a link. */
   public Optional<Function<TagName, Count>> tagTotals() {
     return clicks.hasGroups() && limits.seesAllLinks()
-        ? Optional.of(tag -> clicks.count(LinkGroup.ofTag(tag.folded())))
+        ? Optional.of(tag -> clicks.count(ofTag(tag)))
         : Optional.empty();
   }
 

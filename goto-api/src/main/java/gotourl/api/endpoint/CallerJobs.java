@@ -3,6 +3,7 @@ package gotourl.api.endpoint;
 import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
 import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
 import gotourl.link.LinkFilter;
 import gotourl.transfer.JobCaller;
 import gotourl.transfer.JobSummary;
@@ -15,8 +16,14 @@ import java.util.function.BooleanSupplier;
 /** The jobs that one caller may see, and the part of the server that its own jobs cover. */
 public record CallerJobs(CallerAccess access, CallerLimits limits) {
 
+  /** Returns the path of a job. */
+  public static String location(long id) {
+    return "/" + ApiRequest.ROOT + "/jobs/" + id;
+  }
+
   public boolean sees(JobSummary job) {
-    return access.allows(Scope.ADMIN) || isOwn(job);
+    boolean isOwnReport = job.kind() == JobSummary.Kind.REPORT && job.author() == access.author();
+    return access.allows(Scope.ADMIN) || isOwnReport || isOwn(job);
   }
 
   /** A report names links, so the caller must still see all that its job covered. */

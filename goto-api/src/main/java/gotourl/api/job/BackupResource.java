@@ -1,5 +1,6 @@
 package gotourl.api.job;
 
+import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -35,7 +36,7 @@ public final class BackupResource {
           jobs.startBackup(
               configured.copier(), configured.directory().toString(), call.credential().number());
       return ApiResponse.json(202, JobJson.JOB, job)
-          .with("Location", JobsResource.location(job.id()));
+          .with("Location", CallerJobs.location(job.id()));
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }

@@ -1,6 +1,7 @@
 package gotourl.api.job;
 
 import gotourl.access.Scope;
+import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -66,7 +67,7 @@ final class ExportResource {
       throw JobsResource.busy(e);
     }
     stream.whenAccessLost(() -> jobs.cancel(job.id()));
-    ApiResponse head = head(options).with("Location", JobsResource.location(job.id()));
+    ApiResponse head = head(options).with("Location", CallerJobs.location(job.id()));
     try (OutputStream out = stream.begin(head)) {
       job.run(out);
     }

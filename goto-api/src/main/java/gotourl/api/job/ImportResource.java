@@ -1,6 +1,7 @@
 package gotourl.api.job;
 
 import gotourl.access.Credential;
+import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -59,7 +60,7 @@ final class ImportResource {
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }
-    return response(result, call).with("Location", JobsResource.location(result.job().id()));
+    return response(result, call).with("Location", CallerJobs.location(result.job().id()));
   }
 
   private static ApiResponse response(Jobs.Imported result, StreamingApiRequest call) {

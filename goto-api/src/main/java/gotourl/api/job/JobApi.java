@@ -52,7 +52,7 @@ public final class JobApi {
   public static final class Routes extends RouteGroup<JobApi> {
 
     private static final String OWN_EXPORTS =
-        "Callers without the admin scope can read only their own exports and replacements.";
+        "Callers without the admin scope can read only their own exports, replacements and reports.";
 
     private static final String OWN_REPLACEMENTS =
         " This needs the admin scope, except for the caller's own replacements.";
@@ -114,15 +114,16 @@ public final class JobApi {
       route("GET", "/jobs", "listJobs", "List running and recent jobs")
           .describe(
               """
-              A job is an import, an export, a backup, a replacement or an undo. Two can run at \
+              A job is an import, an export, a backup, a replacement, an undo or a report. Two can run at \
               once on each server, and an admin can start a third if neither is an admin's. The \
-              server keeps 50 exports, 50 replacements and 50 other jobs. To make room for an \
+              server keeps 50 exports, 50 replacements, 50 reports and 50 other jobs. \
+              To make room for an \
               export or a replacement, it deletes the oldest one of the caller who has the most.\
               """
                   + OWN_REPLACEMENTS)
           .needs(READ)
           .pathGuard((_, call) -> JobsResource.requireList(call))
-          .query(JobsResource.REPLACEMENTS)
+          .query(JobsResource.REPLACEMENTS, JobsResource.REPORTS)
           .returns(200, "JobList")
           .handler((api, call) -> api.jobs.list(call));
       route("GET", "/jobs/{id}", "showJob", "Get the progress or result of a job")
@@ -132,7 +133,10 @@ public final class JobApi {
           .returns(200, "Job")
           .handler((api, call) -> api.jobs.show(call));
       route("DELETE", "/jobs/{id}", "cancelJob", "Cancel a job")
-          .describe("The changes that the job has already made are kept." + OWN_REPLACEMENTS)
+          .describe(
+              "The changes that the job has already made are kept."
+                  + OWN_REPLACEMENTS
+                  + " Callers can also cancel their own reports.")
           .needs(READ)
           .returns(202, "Job")
           .problems(Problem.FORBIDDEN)

@@ -105,7 +105,7 @@ final class JobJson {
           .doc("The links that an undo has processed so far, by outcome.")
           .field("done", COUNT, job -> job.kind() == Kind.IMPORT ? job.report().rows() : job.done())
           .doc(
-              "The progress, counted in links for an export, replacement or undo, in bytes for a backup, and in rows for an import.")
+              "The progress, counted in links for an export, replacement, undo or report, in bytes for a backup, and in rows for an import.")
           .field("message", TEXT.nullFor(""), JobSummary::message)
           .doc("Why the job failed, or a note on its result.")
           .optional("code", TEXT, job -> job.code().isEmpty() ? null : job.code())

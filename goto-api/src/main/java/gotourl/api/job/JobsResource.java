@@ -2,6 +2,7 @@ package gotourl.api.job;
 
 import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -46,16 +47,15 @@ final class JobsResource {
           "Includes replacements and their undos. With it, callers who have the read and write scopes get their own.",
           JsonType.FLAG.withDefault(false));
 
+  static final Spec REPORTS =
+      new Spec("reports", "Includes the jobs of large reports.", JsonType.FLAG.withDefault(false));
+
   private final Jobs jobs;
   private final Transfer transfer;
 
   JobsResource(Jobs jobs, Transfer transfer) {
     this.jobs = jobs;
     this.transfer = transfer;
-  }
-
-  static String location(long id) {
-    return "/" + ApiRequest.ROOT + "/jobs/" + id;
   }
 
   /** Returns the error for a job that cannot start because of other jobs. */
@@ -87,17 +87,18 @@ final class JobsResource {
     }
   }
 
-  /** Lists replacements only on request, because released clients may reject an unknown kind. */
+  /** Lists the later kinds only on request, because released clients may reject them. */
   ApiResponse list(RoutedCall call) throws ApiException, IOException {
     FieldErrors faults = new FieldErrors();
-    boolean withReplacements =
-        RequestField.flag(
-            RequestField.texts(call, List.of(REPLACEMENTS), faults), REPLACEMENTS, faults);
+    var texts = RequestField.texts(call, List.of(REPLACEMENTS, REPORTS), faults);
+    boolean withReplacements = RequestField.flag(texts, REPLACEMENTS, faults);
+    boolean withReports = RequestField.flag(texts, REPORTS, faults);
     CallerAccess access = call.access();
     faults.throwIfAny();
     List<JobSummary> listed =
         jobs.all().stream()
             .filter(job -> withReplacements || !job.isReplacement())
+            .filter(job -> withReports || job.kind() != JobSummary.Kind.REPORT)
             .filter(job -> access.allows(Scope.ADMIN) || job.isReplacement())
             .filter(access.jobs()::sees)
             .toList();
@@ -121,7 +122,9 @@ final class JobsResource {
 
   ApiResponse cancel(RoutedCall call) throws ApiException {
     JobSummary job = find(call);
-    call.access().require(job.isReplacement() ? Scope.WRITE : Scope.ADMIN);
+    if (job.kind() != JobSummary.Kind.REPORT) {
+      call.access().require(job.isReplacement() ? Scope.WRITE : Scope.ADMIN);
+    }
     jobs.requestCancel(job.id());
     return ApiResponse.json(202, JobJson.JOB, find(call));
   }
@@ -135,7 +138,8 @@ final class JobsResource {
           undone.isReplacement()
               ? jobs.startUndo(transfer, undone, options, caller(call))
               : jobs.startUndo(transfer, undone, options, call.credential().number());
-      return ApiResponse.json(202, JobJson.JOB, job).with("Location", location(job.id()));
+      return ApiResponse.json(202, JobJson.JOB, job)
+          .with("Location", CallerJobs.location(job.id()));
     } catch (Jobs.NotUndoableException e) {
       throw new ApiException(
           Problem.NOT_UNDOABLE,

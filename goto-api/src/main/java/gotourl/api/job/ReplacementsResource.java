@@ -4,6 +4,7 @@ import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.FLAG;
 import static gotourl.json.JsonType.TEXT;
 
+import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.ListFilters;
@@ -62,7 +63,7 @@ record ReplacementsResource(Transfer transfer, Jobs jobs, ListFilters filters, Q
           jobs.startReplacement(
               transfer, replacement, input.describe(), JobsResource.caller(call), input.allRows);
       return ApiResponse.json(202, JobJson.JOB, job)
-          .with("Location", JobsResource.location(job.id()));
+          .with("Location", CallerJobs.location(job.id()));
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }

@@ -138,6 +138,7 @@ final class Examples {
      "Replacement": {"value": {"mode": "host", "find": "old.example", "replace": "new.example"}},
      "ReplacementPreview": {"value": {"replaced": 1, "refused": 0, "exact": true, "next": null, "examples": [
        {"shortUrl": "https://go.example.com/docs", "before": "https://old.example/docs", "after": "https://new.example/docs", "error": null}]}},
+     "ReportLine": {"value": {"progress": {"pass": 1, "done": 12000, "total": 30000}}},
      "JobRow": {"value": {"row": "line 14", "shortCode": "docs", "outcome": "taken", "words": "the code is already in use"}},
      "NewSecret": {"value": {"name": "shop", "scopes": ["create", "read"]}},
      "MadeSecret": {"value": {%4$s, %5$s, "secret": "goto_…"}},

@@ -1,6 +1,8 @@
 package gotourl.store.cassandra;
 
 import gotourl.click.ClickStore;
+import gotourl.click.LinkGroup;
+import gotourl.click.RecordedGroups;
 import gotourl.journal.Disk;
 import gotourl.link.AddOptions;
 import gotourl.link.DocumentStore;
@@ -15,7 +17,6 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.ReuseRule;
-import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
@@ -122,7 +123,7 @@ public final class CassandraStore implements LinkStore {
     this.isRedirectOnly = isRedirectOnly;
     identity = new KeyspaceIdentity(session);
     sequences = new CassandraSequences(session, new byte[0], false);
-    tags = new CassandraTags(session, calls);
+    tags = new CassandraTags(session, calls, sequences::isCurrent);
     documents = new CassandraDocuments(session, calls);
     domains = new CassandraDomains(session, calls, identity::foldsCase);
     links = new LinkPartition(session, options.history, options.historyVersions, tags);
@@ -306,9 +307,25 @@ public final class CassandraStore implements LinkStore {
     return sequences.isUpgraded() ? OldestServer.SCHEMA_4 : OldestServer.SCHEMA_1;
   }
 
-  /** Returns the name of a tag number, or empty if the tag was deleted. This method may block. */
-  public Optional<TagName> tagName(int number) {
-    return tags.name(number);
+  /** Returns the groups that aggregate the clicks of a link in its present state. May block. */
+  public List<LinkGroup> groupsOf(Link link) {
+    List<Integer> numbers = List.copyOf(NumberedTagSet.numbers(link.metadata().tags()));
+    return groups(new RecordedGroups(link.key().domain(), numbers, link.settings().isPrivate()));
+  }
+
+  /** Returns the groups that aggregate a click. May block. */
+  public List<LinkGroup> groups(RecordedGroups click) {
+    // Earlier versions do not read the private parts.
+    boolean isKeptApart =
+        sequences.isCurrent()
+            && (click.isMarkedPrivate() || domains.current().isPrivate(click.domain()));
+    return Stream.concat(
+            Stream.of(LinkGroup.ofDomain(click.domain())),
+            click.tags().stream()
+                .flatMap(tag -> tags.aggregateKey(tag).stream())
+                .map(LinkGroup::ofTag))
+        .map(group -> isKeptApart ? group.privatePart() : group)
+        .toList();
   }
 
   /**

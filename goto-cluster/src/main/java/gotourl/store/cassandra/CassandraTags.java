@@ -20,12 +20,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The cluster's {@link TagStore}, which maps tag numbers to names in a {@link CachedTable}. */
 final class CassandraTags implements TagStore, TagList.Source {
 
+  private static final String KEY = "z_aggregate_key";
+
+  /** Begins the aggregate key of a new tag. No name contains it. */
+  private static final String NUMBERED = ",";
+
   private final ClusterExecutor calls;
+  private final BooleanSupplier isCurrent;
   private final CachedTable<TagList> table;
   private final PreparedQuery set;
   private final PreparedQuery delete;
@@ -42,10 +49,16 @@ final class CassandraTags implements TagStore, TagList.Source {
     long of(int tag);
   }
 
-  CassandraTags(CassandraSession session, ClusterExecutor calls) {
+  /** Creates the store. {@code isCurrent} tells whether all servers know fixed aggregate keys. */
+  CassandraTags(CassandraSession session, ClusterExecutor calls, BooleanSupplier isCurrent) {
+    this.isCurrent = isCurrent;
     this.calls = calls;
-    table = new CachedTable<>(session, "tags", "name", CassandraTags::read, CassandraTags::patch);
-    set = session.prepare("INSERT INTO tags (scope, id, name) VALUES (0, :id, :name)");
+    table =
+        new CachedTable<>(
+            session, "tags", "name, " + KEY, CassandraTags::read, CassandraTags::patch);
+    set =
+        session.prepare(
+            "INSERT INTO tags (scope, id, name, " + KEY + ") VALUES (0, :id, :name, :fixed)");
     delete = session.prepare("DELETE FROM tags WHERE scope = 0 AND id = :id");
   }
 
@@ -54,20 +67,18 @@ final class CassandraTags implements TagStore, TagList.Source {
     this.filtered = filtered;
   }
 
-  private static TagList read(List<Row> rows) {
-    return new TagList(names(rows));
-  }
-
   private static TagList patch(TagList tags, Set<Integer> numbers, List<Row> rows) {
-    return tags.replacing(numbers, names(rows));
+    return tags.replacing(numbers, read(rows));
   }
 
-  private static Map<Integer, TagName> names(List<Row> rows) {
+  private static TagList read(List<Row> rows) {
+    Map<Integer, String> keys = new HashMap<>();
     Map<Integer, TagName> names = new HashMap<>();
     for (Row row : rows) {
       names.put(row.getInt("id"), TagName.ofStored(String.valueOf(row.getString("name"))));
+      Optional.ofNullable(row.getString(KEY)).ifPresent(key -> keys.put(row.getInt("id"), key));
     }
-    return names;
+    return new TagList(names, keys);
   }
 
   void refresh() {
@@ -112,12 +123,19 @@ final class CassandraTags implements TagStore, TagList.Source {
                 content.metadata().withTags(NumberedTagSet.of(Set.copyOf(numbers), table::now))));
   }
 
-  /** Returns a tag's name, or empty if it was deleted. Blocks if the tag is new to this server. */
-  Optional<TagName> name(int number) {
+  /** Returns a tag's key, or empty if it was deleted. Blocks if the tag is new to this server. */
+  Optional<String> aggregateKey(int number) {
     if (number >= table.nextId()) {
       table.refresh();
     }
-    return table.now().name(number);
+    return table.now().aggregateKey(number);
+  }
+
+  /** An unknown name gets a key without clicks, because it may be another tag's earlier name. */
+  @Override
+  public String aggregateKey(TagName name) {
+    TagList tags = table.now();
+    return tags.number(name).flatMap(tags::aggregateKey).orElse(NUMBERED);
   }
 
   boolean hasAll(LinkContent content) {
@@ -215,11 +233,19 @@ final class CassandraTags implements TagStore, TagList.Source {
 
     @Override
     public void put(Map<Integer, TagName> names) {
-      tags = tags.with(names);
+      // A fixed key shows that the upgrade is complete, even if this server has not seen that yet.
+      boolean fixesKeys = isCurrent.getAsBoolean() || tags.hasFixedKeys();
+      Map<Integer, String> keys = new HashMap<>();
       names.forEach((number, name) -> {
-        statements.add(set.bind().setInt("id", number).setString("name", name.text()));
+        BoundStatement row = set.bind().setInt("id", number).setString("name", name.text());
+        if (fixesKeys) {
+          keys.put(number, tags.aggregateKey(number).orElse(NUMBERED + number));
+          row = row.setString("fixed", keys.get(number));
+        }
+        statements.add(row);
         next = Math.max(next, number + 1);
       });
+      tags = tags.with(new TagList(names, keys));
     }
 
     @Override

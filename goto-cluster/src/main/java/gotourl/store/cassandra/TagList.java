@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** An immutable snapshot of the names and numbers of all tags. */
 final class TagList {
 
-  static final TagList EMPTY = new TagList(Map.of());
+  static final TagList EMPTY = new TagList(Map.of(), Map.of());
 
   /** Supplies the current tags. */
   interface Source extends Supplier<TagList> {
@@ -24,15 +24,29 @@ final class TagList {
   }
 
   private final Map<Integer, TagName> names;
+
+  /** The aggregate keys that no longer follow their tags' names. */
+  private final Map<Integer, String> fixedKeys;
+
   private final SortedMap<TagName, Integer> numbers = new TreeMap<>(TagName.ORDER);
 
-  TagList(Map<Integer, TagName> names) {
+  TagList(Map<Integer, TagName> names, Map<Integer, String> fixedKeys) {
+    this.fixedKeys = Map.copyOf(fixedKeys);
     this.names = Map.copyOf(names);
     names.forEach((number, name) -> numbers.put(name, number));
   }
 
   Optional<TagName> name(int number) {
     return Optional.ofNullable(names.get(number));
+  }
+
+  /** See {@link gotourl.link.TagStore#aggregateKey}. */
+  Optional<String> aggregateKey(int number) {
+    return name(number).map(name -> fixedKeys.getOrDefault(number, name.folded()));
+  }
+
+  boolean hasFixedKeys() {
+    return !fixedKeys.isEmpty();
   }
 
   Optional<Integer> number(TagName name) {
@@ -53,19 +67,25 @@ final class TagList {
   }
 
   /** Returns a copy with these tags added or renamed. */
-  TagList with(Map<Integer, TagName> others) {
+  TagList with(TagList others) {
     return replacing(Set.of(), others);
   }
 
   TagList without(int number) {
-    return replacing(Set.of(number), Map.of());
+    return replacing(Set.of(number), EMPTY);
   }
 
   /** Returns a copy in which the tags with these numbers are replaced by {@code others}. */
-  TagList replacing(Set<Integer> removed, Map<Integer, TagName> others) {
-    Map<Integer, TagName> next = new HashMap<>(names);
+  TagList replacing(Set<Integer> removed, TagList others) {
+    return new TagList(
+        replacing(names, removed, others.names), replacing(fixedKeys, removed, others.fixedKeys));
+  }
+
+  private static <V> Map<Integer, V> replacing(
+      Map<Integer, V> all, Set<Integer> removed, Map<Integer, V> others) {
+    Map<Integer, V> next = new HashMap<>(all);
     next.keySet().removeAll(removed);
     next.putAll(others);
-    return new TagList(next);
+    return next;
   }
 }

@@ -107,7 +107,8 @@ class PurgesTest {
   }
 
   private LinkPartition partition() throws ClusterException {
-    CassandraTags tags = new CassandraTags(TestSessions.open(address), new ClusterExecutor());
+    CassandraTags tags =
+        new CassandraTags(TestSessions.open(address), new ClusterExecutor(), () -> true);
     return new LinkPartition(TestSessions.open(address), Duration.ofDays(1), 1, tags::now);
   }
 

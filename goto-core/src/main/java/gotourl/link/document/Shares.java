@@ -103,14 +103,6 @@ public record Shares(LinkService links, OwnerDirectory owners) {
         .toList();
   }
 
-  /** Returns the number of codes with this tag in all domains. */
-  public long linksWith(TagName name) {
-    return links.tags().all().stream()
-        .filter(tag -> tag.name().equals(name))
-        .mapToLong(tag -> tag.links())
-        .sum();
-  }
-
   /** Returns whether a link may appear in shared statistics. */
   public boolean isShown(Link link) {
     return !link.settings().trashed() && !isPrivate(link);

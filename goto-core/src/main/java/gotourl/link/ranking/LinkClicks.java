@@ -1,11 +1,14 @@
 package gotourl.link.ranking;
 
+import gotourl.click.Aggregates;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkWithCodes;
+import gotourl.link.TagName;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -38,6 +41,11 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
     return !link.isCurrentCode() || !link.hasOtherCodes()
         ? LongStream.of(link.number())
         : withCodes(link).numbers();
+  }
+
+  /** Returns a cluster's aggregates of a tag. */
+  public Aggregates aggregates(TagName tag) {
+    return Aggregates.of(LinkGroup.ofTag(links.tags().aggregateKey(tag)));
   }
 
   public LinkWithCodes withCodes(Link link) {

@@ -3,6 +3,7 @@ package gotourl.link.ranking;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
+import gotourl.click.QueryBudget;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.WithNumber;
@@ -14,6 +15,7 @@ import gotourl.link.PendingPage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -21,9 +23,6 @@ import java.util.function.IntPredicate;
  * methods block until they have finished.
  */
 public final class LinkSelection {
-
-  /** Two pages of this size show that a cluster has too many links. */
-  private static final int CLUSTER_PAGE_SIZE = ClickStore.MAX_CLUSTER_LINKS / 2 + 1;
 
   public sealed interface Outcome {}
 
@@ -39,6 +38,7 @@ public final class LinkSelection {
   private final Consumer<PendingPage> searches;
   private final IntPredicate memory;
   private final LinkNumbers.Builder numbers = new LinkNumbers.Builder();
+  private IntConsumer progress = _ -> {};
   private long reserved;
   private long size;
 
@@ -65,33 +65,35 @@ public final class LinkSelection {
     return select(List.of(filter));
   }
 
+  /** Works like {@link #all}, and reports the links of each page to a job's budget. */
+  public Outcome all(LinkFilter filter, QueryBudget budget) {
+    progress = budget::advance;
+    return all(filter);
+  }
+
   /**
    * Selects all links that match the filter, in a cluster, which reads their clicks one by one.
    *
    * @throws UnsupportedQueryException if there are too many
    */
   public Outcome few(LinkFilter filter) {
-    return ifFew(filter)
+    return upTo(ClickStore.MAX_CLUSTER_LINKS, filter)
         .orElseThrow(() ->
             new UnsupportedQueryException(
                 "In a cluster, this query can cover at most 1,000 links and aliases. Select a"
                     + " smaller tag or domain, or a single link."));
   }
 
-  /** Returns whether the counters alone show that {@link #few} would fail. */
-  public static boolean isTooLarge(LinkService links, LinkFilter filter) {
-    return links.minCount(filter) > ClickStore.MAX_CLUSTER_LINKS;
-  }
-
-  /** Works like {@link #few}, but returns empty if there are too many links. */
-  public Optional<Outcome> ifFew(LinkFilter filter) {
-    if (isTooLarge(accessible, filter)) {
+  /** Selects all links that match the filter, or returns empty if they have too many numbers. */
+  public Optional<Outcome> upTo(int limit, LinkFilter filter) {
+    if (accessible.minCount(filter) > limit) {
       return Optional.empty();
     }
-    LinkWalk walk = accessible.walk(filter).pageSize(CLUSTER_PAGE_SIZE).watchedBy(searches);
+    // Two pages show that there are too many links.
+    LinkWalk walk = accessible.walk(filter).pageSize(limit / 2 + 1).watchedBy(searches);
     while (walk.hasNext()) {
       Optional<Outcome> failure = addPage(walk);
-      if (size > ClickStore.MAX_CLUSTER_LINKS) {
+      if (size > limit) {
         return Optional.empty();
       }
       if (failure.isPresent()) {
@@ -133,7 +135,10 @@ public final class LinkSelection {
       case Unlisted why -> {
         return Optional.of(new SearchFailed(why));
       }
-      case Page page -> page.links().forEach(this::add);
+      case Page page -> {
+        page.links().forEach(this::add);
+        progress.accept(page.links().size());
+      }
     }
     if (!memory.test(Math.toIntExact(numbers.bytes() - reserved))) {
       return Optional.of(new NoMemory());

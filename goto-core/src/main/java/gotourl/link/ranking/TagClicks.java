@@ -2,13 +2,13 @@ package gotourl.link.ranking;
 
 import static java.util.Comparator.comparingLong;
 
+import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
-import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.Dimension;
 import gotourl.click.ExpiredVisits;
-import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
@@ -61,7 +61,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     } else if (clicks.isAggregate(links)) {
       counts = new Counts();
       for (TagName tag : groups(filter)) {
-        counts.add(tag, count(filter.on(LinkGroup.ofTag(tag.folded())), periods, budget));
+        counts.add(tag, count(filter.on(totals.aggregates(tag)), periods, budget));
       }
     } else {
       counts = clicks.countByLink(filter, periods, () -> new Counts(), budget);
@@ -75,28 +75,26 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     return totals.clicks().statistics(query, budget).clicks();
   }
 
+  /** Returns whether the aggregates of tags can break down those that a filter selects. */
+  public boolean canUseAggregates(ClickFilter filter) {
+    int tags = totals.links().tags().size();
+    return switch (filter.links()) {
+      case Links.All _ -> tags == 0 || (tags <= MAX_GROUPS && !filter.selectsByDetails());
+      case Aggregates selected -> selected.isOfTag();
+      case Links.Orphans _, LinkNumbers _ -> false;
+    };
+  }
+
   /** Returns the tags whose aggregates lie entirely within the selected links. */
   private List<TagName> groups(ClickFilter filter) {
-    List<TagName> tags = totals.links().tags().all().stream().map(Tag::name).toList();
-    if (filter.selectsByDetails() && !tags.isEmpty()) {
-      throw new UnsupportedQueryException(
-          "A cluster cannot break the filtered clicks of this many links down by tag. Remove the"
-              + " filter, or select fewer links.");
+    if (!canUseAggregates(filter)) {
+      throw new IllegalArgumentException("these aggregates cannot be broken down by tag");
     }
-    if (filter.links() instanceof LinkGroup group) {
-      if (!group.isTag()) {
-        throw new UnsupportedQueryException(
-            "A cluster cannot break the clicks of one domain down by tag. Select all links, one"
-                + " tag or one link.");
-      }
-      return tags.stream().filter(tag -> LinkGroup.ofTag(tag.folded()).equals(group)).toList();
-    }
-    if (tags.size() > MAX_GROUPS) {
-      throw new UnsupportedQueryException(
-          "A cluster can break clicks down by at most %s tags, but there are %s. Select one tag."
-              .formatted(MAX_GROUPS, tags.size()));
-    }
-    return tags;
+    Links links = filter.links();
+    return totals.links().tags().all().stream()
+        .map(Tag::name)
+        .filter(tag -> links instanceof Links.All || totals.aggregates(tag).equals(links))
+        .toList();
   }
 
   /** The clicks per tag. With {@link TagStore#MAX_TAGS} tags, they take less than 5 MB. */

@@ -1,7 +1,7 @@
 package gotourl.store.cassandra.click;
 
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.click.ClickStore.Count;
 import gotourl.store.cassandra.click.BlockStore.Block;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +39,16 @@ final class BlockPages implements Iterator<Block> {
   /** How often a page is read if payloads are missing. After that, they count as being deleted. */
   private static final int MAX_ATTEMPTS = 3;
 
+  /** The number of months that are read ahead, which covers 30 days and the 30 before them. */
+  private static final int MONTHS_AHEAD = 3;
+
+  private record Read(BoundStatement statement, CompletionStage<AsyncResultSet> result) {}
+
   private final CassandraSession session;
   private final BlockPayloads payloads;
   private final Iterator<BoundStatement> months;
   private final Queue<Block> page = new ArrayDeque<>();
+  private final Queue<Read> ahead = new ArrayDeque<>();
   private int pageRows = FIRST_PAGE_ROWS;
 
   /** The statement for the current month's next page, or null after its last page. */
@@ -54,14 +61,32 @@ final class BlockPages implements Iterator<Block> {
     this.months = months.iterator();
   }
 
+  /** Starts reading the first page of each of the first months. */
+  void readAhead() {
+    while (ahead.size() < MONTHS_AHEAD && months.hasNext()) {
+      ahead.add(start(months.next()));
+    }
+  }
+
+  private Read start(BoundStatement statement) {
+    return new Read(statement, session.start(statement.setPageSize(pageRows)));
+  }
+
+  private Read nextRead() {
+    if (rest != null) {
+      return start(rest);
+    }
+    return ahead.isEmpty() ? start(months.next()) : ahead.remove();
+  }
+
   @Override
   public boolean hasNext() {
-    while (page.isEmpty() && (rest != null || months.hasNext())) {
-      BoundStatement statement = rest == null ? months.next() : rest;
+    while (page.isEmpty() && (rest != null || !ahead.isEmpty() || months.hasNext())) {
+      Read read = nextRead();
       // A merge that happens meanwhile deletes payloads. The next attempt finds the merged block.
       boolean isComplete = false;
       for (int attempt = 0; attempt < MAX_ATTEMPTS && !isComplete; attempt++) {
-        isComplete = tryRead(statement);
+        isComplete = tryRead(attempt == 0 ? read : start(read.statement));
       }
       page.stream()
           .mapToInt(Block::bytes)
@@ -73,14 +98,12 @@ final class BlockPages implements Iterator<Block> {
   }
 
   /** Replaces the page, and returns whether the content of all its blocks was found. */
-  private boolean tryRead(BoundStatement statement) {
-    ResultSet result = session.run(statement.setPageSize(pageRows));
+  private boolean tryRead(Read read) {
+    AsyncResultSet result = CassandraSession.await(read.result);
     ByteBuffer state = result.getExecutionInfo().getPagingState();
-    rest = state == null ? null : statement.setPagingState(state);
+    rest = state == null ? null : read.statement.setPagingState(state);
     List<Row> rows = new ArrayList<>();
-    while (result.getAvailableWithoutFetching() > 0) {
-      rows.add(result.one());
-    }
+    result.currentPage().forEach(rows::add);
     List<Block> large =
         rows.stream().filter(BlockPages::hasPayload).map(BlockPages::block).toList();
     Map<BlockKey, Block> filled = payloads.fill(large);

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,6 +19,9 @@ import java.util.function.Supplier;
  * <p>All methods block on the network.
  */
 public interface BlockStore {
+
+  /** The number of links whose blocks a scan reads ahead. */
+  int LINKS_AT_ONCE = 16;
 
   /**
    * The key of a {@link Block}.
@@ -70,6 +74,12 @@ public interface BlockStore {
    */
   Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst);
 
+  /**
+   * Returns the blocks of up to {@link #LINKS_AT_ONCE} links, oldest first, and starts reading them
+   * concurrently. Links without blocks may be missing.
+   */
+  SortedMap<Long, Iterable<Block>> blocks(LinkNumbers links, long from, long until);
+
   /** Returns the blocks that one journal has for a link and interval, ordered by position. */
   Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal);
 
@@ -96,6 +106,9 @@ public interface BlockStore {
 
   /** Returns the subset of these links that may have clicks. */
   LinkNumbers clicked(LinkNumbers links);
+
+  /** Lazily lists all link and {@code Orphan} numbers that may have clicks, from every node. */
+  Iterable<Long> allClicked();
 
   /** Prepares all servers for a deletion, and returns the time to pass to {@link #delete}. */
   Instant beginDeletion();

@@ -1,7 +1,5 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.ClickFilter;
-import gotourl.click.ClickFilter.Links;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.Orphan;
@@ -13,8 +11,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +34,8 @@ final class CampaignGroups {
   private final LinkedHashMap<Long, Set<String>> admitted = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Returns the clicks of each campaign. At the limit, those with the most clicks come first. */
-  Map<LinkGroup, List<JournalClick>> group(List<JournalClick> clicks) {
+  Map<LinkGroup, List<JournalClick>> group(
+      List<JournalClick> clicks, Predicate<JournalClick> isPrivate) {
     Map<String, List<JournalClick>> byName =
         clicks.stream()
             .filter(each -> !name(each).isEmpty() && !Orphan.isOrphan(each.click().link()))
@@ -45,10 +44,13 @@ final class CampaignGroups {
     largestFirst.sort(Comparator.comparingInt(campaign -> -campaign.size()));
     Map<LinkGroup, List<JournalClick>> groups = new HashMap<>();
     for (List<JournalClick> campaign : largestFirst) {
+      LinkGroup group = LinkGroup.ofCampaign(name(campaign.getFirst()));
       campaign.removeIf(each -> !tryAdmit(each));
-      if (!campaign.isEmpty()) {
-        groups.put(LinkGroup.ofCampaign(name(campaign.getFirst())), campaign);
-      }
+      groups.putAll(
+          campaign.stream()
+              .collect(
+                  Collectors.groupingBy(
+                      each -> isPrivate.test(each) ? group.privatePart() : group)));
     }
     while (admitted.size() > MAX_DAYS) {
       admitted.pollFirstEntry();
@@ -63,16 +65,5 @@ final class CampaignGroups {
   private boolean tryAdmit(JournalClick each) {
     Set<String> names = admitted.computeIfAbsent(GroupSums.day(each.click()), _ -> new HashSet<>());
     return names.contains(name(each)) || (names.size() < MAX_PER_DAY && names.add(name(each)));
-  }
-
-  /** Returns the campaign if a filter selects exactly one, on all links, and no other details. */
-  static Optional<String> selectedBy(ClickFilter filter) {
-    Set<String> names = filter.values().getOrDefault(Dimension.UTM_CAMPAIGN, Set.of());
-    boolean isOneCampaign =
-        filter.links() instanceof Links.All
-            && filter.visitor() == ClickFilter.ANY_VISITOR
-            && filter.values().size() == 1
-            && names.size() == 1;
-    return names.stream().filter(name -> isOneCampaign && !name.isEmpty()).findAny();
   }
 }

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -216,6 +218,25 @@ final class CassandraBlocks implements BlockStore {
             .map(slice -> slice.bind(read))
             .toList();
     return () -> new BlockPages(session, payloads, isNewestFirst ? reads.reversed() : reads);
+  }
+
+  @Override
+  public SortedMap<Long, Iterable<Block>> blocks(LinkNumbers links, long from, long until) {
+    SortedMap<Long, Iterable<Block>> blocks = new TreeMap<>();
+    months.overlapping(links, from, until).stream()
+        .collect(Collectors.groupingBy(slice -> slice.month().link()))
+        .forEach((link, slices) -> {
+          var reads = slices.stream().map(slice -> slice.bind(readOldestFirst)).toList();
+          BlockPages pages = new BlockPages(session, payloads, reads);
+          pages.readAhead();
+          blocks.put(link, () -> pages);
+        });
+    return blocks;
+  }
+
+  @Override
+  public Iterable<Long> allClicked() {
+    return months.allLinks();
   }
 
   @Override

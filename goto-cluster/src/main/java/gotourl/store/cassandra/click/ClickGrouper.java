@@ -3,25 +3,26 @@ package gotourl.store.cassandra.click;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
-import gotourl.link.TagName;
+import gotourl.click.RecordedGroups;
 import gotourl.store.clicks.JournalContent.JournalClick;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
  * Assigns clicks to the groups that aggregate them.
  *
  * @param lookup reads the groups of links whose clicks were recorded without them
- * @param tags returns the current name of a tag number, or empty if the tag was deleted
+ * @param recorded returns the groups of the other clicks
  */
 record ClickGrouper(
-    Function<LinkNumbers, Map<Long, List<LinkGroup>>> lookup, IntFunction<Optional<TagName>> tags) {
+    Function<LinkNumbers, Map<Long, List<LinkGroup>>> lookup,
+    Function<RecordedGroups, List<LinkGroup>> recorded) {
 
   /** Divides clicks into those on links and orphan visits. */
   static Map<LinkGroup, List<JournalClick>> byKind(List<JournalClick> clicks) {
@@ -31,8 +32,8 @@ record ClickGrouper(
                 Orphan.isOrphan(each.click().link()) ? GroupSums.ORPHANS : GroupSums.LINKS));
   }
 
-  /** Returns the clicks of each domain and tag. This may query the cluster. */
-  Map<LinkGroup, List<JournalClick>> byDomainAndTag(List<JournalClick> clicks) {
+  /** Returns the clicks of each domain, tag and campaign. This may query the cluster. */
+  Map<LinkGroup, List<JournalClick>> byGroup(List<JournalClick> clicks, CampaignGroups campaigns) {
     Map<Long, List<LinkGroup>> lookedUp =
         lookup.apply(
             LinkNumbers.of(
@@ -43,26 +44,20 @@ record ClickGrouper(
                     .toArray()));
     Map<String, List<LinkGroup>> parsed = new HashMap<>();
     Map<LinkGroup, List<JournalClick>> grouped = new HashMap<>();
+    Set<Long> privatePositions = new HashSet<>();
     for (JournalClick each : clicks) {
       List<LinkGroup> groups =
           each.hasGroups()
-              ? parsed.computeIfAbsent(each.groups(), this::parse)
+              ? parsed.computeIfAbsent(each.groups(), recorded.compose(RecordedGroups::parse))
               : lookedUp.getOrDefault(each.click().link(), List.of());
       for (LinkGroup group : groups) {
         grouped.computeIfAbsent(group, _ -> new ArrayList<>()).add(each);
+        if (group.isPrivate()) {
+          privatePositions.add(each.position());
+        }
       }
     }
+    grouped.putAll(campaigns.group(clicks, each -> privatePositions.contains(each.position())));
     return grouped;
-  }
-
-  private List<LinkGroup> parse(String recorded) {
-    String[] numbers = recorded.split(" ", -1);
-    List<LinkGroup> groups = new ArrayList<>();
-    groups.add(LinkGroup.ofDomain(Integer.parseInt(numbers[0])));
-    for (int i = 1; i < numbers.length; i++) {
-      tags.apply(Integer.parseInt(numbers[i]))
-          .ifPresent(name -> groups.add(LinkGroup.ofTag(name.folded())));
-    }
-    return groups;
   }
 }

@@ -182,8 +182,7 @@ final class ClickLoader {
     for (int start = 0; start < clicks.size(); start += RecentClicks.MAX_ROWS) {
       List<JournalClick> chunk =
           clicks.subList(start, Math.min(start + RecentClicks.MAX_ROWS, clicks.size()));
-      Map<LinkGroup, List<JournalClick>> groups = new HashMap<>(grouper.byDomainAndTag(chunk));
-      groups.putAll(campaigns.group(chunk));
+      Map<LinkGroup, List<JournalClick>> groups = grouper.byGroup(chunk, campaigns);
       sums.add(parts(journal).idFor(end(chunk)), end(chunk), groups);
     }
     blocks.write(journal, clicks, sums.deletions());

@@ -23,16 +23,25 @@ record ClusterClickReader(BlockStore store, Disk temporary) {
   private static final long DAY_QUARTERS = Duration.ofDays(1).toSeconds() / Click.QUARTER_HOUR;
 
   /** Passes the selected clicks to the sink, link by link. */
-  void forEach(ClickFilter filter, LinkNumbers links, Sink sink) throws IOException {
+  void forEach(ClickFilter filter, LinkNumbers links, QueryBudget budget, Sink sink)
+      throws IOException {
     long from = LinkBlock.quarter(filter.from().getEpochSecond());
     long until = LinkBlock.quarter(filter.until().getEpochSecond()) + 1;
-    for (int i = 0; i < links.size(); i++) {
-      for (Block block : store.blocks(links.get(i), from, until, false)) {
-        for (Click click : clicks(block)) {
-          if (filter.has(click)) {
-            sink.accept(click);
-          }
+    for (LinkNumbers some : links.batches(BlockStore.LINKS_AT_ONCE)) {
+      for (Iterable<Block> ofLink : store.blocks(some, from, until).values()) {
+        for (Block block : ofLink) {
+          budget.advance(0);
+          write(filter, block, sink);
         }
+      }
+      budget.advance(some.size());
+    }
+  }
+
+  private static void write(ClickFilter filter, Block block, Sink sink) throws IOException {
+    for (Click click : clicks(block)) {
+      if (filter.has(click)) {
+        sink.accept(click);
       }
     }
   }

@@ -7,17 +7,21 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickRings;
 import gotourl.click.ClickStore.ClickCursor;
+import gotourl.click.ClickStore.LinkCounter;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
+import gotourl.click.Orphan;
+import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
+import gotourl.click.ReadLimits;
 import gotourl.click.RecordedClick;
+import gotourl.click.RecordedGroups;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.LinuxThread;
 import gotourl.journal.Disk;
-import gotourl.link.TagName;
 import gotourl.link.UnreachableException;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
@@ -49,7 +53,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +61,8 @@ import org.jspecify.annotations.Nullable;
  * ClickLoader} uploads them, so a click becomes visible after a few seconds. Under heavy load, that
  * holds only for the overall totals, and the rest waits for up to a minute ({@link UploadPace}).
  *
- * <p>Queries about a few links read their blocks. Queries about all links, a domain, a tag or a
- * campaign read aggregates. Other queries would have to read every click and are rejected.
+ * <p>Queries about listed links read their blocks in bounded memory, and the caller keeps to the
+ * {@link #limits} unless it is a job. Other queries read aggregates, or are rejected.
  */
 public final class ClusterClicks implements ServerClicks {
 
@@ -67,7 +71,7 @@ public final class ClusterClicks implements ServerClicks {
   /** The shortest interval between uploads. */
   private static final long LOAD_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** The maximum number of links per query. It is ample for a link and all its previous codes. */
+  /** The maximum number of links in a total or a Parquet file, which read them all at once. */
   static final int MAX_LINKS = MAX_CLUSTER_LINKS;
 
   /** How many days past today queries read, to cover clock skew and future-dated imports. */
@@ -85,14 +89,14 @@ public final class ClusterClicks implements ServerClicks {
    * @param details converts a recorded click to the stored form; called from one thread
    * @param groups looks up the domains and tags of links whose clicks were recorded without them;
    *     may block
-   * @param tags returns the name of a recorded tag number, or empty if the tag was deleted; may
-   *     block
+   * @param recorded returns the groups of a click that was recorded with them; may block
    */
   public record Options(
       int fullDays,
       Function<RecordedClick, Click> details,
       Function<LinkNumbers, Map<Long, List<LinkGroup>>> groups,
-      IntFunction<Optional<TagName>> tags,
+      Function<RecordedGroups, List<LinkGroup>> recorded,
+      ReadLimits limits,
       InstantSource clock) {
 
     /** Creates the options for a process that serves no redirects, and thus records no tags. */
@@ -101,11 +105,11 @@ public final class ClusterClicks implements ServerClicks {
         Function<RecordedClick, Click> details,
         Function<LinkNumbers, Map<Long, List<LinkGroup>>> groups,
         InstantSource clock) {
-      this(fullDays, details, groups, Options::refuseTag, clock);
+      this(fullDays, details, groups, Options::refuse, ReadLimits.DEFAULT, clock);
     }
 
-    private static Optional<TagName> refuseTag(int number) {
-      throw new IllegalStateException("only a server can upload clicks with the tag " + number);
+    private static List<LinkGroup> refuse(RecordedGroups click) {
+      throw new IllegalStateException("only a server can upload clicks with " + click);
     }
   }
 
@@ -151,7 +155,7 @@ public final class ClusterClicks implements ServerClicks {
             current,
             new BlockUploader(blocks, merger, options.clock),
             new GroupSums(sums),
-            new ClickGrouper(options.groups, options.tags));
+            new ClickGrouper(options.groups, options.recorded));
     this.pace = new UploadPace(options.clock);
     this.partDay = uploadDay();
   }
@@ -358,17 +362,6 @@ public final class ClusterClicks implements ServerClicks {
         () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sharedNanos));
   }
 
-  private static LinkGroup group(Links links) {
-    return switch (links) {
-      case Links.All _ -> GroupSums.LINKS;
-      case Links.Orphans _ -> GroupSums.ORPHANS;
-      case LinkGroup group -> group;
-      case LinkNumbers numbers ->
-          throw new IllegalArgumentException(
-              "expected a link group, but got " + numbers.size() + " individual links");
-    };
-  }
-
   /** Returns the links if they are few enough to be read one by one, or rejects the query. */
   private static LinkNumbers requireFewLinks(Links links, String message) {
     if (links instanceof LinkNumbers numbers && numbers.size() <= MAX_LINKS) {
@@ -390,11 +383,62 @@ public final class ClusterClicks implements ServerClicks {
       return totals(numbers).values().stream().map(Total::count).reduce(Count.NONE, Count::plus);
     }
     Count count = Count.NONE;
-    for (SumStore.Sum each :
-        sums.sums(group(links).label(), SumStore.ALL_TIME, SumStore.ALL_TIME + 1)) {
-      count = count.plus(DaySum.read(each.values(), each.details()).counted());
+    for (LinkGroup group : SumQueries.groups(ClickFilter.of(links))) {
+      for (SumStore.Sum each : sums.sums(group.label(), SumStore.ALL_TIME, SumStore.ALL_TIME + 1)) {
+        count = count.plus(DaySum.read(each.values(), each.details()).counted());
+      }
     }
     return count;
+  }
+
+  @Override
+  public long countWithin(LinkNumbers links, Periods range) {
+    AtomicLong clicks = new AtomicLong();
+    blocks.forEachQuarter(
+        links,
+        LinkBlock.quarter(range.from()),
+        LinkBlock.quarter(range.until()),
+        each -> clicks.addAndGet(each.count().total()));
+    return clicks.get();
+  }
+
+  @Override
+  public <T extends LinkCounter> T countByLink(
+      ClickFilter filter, Periods periods, Supplier<T> counters, QueryBudget budget) {
+    T counter = counters.get();
+    for (LinkNumbers some : listed(filter, "counted").batches(StatisticsQuery.MAX_TOP)) {
+      var _ = ServerClicks.super.countByLink(filter.on(some), periods, () -> counter, budget);
+    }
+    return counter;
+  }
+
+  private static LinkNumbers listed(ClickFilter filter, String action) {
+    if (filter.links() instanceof LinkNumbers numbers) {
+      return numbers;
+    }
+    throw new UnsupportedQueryException(
+        "Individual clicks cannot be " + action + " across many links." + ONE_LINK);
+  }
+
+  @Override
+  public ReadLimits limits() {
+    return options.limits;
+  }
+
+  @Override
+  public Optional<LinkNumbers> allClicked(int limit, QueryBudget budget) {
+    LinkNumbers.Builder links = new LinkNumbers.Builder();
+    long count = 0;
+    for (long link : blocks.allClicked()) {
+      if (!Orphan.isOrphan(link)) {
+        if (++count > limit) {
+          return Optional.empty();
+        }
+        links.add(link);
+        budget.advance(1);
+      }
+    }
+    return Optional.of(links.build());
   }
 
   @Override
@@ -441,12 +485,6 @@ public final class ClusterClicks implements ServerClicks {
     return ClickTimes.day(options.clock.instant()) + FUTURE_DAYS;
   }
 
-  private List<Statistics> scanLinks(List<StatisticsQuery> queries, QueryBudget budget) {
-    LinkNumbers links =
-        requireFewLinks(queries.getFirst().filter().links(), "Too many links are selected.");
-    return ClusterStatisticsScan.statistics(queries, lastDay(), blocks, links, budget);
-  }
-
   @Override
   public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
     return statistics(List.of(query), budget).getFirst();
@@ -457,55 +495,34 @@ public final class ClusterClicks implements ServerClicks {
     if (queries.isEmpty()) {
       return List.of();
     }
-    if (!(queries.getFirst().filter().links() instanceof LinkNumbers)) {
-      return fromSums(queries, budget);
+    if (!(queries.getFirst().filter().links() instanceof LinkNumbers links)) {
+      return new SumQueries(sums, lastDay(), this::areDetailsExpired, budget).statistics(queries);
     }
     return queries.size() == 1 || RangeVisitors.fit(queries)
-        ? scanLinks(queries, budget)
+        ? ClusterStatisticsScan.statistics(queries, lastDay(), blocks, links, budget)
         : ServerClicks.super.statistics(queries, budget);
-  }
-
-  @Override
-  public boolean needsLinkNumbers(ClickFilter filter) {
-    return isAggregate(filter.links())
-        && filter.selectsByDetails()
-        && CampaignGroups.selectedBy(filter).isEmpty();
-  }
-
-  private List<Statistics> fromSums(List<StatisticsQuery> queries, QueryBudget budget) {
-    ClickFilter filter = queries.getFirst().filter();
-    if (needsLinkNumbers(filter)) {
-      throw new UnsupportedQueryException(
-          "Clicks cannot be filtered by their details across many links, except all links by one campaign."
-              + ONE_LINK);
-    }
-    return new SumQueries(sums, lastDay(), this::areDetailsExpired, budget)
-        .statistics(group(filter.links()), queries);
   }
 
   @Override
   public List<ListedClick> newest(
       ClickFilter filter, ClickCursor after, int limit, QueryBudget budget) {
     return new ClusterNewestScan(blocks, filter, after, limit, budget)
-        .newest(
-            requireFewLinks(
-                filter.links(), "Individual clicks cannot be listed across many links."));
+        .newest(listed(filter, "listed"));
   }
 
   @Override
   public void checkExport(ClickFilter filter) {
-    if (!(filter.links() instanceof LinkNumbers)) {
-      throw new UnsupportedQueryException(
-          "Individual clicks cannot be exported across many links." + ONE_LINK);
-    }
+    var _ = listed(filter, "exported");
   }
 
   @Override
   public void forEach(ClickFilter filter, Sink sink) throws IOException {
-    checkExport(filter);
-    if (filter.links() instanceof LinkNumbers numbers) {
-      reader.forEach(filter, numbers, sink);
-    }
+    forEach(filter, QueryBudget.DEFAULT, sink);
+  }
+
+  @Override
+  public void forEach(ClickFilter filter, QueryBudget budget, Sink sink) throws IOException {
+    reader.forEach(filter, listed(filter, "exported"), budget, sink);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingLong;
 
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.ClickStore.Total;
@@ -74,10 +75,15 @@ final class ClusterNewestScan {
     if (links.size() == 1) {
       read(links.get(0));
     } else {
-      store.totals(links).entrySet().stream()
-          .sorted(Map.Entry.comparingByValue(Comparator.comparing(Total::last).reversed()))
-          .takeWhile(each -> !isFullAfter(ClickTimes.quarter(each.getValue().last())))
-          .forEachOrdered(each -> read(each.getKey()));
+      for (LinkNumbers some : links.batches(ClickStore.MAX_CLUSTER_LINKS)) {
+        store.totals(some).entrySet().stream()
+            .filter(each ->
+                ClickTimes.quarter(each.getValue().last()) >= LinkBlock.quarter(time.from()))
+            .sorted(Map.Entry.comparingByValue(Comparator.comparing(Total::last).reversed()))
+            .takeWhile(each -> !isFullAfter(ClickTimes.quarter(each.getValue().last())))
+            .forEachOrdered(each -> read(each.getKey()));
+        budget.advance(some.size());
+      }
     }
     return newest.stream().sorted(ORDER.reversed()).map(Candidate::listed).toList();
   }
@@ -87,7 +93,7 @@ final class ClusterNewestScan {
   }
 
   private void read(long link) {
-    budget.checkCancelled();
+    budget.advance(0);
     long first = LinkBlock.quarter(time.starts()[0]);
     long last = LinkBlock.quarter(Math.min(time.starts()[1], after.second()));
     int listed = link == after.link() ? countAtCursor() - after.index() : 0;
@@ -144,7 +150,7 @@ final class ClusterNewestScan {
    * Returns the selected clicks of a block. As in statistics, times are rounded down to minutes.
    */
   private List<Click> selected(Block block) {
-    budget.checkCancelled();
+    budget.advance(0);
     List<Click> clicks = new ArrayList<>();
     LinkBlock.read(
         block,

@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
+import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -34,9 +35,7 @@ final class ClusterStatisticsScan {
   /** The average number of clicks per day from which summaries cost less than blocks. */
   private static final int BUSY_CLICKS = 32;
 
-  /** The limits on the links whose daily counts are in memory, and on the summaries in memory. */
-  private static final int LINKS_AT_ONCE = 16;
-
+  /** The limit on the summaries in memory. */
   private static final int DAYS_AT_ONCE = 4;
 
   private record Report(BitSet days, Periods periods, PeriodCounts counts, Breakdowns values) {}
@@ -51,6 +50,9 @@ final class ClusterStatisticsScan {
   private final BlockStore store;
   private final LinkNumbers clicked;
 
+  /** The links that have had a selected click, which are the only ones that later passes read. */
+  private final LinkNumbers.Builder matched = new LinkNumbers.Builder();
+
   /** Whether a visitor's first click on a link is also the first one that the filter selects. */
   private final boolean doFlagsFit;
 
@@ -58,6 +60,7 @@ final class ClusterStatisticsScan {
   private final BitSet days = new BitSet();
 
   private boolean isFirstPass = true;
+  private long selectedClicks;
 
   private ClusterStatisticsScan(
       List<StatisticsQuery> queries,
@@ -70,7 +73,10 @@ final class ClusterStatisticsScan {
     this.audience = selected.audience();
     this.budget = budget;
     this.store = store;
-    this.clicked = links.size() == 1 ? links : store.clicked(links);
+    // If only one link was clicked, its visitors need not be compared with those of other links.
+    boolean isFew = links.size() > 1 && links.size() <= ClickStore.MAX_CLUSTER_LINKS;
+    this.clicked = isFew ? store.clicked(links) : links;
+    budget.advance(links.size() - clicked.size());
     this.doFlagsFit = links.size() == 1 && !filter.selectsByDetails();
     long tables = Math.max(1, queries.stream().filter(each -> !each.by().isEmpty()).count());
     for (StatisticsQuery query : queries) {
@@ -95,16 +101,26 @@ final class ClusterStatisticsScan {
 
   private List<Statistics> run() {
     try {
-      do {
-        clicked.stream().boxed().gather(Gatherers.windowFixed(LINKS_AT_ONCE)).forEach(this::read);
-        isFirstPass = false;
-        reports.forEach(report -> report.values.endPass());
-      } while (visitors.endPass() || nextDay(0) < days.length());
+      readPass(clicked);
+      isFirstPass = false;
+      LinkNumbers again = matched.build();
+      while (visitors.endPass() || nextDay(0) < days.length()) {
+        budget.advance(clicked.size() - again.size());
+        readPass(again);
+      }
       reports.forEach(report -> visitors.addTo(report.counts, report.periods));
       return reports.stream().map(report -> report.counts.statistics(report.values)).toList();
     } finally {
       reports.forEach(report -> report.values.close());
     }
+  }
+
+  private void readPass(LinkNumbers links) {
+    for (LinkNumbers some : links.batches(BlockStore.LINKS_AT_ONCE)) {
+      read(some);
+      budget.advance(some.size());
+    }
+    reports.forEach(report -> report.values.endPass());
   }
 
   private List<Report> reportsOf(long day) {
@@ -125,14 +141,13 @@ final class ClusterStatisticsScan {
     return day;
   }
 
-  private void read(List<Long> links) {
-    budget.checkCancelled();
+  private void read(LinkNumbers links) {
     long first = nextDay(0);
     long open = filter.selectsByDetails() ? 0 : Math.min(days.length(), store.firstUncachedDay());
     Map<Long, NavigableMap<Long, Long>> clicks = new HashMap<>();
     if (first < open) {
       store.forEachQuarter(
-          LinkNumbers.of(links.stream().mapToLong(Long::longValue).toArray()),
+          links,
           ClickTimes.firstQuarter(first),
           ClickTimes.firstQuarter(open),
           each ->
@@ -148,18 +163,22 @@ final class ClusterStatisticsScan {
         seen.set((int) day);
       }
     }
-    for (long link : links) {
+    LinkNumbers.Builder quiet = new LinkNumbers.Builder();
+    LinkNumbers.Builder others = new LinkNumbers.Builder();
+    for (long link : links.stream().toArray()) {
       NavigableMap<Long, Long> ended = clicks.getOrDefault(link, new TreeMap<>());
       if (ended.values().stream().mapToLong(count -> count - BUSY_CLICKS).sum() < 0) {
-        readBlocks(link, ended.firstKey(), days.length());
+        quiet.add(link);
       } else {
         ended.keySet().stream()
             .filter(this::isNeeded)
             .gather(Gatherers.windowFixed(DAYS_AT_ONCE))
             .forEach(some -> readEndedDays(link, some, ended, shared));
-        readBlocks(link, open, days.length());
+        others.add(link);
       }
     }
+    readBlocks(quiet.build(), first, days.length());
+    readBlocks(others.build(), open, days.length());
   }
 
   /**
@@ -169,7 +188,8 @@ final class ClusterStatisticsScan {
    * @param shared the days on which its visitors may also have clicked another selected link
    */
   private void readEndedDays(long link, List<Long> some, Map<Long, Long> clicks, BitSet shared) {
-    budget.checkCancelled();
+    budget.advance(0);
+    matched.add(link);
     List<Long> whole = some.stream().filter(visitors::isWhole).toList();
     boolean withIds = !isFirstPass || whole.stream().anyMatch(day -> shared.get(day.intValue()));
     Map<Long, Summary> cached = store.summaries(link, whole, withIds);
@@ -183,7 +203,7 @@ final class ClusterStatisticsScan {
           continue;
         }
       }
-      readBlocks(link, day, day + 1);
+      readBlocks(LinkNumbers.of(link), day, day + 1);
     }
   }
 
@@ -207,29 +227,40 @@ final class ClusterStatisticsScan {
     return true;
   }
 
-  /** Reads a link's blocks on the needed days of a range, whose end is exclusive. */
-  private void readBlocks(long link, long from, long until) {
-    for (long day = nextDay(from); day < until; ) {
-      day = nextDay(readWhileNeeded(link, day, until));
+  /** Reads the blocks of some links on the needed days of a range, whose end is exclusive. */
+  private void readBlocks(LinkNumbers links, long from, long until) {
+    long first = nextDay(from);
+    long end = ClickTimes.firstQuarter(until);
+    if (first < until) {
+      store
+          .blocks(links, ClickTimes.firstQuarter(first), end)
+          .forEach((link, blocks) -> {
+            for (long day = readWhileNeeded(blocks); day < until; ) {
+              day = readWhileNeeded(store.blocks(link, ClickTimes.firstQuarter(day), end, false));
+            }
+          });
     }
   }
 
-  /** Returns the day at which reading has stopped. */
-  private long readWhileNeeded(long link, long from, long until) {
-    for (Block block :
-        store.blocks(link, ClickTimes.firstQuarter(from), ClickTimes.firstQuarter(until), false)) {
-      budget.checkCancelled();
+  /** Returns the next needed day if reading has stopped early, or else a day after all ranges. */
+  private long readWhileNeeded(Iterable<Block> blocks) {
+    for (Block block : blocks) {
+      budget.advance(0);
       long day = ClickTimes.day(block.key().quarter());
       if (!isNeeded(day)) {
-        return day;
+        return nextDay(day);
       }
       if (clicked.size() == 1) {
         visitors.advanceTo(day);
       }
       List<Report> covering = reportsOf(day);
+      long before = selectedClicks;
       LinkBlock.read(block, click -> count(covering, click, VisitorKind.of(click, block)));
+      if (selectedClicks > before) {
+        matched.add(block.key().link());
+      }
     }
-    return until;
+    return days.length();
   }
 
   private void count(List<Report> covering, Click click, VisitorKind kind) {
@@ -237,6 +268,7 @@ final class ClusterStatisticsScan {
     long time = click.time().getEpochSecond() / 60 * 60;
     boolean matches = !filter.selectsByDetails() || filter.has(click);
     boolean isSelected = matches && audience.has(click.isBot());
+    selectedClicks += isSelected ? 1 : 0;
     if (isSelected && click.visitor() != 0) {
       visitors.offer(time, click.visitor());
     }

@@ -266,10 +266,11 @@ public final class DaySum {
     }
   }
 
-  /** Returns whether rare values may have been dropped. A small table lacks only purged ones. */
+  /** Returns whether rare values may have been dropped. Otherwise only purged ones are missing. */
   boolean hasDroppedValues(Dimension dimension) {
     FrequentValues table = dimension.isDerived() ? origins : table(dimension);
-    return table.size() >= ClickStore.FEW_CLUSTER_VALUES && table.total() < clicks.total();
+    return table.total() < clicks.total()
+        && (table.size() >= ClickStore.FEW_CLUSTER_VALUES || table.wasPruned());
   }
 
   public boolean areDetailsExpired() {

@@ -154,6 +154,11 @@ final class FrequentValues {
     return entries.values().stream().mapToLong(entry -> entry.clicks.total()).sum();
   }
 
+  /** Returns whether a value has lost weight, which shows that others were dropped. */
+  boolean wasPruned() {
+    return entries.values().stream().anyMatch(entry -> entry.weight < entry.clicks.total());
+  }
+
   /** Removes the values that match, and returns whether there were any. */
   boolean removeIf(Predicate<List<String>> isRemoved) {
     return entries.keySet().removeIf(isRemoved);

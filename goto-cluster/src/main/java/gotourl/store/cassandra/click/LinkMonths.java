@@ -39,6 +39,7 @@ final class LinkMonths {
   private final ClickRetention retention;
   private final PreparedQuery add;
   private final PreparedQuery read;
+  private final PreparedQuery readLinks;
   private final PreparedQuery remove;
   private final PreparedQuery cacheTotal;
   private final PreparedQuery invalidateTotal;
@@ -54,6 +55,7 @@ final class LinkMonths {
     read =
         session.prepare(
             "SELECT month, clicks, bots, last, y_until FROM click_months WHERE link = ?");
+    readLinks = session.prepare("SELECT DISTINCT link FROM click_months");
     remove = session.prepare("DELETE FROM click_months USING TIMESTAMP :written" + KEY);
     cacheTotal =
         session.prepare(
@@ -80,6 +82,11 @@ final class LinkMonths {
         read::bind,
         (link, rows) -> rows.forEach(row -> listed.add(listed(link, row))));
     return listed;
+  }
+
+  Iterable<Long> allLinks() {
+    return new PartitionRows<>(
+        window.session(), List.of(readLinks.bind()), row -> row.getLong("link"), _ -> Long.BYTES);
   }
 
   /** Returns the slices that may have blocks in a range of intervals, oldest first. */

@@ -1,7 +1,12 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.Aggregates;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
@@ -10,10 +15,15 @@ import gotourl.store.clicks.Breakdowns;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -26,33 +36,67 @@ import java.util.stream.IntStream;
 record SumQueries(
     SumStore store, long lastDay, Predicate<Instant> areDetailsExpired, QueryBudget budget) {
 
-  /** Runs queries for a group, or for the campaign that their filter selects among all links. */
-  List<Statistics> statistics(LinkGroup group, List<StatisticsQuery> queries) {
+  /**
+   * Returns the groups whose aggregates hold the clicks of a filter.
+   *
+   * @throws UnsupportedQueryException if it selects details that the aggregates lack
+   */
+  static List<LinkGroup> groups(ClickFilter filter) {
+    if (filter.selectsOnlyCampaign()) {
+      Aggregates whole = Aggregates.of(LinkGroup.ofCampaign(filter.campaign().orElseThrow()));
+      if (filter.links() instanceof Links.All) {
+        return whole.groups();
+      }
+      if (filter.links().equals(whole.publicPart())) {
+        return whole.publicPart().groups();
+      }
+    }
+    if (filter.selectsByDetails()) {
+      throw new UnsupportedQueryException(
+          "Clicks cannot be filtered by their details across many links, except all links by one"
+              + " campaign. In a cluster, select a single link.");
+    }
+    return switch (filter.links()) {
+      case Links.All _ -> List.of(GroupSums.LINKS);
+      case Links.Orphans _ -> List.of(GroupSums.ORPHANS);
+      case Aggregates(List<LinkGroup> groups) -> groups;
+      case LinkNumbers _ -> throw new IllegalArgumentException("single links have no aggregates");
+    };
+  }
+
+  List<Statistics> statistics(List<StatisticsQuery> queries) {
+    ClickFilter filter = queries.getFirst().filter();
+    List<LinkGroup> groups = groups(filter);
     long withBreakdowns = queries.stream().filter(query -> !query.by().isEmpty()).count();
     long bytes = budget.bytes() / 2 / Math.max(1, withBreakdowns);
     List<SumScan> scans =
         queries.stream().map(query -> new SumScan(query, new Breakdowns(query, bytes))).toList();
     try {
-      Optional<String> campaign = CampaignGroups.selectedBy(queries.getFirst().filter());
+      Optional<String> campaign = filter.campaign();
       List<SumScan> pass = scans;
       while (!pass.isEmpty()) {
         if (campaign.isPresent()) {
-          read(
-              group,
-              pass,
-              _ -> Set.of(Dimension.UTM_CAMPAIGN),
-              (scan, day, sum) -> scan.expectCampaign(campaign.get(), day, sum));
+          expect(campaign.get(), groups, pass);
         }
-        read(
-            campaign.map(LinkGroup::ofCampaign).orElse(group),
-            pass,
-            SumScan::dimensions,
-            SumScan::add);
+        read(groups, pass, SumScan::dimensions, SumScan::add);
         pass = pass.stream().flatMap(scan -> scan.endPass().stream()).toList();
       }
       return scans.stream().map(SumScan::result).toList();
     } finally {
       scans.forEach(SumScan::close);
+    }
+  }
+
+  /** Tells the scans how many clicks the selected groups of a campaign should have. */
+  private void expect(String campaign, List<LinkGroup> selected, List<SumScan> scans) {
+    read(
+        List.of(GroupSums.LINKS),
+        scans,
+        _ -> Set.of(Dimension.UTM_CAMPAIGN),
+        (scan, day, sum) -> scan.expectCampaign(campaign, day, sum));
+    LinkGroup ofPrivateLinks = LinkGroup.ofCampaign(campaign).privatePart();
+    if (!selected.contains(ofPrivateLinks)) {
+      read(List.of(ofPrivateLinks), scans, _ -> Set.of(), SumScan::accountFor);
     }
   }
 
@@ -62,7 +106,7 @@ record SumQueries(
 
   /** Passes each scan the aggregates of its days in order, and skips days that no scan covers. */
   private void read(
-      LinkGroup group,
+      List<LinkGroup> groups,
       List<SumScan> scans,
       Function<SumScan, Collection<Dimension>> wanted,
       Receiver receiver) {
@@ -70,19 +114,43 @@ record SumQueries(
     BitSet all = new BitSet();
     covered.forEach(all::or);
     for (int from = all.nextSetBit(0); from >= 0; from = all.nextSetBit(all.nextClearBit(from))) {
-      for (Sum row : store.sums(group.label(), from, all.nextClearBit(from))) {
-        budget.checkCancelled();
-        int day = Math.toIntExact(row.key().day());
-        List<SumScan> covering =
-            IntStream.range(0, scans.size())
-                .filter(i -> covered.get(i).get(day))
-                .mapToObj(scans::get)
-                .toList();
-        Set<Dimension> dimensions = EnumSet.noneOf(Dimension.class);
-        covering.forEach(scan -> dimensions.addAll(wanted.apply(scan)));
-        DaySum sum = decode(row, dimensions);
-        covering.forEach(scan -> receiver.accept(scan, day, sum));
-      }
+      forEachRow(
+          groups,
+          from,
+          all.nextClearBit(from),
+          row -> {
+            budget.checkCancelled();
+            int day = Math.toIntExact(row.key().day());
+            List<SumScan> covering =
+                IntStream.range(0, scans.size())
+                    .filter(i -> covered.get(i).get(day))
+                    .mapToObj(scans::get)
+                    .toList();
+            Set<Dimension> dimensions = EnumSet.noneOf(Dimension.class);
+            covering.forEach(scan -> dimensions.addAll(wanted.apply(scan)));
+            DaySum sum = decode(row, dimensions);
+            covering.forEach(scan -> receiver.accept(scan, day, sum));
+          });
+    }
+  }
+
+  /** A group's next row, and those that follow it. */
+  private record Head(Sum row, Iterator<Sum> rest) {}
+
+  /** Merges the rows of some groups by day, so that a visitor of several groups counts once. */
+  private void forEachRow(List<LinkGroup> groups, long from, long until, Consumer<Sum> action) {
+    Queue<Head> heads = new PriorityQueue<>(Comparator.comparingLong(head -> head.row.key().day()));
+    Consumer<Iterator<Sum>> advance =
+        rows -> {
+          if (rows.hasNext()) {
+            heads.add(new Head(rows.next(), rows));
+          }
+        };
+    groups.forEach(group -> advance.accept(store.sums(group.label(), from, until).iterator()));
+    while (!heads.isEmpty()) {
+      Head first = heads.remove();
+      action.accept(first.row);
+      advance.accept(first.rest);
     }
   }
 

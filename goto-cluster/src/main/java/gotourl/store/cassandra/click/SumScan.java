@@ -2,9 +2,9 @@ package gotourl.store.cassandra.click;
 
 import static gotourl.store.cassandra.click.HourCounts.HOURS;
 
+import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
-import gotourl.click.LinkGroup;
 import gotourl.click.Periods;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
@@ -52,7 +52,7 @@ final class SumScan {
     this.periods = StatisticsScan.within(query.filter(), query.periods());
     this.audience = query.filter().audience();
     this.hasAllLinks =
-        !(query.filter().links() instanceof LinkGroup) && !query.filter().selectsByDetails();
+        !(query.filter().links() instanceof Aggregates) && !query.filter().selectsByDetails();
     this.counts = new PeriodCounts(periods.count());
     this.values = values;
     this.visitors = new double[periods.count()];
@@ -87,6 +87,11 @@ final class SumScan {
       current = new Day(day * DAY);
     }
     current.add(sum);
+    accountFor(day, sum);
+  }
+
+  /** Stops expecting the clicks of one of the campaign's aggregates. */
+  void accountFor(long day, DaySum sum) {
     missing.computeIfPresent(day, (_, clicks) -> clicks.minus(sum.clicks()));
   }
 

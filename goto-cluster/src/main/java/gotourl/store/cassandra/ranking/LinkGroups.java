@@ -8,10 +8,8 @@ import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
-import gotourl.link.TagName;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,12 +39,14 @@ public final class LinkGroups {
   private record CacheEntry(List<LinkGroup> groups, long nanos) {}
 
   private final LinkStore store;
+  private final Function<Link, List<LinkGroup>> groupsOf;
   private final LongSupplier nanos;
 
   /** The cache, oldest entry first. */
   private final Map<Long, CacheEntry> cache = new LinkedHashMap<>();
 
-  public LinkGroups(LinkStore store, LongSupplier nanos) {
+  public LinkGroups(LinkStore store, Function<Link, List<LinkGroup>> groupsOf, LongSupplier nanos) {
+    this.groupsOf = groupsOf;
     this.store = store;
     this.nanos = nanos;
   }
@@ -90,12 +91,6 @@ public final class LinkGroups {
 
   /** Returns a link's domain and tags as groups. A previous code takes its link's groups. */
   private List<LinkGroup> groups(Link link) {
-    Link current = LinkWithCodes.linkOf(link, awaiting(store::find));
-    List<LinkGroup> groups = new ArrayList<>();
-    groups.add(LinkGroup.ofDomain(current.key().domain()));
-    for (TagName tag : current.metadata().tags().names()) {
-      groups.add(LinkGroup.ofTag(tag.folded()));
-    }
-    return groups;
+    return groupsOf.apply(LinkWithCodes.linkOf(link, awaiting(store::find)));
   }
 }

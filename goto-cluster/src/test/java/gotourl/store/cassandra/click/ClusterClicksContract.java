@@ -161,7 +161,7 @@ abstract class ClusterClicksContract {
           .returns(1L, Statistics::visitors)
           .returns(true, Statistics::areVisitorsEstimated);
     }
-    for (Links several : List.of(LinkNumbers.of(3, 6), LinkGroup.ofTag("news"))) {
+    for (Links several : List.of(LinkNumbers.of(3, 6), Aggregates.of(LinkGroup.ofTag("news")))) {
       assertThat(since(FIRST, clicks, ClickFilter.of(several)))
           .returns(3L, Statistics::visitors)
           .returns(true, Statistics::areVisitorsEstimated);
@@ -269,8 +269,8 @@ abstract class ClusterClicksContract {
     for (ClickFilter filter :
         List.of(
             ClickFilter.ALL,
-            ClickFilter.of(LinkGroup.ofDomain(2)),
-            ClickFilter.of(LinkGroup.ofTag("news")),
+            ClickFilter.of(Aggregates.of(LinkGroup.ofDomain(2))),
+            ClickFilter.of(Aggregates.of(LinkGroup.ofTag("news"))),
             campaign("fall"))) {
       Statistics statistics = since(from, other.clicks(), filter);
       assertThat(values(statistics, Dimension.LINK)).containsExactly(new Value("12", 2));
@@ -352,9 +352,9 @@ abstract class ClusterClicksContract {
             Links.All.ALL,
             Links.Orphans.ORPHANS,
             Links.Orphans.ORPHANS,
-            LinkGroup.ofDomain(2),
+            Aggregates.of(LinkGroup.ofDomain(2)),
             LinkNumbers.of(0, 2, 4, 6, 8, 10),
-            LinkGroup.ofTag("news"),
+            Aggregates.of(LinkGroup.ofTag("news")),
             LinkNumbers.of(0, 3, 6, 9));
     Audience audience = Audience.values()[random.nextInt(3)];
     Set<Dimension> by = EnumSet.allOf(Dimension.class);
@@ -369,7 +369,7 @@ abstract class ClusterClicksContract {
     });
     var ofCampaign = new StatisticsQuery(campaign("Frühling").by(audience), periods, by, 20);
     assertThat(clicks.statistics(ofCampaign)).isEqualTo(expected.statistics(ofCampaign));
-    assertThat(clicks.count(LinkGroup.ofTag("news")))
+    assertThat(clicks.count(Aggregates.of(LinkGroup.ofTag("news"))))
         .isEqualTo(expected.count(LinkNumbers.of(0, 3, 6, 9)));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
@@ -85,7 +86,8 @@ class ClusterClicksStepsTest {
     }
     one.record(click(3, 79));
     one.clicks().share();
-    for (Links links : List.of(LinkNumbers.of(3), Links.All.ALL, LinkGroup.ofTag("news"))) {
+    for (Links links :
+        List.of(LinkNumbers.of(3), Links.All.ALL, Aggregates.of(LinkGroup.ofTag("news")))) {
       assertThat(statistics(other.clicks(), links).visitors()).as("%s", links).isEqualTo(3);
       assertThat(statistics(other.clicks(), links).clicks()).as("%s", links).isEqualTo(5);
     }

@@ -4,7 +4,8 @@ import gotourl.click.Click;
 import gotourl.click.ClickRing;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
-import gotourl.link.TagName;
+import gotourl.click.ReadLimits;
+import gotourl.click.RecordedGroups;
 import gotourl.support.SimDisk;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A server that uploads its clicks only when the test says so. Links with an even number are in
@@ -63,9 +63,15 @@ public final class ClusterServer {
                 FULL_DAYS,
                 entry -> recorded.get((int) entry.millis()),
                 this::groups,
-                tag -> tag == NEWS ? Optional.of(TagName.ofStored("News")) : Optional.empty(),
+                ClusterServer::recordedGroups,
+                ReadLimits.DEFAULT,
                 clock));
     ring = clicks.rings().newRing();
+  }
+
+  private static List<LinkGroup> recordedGroups(RecordedGroups click) {
+    LinkGroup domain = LinkGroup.ofDomain(click.domain());
+    return click.tags().contains(NEWS) ? List.of(domain, LinkGroup.ofTag("news")) : List.of(domain);
   }
 
   private Map<Long, List<LinkGroup>> groups(LinkNumbers links) {

@@ -2,12 +2,11 @@ package gotourl.store.cassandra.click;
 
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
-import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -68,12 +67,12 @@ class ClusterTagClicksTest {
   @Test
   void manyLinksAreCountedFromTheAggregatesOfTheirTags() {
     assertThat(rows(Links.All.ALL)).containsExactly(new Value("News", 3));
-    assertThat(rows(LinkGroup.ofTag("news"))).containsExactly(new Value("News", 3));
+    assertThat(rows(Aggregates.of(LinkGroup.ofTag("news")))).containsExactly(new Value("News", 3));
   }
 
   @Test
   void selectingOneTagRevealsNoOther() {
-    assertThat(rows(LinkGroup.ofTag("shop"))).isEmpty();
+    assertThat(rows(Aggregates.of(LinkGroup.ofTag("shop")))).isEmpty();
   }
 
   @Test
@@ -83,13 +82,12 @@ class ClusterTagClicksTest {
   }
 
   @Test
-  void moreThan500TagsAreRefused() {
+  void moreThan500TagsNeedTheLinksOwnClicks() {
     for (int i = 0; i < 500; i++) {
       var _ = store.tags().create(TagName.ofStored("t" + i));
     }
-    assertThatThrownBy(() -> rows(Links.All.ALL))
-        .isInstanceOf(UnsupportedQueryException.class)
-        .hasMessageContaining("at most 500 tags, but there are 501");
-    assertThat(rows(LinkGroup.ofTag("news"))).hasSize(1);
+    TagClicks tags = new TagClicks(new LinkClicks(links, cluster.clicks()), links);
+    assertThat(tags.canUseAggregates(ClickFilter.ALL)).isFalse();
+    assertThat(rows(Aggregates.of(LinkGroup.ofTag("news")))).hasSize(1);
   }
 }

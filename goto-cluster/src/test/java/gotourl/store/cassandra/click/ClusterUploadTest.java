@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterUploadTest {
 
-  private static final LinkGroup NEWS = LinkGroup.ofTag("news");
+  private static final Aggregates NEWS = Aggregates.of(LinkGroup.ofTag("news"));
   private static final int ROUND_SECONDS = 3;
   private static final int LINKS = 6;
 
@@ -97,7 +98,7 @@ class ClusterUploadTest {
     server.clicks().share();
 
     assertThat(count(NEWS)).isEqualTo(4);
-    assertThat(count(LinkGroup.ofDomain(2))).isEqualTo(3);
+    assertThat(count(Aggregates.of(LinkGroup.ofDomain(2)))).isEqualTo(3);
     assertThat(server.lookedUp()).containsOnly(9L, 12L);
   }
 

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -248,6 +250,18 @@ public final class MemoryBlocks implements BlockStore {
   @Override
   public LinkNumbers clicked(LinkNumbers links) {
     return LinkNumbers.of(links.stream().filter(link -> !of(link).isEmpty()).toArray());
+  }
+
+  @Override
+  public SortedMap<Long, Iterable<Block>> blocks(LinkNumbers links, long from, long until) {
+    SortedMap<Long, Iterable<Block>> found = new TreeMap<>();
+    links.stream().forEach(link -> found.put(link, blocks(link, from, until, false)));
+    return found;
+  }
+
+  @Override
+  public Iterable<Long> allClicked() {
+    return blocks.keySet().stream().filter(link -> !of(link).isEmpty()).toList();
   }
 
   @Override

@@ -26,7 +26,12 @@ class LinkGroupsTest {
 
   private final MemoryStore store = new MemoryStore();
   private long nanos;
-  private final LinkGroups groups = new LinkGroups(store, () -> nanos);
+  private final LinkGroups groups = new LinkGroups(store, LinkGroupsTest::groupsOf, () -> nanos);
+
+  private static List<LinkGroup> groupsOf(Link link) {
+    Stream<String> tags = link.metadata().tags().names().stream().map(TagName::folded);
+    return Stream.concat(Stream.of(DOMAIN), tags.map(LinkGroup::ofTag)).toList();
+  }
 
   private static LinkContent tagged(String... tags) {
     return LinkContent.to("http://a/")
@@ -43,7 +48,7 @@ class LinkGroupsTest {
   }
 
   @Test
-  void aLinkBelongsToItsDomainAndToEachTagInAnySpelling() {
+  void eachLinkGetsItsOwnGroups() {
     Link plain = add("a", tagged());
     Link tagged = add("b", tagged("Shop", "news"));
     assertThat(of(plain, tagged))

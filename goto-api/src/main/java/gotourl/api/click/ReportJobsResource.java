@@ -1,0 +1,151 @@
+package gotourl.api.click;
+
+import gotourl.api.click.ClickQuery.Selection;
+import gotourl.api.click.ClickQuery.StatisticsOptions;
+import gotourl.api.endpoint.CallerJobs;
+import gotourl.api.endpoint.QueryMemory.Reservation;
+import gotourl.api.endpoint.QueryPool;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StoreFailures;
+import gotourl.api.message.StreamingApiRequest;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
+import gotourl.click.LinkNumbers;
+import gotourl.click.QueryBudget;
+import gotourl.click.QueryBudget.QueryTooLargeException;
+import gotourl.link.UnreachableException;
+import gotourl.transfer.JobSummary;
+import gotourl.transfer.Jobs;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Serves {@code stats/job} and {@code clicks/job}, which read the clicks of any number of links.
+ */
+record ReportJobsResource(
+    ClicksResource requests, ClickStore clicks, Jobs jobs, QueryPool queries) {
+
+  private static final int RETRY_SECONDS = 2;
+
+  interface Result {
+    void send(ClickScope scope, Links links, QueryBudget budget, ReportLines out)
+        throws IOException;
+  }
+
+  /** A validated request. The filter has the whole time range that the result covers. */
+  record Report(String what, Selection choice, ClickFilter filter, Result result) {}
+
+  Report statistics(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    ClickQuery query = ClicksResource.read(call, faults);
+    Selection choice = ClicksResource.choice(query, call, faults);
+    StatisticsOptions options = query.statisticsOptions();
+    ClickFilter filter = query.filter();
+    faults.throwIfAny();
+    Result result =
+        (scope, links, budget, out) ->
+            out.send(
+                "statistics",
+                StatisticsResponse.compute(
+                        clicks, scope.tags(), filter.on(links), options, false, budget)
+                    .json(scope.labels(), null, false, null));
+    return new Report("statistics", choice, options.inBothRanges(filter), result);
+  }
+
+  Report clickLog(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    ClickQuery query = ClicksResource.read(call, faults);
+    Selection choice = ClicksResource.choice(query, call, faults);
+    ClickFilter filter = query.listFilter();
+    Optional<ClickFile> file = query.format();
+    var cursor = query.cursor();
+    int limit = query.limit();
+    faults.throwIfAny();
+    Result result =
+        (scope, links, budget, out) -> {
+          if (file.isPresent()) {
+            file.get().write(clicks, filter.on(links), scope.labels(), out, budget);
+            out.completeFile();
+          } else {
+            var newest = clicks.newest(filter.on(links), cursor, limit + 1, budget);
+            out.send("page", ClickPage.json(newest, limit, scope.labels()));
+          }
+        };
+    return new Report("clicks", choice, filter, result);
+  }
+
+  /** Returns the response's headers, or throws if the caller cannot access the selection. */
+  ApiResponse head(RoutedCall call, Report report) throws ApiException {
+    try (Reservation memory = queries.reservation(call)) {
+      var _ = requests.scope(call, report.choice, memory).withoutSearch();
+    }
+    // Without this header, nginx buffers the progress.
+    return ApiResponse.streamed(200, ContentTypes.NDJSON).with("X-Accel-Buffering", "no");
+  }
+
+  void run(RoutedCall call, StreamingApiRequest stream, Report report)
+      throws ApiException, IOException {
+    ApiResponse head = head(call, report);
+    ReportJob work = new ReportJob(System::nanoTime, LockSupport::parkNanos);
+    Jobs.Job job;
+    try {
+      job = jobs.begin(JobSummary.Kind.REPORT, report.what, call.access().author(), work);
+    } catch (Jobs.BusyException e) {
+      throw new ApiException(
+          Problem.later(
+              Problem.BUSY,
+              "The report has to wait, because " + e.getMessage() + ".",
+              RETRY_SECONDS));
+    }
+    boolean isDone = false;
+    try (OutputStream out = stream.begin(head.with("Location", CallerJobs.location(job.id())))) {
+      stream.whenAccessLost(job::cancel);
+      ReportLines lines = new ReportLines(out);
+      try {
+        compute(call, report, job, work, lines);
+        isDone = true;
+      } catch (ApiException e) {
+        lines.send("problem", e.response().body());
+      }
+    } catch (IOException disconnected) {
+      job.cancel();
+      throw disconnected;
+    } finally {
+      var _ = isDone ? job.succeed("") : job.fail("the report was not completed");
+    }
+  }
+
+  private void compute(
+      RoutedCall call, Report report, Jobs.Job job, ReportJob work, ReportLines lines)
+      throws ApiException, IOException {
+    try (Reservation memory = queries.reservation(call)) {
+      ClickScope scope = requests.scope(call, report.choice, memory);
+      SourceChooser chooser = new SourceChooser(scope, report.filter, false, queries);
+      QueryBudget budget = work.begin(chooser.countedLinks(), lines::send);
+      Links links = chooser.forJob(budget);
+      call.whenGivenUp(job::cancel);
+      work.beginReading(links instanceof LinkNumbers numbers ? numbers.size() : 0);
+      report.result.send(scope, links, budget, lines);
+    } catch (CancellationException e) {
+      job.cancel();
+      throw new ApiException(Problem.NOT_FINISHED, "The report was cancelled.");
+    } catch (QueryTooLargeException e) {
+      throw new ApiException(Problem.REFUSED, String.valueOf(e.getMessage()));
+    } catch (UnreachableException | CompletionException e) {
+      throw new ApiException(StoreFailures.unreachable(e));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package gotourl.api.click;
+
+import gotourl.api.message.ApiException;
+import gotourl.click.ClickStore;
+import gotourl.click.Periods;
+import gotourl.link.DomainRules;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkState;
+import gotourl.link.domain.DomainList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Checks that the public part of a share's aggregates has no clicks of a link that is private now.
+ *
+ * @param named the links that this part names
+ */
+record SharePrivacy(ClickScope scope, NamedLinks named) {
+
+  /** Returns whether no private link is named, and none can be among the unnamed clicks. */
+  boolean isEvident() throws ApiException {
+    return namesNoPrivateLink()
+        && (named.hasAllClicks()
+            || (scope.hasNone(new LinkFilter.MarkedPrivate())
+                && scope.hasNone(scope.domains(true))));
+  }
+
+  /** Returns whether all clicks of the selected private links, if any, are in the private part. */
+  boolean holdsByCount(NamedLinks privatePart, Periods days) throws ApiException {
+    if (!namesNoPrivateLink()) {
+      return false;
+    }
+    ClickStore clicks = scope.totals().clicks();
+    for (var isPrivate : List.of(new LinkFilter.MarkedPrivate(), scope.domains(true))) {
+      if (scope
+          .upTo(clicks.limits().links(), scope.filter().and(LinkFilter.of(isPrivate)))
+          .filter(links -> clicks.countWithin(links, days) <= privatePart.clicksOf(links))
+          .isEmpty()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  boolean hasNoTrash() throws ApiException {
+    return scope.hasNone(
+        new LinkFilter.InState(Set.of(LinkState.BINNED), scope.access().links().states()));
+  }
+
+  private boolean namesNoPrivateLink() {
+    DomainList domains = scope.totals().links().domains().current();
+    return scope.retain(named.numbers(), link -> DomainRules.isPrivate(domains, link)).size() == 0;
+  }
+}

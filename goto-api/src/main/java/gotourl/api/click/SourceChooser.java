@@ -1,0 +1,336 @@
+package gotourl.api.click;
+
+import gotourl.api.endpoint.QueryPool;
+import gotourl.api.message.ApiException;
+import gotourl.click.Aggregates;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.UnsupportedQueryException;
+import gotourl.click.Dimension;
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Orphan;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.click.ReadLimits;
+import gotourl.link.LinkFilter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses what one report is counted from. The embedded store always reads the selected links' own
+ * clicks. A cluster takes the first of these that is possible within its {@link ReadLimits}:
+ *
+ * <ol>
+ *   <li>the links' own clicks, if that is cheap;
+ *   <li>aggregates, as an {@link Estimate};
+ *   <li>the links' own clicks, if few links are selected or few were clicked;
+ *   <li>the clicks of the links that the selection's aggregates name, as an estimate.
+ * </ol>
+ *
+ * <p>Anything larger is refused, and needs a {@link ReportJob}.
+ */
+final class SourceChooser {
+
+  /** The clicks to count. {@code estimate} is null if they are exactly the selected ones. */
+  record Source(Links links, @Nullable Estimate estimate) {
+    static Source exact(Links links) {
+      return new Source(links, null);
+    }
+
+    static Source aggregated(Links links) {
+      return new Source(links, Estimate.AGGREGATES);
+    }
+  }
+
+  private interface Option {
+    Optional<Source> attempt() throws ApiException;
+  }
+
+  private final ClickScope scope;
+  private final ClickStore clicks;
+  private final ReadLimits limits;
+  private final QueryPool queries;
+  private final ClickFilter filter;
+  private final boolean isShare;
+
+  /** The selected links. A share leaves out private links and the trash. */
+  private final LinkFilter selected;
+
+  /** The UTC days of the report. Visitors depend on clicks earlier on the same day. */
+  private final Periods days;
+
+  private final Map<ClickFilter, NamedLinks> named = new HashMap<>();
+
+  /** Creates a chooser. The filter has the whole time range that the response covers. */
+  SourceChooser(ClickScope scope, ClickFilter filter, boolean isShare, QueryPool queries) {
+    this.scope = scope;
+    this.clicks = scope.totals().clicks();
+    this.limits = clicks.limits();
+    this.queries = queries;
+    this.filter = filter;
+    this.isShare = isShare;
+    this.selected = isShare ? shareable(scope) : scope.filter();
+    this.days = Periods.one(filter.from(), filter.until()).wholeDays();
+  }
+
+  private static LinkFilter shareable(ClickScope scope) {
+    LinkFilter links = scope.filter().and(LinkFilter.of(new LinkFilter.Shareable()));
+    return scope.domains(true).domains().isEmpty()
+        ? links
+        : links.and(LinkFilter.of(scope.domains(false)));
+  }
+
+  Source forStatistics(boolean byTag) throws ApiException {
+    if (isShare) {
+      return first(() -> direct(false), this::forShare);
+    }
+    Optional<Links> sums =
+        aggregates().filter(links -> !byTag || scope.tags().canUseAggregates(filter.on(links)));
+    return sums.isPresent()
+        ? first(
+            () -> direct(false), () -> insteadOf(sums.get()), () -> sums.map(Source::aggregated))
+        : first(() -> direct(filter.selectsByDetails()), this::ownClicks, this::namedInSelection);
+  }
+
+  /** Chooses the links of the click log or of a download, which are never an estimate. */
+  Links forClicks() throws ApiException {
+    return first(() -> direct(true), this::ownClicks).links;
+  }
+
+  /** Includes links without clicks, because a live stream has to notice a link's first click. */
+  Source forLiveTotals() throws ApiException {
+    Optional<Links> link = scope.withoutSearch();
+    if (link.isPresent()) {
+      return Source.exact(link.get());
+    }
+    if (!clicks.hasGroups()) {
+      return Source.exact(isEverything() ? Links.All.ALL : scope.search(all -> all.all(selected)));
+    }
+    return first(() -> aggregates().map(Source::aggregated), this::fewLinks);
+  }
+
+  /** Finds the selected links, however many there are. */
+  Links forJob(QueryBudget budget) throws ApiException {
+    Optional<Source> known = direct(true);
+    if (known.isEmpty()) {
+      known = ofCampaign().map(this::retain).map(Source::exact);
+    }
+    if (known.isEmpty() && isEverything()) {
+      known = clicks.allClicked(Integer.MAX_VALUE, budget).map(Source::exact);
+    }
+    return known.isPresent() ? known.get().links : scope.search(all -> all.all(selected, budget));
+  }
+
+  /** Returns whether a cluster's counters show more links than a request can read. */
+  boolean isLarge() {
+    return clicks.hasGroups()
+        && scope.choice().code().isEmpty()
+        && !scope.choice().orphans()
+        && countedLinks() > limits.links();
+  }
+
+  /** Returns a lower bound of the selected links, which includes the private ones of a share. */
+  long countedLinks() {
+    LinkFilter links = scope.filter();
+    return scope
+        .access()
+        .links()
+        .minCount(isShare ? links.and(LinkFilter.of(new LinkFilter.NotInTrash())) : links);
+  }
+
+  private Source first(Option... options) throws ApiException {
+    return firstOf(options)
+        .orElseThrow(() ->
+            new UnsupportedQueryException(
+                isShare
+                    ? "A cluster can count at most 1,000 links and aliases for this share. Select"
+                        + " a shorter time range, or ask its creator to share fewer links."
+                    : "In a cluster, this query can cover at most 1,000 links and aliases. Select"
+                        + " fewer links, or run it as a job with stats/job or clicks/job."));
+  }
+
+  private static Optional<Source> firstOf(Option... options) throws ApiException {
+    for (Option option : options) {
+      Optional<Source> source = option.attempt();
+      if (source.isPresent()) {
+        return source;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Answers whatever does not depend on the number of links in a cluster. */
+  private Optional<Source> direct(boolean needsDetails) throws ApiException {
+    Optional<Links> links = scope.withoutSearch();
+    if (links.filter(clicks::isAggregate).isPresent()) {
+      int[] domains = scope.access().clicks().orphanDomains().toArray();
+      return Optional.of(
+          needsDetails ? Source.exact(Orphan.ofDomains(domains)) : Source.aggregated(links.get()));
+    }
+    if (links.isPresent() || clicks.hasGroups()) {
+      return links.map(Source::exact);
+    }
+    return Optional.of(
+        Source.exact(isEverything() ? Links.All.ALL : scope.search(all -> all.clicked(selected))));
+  }
+
+  /** Returns whether all links are selected, which includes the permanently deleted ones. */
+  private boolean isEverything() {
+    return selected.isEmpty() && scope.access().clicks().ofAllLinks().isPresent();
+  }
+
+  /** Returns the aggregates that match both the selection and the filter. */
+  private Optional<Links> aggregates() {
+    boolean isCampaign = filter.selectsOnlyCampaign() && !scope.choice().orphans();
+    return scope
+        .access()
+        .clicks()
+        .aggregate(scope.choice().tag(), scope.domain())
+        .filter(links -> !filter.selectsByDetails() || (isCampaign && links instanceof Links.All));
+  }
+
+  /** Returns the links if their own clicks are to be preferred to these aggregates. */
+  private Optional<Source> insteadOf(Links sums) throws ApiException {
+    if (sums instanceof Aggregates some && some.isOfSeveralDomains()) {
+      return fewLinks();
+    }
+    Optional<LinkNumbers> links;
+    if (filter.campaign().isPresent()) {
+      links = ofCampaign().filter(few -> few.size() <= limits.cheapLinks()).map(this::retain);
+    } else if (countedLinks() > limits.cheapLinks()) {
+      links = Optional.empty();
+    } else if (!isEverything()) {
+      links = scope.upTo(limits.cheapLinks(), selected);
+    } else if (clicks.areDetailsExpired(filter.from())) {
+      links = Optional.empty(); // Without their IDs, only the aggregates know these visitors.
+    } else {
+      links = complete(ClickFilter.ALL).filter(few -> few.size() <= limits.cheapLinks());
+    }
+    return links.filter(few -> hasAtMost(limits.cheapClicks(), few)).map(Source::exact);
+  }
+
+  private boolean hasAtMost(long limit, LinkNumbers links) {
+    return clicks.count().total() <= limit || clicks.countWithin(links, days) <= limit;
+  }
+
+  /** A search finds no permanently deleted links, so it comes last if those are selected. */
+  private Optional<Source> ownClicks() throws ApiException {
+    return isEverything()
+        ? firstOf(this::fewClicked, this::fewLinks)
+        : firstOf(this::fewLinks, this::fewClicked);
+  }
+
+  private Optional<Source> fewLinks() throws ApiException {
+    return scope
+        .upTo(limits.links(), selected)
+        .map(links -> new Source(links, isEverything() ? Estimate.DELETED_LINKS : null));
+  }
+
+  /** Finds the selected links among all that can have a matching click, if those are few. */
+  private Optional<Source> fewClicked() throws ApiException {
+    return firstOf(
+        this::fewNamed,
+        () ->
+            read(queries.query(scope.call(), budget -> clicks.allClicked(limits.links(), budget))));
+  }
+
+  private Optional<Source> fewNamed() throws ApiException {
+    Optional<LinkNumbers> links = ofCampaign();
+    return read(links.isPresent() ? links : complete(ClickFilter.ALL));
+  }
+
+  /** Misses a link that was not clicked while it had the selected tag or domain. */
+  private Optional<Source> namedInSelection() throws ApiException {
+    Optional<Links> sums =
+        scope
+            .choice()
+            .tag()
+            .<Links>map(scope.totals()::aggregates)
+            .or(() -> scope.access().clicks().aggregate(Optional.empty(), scope.domain()))
+            .map(links -> isShare && links instanceof Aggregates all ? all.publicPart() : links);
+    return sums.isEmpty()
+        ? Optional.empty()
+        : read(complete(ClickFilter.of(sums.get())))
+            .map(source -> new Source(source.links, Estimate.ADDED_LINKS));
+  }
+
+  /** Reads the selected ones of some links, unless their clicks call for a job. */
+  private Optional<Source> read(Optional<LinkNumbers> candidates) {
+    return candidates
+        .map(this::retain)
+        .filter(links -> isShare || hasAtMost(limits.clicks(), links))
+        .map(Source::exact);
+  }
+
+  private LinkNumbers retain(LinkNumbers candidates) {
+    LinkFilter links = selected.and(LinkFilter.PRIMARY_CODES);
+    return isEverything()
+        ? candidates
+        : scope.retain(
+            candidates, link -> scope.access().links().canAccess(link) && links.passes(link));
+  }
+
+  /** Returns all links with clicks of the selected campaign, if its aggregates name them. */
+  private Optional<LinkNumbers> ofCampaign() throws ApiException {
+    Optional<String> name = filter.campaign();
+    return name.isEmpty()
+        ? Optional.empty()
+        : complete(ClickFilter.ALL.with(Map.of(Dimension.UTM_CAMPAIGN, Set.of(name.get()))));
+  }
+
+  private Optional<LinkNumbers> complete(ClickFilter sums) throws ApiException {
+    return Optional.of(named(sums))
+        .filter(links -> links.isComplete() && !links.mayLackClicks())
+        .map(NamedLinks::numbers);
+  }
+
+  private NamedLinks named(ClickFilter sums) throws ApiException {
+    NamedLinks links = named.get(sums);
+    if (links == null) {
+      links = queries.query(scope.call(), budget -> NamedLinks.read(clicks, sums, days, budget));
+      named.put(sums, links);
+    }
+    return links;
+  }
+
+  /**
+   * A share reads only the public part of aggregates. That part keeps the clicks of links that went
+   * to the trash or became private later. A large share may count the former, but never the latter.
+   */
+  private Optional<Source> forShare() throws ApiException {
+    Optional<Aggregates> whole =
+        aggregates()
+            .flatMap(links ->
+                links instanceof Aggregates some
+                    ? Optional.of(some)
+                    : filter.campaign().map(LinkGroup::ofCampaign).map(Aggregates::of));
+    if (whole.isEmpty()) {
+      return firstOf(this::ownClicks, this::namedInSelection);
+    }
+    Optional<Source> cheap = insteadOf(whole.get());
+    if (cheap.isPresent()) {
+      return cheap;
+    }
+    Aggregates open = whole.get().publicPart();
+    Optional<Source> sums = Optional.of(Source.aggregated(open));
+    NamedLinks links = named(ClickFilter.of(open).with(filter.values()));
+    if (links.hasAllClicks() && retain(links.numbers()).equals(links.numbers())) {
+      return sums;
+    }
+    SharePrivacy privacy = new SharePrivacy(scope, links);
+    return firstOf(
+        () -> open.isOfTag() ? Optional.empty() : firstOf(this::fewNamed, this::namedInSelection),
+        () -> privacy.isEvident() && (isLarge() || privacy.hasNoTrash()) ? sums : Optional.empty(),
+        this::ownClicks,
+        this::namedInSelection,
+        () ->
+            privacy.holdsByCount(named(ClickFilter.of(whole.get().privatePart())), days)
+                ? sums
+                : Optional.empty());
+  }
+}
