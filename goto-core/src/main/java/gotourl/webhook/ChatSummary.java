@@ -148,13 +148,9 @@ final class ChatSummary {
 
   private static String link(Map<?, ?> data, String detail) {
     Map<?, ?> link = object(data.get("link"));
-    boolean isExpiredUrlBroken =
-        data.containsKey("broken")
-            && link.get("expiredUrl") != null
-            && !"active".equals(link.get("state"));
+    String checked = JsonTree.text(object(data.get("broken")), "url");
     String target =
-        shorten(
-            JsonTree.text(link, isExpiredUrlBroken ? "expiredUrl" : "longUrl"), MAX_TARGET_CHARS);
+        shorten(checked.isEmpty() ? JsonTree.text(link, "longUrl") : checked, MAX_TARGET_CHARS);
     String title = shorten(JsonTree.text(link, LinkField.TITLE.label()), MAX_TITLE_CHARS);
     return Stream.of(JsonTree.text(link, "shortUrl") + " → " + target, title, detail)
         .filter(part -> !part.isEmpty())

@@ -38,8 +38,11 @@ final class LinkEvents {
   }
 
   LinkSnapshot snapshot(Link link) {
-    return LinkSnapshot.of(
-        link, new LinkValues(urls, new LinkStates(clock.instant(), links::visits)));
+    return LinkSnapshot.of(link, new LinkValues(urls, states()));
+  }
+
+  private LinkStates states() {
+    return new LinkStates(clock.instant(), links::visits);
   }
 
   List<WebhookEvent> created(Link saved) {
@@ -88,6 +91,7 @@ final class LinkEvents {
     details.put("checkedAt", broken.checkedAt());
     details.put("reason", broken.reason().label());
     details.put("status", broken.status() == 0 ? null : broken.status());
+    details.put("url", states().withExpiredUrlAsTarget(checked).target());
     return events(
         WebhookEventType.LINK_BROKEN,
         link.identity() + " " + broken.since(),

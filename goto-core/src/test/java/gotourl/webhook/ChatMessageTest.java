@@ -85,18 +85,6 @@ class ChatMessageTest {
   }
 
   @Test
-  void aBrokenLinkShowsTheUrlThatWasChecked() {
-    Map.of("active", "→ target", "used-up", "→ over")
-        .forEach((state, expected) -> {
-          var link = Map.of("state", state, "longUrl", "target", "expiredUrl", "over");
-          var data = Map.of("link", link, "broken", Map.of("status", 404));
-          assertThat(
-                  new ChatSummary(event(WebhookEventType.LINK_BROKEN, 1, data)).toMessage().text())
-              .contains(expected);
-        });
-  }
-
-  @Test
   void aGroupHasItsCountAndTheFirstLinks() {
     ChatSummary summary = new ChatSummary(update(0));
     for (int i = 0; i < 2_000; i++) {

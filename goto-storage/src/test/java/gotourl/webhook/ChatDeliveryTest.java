@@ -5,13 +5,17 @@ import static gotourl.webhook.WebhookFormat.DISCORD;
 import static gotourl.webhook.WebhookFormat.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
 import gotourl.support.LogLines;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,23 @@ class ChatDeliveryTest {
     bench.deliver();
     waitSeconds(1);
     assertThat(headings()).containsExactly("A link was created");
+  }
+
+  @Test
+  void aBrokenLinkShowsTheUrlThatWasChecked() {
+    Link link = bench.add("a");
+    LinkSettings active = LinkSettings.NONE.withExpiredUrl(Optional.of("https://over.example/"));
+    LinkSettings expired = active.withValidUntil(Optional.of(link.created()));
+    var failure =
+        new BrokenLinks.Broken(link.created(), link.created(), BrokenLinks.Reason.STATUS, 404);
+
+    Map.of(active, link.target(), expired, "https://over.example/")
+        .forEach((settings, url) -> {
+          Link checked = link.withContent(link.content().withSettings(settings));
+          WebhookEvent event = bench.parts().events().broken(checked, failure).getFirst();
+          assertThat(event.body()).contains("\"url\":\"" + url);
+          assertThat(new ChatSummary(event).toMessage().text()).contains("→ " + url);
+        });
   }
 
   @Test

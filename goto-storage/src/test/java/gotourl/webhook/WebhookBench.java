@@ -53,6 +53,7 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
   record Parts(
       WebhookFiles files,
       EventLog log,
+      LinkEvents events,
       LinkWrites links,
       IntentRecovery recovery,
       Dispatcher dispatcher,
@@ -92,6 +93,7 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
     return new Parts(
         files,
         log,
+        events,
         new RecordingWrites(inner, subscriptions, () -> recorder),
         recovery,
         dispatcher,
