@@ -278,7 +278,7 @@ final class ConditionReader {
     return basisPoints <= Visitor.SHARES ? basisPoints : -1;
   }
 
-  private static int digits(String text, int start, int end, int maxCount) {
+  static int digits(String text, int start, int end, int maxCount) {
     if (start == end || end - start > maxCount) {
       return -1;
     }

@@ -1,10 +1,7 @@
 package gotourl.link.rule;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The same hours on consecutive days of the week, such as {@code mon-fri 11:00-14:30}. Hours that
@@ -19,21 +16,31 @@ record TimeWindow(int firstDay, int days, int start, int minutes) {
   static final int WEEK = 7 * DAY;
 
   private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
-  private static final String TIME = "((?:[01]?\\d|2[0-3]):[0-5]\\d";
-  private static final Pattern FORM =
-      Pattern.compile("(?:([a-z]+)(?:-([a-z]+))?)? *(?:" + TIME + ")-" + TIME + "|24:00))?");
 
-  /** Parses a window, or throws an {@link IllegalArgumentException} with a message for users. */
+  /**
+   * Parses a window, or throws an {@link IllegalArgumentException} with a message for users. A
+   * redirect parses its link's rules, so a regular expression would be too slow.
+   */
   static TimeWindow parse(String text) {
-    Matcher parts = FORM.matcher(text.toLowerCase(Locale.ROOT));
-    if (text.isEmpty() || !parts.matches()) {
-      throw invalid(
-          text, "is not a time window; use days, hours or both, as in mon-fri 11:00-14:30");
+    String lower = text.toLowerCase(Locale.ROOT);
+    int hours = 0;
+    while (hours < lower.length() && !Character.isDigit(lower.charAt(hours))) {
+      hours++;
     }
-    int first = parts.group(1) == null ? 0 : day(parts.group(1));
-    int last = parts.group(2) != null ? day(parts.group(2)) : parts.group(1) == null ? 6 : first;
-    int start = parts.group(3) == null ? 0 : minute(parts.group(3));
-    int end = parts.group(4) == null ? DAY : minute(parts.group(4));
+    int start = 0;
+    int end = DAY;
+    if (hours < lower.length()) {
+      int dash = lower.indexOf('-', hours);
+      start = minute(lower, hours, dash);
+      end = minute(lower, dash + 1, lower.length());
+    }
+    if (text.isEmpty() || start < 0 || start >= DAY || end < 0 || end > DAY) {
+      throw notAWindow(text);
+    }
+    String names = hours == 0 ? "mon-sun" : lower.substring(0, hours).stripTrailing();
+    int dash = names.indexOf('-');
+    int first = day(dash < 0 ? names : names.substring(0, dash), text);
+    int last = dash < 0 ? first : day(names.substring(dash + 1), text);
     if (start == end && start > 0) {
       throw invalid(text, "ends when it starts; leave out the hours for a whole day");
     }
@@ -42,35 +49,49 @@ record TimeWindow(int firstDay, int days, int start, int minutes) {
         days == 7 ? 0 : first, days, start, end - start + (end > start ? 0 : DAY));
   }
 
-  private static int day(String name) {
-    if (!DAYS.contains(name)) {
-      throw invalid(name, "is not a day of the week; use one of " + String.join(", ", DAYS));
+  private static int day(String name, String window) {
+    int day = DAYS.indexOf(name);
+    if (day < 0) {
+      throw name.matches("[a-z]+")
+          ? invalid(name, "is not a day of the week; use one of " + String.join(", ", DAYS))
+          : notAWindow(window);
     }
-    return DAYS.indexOf(name);
+    return day;
   }
 
-  private static int minute(String time) {
-    int colon = time.indexOf(':');
-    return Integer.parseInt(time.substring(0, colon)) * 60
-        + Integer.parseInt(time.substring(colon + 1));
+  /** Parses a time such as 9:05 into the minute of the day, or returns -1 if it is invalid. */
+  private static int minute(String text, int start, int end) {
+    int colon = end - 3;
+    if (colon < start || text.charAt(colon) != ':') {
+      return -1;
+    }
+    int hour = ConditionReader.digits(text, start, colon, 2);
+    int minute = ConditionReader.digits(text, colon + 1, end, 2);
+    return hour < 0 || minute < 0 || minute >= 60 ? -1 : hour * 60 + minute;
+  }
+
+  private static IllegalArgumentException notAWindow(String text) {
+    return invalid(
+        text, "is not a time window; use days, hours or both, as in mon-fri 11:00-14:30");
   }
 
   private static IllegalArgumentException invalid(String text, String reason) {
     return new IllegalArgumentException(ConditionReader.quoted(text) + " " + reason);
   }
 
-  boolean contains(int minuteOfWeek) {
-    int sinceFirstStart = Math.floorMod(minuteOfWeek - firstDay * DAY - start, WEEK);
-    return sinceFirstStart / DAY < days && sinceFirstStart % DAY < minutes;
+  /** Returns the minutes until the current hours end, or 0 outside of this window. */
+  int minutesLeft(int minuteOfWeek) {
+    int since = sinceFirstStart(minuteOfWeek);
+    return since / DAY < days ? Math.max(0, minutes - since % DAY) : 0;
   }
 
-  /** Sets the bit of each minute of the week that this window contains. */
-  void addTo(BitSet week) {
-    for (int day = firstDay; day < firstDay + days; day++) {
-      int from = day % 7 * DAY + start;
-      week.set(from, Math.min(from + minutes, WEEK));
-      week.set(0, Math.max(from + minutes - WEEK, 0));
-    }
+  int minutesToNextStart(int minuteOfWeek) {
+    int since = sinceFirstStart(minuteOfWeek);
+    return since / DAY + 1 < days ? DAY - since % DAY : WEEK - since;
+  }
+
+  private int sinceFirstStart(int minuteOfWeek) {
+    return Math.floorMod(minuteOfWeek - firstDay * DAY - start, WEEK);
   }
 
   /** Returns the canonical text. It must never change, because {@link Rule#id} hashes it. */

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ record WeeklyHours(String zoneName, @Nullable ZoneId zone, List<TimeWindow> wind
     }
     int minute = secondOfWeek(at, zone) / 60;
     for (TimeWindow window : windows) {
-      if (window.contains(minute)) {
+      if (window.minutesLeft(minute) > 0) {
         return true;
       }
     }
@@ -36,24 +35,43 @@ record WeeklyHours(String zoneName, @Nullable ZoneId zone, List<TimeWindow> wind
 
   /** Returns when {@link #contains} next changes, or {@link Instant#MAX} if it never does. */
   Instant nextChange(Instant now) {
-    BitSet changed = new BitSet(WEEK);
-    windows.forEach(window -> window.addTo(changed));
-    if (contains(now)) {
-      changed.flip(0, WEEK);
+    if (zone == null) {
+      return Instant.MAX;
     }
-    return zone == null || changed.isEmpty() ? Instant.MAX : firstOf(changed, now, zone);
+    boolean isInside = contains(now);
+    int second = secondOfWeek(now, zone);
+    int wait = isInside ? minutesLeft(second / 60) : minutesToNextStart(second / 60);
+    if (wait >= WEEK) {
+      return Instant.MAX;
+    }
+    Instant found = Instant.ofEpochSecond(now.getEpochSecond() - second % 60 + wait * 60L);
+    ZoneOffsetTransition clockChange = zone.getRules().nextTransition(now);
+    if (clockChange == null || found.isBefore(clockChange.getInstant())) {
+      return found;
+    }
+    Instant changed = clockChange.getInstant();
+    return contains(changed) == isInside ? nextChange(changed) : changed;
   }
 
-  /** Finds the first of these minutes of the week. It searches again wherever the clocks change. */
-  private static Instant firstOf(BitSet minutes, Instant from, ZoneId zone) {
-    int second = secondOfWeek(from, zone);
-    int next = minutes.nextSetBit(second / 60);
-    int wait = Math.max(0, (next < 0 ? WEEK + minutes.nextSetBit(0) : next) * 60 - second);
-    Instant found = Instant.ofEpochSecond(from.getEpochSecond() + wait);
-    ZoneOffsetTransition change = zone.getRules().nextTransition(from);
-    return change == null || found.isBefore(change.getInstant())
-        ? found
-        : firstOf(minutes, change.getInstant(), zone);
+  /** Follows windows that touch or overlap, until there is a gap or a week has passed. */
+  private int minutesLeft(int minute) {
+    int left = 0;
+    int before;
+    do {
+      before = left;
+      for (TimeWindow window : windows) {
+        left += window.minutesLeft(minute + left);
+      }
+    } while (left > before && left < WEEK);
+    return left;
+  }
+
+  private int minutesToNextStart(int minute) {
+    int wait = WEEK;
+    for (TimeWindow window : windows) {
+      wait = Math.min(wait, window.minutesToNextStart(minute));
+    }
+    return wait;
   }
 
   private static int secondOfWeek(Instant at, ZoneId zone) {
