@@ -1,7 +1,7 @@
 // The entry point of the dashboard. It restores the session and renders the View that the URL selects.
 
 import { html, nothing } from './lib/lit-html.js';
-import { route, onRouteChange, go, link, selectedDomain } from './route.js';
+import { route, onRouteChange, go, link, selectedDomain, selector } from './route.js';
 import { brand, siteName } from './ui/brand.js';
 import { allDomains } from './api/domains.js';
 import { domainSwitcher } from './domain-switcher.js';
@@ -223,7 +223,7 @@ async function open(/** @type {import('./route.js').Route} */ { name, query }) {
   }
   if (name !== 'visit' && selectedDomain() && currentUser()?.domains?.includes(selectedDomain()) === false) {
     // The URL selects a domain that this user lacks.
-    query.delete(query.has('in') ? 'in' : 'domain');
+    query.delete(selector({ name, query }));
     go(link(name, query, ''), { replace: true });
     return;
   }

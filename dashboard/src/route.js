@@ -17,7 +17,7 @@ export function route() {
 }
 
 /** Returns the parameter for the selected domain. "domain" is taken where it names one link's domain or a form's. */
-const selector = (/** @type {Route} */ { name, query }) =>
+export const selector = (/** @type {Route} */ { name, query }) =>
   name === 'settings' || (name !== 'links' && query.has('code')) ? 'in' : 'domain';
 
 /** Returns the domain that is selected in the header, or an empty string for all domains. */
