@@ -160,6 +160,21 @@ browserTest('a domain that is newer than the page receives the links of its list
   await eventually(() => page.getByRole('dialog').getByLabel('Domain').inputValue(), 'late.example');
 });
 
+browserTest('the list of domains is requested once when its page opens', async ({ page, server }) => {
+  await selector(page).waitFor();
+  let requests = 0;
+  page.on('request', (request) => (requests += Number(request.url().endsWith('/v1/domains'))));
+  for (const name of ['first.example', 'second.example']) {
+    await server.call('POST', 'domains', { name });
+    requests = 0;
+    await page.goto('/-/#/settings?part=domains');
+    await page.getByRole('button', { name: `Actions for ${name}` }).waitFor();
+    assert.equal(requests, 1, name);
+    await page.goto('/-/#/settings?part=server');
+    await server.call('DELETE', `domains/${name}`);
+  }
+});
+
 browserTest('a deleted domain is no longer selected', async ({ page, server }) => {
   await server.call('POST', 'domains', { name: 'gone.example' });
   await page.goto('/-/#/settings?part=domains&in=gone.example');

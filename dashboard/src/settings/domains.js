@@ -109,8 +109,14 @@ async function openForm(/** @type {URLSearchParams} */ query) {
 export const domainsPart = {
   icon: 'globe',
   scope: 'admin',
-  show: (query) => void (query.has('new') || query.has('domain') ? openForm(query) : allDomains.load()),
-  refresh: () => allDomains.refresh(),
+  // main.js loads the domains when a view opens and when they may be stale.
+  show(query, isFromOtherPart) {
+    if (query.has('new') || query.has('domain')) {
+      void openForm(query);
+    } else if (isFromOtherPart) {
+      void allDomains.load();
+    }
+  },
   action: () => addButton(t.settings.domains.add, add),
   render: () => allDomains.show((all) => listCard(all.map(row))),
 };

@@ -24,10 +24,11 @@ import { utmTemplatesPart } from './utm-templates.js';
  * @typedef {object} Part
  * @property {import('../ui/icons.js').IconName} icon
  * @property {'write' | 'admin'} [scope] the scope that the page requires
- * @property {(query: URLSearchParams) => void} show called when the part opens and whenever its parameters change
+ * @property {(query: URLSearchParams, isFromOtherPart?: boolean) => void} show called when the part opens and whenever
+ *   its parameters change
  * @property {() => unknown} [action] the button beside the heading
  * @property {() => unknown} render
- * @property {() => void} refresh
+ * @property {() => void} [refresh]
  * @property {() => void} [leave]
  */
 
@@ -122,11 +123,11 @@ export const settingsView = {
       }
     }
     if (shown) {
-      PARTS[shown].show(query);
+      PARTS[shown].show(query, before !== null && before !== shown);
     }
   },
 
-  refresh: () => shown && PARTS[shown].refresh(),
+  refresh: () => shown && PARTS[shown].refresh?.(),
 
   leave() {
     if (shown) {
