@@ -4,7 +4,6 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainName;
 import gotourl.text.OptionSpec;
 import gotourl.transfer.ImportOptions.OnConflict;
-import gotourl.transfer.file.ColumnCorrections;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TableOptions.Inactive;
@@ -88,30 +87,24 @@ public final class ImportOptionsParser {
   }
 
   private DomainChoice domains(List<Fault> faults) {
-    String word = text(ImportOption.DOMAIN);
-    String fallback = fallbackDomain(faults);
-    return switch (word) {
+    String fallback = domain(ImportOption.FALLBACK_DOMAIN, "a host name or \"default\"", faults);
+    return switch (text(ImportOption.DOMAIN)) {
       case "" -> new DomainChoice.Default(fallback);
       case "own" -> new DomainChoice.Own();
-      case "default" -> new DomainChoice.Named(DomainKey.DEFAULT_NAME);
-      default -> {
-        Optional<String> name = DomainName.parse(word);
-        if (name.isEmpty()) {
-          faults.add(new Fault(ImportOption.DOMAIN, "must be a host name, \"default\" or \"own\""));
-        }
-        yield new DomainChoice.Named(name.orElse(DomainKey.DEFAULT_NAME));
-      }
+      default ->
+          new DomainChoice.Named(
+              domain(ImportOption.DOMAIN, "a host name, \"default\" or \"own\"", faults));
     };
   }
 
-  private String fallbackDomain(List<Fault> faults) {
-    String word = text(ImportOption.FALLBACK_DOMAIN);
+  private String domain(OptionSpec option, String expected, List<Fault> faults) {
+    String word = text(option);
     if (word.isEmpty() || word.equalsIgnoreCase(DomainKey.DEFAULT_NAME)) {
       return DomainKey.DEFAULT_NAME;
     }
     Optional<String> name = DomainName.parse(word);
     if (name.isEmpty()) {
-      faults.add(new Fault(ImportOption.FALLBACK_DOMAIN, "must be a host name or \"default\""));
+      faults.add(new Fault(option, "must be " + expected));
     }
     return name.orElse(DomainKey.DEFAULT_NAME);
   }
@@ -157,22 +150,19 @@ public final class ImportOptionsParser {
   }
 
   private TableOptions table(List<Fault> faults) {
-    String word = text(ImportOption.COLUMNS);
-    Map<String, String> columns = Map.of();
-    ColumnCorrections corrections = ColumnCorrections.NONE;
+    TableOptions mapped = TableOptions.DEFAULT;
     try {
-      columns = word.isEmpty() ? columns : TableOptions.columns(word);
-      corrections = ColumnCorrections.parse(word);
+      mapped = TableOptions.ofMapping(text(ImportOption.COLUMNS));
     } catch (IllegalArgumentException e) {
       faults.add(new Fault(ImportOption.COLUMNS, String.valueOf(e.getMessage())));
     }
     return new TableOptions(
-        columns,
+        mapped.columns(),
         DateOrder.named(choice(ImportOption.DATES, faults)),
         Inactive.named(choice(ImportOption.INACTIVE, faults)).orElseThrow(),
         choice(ImportOption.EXPIRY, faults).equals("end"),
-        TableOptions.listed("ignore", word),
-        TableOptions.listed("prefer", word),
-        corrections);
+        mapped.ignored(),
+        mapped.preferred(),
+        mapped.corrections());
   }
 }

@@ -9,6 +9,7 @@ import gotourl.transfer.file.ColumnCorrections;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.DateOrder;
+import gotourl.transfer.model.DomainChoice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,14 @@ class ImportOptionsParserTest {
                 List.of(),
                 List.of(),
                 ColumnCorrections.NONE));
+  }
+
+  @Test
+  void theDefaultDomainCanBeNamedAsInTheApi() {
+    words.set(ImportOption.DOMAIN, "DEFAULT");
+
+    assertThat(((Valid) words.parse(false)).options().domains())
+        .isEqualTo(new DomainChoice.Named("DEFAULT"));
   }
 
   @Test

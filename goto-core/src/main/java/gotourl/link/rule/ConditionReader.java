@@ -1,5 +1,6 @@
 package gotourl.link.rule;
 
+import gotourl.link.code.TextNormalizer;
 import gotourl.link.rule.Condition.Between;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Condition.FromAddress;
@@ -17,7 +18,6 @@ import gotourl.visitor.CountryLookup;
 import gotourl.visitor.Device.DeviceGroup;
 import gotourl.visitor.LanguageRange;
 import gotourl.visitor.Visitor;
-import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -168,7 +168,7 @@ final class ConditionReader {
     if (value.isBlank()) {
       refuse("value", "must be the name of a place as the statistics show it, such as Munich");
     }
-    return isStored ? value : Normalizer.normalize(value.strip(), Normalizer.Form.NFC);
+    return isStored ? value : TextNormalizer.compose(value.strip());
   }
 
   /** Parses a comma-separated list of values, ignoring spaces around each value. */

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,34 +28,27 @@ public record ColumnCorrections(Map<Integer, String> fields) {
 
   private static final List<String> ROLES = List.of(CAMPAIGN, PREFER, UNUSED, IGNORE);
 
-  static final Pattern ENTRY = Pattern.compile("\\s*([1-9]\\d{0,2})\\s*=\\s*(\\S+)\\s*");
-
   static List<String> choices() {
     return Stream.concat(TableOptions.fields(), ROLES.stream()).toList();
   }
 
   /**
-   * Parses the corrections in a mapping. A later entry takes its field from an earlier one.
+   * Returns these corrections with one more, which takes its field from an earlier one.
    *
-   * @throws IllegalArgumentException if a field is unknown
+   * @throws IllegalArgumentException if the field is unknown
    */
-  public static ColumnCorrections parse(String list) {
-    Map<Integer, String> fields = new TreeMap<>();
-    for (String each : TableOptions.BETWEEN.split(list, -1)) {
-      Matcher entry = ENTRY.matcher(each);
-      if (entry.matches()) {
-        String field = entry.group(2).toLowerCase(Locale.ROOT);
-        if (!ROLES.contains(field)) {
-          TableColumn column = TableOptions.field(field);
-          field = column.label();
-          if (!TableColumn.REPEATABLE.contains(column)) {
-            fields.replaceAll((_, held) -> held.equals(column.label()) ? UNUSED : held);
-          }
-        }
-        fields.put(Integer.parseInt(entry.group(1)) - 1, field);
+  ColumnCorrections with(int index, String name) {
+    Map<Integer, String> all = new TreeMap<>(fields);
+    String field = name.toLowerCase(Locale.ROOT);
+    if (!ROLES.contains(field)) {
+      TableColumn column = TableOptions.field(field);
+      field = column.label();
+      if (!TableColumn.REPEATABLE.contains(column)) {
+        all.replaceAll((_, held) -> held.equals(column.label()) ? UNUSED : held);
       }
     }
-    return new ColumnCorrections(fields);
+    all.put(index, field);
+    return new ColumnCorrections(all);
   }
 
   boolean isEmpty() {

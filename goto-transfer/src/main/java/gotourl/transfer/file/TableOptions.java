@@ -1,6 +1,7 @@
 package gotourl.transfer.file;
 
 import gotourl.transfer.model.DateOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,10 +40,10 @@ public record TableOptions(
    * Matches a comma between two mappings, as in {@code code=Alias,url=Target}. A field name must
    * follow the comma, because column names may contain commas too.
    */
-  static final Pattern BETWEEN = Pattern.compile(",(?=\\s*\\w+\\s*=)");
+  private static final Pattern BETWEEN = Pattern.compile(",(?=\\s*\\w+\\s*=)");
 
-  /** Matches the start of a mapping that names a column to ignore or prefer. */
-  private static final Pattern VERB = Pattern.compile("(?i)^\\s*(ignore|prefer)\\s*=(?=\\s*\\S)");
+  private static final Pattern CORRECTION =
+      Pattern.compile("\\s*([1-9]\\d{0,2})\\s*=\\s*(\\S+)\\s*");
 
   /** How to handle links that are inactive in their source. */
   public enum Inactive {
@@ -96,17 +98,6 @@ public record TableOptions(
         .anyMatch(each -> each.equalsIgnoreCase(name) || each.equals(Integer.toString(index + 1)));
   }
 
-  /**
-   * Returns the columns that a mapping such as {@code ignore=Visibility,ignore=4} has for a verb.
-   */
-  public static List<String> listed(String verb, String list) {
-    return Stream.of(BETWEEN.split(list))
-        .map(VERB::matcher)
-        .filter(each -> each.find() && each.group(1).equalsIgnoreCase(verb))
-        .map(each -> each.replaceFirst("").strip())
-        .toList();
-  }
-
   /** Returns the user's mapping with one more entry. */
   String columnsWith(String entry) {
     return mapping().isEmpty() ? entry : mapping() + "," + entry;
@@ -140,28 +131,42 @@ public record TableOptions(
   }
 
   /**
-   * Parses a column mapping such as {@code code=Alias,url=Target}.
+   * Returns the default options with a mapping such as {@code code=Alias,ignore=4,3=title}.
    *
    * @throws IllegalArgumentException if it is invalid; the message is printed after the option name
    */
-  public static Map<String, String> columns(String list) {
+  public static TableOptions ofMapping(String list) {
     Map<String, String> columns = new LinkedHashMap<>();
-    for (String each : BETWEEN.split(list, -1)) {
-      if (VERB.matcher(each).find() || ColumnCorrections.ENTRY.matcher(each).matches()) {
-        continue;
-      }
+    List<String> ignored = new ArrayList<>();
+    List<String> preferred = new ArrayList<>();
+    ColumnCorrections corrections = ColumnCorrections.NONE;
+    for (String each : list.isEmpty() ? new String[0] : BETWEEN.split(list, -1)) {
       int sign = each.indexOf('=');
       String field = sign < 0 ? "" : each.substring(0, sign).strip();
       String column = each.substring(sign + 1).strip();
       if (field.isEmpty() || column.isEmpty()) {
         throw new IllegalArgumentException("must have the form code=Alias,url=Target");
       }
-      TableColumn known = field(field);
-      if (columns.put(known.label(), column) != null) {
-        throw new IllegalArgumentException("maps two columns to " + known.label());
+      Matcher correction = CORRECTION.matcher(each);
+      if (correction.matches()) {
+        corrections =
+            corrections.with(Integer.parseInt(correction.group(1)) - 1, correction.group(2));
+      } else if (field.equalsIgnoreCase(ColumnCorrections.IGNORE)) {
+        ignored.add(column);
+      } else if (field.equalsIgnoreCase(ColumnCorrections.PREFER)) {
+        preferred.add(column);
+      } else if (columns.put(field(field).label(), column) != null) {
+        throw new IllegalArgumentException("maps two columns to " + field(field).label());
       }
     }
-    return columns;
+    return new TableOptions(
+        columns,
+        DEFAULT.dates,
+        DEFAULT.inactive,
+        DEFAULT.expiresAtEndOfDay,
+        ignored,
+        preferred,
+        corrections);
   }
 
   static TableColumn field(String name) {

@@ -71,7 +71,8 @@ class LinkMapImportTest {
             "3 bare -> http://x/3",
             "2 warning: used the code inside each link instead of its key, which differs for 1"
                 + " link: \"1018\"; to use the keys as codes, pass -columns code=key");
-    TextOptions byKey = RuleRows.options(TableOptions.columns("code=key"), Inactive.DISABLE);
+    TextOptions byKey =
+        RuleRows.options(TableOptions.ofMapping("code=key").columns(), Inactive.DISABLE);
     assertThat(Rows.codes(RuleRows.read(JSON, json.getBytes(UTF_8), byKey)))
         .containsExactly("same", "1018", "bare");
   }

@@ -20,7 +20,9 @@ class NumberedColumnsTest {
   private static List<String> rows(byte[] file, String columns) throws IOException {
     TableOptions table =
         new TableOptions(
-            TableOptions.columns(columns), Optional.empty(), TableOptions.Inactive.DISABLE);
+            TableOptions.ofMapping(columns).columns(),
+            Optional.empty(),
+            TableOptions.Inactive.DISABLE);
     return AnyFile.rows(file, new TextOptions(Optional.empty(), ZoneOffset.UTC, table));
   }
 

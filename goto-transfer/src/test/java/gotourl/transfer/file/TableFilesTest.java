@@ -226,24 +226,28 @@ class TableFilesTest {
     for (String columns : List.of("code=Wort,url=wohin", "code=1,url=2")) {
       TableOptions named =
           new TableOptions(
-              TableOptions.columns(columns), Optional.empty(), TableOptions.Inactive.DISABLE);
+              TableOptions.ofMapping(columns).columns(),
+              Optional.empty(),
+              TableOptions.Inactive.DISABLE);
       assertThat(rows(table, named)).as(columns).containsExactly("line 2 a -> http://a/ [title=T]");
       assertThat(rows("x;a;http://a/\n", named)).as(columns + " of others").hasSize(1);
     }
     TableOptions numbered =
         new TableOptions(
-            TableOptions.columns("code=3, url=1"), Optional.empty(), TableOptions.Inactive.DISABLE);
+            TableOptions.ofMapping("code=3, url=1").columns(),
+            Optional.empty(),
+            TableOptions.Inactive.DISABLE);
     assertThat(rows("http://a/,T,a\n", numbered)).containsExactly("line 1 a -> http://a/");
   }
 
   @Test
   void anInvalidColumnMappingIsRefused() {
     for (String list : List.of("code", "code=", "=Alias", "colour=Red", "code=A,shortCode=B")) {
-      assertThatThrownBy(() -> TableOptions.columns(list))
+      assertThatThrownBy(() -> TableOptions.ofMapping(list))
           .as(list)
           .isInstanceOf(IllegalArgumentException.class);
     }
-    assertThat(TableOptions.columns("code=Name, short,url=To"))
+    assertThat(TableOptions.ofMapping("code=Name, short,url=To").columns())
         .containsExactly(Map.entry("shortCode", "Name, short"), Map.entry("longUrl", "To"));
   }
 

@@ -171,7 +171,8 @@ class UnreadDataTest {
         new TextOptions(
             Optional.empty(),
             ZoneOffset.UTC,
-            new TableOptions(TableOptions.columns("aliases=also"), Optional.empty(), Inactive.AUTO),
+            new TableOptions(
+                TableOptions.ofMapping("aliases=also").columns(), Optional.empty(), Inactive.AUTO),
             TextOptions.DEFAULT.site(),
             false,
             OwnUrls.NONE);

@@ -105,7 +105,9 @@ class RedirectTablesTest {
   void aMappedCodeColumnLeavesTheTargetInTheUrlColumn() throws IOException {
     TableOptions columns =
         new TableOptions(
-            TableOptions.columns("code=Name"), Optional.empty(), TableOptions.Inactive.DISABLE);
+            TableOptions.ofMapping("code=Name").columns(),
+            Optional.empty(),
+            TableOptions.Inactive.DISABLE);
     TextOptions options = new TextOptions(Optional.empty(), ZoneId.of("UTC"), columns);
 
     assertThat(Imported.file("Name,URL,Redirect\na,https://t/a,301\n".getBytes(UTF_8), options))
