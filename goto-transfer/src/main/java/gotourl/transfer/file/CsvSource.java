@@ -81,7 +81,8 @@ final class CsvSource implements Source {
       throws IOException {
     byte[] head = window.head(LOOKAHEAD_BYTES);
     Iterator<Row> warning =
-        source(head, new ByteArrayInputStream(head), options).orderWarning().stream().iterator();
+        source(head, new ByteArrayInputStream(head), options).start().orderWarning().stream()
+            .iterator();
     return new Source() {
       @Override
       public @Nullable Row next() throws IOException {
@@ -98,7 +99,7 @@ final class CsvSource implements Source {
   private static Optional<TableHeader> headerAt(LookaheadBuffer window, TextOptions options)
       throws IOException {
     byte[] head = window.head(LOOKAHEAD_BYTES);
-    return source(head, new ByteArrayInputStream(head), options).header();
+    return source(head, new ByteArrayInputStream(head), options).start().header();
   }
 
   @Override
@@ -126,7 +127,8 @@ final class CsvSource implements Source {
     for (int i = 0; i < SEPARATORS.length() && declaredSeparator.isEmpty(); i++) {
       char each = SEPARATORS.charAt(i);
       Fit fit =
-          new TableSource(table(new ByteArrayInputStream(head), options, each), options).fit();
+          new TableStart(table(new ByteArrayInputStream(head), options, each), options, _ -> {})
+              .fit();
       if (fit.isBetterThan(most)) {
         most = fit;
         best = each;

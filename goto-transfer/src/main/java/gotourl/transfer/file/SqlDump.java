@@ -62,6 +62,9 @@ final class SqlDump implements Source {
 
   private @Nullable TableSource links;
 
+  /** The table that {@link #links} reads. */
+  private SqlTable opened = SqlRows.NO_TABLE;
+
   /** The first table of possible links, and its rows. */
   private SqlTable fallback = SqlRows.NO_TABLE;
 
@@ -99,6 +102,9 @@ final class SqlDump implements Source {
       }
       links.close();
       links = null;
+      while (!hasEnded && nextOf(opened, rows) != null) {
+        // Skip the rest of a refused table, which would otherwise be opened again.
+      }
     }
     return ready.poll();
   }
@@ -193,6 +199,7 @@ final class SqlDump implements Source {
             ? from.options()
             : from.options().forLaterTable(shown.columns().equals(table.columns()));
     shown = shown == null ? table : shown;
+    opened = table;
     links = new TableSource(named, own);
   }
 

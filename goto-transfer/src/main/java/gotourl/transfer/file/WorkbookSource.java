@@ -97,10 +97,10 @@ final class WorkbookSource implements Source {
     Sheet withTargets = null;
     for (Sheet sheet : sheets) {
       TableSource table = select(opened, sheet);
-      if (table.header().isPresent()) {
+      if (table.start().header().isPresent()) {
         return table;
       }
-      if (withTargets == null && table.hasTargets()) {
+      if (withTargets == null && table.start().hasTargets()) {
         withTargets = sheet;
       }
       table.close();
