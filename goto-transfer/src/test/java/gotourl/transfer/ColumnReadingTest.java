@@ -210,6 +210,19 @@ class ColumnReadingTest {
     assertThat(result.toString()).doesNotContain("sunshine");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"https://a.test/", "https://a.test/?utm_source=a", "b.test/a"})
+  void severalUrlsInAnUnreadListAreReportedAndNeverBecomeTheTarget(String first) {
+    Result result =
+        read(
+            "- {code: x, url: 'https://a.test/', alts: [{u: '" + first + "'}, {u: b.test/b}]}\n",
+            "");
+
+    assertThat(result.fields()).containsExactly("shortCode", "longUrl", "unused");
+    assertThat(result.report())
+        .anyMatch(line -> line.contains("the field \"alts\" is not imported"));
+  }
+
   @Test
   void formatsWithFixedFieldsHaveNoReading() {
     assertThat(read("/x https://a.test/ 301\n", "").reading()).isEmpty();

@@ -27,8 +27,12 @@ final class IgnoredColumns {
       Pattern.compile("(?i)(image|icon|qr.?code)(.?url)?$|^(references|user|creator|owner)\\.");
 
   private static final Pattern YES = Pattern.compile("(?i)true|yes|wahr|vrai");
+
+  private static final String SCHEMELESS_URL = "[\\w.-]{1,250}\\.[a-z]{2,}/\\S*";
+
+  /** Matches a URL without a scheme, alone or at the start of a list. */
   private static final Pattern HOST_AND_PATH =
-      Pattern.compile("(?i)[\\w.-]{1,250}\\.[a-z]{2,}/\\S*");
+      Pattern.compile("(?is)" + SCHEMELESS_URL + "|\\[" + SCHEMELESS_URL + ", .*");
 
   /** Matches the names of the flags that are known to change a redirect. */
   private static final Pattern REDIRECT_FLAG = Pattern.compile("(?i)cloak|^targeting$");

@@ -17,6 +17,7 @@ import gotourl.transfer.redirects.JsonMaps;
 import gotourl.transfer.redirects.Refusals;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -161,6 +163,7 @@ final class JsonRows {
 
     private final String[] cells = new String[columns.size()];
     private final Map<Integer, StringJoiner> lists = new HashMap<>();
+    private final Map<Integer, List<String>> unread = new HashMap<>();
     private long chars;
     private String damage = "";
     private String condition = "";
@@ -205,15 +208,22 @@ final class JsonRows {
     }
 
     /**
-     * Keeps a list's first URL or else a flag. An ellipsis after the URL stands for other values,
-     * so that a repeat of the target does not hide them.
+     * Keeps two different values of a list, with URLs first, so that a repeat of the target hides
+     * no other value. Their cell is a list, which cannot be taken for a target.
      */
     private void noteUnread(int column, String value) {
-      String held = cells[column];
-      String kept = IgnoredColumns.isUrl(held) ? held : value;
-      boolean hasOthers = !held.isEmpty() && !held.equals(value);
+      List<String> kept =
+          Stream.concat(unread.getOrDefault(column, List.of()).stream(), Stream.of(value))
+              .distinct()
+              .sorted(Comparator.comparing(each -> !IgnoredColumns.isUrl(each)))
+              .limit(2)
+              .toList();
+      unread.put(column, kept);
+      String first = kept.getFirst();
       cells[column] =
-          hasOthers && IgnoredColumns.isUrl(kept) && !kept.endsWith("…") ? kept + "…" : kept;
+          kept.size() > 1 && IgnoredColumns.isUrl(first)
+              ? "[" + String.join(", ", kept) + "]"
+              : first;
     }
 
     /** Returns whether the open list is never imported, so that its cell only serves the report. */
