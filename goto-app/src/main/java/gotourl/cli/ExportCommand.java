@@ -14,6 +14,7 @@ import gotourl.console.Terminal;
 import gotourl.link.LinkFilter;
 import gotourl.link.UnreachableException;
 import gotourl.link.url.UrlPolicy;
+import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
@@ -155,6 +156,9 @@ final class ExportCommand implements Command {
     try {
       return OfflineData.openExisting(configuration);
     } catch (CommandException e) {
+      if (!DataDirectory.isUnused(configuration)) {
+        throw e;
+      }
       throw locator.loginHint().map(hint -> e.withAdvice("Alternatively, " + hint)).orElse(e);
     }
   }
