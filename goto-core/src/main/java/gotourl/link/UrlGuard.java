@@ -13,6 +13,8 @@ import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.rule.KnownPlaces;
+import gotourl.link.rule.Rules;
 import gotourl.link.url.BaseUrl;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +58,9 @@ public final class UrlGuard {
   private final boolean isDryRun;
   private volatile List<Warning> warnings = List.of();
 
+  /** The link's rules after a successful write or dry run. */
+  private volatile Rules rules = Rules.NONE;
+
   /**
    * Creates a guard.
    *
@@ -80,6 +85,18 @@ public final class UrlGuard {
     return warnings;
   }
 
+  /** Returns the {@link #warnings()}, and one for rules that need places that the server lacks. */
+  public List<Warning> warnings(KnownPlaces places) {
+    if (rules.isEmpty()) {
+      return warnings;
+    }
+    Optional<Warning> cities =
+        places
+            .cityWarning(rules.texts())
+            .map(text -> new Warning("needs-cities", "The link's " + text + "."));
+    return Stream.concat(warnings.stream(), cities.stream()).toList();
+  }
+
   /**
    * Guards the creation of a link. Its target cannot be on this server, so it cannot close a loop.
    *
@@ -93,7 +110,7 @@ public final class UrlGuard {
       LinkContent content,
       Supplier<CompletionStage<Shortened>> save) {
     if (code.isEmpty() && prefix.isEmpty() && content.metadata().aliases().isEmpty() && !isDryRun) {
-      return save.get();
+      return save.get().thenApply(outcome -> withWarnings(Verdict.ALLOWED, content, outcome));
     }
     LinkKey key = LinkKey.ofStored(domain, "");
     if (!code.isEmpty()) {
@@ -113,7 +130,7 @@ public final class UrlGuard {
           }
           CompletionStage<Shortened> saving =
               isDryRun ? completedFuture(new LinkStore.Existing(link)) : save.get();
-          return saving.thenApply(outcome -> withWarnings(verdict, outcome));
+          return saving.thenApply(outcome -> withWarnings(verdict, content, outcome));
         });
   }
 
@@ -176,11 +193,13 @@ public final class UrlGuard {
   Edited edit(Link before, Link after, Supplier<Edited> save) {
     Verdict verdict = checkEdit(before, after);
     return verdict.refusal.orElseGet(
-        () -> withWarnings(verdict, isDryRun ? new Saved(before) : save.get()));
+        () -> withWarnings(verdict, after.content(), isDryRun ? new Saved(before) : save.get()));
   }
 
-  private <O> O withWarnings(Verdict verdict, O outcome) {
-    warnings = isDryRun || outcome instanceof Saved ? verdict.warnings : List.of();
+  private <O> O withWarnings(Verdict verdict, LinkContent content, O outcome) {
+    boolean hasSucceeded = isDryRun || outcome instanceof Saved;
+    warnings = hasSucceeded ? verdict.warnings : List.of();
+    rules = hasSucceeded ? content.settings().rules() : Rules.NONE;
     return outcome;
   }
 

@@ -155,8 +155,8 @@ final class BulkChange {
                   .changes(guard)
                   .edit(key, VersionMatch.ANY, input.edit(access.author())));
       return edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
-          ? RowResult.link(200, link.key(), urls, guard.warnings())
-          : result(key, mapper.of(edited, guard, access), guard.warnings());
+          ? RowResult.link(200, link.key(), urls, mapper.warnings(guard))
+          : result(key, mapper.of(edited, guard, access), mapper.warnings(guard));
     }
 
     private Work remove(

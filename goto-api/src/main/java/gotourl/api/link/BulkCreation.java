@@ -66,9 +66,9 @@ final class BulkCreation {
   private RowResult settle(Shortened shortened, UrlGuard guard, RoutedCall call) {
     creation.settle(shortened, call);
     return switch (shortened) {
-      case Saved(Link link) -> RowResult.link(201, link.key(), urls, guard.warnings());
+      case Saved(Link link) -> RowResult.link(201, link.key(), urls, mapper.warnings(guard));
       case Existing(Link link) when guard.isDryRun() ->
-          RowResult.done(204, link.key(), guard.warnings());
+          RowResult.done(204, link.key(), mapper.warnings(guard));
       case Existing(Link link) -> RowResult.link(200, link.key(), urls, List.of());
       default -> RowResult.problem(mapper.of(shortened, call.access()));
     };

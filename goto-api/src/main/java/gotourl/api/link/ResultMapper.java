@@ -17,6 +17,7 @@ import gotourl.link.Aliases;
 import gotourl.link.BrokenLinks;
 import gotourl.link.CodeNames;
 import gotourl.link.Cursor;
+import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
@@ -47,7 +48,6 @@ import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.LinkRanking;
 import gotourl.link.ranking.RankCursor;
 import gotourl.link.rule.KnownPlaces;
-import gotourl.link.rule.Rules;
 import gotourl.owner.OwnerDirectory;
 import gotourl.text.Plural;
 import java.net.URLEncoder;
@@ -252,30 +252,21 @@ final class ResultMapper {
 
   /** Returns the response to a guarded creation. */
   ApiResponse of(Shortener.Shortened shortened, UrlGuard guard, CallerAccess access) {
-    return warned(
+    ApiResponse response =
         guard.isDryRun() && shortened instanceof Existing
             ? ApiResponse.empty(204).uncached()
-            : of(shortened, access),
-        guard,
-        shortened instanceof Saved(Link link) ? link.settings().rules() : Rules.NONE);
+            : of(shortened, access);
+    return response.withWarnings(warnings(guard));
   }
 
   /** Returns the response to a guarded edit. */
   ApiResponse of(LinkChangeService.Edited edited, UrlGuard guard, CallerAccess access) {
-    return warned(
-        guard.isDryRun() ? binned(edited, access) : of(edited, access),
-        guard,
-        edited instanceof Saved(Link link) ? link.settings().rules() : Rules.NONE);
+    ApiResponse response = guard.isDryRun() ? binned(edited, access) : of(edited, access);
+    return response.withWarnings(warnings(guard));
   }
 
-  private ApiResponse warned(ApiResponse response, UrlGuard guard, Rules saved) {
-    ApiResponse warned = response.withWarnings(guard.warnings());
-    return saved.isEmpty()
-        ? warned
-        : places
-            .cityWarning(saved.texts())
-            .map(text -> warned.withWarning("needs-cities", "The link's " + text + "."))
-            .orElse(warned);
+  List<Warning> warnings(UrlGuard guard) {
+    return guard.warnings(places);
   }
 
   ApiResponse binned(LinkChangeService.Edited edited, CallerAccess access) {

@@ -62,6 +62,29 @@ class ApiExplainTest {
   }
 
   @Test
+  void bulkRowsAndDryRunsWarnOfTheirOwnCityRules() throws IOException {
+    ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
+    String fields =
+        """
+        "longUrl": "https://example.org/", "rules": [{"longUrl": "https://example.org/m", \
+        "conditions": [{"type": "city", "value": "Munich"}]}]}
+        """;
+    String named = "{\"shortCode\": \"menu\", " + fields;
+    String rows = "Content-Type: " + ApiClient.ROWS;
+
+    assertThat(
+            List.of(
+                admin.send("POST", LINKS + "?dryRun=true", named, rows),
+                admin.postRows(named),
+                admin.postRows("{" + fields),
+                admin.send("POST", "/-/api/v1/changes", named.replace("Munich", "Bonn"), rows)))
+        .allSatisfy(reply -> assertThat(reply.response().body()).contains("needs-cities"));
+    Reply removal = admin.patch(LINKS + "/menu?dryRun=true", "{\"rules\": []}");
+    assertThat(removal.status()).isEqualTo(204);
+    assertThat(removal.response().all("Goto-Warning")).isEmpty();
+  }
+
+  @Test
   void reportsTheDecidingRuleAndTheInputOfEachCondition() throws IOException {
     ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
     admin.post(
