@@ -146,6 +146,15 @@ class ColumnReadingTest {
     assertThat(read(file, "1=code,4=url").toString()).doesNotContain(secret);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"tbd", "TODO", "n/a", "none", "?"})
+  void aFirstRowWithAPlaceholderAsItsTargetIsData(String target) {
+    String file = "x,sunshine,a," + target + "\ny,moonlight,b,https://a.test/\n";
+    for (String columns : List.of("", "1=code,4=url", "code=1,url=4")) {
+      assertThat(read(file, columns).toString()).doesNotContain("sunshine", "like a header");
+    }
+  }
+
   @Test
   void aCorrectionChangesNoOtherColumnAndKeepsItsWarning() {
     String file = "code,url,title,name,ios\nx,https://a.test/,A,B,https://b.test/\n";

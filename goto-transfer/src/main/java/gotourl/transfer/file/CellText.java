@@ -3,6 +3,7 @@ package gotourl.transfer.file;
 import gotourl.text.Whitespace;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Trims cell text and recognizes placeholders for missing values. */
 final class CellText {
@@ -33,7 +34,18 @@ final class CellText {
   /** The length of the longest entry in {@link #PLACEHOLDERS}. */
   private static final int MAX_NOTHING_CHARS = 13;
 
+  /**
+   * These words are not placeholders in other columns: a link that starts "TBD" must not go live.
+   */
+  private static final Pattern NO_URL_YET =
+      Pattern.compile("(?i)t\\.?b\\.?[acd]\\.?|n\\.a\\.?|todo|pending|\\p{P}+");
+
   private CellText() {}
+
+  /** Returns whether a trimmed cell in a column of URLs is empty or holds a placeholder. */
+  static boolean isMissingUrl(String text) {
+    return isEmptyOrPlaceholder(text) || NO_URL_YET.matcher(text).matches();
+  }
 
   static boolean isNull(String cell) {
     return cell.length() <= 4 && NULLS.contains(cell);

@@ -54,7 +54,10 @@ record NumberedColumns(Map<TableColumn, Integer> indexes, int target) {
 
   /** Returns whether the row's target cell could be a column name. */
   boolean mayBeHeader(TableRow row) {
-    return NAME.matcher(targetCell(row)).matches() && !row.hasHyperlink(target);
+    String cell = targetCell(row);
+    return NAME.matcher(cell).matches()
+        && !CellText.isMissingUrl(cell)
+        && !row.hasHyperlink(target);
   }
 
   /** Returns whether the row has no target URL but an unmapped cell has a known column name. */

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
  * Turns the rows of a table into links. {@link TableColumn} parses the cells. An invalid cell that
@@ -47,12 +46,6 @@ final class TableRowReader {
           TableColumn.VISIBILITY, each -> each.withPrivate(true),
           TableColumn.VALID_UNTIL, each -> each.withValidUntil(Optional.of(LinkSettings.MAX_TIME)),
           TableColumn.MAX_VISITS, each -> each.withMaxVisits(Integer.MAX_VALUE));
-
-  /**
-   * These words are not placeholders in other columns: a link that starts "TBD" must not go live.
-   */
-  private static final Pattern NO_URL_YET =
-      Pattern.compile("(?i)t\\.?b\\.?[acd]\\.?|n\\.a\\.?|todo|pending|\\p{P}+");
 
   private final TextOptions options;
   private final RedirectRows pending;
@@ -278,8 +271,7 @@ final class TableRowReader {
 
   /** Returns whether text among short URLs is a code. It never overrules the column of codes. */
   private static boolean isBareCode(String text, TableColumn column, TableLink link) {
-    return !CellText.isEmptyOrPlaceholder(text)
-        && !NO_URL_YET.matcher(text).matches()
+    return !CellText.isMissingUrl(text)
         && !text.contains("/")
         && ColumnCheck.isCode(text)
         && (column == TableColumn.SHORT_URL ? link.code.isEmpty() : !SourceValue.isFalse(text));

@@ -60,14 +60,17 @@ final class UnknownTable {
             || below.stream().filter(each -> !each.isBlank()).allMatch(UnknownTable::hasTarget);
   }
 
-  /** Returns whether the row has no known name, and is empty wherever the next link has a URL. */
+  /**
+   * Returns whether the row has no known name, and at most a placeholder wherever the next link has
+   * a URL.
+   */
   private static boolean lacksOnlyItsTarget(TableRow row, List<TableRow> below) {
     return row.cells().stream().noneMatch(TableColumn::isKnown)
         && HeaderFinder.filled(row.cells()) > 1
         && below.stream()
             .filter(UnknownTable::hasTarget)
             .limit(1)
-            .anyMatch(link -> targets(link).allMatch(i -> row.url(i).isEmpty()));
+            .anyMatch(link -> targets(link).allMatch(i -> CellText.isMissingUrl(row.url(i))));
   }
 
   private static long possibleTargets(TableRow row) {
