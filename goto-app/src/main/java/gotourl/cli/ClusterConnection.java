@@ -33,7 +33,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
             shared.blocks(),
             shared.sums(),
             new ClusterClicks.Options(
-                configuration.clicks().fullDays(),
+                OfflineClicks.FULL_DAYS,
                 OfflineClicks::refuse,
                 new LinkGroups(store, store::groupsOf, System::nanoTime)::of,
                 InstantSource.system()));

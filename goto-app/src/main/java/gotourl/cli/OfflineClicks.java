@@ -16,7 +16,7 @@ final class OfflineClicks {
    * A retention period that is so long that no click is ever aggregated. Only the server knows the
    * configured period, so offline commands leave aggregation to the server.
    */
-  private static final int FULL_DAYS = 36_500;
+  static final int FULL_DAYS = 36_500;
 
   private OfflineClicks() {}
 

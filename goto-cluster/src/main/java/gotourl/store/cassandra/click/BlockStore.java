@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Stores a cluster's clicks as opaque blocks of bytes. A block's key includes the click journal
@@ -98,8 +98,11 @@ public interface BlockStore {
   /** Returns the cached summaries of these days. They may lack clicks that were written late. */
   Map<Long, Summary> summaries(long link, List<Long> days, boolean withIds);
 
-  /** Computes a day's summary, and caches it until its clicks are deleted or lose their details. */
-  Summary summarize(long link, long day, Supplier<Summary> compute);
+  /**
+   * Computes a day's summary from the store that is passed to {@code compute}, and caches it until
+   * its clicks are deleted or lose their details.
+   */
+  Summary summarize(long link, long day, Function<BlockStore, Summary> compute);
 
   /** Like {@link ClickStore#totals}, but also accepts {@code Orphan} numbers. */
   Map<Long, Total> totals(LinkNumbers links);

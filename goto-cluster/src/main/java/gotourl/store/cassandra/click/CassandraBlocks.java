@@ -260,8 +260,8 @@ final class CassandraBlocks implements BlockStore {
   }
 
   @Override
-  public Summary summarize(long link, long day, Supplier<Summary> compute) {
-    return summaries.computeAndCache(link, day, compute);
+  public Summary summarize(long link, long day, Function<BlockStore, Summary> compute) {
+    return summaries.computeAndCache(link, day, () -> compute.apply(this));
   }
 
   @Override

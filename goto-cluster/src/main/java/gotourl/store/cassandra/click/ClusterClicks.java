@@ -85,7 +85,7 @@ public final class ClusterClicks implements ServerClicks {
   /**
    * The settings and dependencies of the click store.
    *
-   * @param fullDays the number of days for which click details are kept
+   * @param fullDays the number of days for which click details are shown
    * @param details converts a recorded click to the stored form; called from one thread
    * @param groups looks up the domains and tags of links whose clicks were recorded without them;
    *     may block
@@ -113,7 +113,7 @@ public final class ClusterClicks implements ServerClicks {
     }
   }
 
-  private final BlockStore blocks;
+  private final RetainedBlocks blocks;
   private final SumStore sums;
   private final Options options;
   private final ClusterClickReader reader;
@@ -138,10 +138,10 @@ public final class ClusterClicks implements ServerClicks {
   private volatile long sharedNanos = System.nanoTime();
 
   private ClusterClicks(ClickJournals journals, BlockStore blocks, SumStore sums, Options options) {
-    this.blocks = blocks;
+    this.blocks = new RetainedBlocks(blocks, this::areDetailsExpired);
     this.sums = sums;
     this.options = options;
-    this.reader = new ClusterClickReader(blocks, journals.temporary());
+    this.reader = new ClusterClickReader(this.blocks, journals.temporary());
     UUID current = UUID.randomUUID();
     this.journal = ClickJournal.withGroups(journals.disk(current));
     this.intake =
@@ -558,7 +558,7 @@ public final class ClusterClicks implements ServerClicks {
     long deleted =
         totals(numbers).values().stream().mapToLong(total -> total.count().total()).sum();
     Instant time = blocks.beginDeletion();
-    sums.erase(new DeletedClicks(blocks).of(numbers, time));
+    sums.erase(new DeletedClicks(blocks.stored()).of(numbers, time));
     blocks.delete(numbers, time);
     return deleted;
   }

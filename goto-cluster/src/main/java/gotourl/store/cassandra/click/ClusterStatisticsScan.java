@@ -197,7 +197,7 @@ final class ClusterStatisticsScan {
       if (whole.contains(day)) {
         Summary summary = cached.get(day);
         if (summary == null || !DaySummary.isCurrent(summary, clicks.getOrDefault(day, 0L))) {
-          summary = store.summarize(link, day, () -> DaySummarizer.of(store, link, day, budget));
+          summary = store.summarize(link, day, all -> DaySummarizer.of(all, link, day, budget));
         }
         if (tryCount(new DaySummary(day, summary), day, shared.get((int) day))) {
           continue;

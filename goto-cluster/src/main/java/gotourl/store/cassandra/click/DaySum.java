@@ -68,7 +68,7 @@ public final class DaySum {
           Dimension.CITY);
 
   /** The dimensions that expire with the other details, in stored order. */
-  private static final List<Dimension> EXPIRING = List.of(Dimension.REFERRER_PAGE, Dimension.PATH);
+  static final List<Dimension> EXPIRING = List.of(Dimension.REFERRER_PAGE, Dimension.PATH);
 
   /** The dimensions of version 0, in stored order. */
   private static final List<Dimension> VERSION_0 =

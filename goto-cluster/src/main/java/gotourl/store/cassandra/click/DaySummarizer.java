@@ -80,6 +80,42 @@ final class DaySummarizer {
     return summary.encode();
   }
 
+  /** Converts a summary to the one that its clicks have after their details have expired. */
+  static Summary withoutDetails(Summary summary) {
+    ByteBuffer in = ByteBuffer.wrap(summary.counts());
+    if (Varint.read(in) != DaySummary.VERSION) {
+      return summary; // Readers replace it.
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    write(out, DaySummary.VERSION, Varint.read(in));
+    long[] peopleAndBots = new long[2];
+    for (int slot = 0; slot < 2 * QUARTERS; slot++) {
+      long[] byKind = new long[KINDS.size()];
+      for (VisitorKind kind : KINDS) {
+        long count = Varint.read(in);
+        byKind[KINDS.indexOf(kind.expired())] += count;
+        peopleAndBots[slot % 2] += count;
+      }
+      write(out, byKind);
+    }
+    for (int i = 0; i < AUDIENCES.size() * QUARTERS; i++) {
+      var _ = Varint.read(in);
+      Varint.write(out, 0);
+    }
+    while (in.hasRemaining()) {
+      int start = in.position();
+      boolean expires =
+          Dimension.fromApiName(Varint.readText(in)).filter(DaySum.EXPIRING::contains).isPresent();
+      int bytes = Varint.readLength(in);
+      in.position(in.position() + bytes);
+      if (!expires) {
+        out.write(summary.counts(), start, in.position() - start);
+      }
+    }
+    DaySum.EXPIRING.forEach(dimension -> writeColumn(out, dimension, Map.of("", peopleAndBots)));
+    return new Summary(out.toByteArray(), new byte[0]);
+  }
+
   private void add(Click click, VisitorKind kind) {
     int quarter = (int) (click.quarterHour() % QUARTERS);
     for (int i = 0; i < AUDIENCES.size(); i++) {
@@ -113,17 +149,20 @@ final class DaySummarizer {
     write(out, DaySummary.VERSION, Arrays.stream(clicks).sum());
     write(out, clicks);
     write(out, visitors);
-    for (Column column : columns) {
-      ByteArrayOutputStream values = new ByteArrayOutputStream();
-      column.clicks.forEach((value, counts) -> {
-        writeWithLength(values, value.getBytes(UTF_8));
-        write(values, counts);
-      });
-      writeWithLength(out, column.dimension.apiName().getBytes(UTF_8));
-      writeWithLength(out, values.toByteArray());
-    }
+    columns.forEach(column -> writeColumn(out, column.dimension, column.clicks));
     return new Summary(
         out.toByteArray(), ids.size() > MAX_ID_BYTES ? new byte[0] : ids.toByteArray());
+  }
+
+  private static void writeColumn(
+      ByteArrayOutputStream out, Dimension dimension, Map<String, long[]> byValue) {
+    ByteArrayOutputStream values = new ByteArrayOutputStream();
+    byValue.forEach((value, counts) -> {
+      writeWithLength(values, value.getBytes(UTF_8));
+      write(values, counts);
+    });
+    writeWithLength(out, dimension.apiName().getBytes(UTF_8));
+    writeWithLength(out, values.toByteArray());
   }
 
   private static void write(ByteArrayOutputStream out, long... numbers) {

@@ -157,7 +157,7 @@ record SumQueries(
   private DaySum decode(Sum row, Set<Dimension> wanted) {
     DaySum sum = DaySum.read(row.values(), row.details(), wanted);
     Instant start = ClickTimes.start(ClickTimes.firstQuarter(row.key().day()));
-    if (row.details().length == 0 && areDetailsExpired.test(start)) {
+    if (areDetailsExpired.test(start)) {
       sum.expireDetails();
     }
     return sum;

@@ -20,6 +20,10 @@ enum VisitorKind {
     return isFlagged ? FLAGGED : click.visitor() == 0 ? UNKNOWN : IDENTIFIED;
   }
 
+  VisitorKind expired() {
+    return isFlagged() ? EXPIRED_FLAGGED : EXPIRED;
+  }
+
   boolean isFlagged() {
     return this == FLAGGED || this == EXPIRED_FLAGGED;
   }

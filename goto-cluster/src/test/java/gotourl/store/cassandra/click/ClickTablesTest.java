@@ -320,7 +320,7 @@ class ClickTablesTest {
         blocks.summarize(
             link,
             today - 1,
-            () -> {
+            _ -> {
               var summary = DaySummarizer.of(blocks, link, today - 1, QueryBudget.DEFAULT);
               blocks.delete(links, blocks.beginDeletion());
               now = now.plus(HOUR);

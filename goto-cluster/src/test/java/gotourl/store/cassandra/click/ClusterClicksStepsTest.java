@@ -216,7 +216,7 @@ class ClusterClicksStepsTest {
     assertThat(one.clicks().count()).isEqualTo(count(4));
   }
 
-  private static int imported(ClusterClicks clicks, List<Click> past) throws IOException {
+  static int imported(ClusterClicks clicks, List<Click> past) throws IOException {
     List<Click> missing = new ArrayList<>();
     try (ClickMatcher matcher = new ClickMatcher(clicks, missing::add, () -> {});
         Import saving = clicks.beginImport()) {

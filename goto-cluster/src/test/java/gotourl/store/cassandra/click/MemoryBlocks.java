@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * An in-memory fake of a cluster's click tables. It can simulate an outage that begins at any
@@ -218,9 +218,9 @@ public final class MemoryBlocks implements BlockStore {
   }
 
   @Override
-  public Summary summarize(long link, long day, Supplier<Summary> compute) {
+  public Summary summarize(long link, long day, Function<BlockStore, Summary> compute) {
     SummaryKey key = summaryKey(link, day);
-    Summary summary = compute.get();
+    Summary summary = compute.apply(this);
     summaries.put(key, summary);
     return summary;
   }
