@@ -21,6 +21,7 @@ import gotourl.store.cassandra.CassandraLinkChecks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
 import gotourl.store.cassandra.click.CassandraClicks;
+import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.job.CassandraJobs;
 import gotourl.store.cassandra.job.ClusterJobs;
 import gotourl.store.cassandra.ranking.ClusterRanking;
@@ -77,7 +78,7 @@ final class ClusterEngine implements StorageEngine {
   private volatile @Nullable ClusterMembership membership;
 
   /** The click store of a server that counts clicks. */
-  private volatile @Nullable ServerClicks reports;
+  private volatile @Nullable ClusterClicks reports;
 
   private ClusterEngine(
       Configuration configuration,
@@ -230,7 +231,7 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public ServerClicks clicks(Configuration configuration, VisitorFactory visitors) {
-    ServerClicks started = ClusterClickSetup.start(configuration, visitors, clicks, store, guard);
+    ClusterClicks started = ClusterClickSetup.start(configuration, visitors, clicks, store, guard);
     reports = started;
     return started;
   }
@@ -279,6 +280,7 @@ final class ClusterEngine implements StorageEngine {
   private void cleanUpAggregates() {
     if (tryAcquire("clean-up-clicks")) {
       clicks.cleanUp();
+      Optional.ofNullable(reports).ifPresent(ClusterClicks::completeAbandonedImport);
       Optional.ofNullable(reports).ifPresent(each -> ReportWarmup.run(each, Instant.now()));
     }
   }

@@ -218,6 +218,15 @@ public interface ClickStore {
   /** Starts an import of clicks recorded by another server. */
   Import beginImport();
 
+  /**
+   * Starts an import that can be cancelled while it waits for a cluster or for another import.
+   *
+   * @param checkCancelled throws an exception to end the wait
+   */
+  default Import beginImport(Runnable checkCancelled) {
+    return beginImport();
+  }
+
   /** Accepts imported clicks. Not thread-safe. */
   interface Import extends AutoCloseable {
 

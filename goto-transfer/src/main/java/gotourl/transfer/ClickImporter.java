@@ -228,15 +228,20 @@ final class ClickImporter implements ChangeListener, Closeable {
       return;
     }
     ClickStore to = clicks.get();
-    try (ClickStore.Import saving = options.dryRun() ? new DryRun() : to.beginImport();
+    Runnable checkCancelled =
+        () -> {
+          if (isCancelled.getAsBoolean()) {
+            throw pipeline.stopped("the job was cancelled");
+          }
+        };
+    try (ClickStore.Import saving =
+            options.dryRun() ? new DryRun() : to.beginImport(checkCancelled);
         ClickMatcher matcher =
             new ClickMatcher(to, click -> save(click, saving), () -> pipeline.countClick(false))) {
       Records sorted = sort.sorted();
       byte[] next = sorted.next();
       while (next != null) {
-        if (isCancelled.getAsBoolean()) {
-          throw pipeline.stopped("the job was cancelled");
-        }
+        checkCancelled.run();
         next = link(sorted, next, matcher);
         if (next == null || matcher.isBatchFull()) {
           matcher.finishBatch();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Stores the clicks that another server has recorded, without delaying live clicks. */
-public final class ClickImport implements Import {
+final class ClickImport implements Import {
 
   /** The clicks per import batch. Batches are small so that they do not delay live clicks. */
   private static final int BATCH = 1_000;
@@ -28,7 +28,7 @@ public final class ClickImport implements Import {
   private final List<Click> batch = new ArrayList<>();
 
   /** Starts an import. Closing {@code end} must make the imported clicks durable. */
-  public ClickImport(ClickIntake intake, Closeable end) {
+  ClickImport(ClickIntake intake, Closeable end) {
     this.intake = intake;
     this.end = end;
   }

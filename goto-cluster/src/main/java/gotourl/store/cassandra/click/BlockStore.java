@@ -118,4 +118,6 @@ public interface BlockStore {
 
   /** Deletes the blocks of these links that were recorded up to a time. */
   void delete(LinkNumbers links, Instant time);
+
+  ImportLog importLog();
 }

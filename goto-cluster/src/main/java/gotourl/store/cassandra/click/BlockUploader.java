@@ -13,13 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes clicks as blocks, by link and 15-minute interval. A block's key has the position of its
  * first click, so writing the same clicks again changes nothing.
  */
-record BlockUploader(BlockStore store, BlockMerger merger, InstantSource clock) {
+record BlockUploader(BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock) {
 
   /** The size of the blocks that are encoded before they are written, which limits memory use. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
@@ -50,7 +51,7 @@ record BlockUploader(BlockStore store, BlockMerger merger, InstantSource clock) 
       }
       if (bytes >= MAX_PENDING_BYTES || start == sorted.size()) {
         store.write(pending);
-        merger.written(pending);
+        onWritten.accept(pending);
         pending = new ArrayList<>();
         bytes = 0;
       }

@@ -307,4 +307,9 @@ final class CassandraBlocks implements BlockStore {
       months.remove(all, time);
     }
   }
+
+  @Override
+  public ImportLog importLog() {
+    return new CassandraImportLog(session);
+  }
 }

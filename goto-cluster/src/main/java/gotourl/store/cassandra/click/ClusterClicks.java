@@ -25,7 +25,6 @@ import gotourl.journal.Disk;
 import gotourl.link.UnreachableException;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
-import gotourl.store.clicks.ClickImport;
 import gotourl.store.clicks.ClickIntake;
 import gotourl.store.clicks.ClickJournal;
 import gotourl.store.clicks.ClickRecording;
@@ -123,6 +122,7 @@ public final class ClusterClicks implements ServerClicks {
   private final ClickRecording recording;
   private final BlockMerger merger;
   private final ClickLoader loader;
+  private final ClusterImports imports;
   private final UploadPace pace;
   private final BackgroundLoop loading = new BackgroundLoop();
   private volatile boolean closing;
@@ -149,13 +149,15 @@ public final class ClusterClicks implements ServerClicks {
             rings, options.details, ClickIntake.Listener.NONE, 0, journal, System::nanoTime);
     this.recording = new ClickRecording(intake, journal);
     this.merger = new BlockMerger(blocks, options.clock);
+    ClickGrouper grouper = new ClickGrouper(options.groups, options.recorded);
     this.loader =
         new ClickLoader(
             journals,
             current,
-            new BlockUploader(blocks, merger, options.clock),
+            new BlockUploader(blocks, merger::written, options.clock),
             new GroupSums(sums),
-            new ClickGrouper(options.groups, options.recorded));
+            grouper);
+    this.imports = new ClusterImports(blocks, sums, grouper, options.clock);
     this.pace = new UploadPace(options.clock);
     this.partDay = uploadDay();
   }
@@ -281,6 +283,7 @@ public final class ClusterClicks implements ServerClicks {
     sharedNanos = System.nanoTime();
     if (today != partDay) {
       loader.beginPart();
+      imports.finishJournal();
       partDay = today;
     }
   }
@@ -336,6 +339,7 @@ public final class ClusterClicks implements ServerClicks {
     recording.closeJournal(LOG);
     if (isSaved && !isFailing) {
       attempt(() -> loader.finishIfUploaded(intake.position()));
+      attempt(imports::finishJournal);
     }
   }
 
@@ -563,10 +567,19 @@ public final class ClusterClicks implements ServerClicks {
     return deleted;
   }
 
-  /** Starts an import, whose clicks pass through the journal like live clicks. */
   @Override
   public Import beginImport() {
-    return new ClickImport(intake, this::share);
+    return beginImport(() -> {});
+  }
+
+  @Override
+  public Import beginImport(Runnable checkCancelled) {
+    return imports.begin(checkCancelled);
+  }
+
+  /** Uploads the last batch of an interrupted import that has not been repeated. */
+  public void completeAbandonedImport() {
+    imports.completeAbandoned();
   }
 
   @Override

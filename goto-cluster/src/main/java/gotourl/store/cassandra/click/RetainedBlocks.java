@@ -1,5 +1,7 @@
 package gotourl.store.cassandra.click;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import java.time.Instant;
@@ -22,7 +24,17 @@ record RetainedBlocks(BlockStore stored, Predicate<Instant> areDetailsExpired)
 
   @Override
   public Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst) {
-    Iterable<Block> blocks = stored.blocks(link, from, until, isNewestFirst);
+    return retained(stored.blocks(link, from, until, isNewestFirst));
+  }
+
+  @Override
+  public SortedMap<Long, Iterable<Block>> blocks(LinkNumbers links, long from, long until) {
+    SortedMap<Long, Iterable<Block>> blocks = new TreeMap<>(stored.blocks(links, from, until));
+    blocks.replaceAll((_, ofLink) -> retained(ofLink));
+    return blocks;
+  }
+
+  private Iterable<Block> retained(Iterable<Block> blocks) {
     return () -> StreamSupport.stream(blocks.spliterator(), false).map(this::retained).iterator();
   }
 
@@ -92,6 +104,11 @@ record RetainedBlocks(BlockStore stored, Predicate<Instant> areDetailsExpired)
   }
 
   @Override
+  public Iterable<Long> allClicked() {
+    return stored.allClicked();
+  }
+
+  @Override
   public Instant beginDeletion() {
     return stored.beginDeletion();
   }
@@ -99,5 +116,10 @@ record RetainedBlocks(BlockStore stored, Predicate<Instant> areDetailsExpired)
   @Override
   public void delete(LinkNumbers links, Instant time) {
     stored.delete(links, time);
+  }
+
+  @Override
+  public ImportLog importLog() {
+    return stored.importLog();
   }
 }

@@ -57,6 +57,6 @@ public final class ClickTransfer implements AutoCloseable {
   /** Waits until all clicks are durable. */
   @Override
   public void close() throws IOException {
-    ClusterRetry.run(saving::close);
+    saving.close();
   }
 }

@@ -22,8 +22,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Finds the groups (domain and tags) of links whose clicks were recorded without them, such as
- * imported clicks. Results are cached briefly, because each lookup queries the database. Not
- * thread-safe.
+ * imported clicks. Results are cached briefly, because each lookup queries the database. 
+ * Thread-safe.
  */
 public final class LinkGroups {
 
@@ -53,6 +53,11 @@ public final class LinkGroups {
 
   /** Returns each link's groups (none for a deleted link). Blocks while querying the store. */
   public Map<Long, List<LinkGroup>> of(LinkNumbers links) {
+    // Live clicks rarely need a lookup, and must not wait for those of an import.
+    return links.size() == 0 ? Map.of() : lookUp(links);
+  }
+
+  private synchronized Map<Long, List<LinkGroup>> lookUp(LinkNumbers links) {
     evict();
     Map<Long, List<LinkGroup>> groups = new HashMap<>();
     Queue<Runnable> started = new ArrayDeque<>();

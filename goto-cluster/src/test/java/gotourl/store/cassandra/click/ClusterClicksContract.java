@@ -1,8 +1,10 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.Aggregates;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
@@ -10,6 +12,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.ClickCursor;
+import gotourl.click.ClickStore.Import;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.Dimension;
 import gotourl.click.FirstClick;
@@ -25,6 +28,7 @@ import gotourl.click.StatisticsQuery;
 import gotourl.support.MemoryClicks;
 import gotourl.support.Seed;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,6 +44,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -392,5 +398,109 @@ abstract class ClusterClicksContract {
     assertThat(all)
         .extracting(ListedClick::click)
         .containsExactlyInAnyOrderElementsOf(wanted.stream().map(ListedClick::click).toList());
+  }
+
+  private ClusterServer importer(BlockStore blocks) {
+    return new ClusterServer(0, blocks, sums(), InstantSource.fixed(ClusterServer.NOW));
+  }
+
+  /** Returns a server whose import has failed after it wrote the aggregates and one block. */
+  private ClusterServer interruptImport(List<Click> clicks) {
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    Object failing =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {BlockStore.class},
+            (_, method, arguments) -> {
+              if (method.getName().equals("write") && !hasFailed.getAndSet(true)) {
+                method.invoke(blocks(), ((List<?>) arguments[0]).subList(0, 1));
+                throw new IllegalStateException("killed");
+              }
+              return method.invoke(blocks(), arguments);
+            });
+    ClusterServer server = importer((BlockStore) failing);
+    assertThatThrownBy(() -> ClusterClicksStepsTest.imported(server.clicks(), clicks))
+        .hasMessage("killed");
+    return server;
+  }
+
+  private static List<Click> pastClicks() {
+    Random random = new Random(1);
+    return Stream.generate(() -> click(random).toBuilder().link(3).build()).limit(60).toList();
+  }
+
+  private void assertStoredOnce(List<Click> clicks) throws IOException {
+    ClusterClicks reader = importer(blocks()).clicks();
+    for (Links links : List.of(LinkNumbers.of(3), Aggregates.of(LinkGroup.ofTag("news")), Links.All.ALL)) {
+      assertThat(reader.count(links).total()).as("%s", links).isEqualTo(clicks.size());
+    }
+    List<Click> stored = new ArrayList<>();
+    reader.forEach(ClickFilter.of(LinkNumbers.of(3)), stored::add);
+    assertThat(stored).containsExactlyInAnyOrderElementsOf(clicks);
+  }
+
+  @Test
+  void repeatingAnInterruptedImportOnAnotherServerCountsEachClickOnce() throws IOException {
+    List<Click> clicks = pastClicks();
+    ClusterServer killed = interruptImport(clicks.subList(0, 40));
+    var _ = ClusterClicksStepsTest.imported(importer(blocks()).clicks(), clicks);
+    assertStoredOnce(clicks);
+    killed.restart();
+    killed.clicks().share();
+    assertStoredOnce(clicks);
+  }
+
+  @Test
+  void theCleanupCompletesAnImportThatIsNotRepeated() throws IOException {
+    var _ = interruptImport(pastClicks());
+    new ClusterServer(0, blocks(), sums(), () -> ClusterServer.NOW.plus(DAY))
+        .clicks()
+        .completeAbandonedImport();
+    assertStoredOnce(pastClicks());
+    assertThat(blocks().importLog().pending()).isEmpty();
+  }
+
+  @Test
+  void anImportWaitsForARunningOneUntilItIsCancelled() throws IOException {
+    ClusterClicks first = importer(blocks()).clicks();
+    ClusterClicks second = importer(blocks()).clicks();
+    Runnable cancel =
+        () -> {
+          throw new IllegalStateException("cancelled");
+        };
+    try (Import running = first.beginImport(cancel)) {
+      running.add(pastClicks().getFirst());
+      assertThatThrownBy(() -> second.beginImport(cancel)).hasMessage("cancelled");
+    }
+    second.beginImport(cancel).close();
+    var _ = ClusterClicksStepsTest.imported(first, pastClicks());
+    assertStoredOnce(pastClicks());
+  }
+
+  @Test
+  void anImportThatHasLostItsTurnCannotChangeTheLog() {
+    ImportLog log = blocks().importLog();
+    ImportLog.Batch late = new ImportLog.Batch(new UUID(1, 1), 0, FIRST, new byte[1]);
+    ImportLog.Batch next = new ImportLog.Batch(new UUID(2, 2), 0, FIRST, new byte[1]);
+    ImportLog.Turn lost = log.tryBeginTurn().orElseThrow();
+    lost.end();
+    ImportLog.Turn current = log.tryBeginTurn().orElseThrow();
+    assertThat(current.tryWrite(next)).isTrue();
+    assertThat(lost.tryWrite(late)).isFalse();
+    log.remove(late);
+    assertThat(log.pending().map(ImportLog.Batch::journal)).contains(next.journal());
+    current.end();
+  }
+
+  @Test
+  void anImportCanHaveSeveralBatches() throws IOException {
+    Random random = new Random(2);
+    List<Click> clicks =
+        Stream.generate(() ->
+                Click.at(3, FIRST).referrerPage("p".repeat(2_000) + random.nextLong()).build())
+            .limit(600)
+            .toList();
+    var _ = ClusterClicksStepsTest.imported(importer(blocks()).clicks(), clicks);
+    assertStoredOnce(clicks);
   }
 }

@@ -118,7 +118,7 @@ class ClusterUploadTest {
     assertThat(clicks).allMatch(JournalClick::isOfVersion0);
     Click onLink3 = clicks.getLast().click();
     GroupSums sums = new GroupSums(blocks.sums());
-    sums.add(journal, 2, Map.of(GroupSums.LINKS, clicks, NEWS, List.of(clicks.getLast())));
+    sums.add(journal, 2, Map.of(GroupSums.LINKS, clicks, LinkGroup.ofTag("news"), List.of(clicks.getLast())));
     sums.add(journal, 4, Map.of(GroupSums.LINKS, clicks));
     BlockKey key = new BlockKey(3, onLink3.quarterHour(), journal, 3);
     blocks.write(List.of(LinkBlock.of(key, onLink3.time(), List.of(onLink3))));
@@ -144,8 +144,7 @@ class ClusterUploadTest {
             .mapToObj(i -> new JournalClick(i, clicks.get(i), "", true))
             .toList();
 
-    new BlockUploader(blocks, new BlockMerger(blocks, () -> now), () -> now)
-        .write(journal, file, Map.of());
+    new BlockUploader(blocks, _ -> {}, () -> now).write(journal, file, Map.of());
 
     assertThat(count(3)).isEqualTo(1_000);
   }

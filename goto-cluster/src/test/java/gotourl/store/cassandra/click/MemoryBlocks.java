@@ -56,6 +56,7 @@ public final class MemoryBlocks implements BlockStore {
   private final Sums sums = new Sums();
   private final Map<SummaryKey, Summary> summaries = new ConcurrentHashMap<>();
 
+  private final ImportLog importLog = new MemoryImportLog();
   boolean hasSummaries = true;
   Consumer<BlockKey> onRead = _ -> {};
 
@@ -337,5 +338,10 @@ public final class MemoryBlocks implements BlockStore {
           .map(MemoryBlocks.this::sumAsOfNow)
           .toList();
     }
+  }
+
+  @Override
+  public ImportLog importLog() {
+    return importLog;
   }
 }
