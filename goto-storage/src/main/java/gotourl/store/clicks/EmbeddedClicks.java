@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
@@ -7,7 +8,6 @@ import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickRings;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.Interval;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
@@ -314,7 +314,7 @@ public final class EmbeddedClicks implements ServerClicks {
         }
         yield sum;
       }
-      case Links.Orphans _, LinkGroup _ ->
+      case Links.Orphans _, Aggregates _ ->
           throw new IllegalArgumentException("the embedded store has no total for " + links);
     };
   }

@@ -1,8 +1,8 @@
 package gotourl.store.clicks;
 
+import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.parquet.ColumnChunk;
@@ -177,7 +177,7 @@ final class StoredClicks implements ClickBlock {
       case ClickFilter.Links.All _, ClickFilter.Links.Orphans _ -> visitor.visit(0, rows());
       case LinkNumbers numbers when numbers.size() > links.size() / SKIP -> walk(numbers, visitor);
       case LinkNumbers numbers -> search(numbers, visitor);
-      case LinkGroup group ->
+      case Aggregates group ->
           throw new IllegalArgumentException(
               "the embedded store cannot query the link group " + group);
     }

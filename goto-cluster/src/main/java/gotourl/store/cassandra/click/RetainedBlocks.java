@@ -1,7 +1,5 @@
 package gotourl.store.cassandra.click;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import java.time.Instant;
@@ -9,6 +7,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Finds the groups (domain and tags) of links whose clicks were recorded without them, such as
- * imported clicks. Results are cached briefly, because each lookup queries the database. 
+ * imported clicks. Results are cached briefly, because each lookup queries the database.
  * Thread-safe.
  */
 public final class LinkGroups {

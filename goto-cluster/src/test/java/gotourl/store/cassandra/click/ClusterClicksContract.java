@@ -1,11 +1,11 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.Aggregates;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
@@ -431,7 +431,8 @@ abstract class ClusterClicksContract {
 
   private void assertStoredOnce(List<Click> clicks) throws IOException {
     ClusterClicks reader = importer(blocks()).clicks();
-    for (Links links : List.of(LinkNumbers.of(3), Aggregates.of(LinkGroup.ofTag("news")), Links.All.ALL)) {
+    for (Links links :
+        List.of(LinkNumbers.of(3), Aggregates.of(LinkGroup.ofTag("news")), Links.All.ALL)) {
       assertThat(reader.count(links).total()).as("%s", links).isEqualTo(clicks.size());
     }
     List<Click> stored = new ArrayList<>();

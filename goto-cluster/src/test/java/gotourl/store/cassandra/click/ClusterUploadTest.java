@@ -118,7 +118,10 @@ class ClusterUploadTest {
     assertThat(clicks).allMatch(JournalClick::isOfVersion0);
     Click onLink3 = clicks.getLast().click();
     GroupSums sums = new GroupSums(blocks.sums());
-    sums.add(journal, 2, Map.of(GroupSums.LINKS, clicks, LinkGroup.ofTag("news"), List.of(clicks.getLast())));
+    sums.add(
+        journal,
+        2,
+        Map.of(GroupSums.LINKS, clicks, LinkGroup.ofTag("news"), List.of(clicks.getLast())));
     sums.add(journal, 4, Map.of(GroupSums.LINKS, clicks));
     BlockKey key = new BlockKey(3, onLink3.quarterHour(), journal, 3);
     blocks.write(List.of(LinkBlock.of(key, onLink3.time(), List.of(onLink3))));
