@@ -105,7 +105,9 @@ public final class ClusterRanking implements Ranking {
     RankCandidates candidates = new RankCandidates(matching, totals, nanos);
     boolean isExact = candidates.tryAddAll();
     if (!isExact) {
-      candidates.add(top.find(matching.filter(), totals.links().states().at(), budget));
+      candidates.add(
+          top.find(
+              TopLinks.groups(matching.filter(), totals), totals.links().states().at(), budget));
       if (measure == Measure.VISITS) {
         candidates.addMostImported();
       }

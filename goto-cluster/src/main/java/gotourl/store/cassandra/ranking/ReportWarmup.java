@@ -6,10 +6,10 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.StatisticsQuery;
-import gotourl.link.LinkFilter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -30,7 +30,8 @@ public final class ReportWarmup {
     Instant today = now.truncatedTo(ChronoUnit.DAYS);
     Periods days = Periods.one(today.minus(SUMMARIZED_DAYS, ChronoUnit.DAYS), today);
     LinkNumbers top =
-        new TopLinks(clicks, System::nanoTime).find(LinkFilter.ALL, now, QueryBudget.DEFAULT);
+        new TopLinks(clicks, System::nanoTime)
+            .find(List.of(ClickFilter.Links.All.ALL), now, QueryBudget.DEFAULT);
     clicks.totals(top).entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(each -> -each.count().total())))
         .limit(SUMMARIZED_LINKS)

@@ -3,6 +3,7 @@ package gotourl.store.cassandra.ranking;
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.util.Objects.requireNonNull;
 
+import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickFilter.Links;
@@ -16,7 +17,9 @@ import gotourl.click.StatisticsQuery;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkFilter.Tagged;
+import gotourl.link.TagName;
 import gotourl.link.ranking.ExpiringCache;
+import gotourl.link.ranking.LinkClicks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,13 +58,12 @@ final class TopLinks {
     this.history = new ExpiringCache<>(MAX_CACHED, HISTORY_TTL, nanos);
   }
 
-  /** Returns the numbers of much-clicked links. Not all of them exist or pass the filter. */
-  LinkNumbers find(LinkFilter filter, Instant now, QueryBudget budget) {
+  /** Returns the numbers of much-clicked links. Not all of them still exist. */
+  LinkNumbers find(List<Links> groups, Instant now, QueryBudget budget) {
     // Whole days make all servers read the same aggregates, and so find the same links.
     Instant tomorrow = now.truncatedTo(DAYS).plus(1, DAYS);
     Instant recent = tomorrow.minus(RECENT_DAYS, DAYS);
     Instant oldest = tomorrow.minus(HISTORY_DAYS, DAYS);
-    List<Links> groups = groups(filter);
     int perRange = MAX_LINKS / (2 * groups.size());
     LinkNumbers.Builder found = new LinkNumbers.Builder();
     for (Links group : groups) {
@@ -75,18 +77,17 @@ final class TopLinks {
    * Returns the aggregates to read. The one of all links is always among them, because a tag's
    * aggregate lacks the clicks from before a link got the tag.
    */
-  private static List<Links> groups(LinkFilter filter) {
-    Stream<LinkGroup> tags =
+  static List<Links> groups(LinkFilter filter, LinkClicks totals) {
+    Stream<Aggregates> tags =
         filter.conditions().stream()
             .flatMap(each -> each instanceof Tagged tagged ? tagged.names().stream() : Stream.of())
-            .map(name -> name.folded())
-            .sorted()
-            .map(LinkGroup::ofTag);
-    Stream<LinkGroup> domains =
+            .sorted(TagName.ORDER)
+            .map(totals::aggregates);
+    Stream<Aggregates> domains =
         filter.conditions().stream()
             .flatMap(each -> each instanceof OfDomain of ? of.domains().stream() : Stream.of())
             .sorted()
-            .map(LinkGroup::ofDomain);
+            .map(domain -> Aggregates.of(LinkGroup.ofDomain(domain)));
     return Stream.<Links>concat(Stream.of(Links.All.ALL), Stream.concat(tags, domains))
         .distinct()
         .limit(MAX_GROUPS)
