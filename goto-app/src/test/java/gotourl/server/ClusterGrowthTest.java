@@ -175,6 +175,35 @@ class ClusterGrowthTest {
     assertThat(Math.min(page.statements(), page.rows())).as("the cost of a page").isPositive();
   }
 
+  /** The index entries of these links are still read, but in large batches. */
+  @Test
+  void aListDoesNotReadTheNewestLinksIfTheyAreTrashedOrArchived() throws Exception {
+    try (AssembledServer server = start(CassandraKeyspaces.empty(false))) {
+      costs.watch(server.session());
+      IntFunction<String> link = "{'shortCode':'c%d','longUrl':'https://example.org/'}"::formatted;
+      upload(server, "links", rows(0, 20, link));
+      Map<String, Long> before = new HashMap<>();
+      for (int first : List.of(LINKS, 2 * LINKS)) {
+        upload(server, "links", rows(first, 6, link));
+        upload(server, "changes", rows(first, 12, "{'shortCode':'c%d','remove':'bin'}"::formatted));
+        upload(
+            server,
+            "changes",
+            rows(first + 6, 12, "{'shortCode':'c%d','archived':true}"::formatted));
+        for (String order : List.of("", "&order=created")) {
+          String path = "links?archived=false&groupCodes=true" + order;
+          var _ = costs.take();
+          assertThat(server.api("GET", path, "").text()).contains("/c" + (LINKS - 20));
+          long statements = costs.take().statements();
+          System.out.println(path + ": " + statements + " statements");
+          assertThat(statements)
+              .as(path)
+              .isLessThan(before.computeIfAbsent(path, _ -> statements) + 100);
+        }
+      }
+    }
+  }
+
   private AssembledServer start(ClusterAddress address) throws Exception {
     String nodes = String.join(",", address.contacts());
     return new AssembledServer(

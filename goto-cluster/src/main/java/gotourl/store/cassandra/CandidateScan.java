@@ -61,6 +61,11 @@ final class CandidateScan {
     return position;
   }
 
+  /** See {@link EntryScan#widen}. */
+  void widen() {
+    sections.forEach(section -> section.scan.widen());
+  }
+
   /** Returns the next batch of entries, which may be empty. This method makes blocking queries. */
   List<Entry> next() {
     NavigableMap<Long, Entry> batch = new TreeMap<>();

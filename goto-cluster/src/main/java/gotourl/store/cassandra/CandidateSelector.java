@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -218,6 +219,31 @@ final class CandidateSelector {
   /** Returns a test that the entry of every link that passes the filter passes too. */
   Predicate<Entry> hasLabelsOf(LinkFilter filter) {
     return hasAll(labels(filter));
+  }
+
+  /**
+   * Returns a test for entries whose links fail the filter because they are trashed or archived.
+   */
+  Predicate<Entry> isHiddenBy(LinkFilter filter) {
+    if (!sequences.isCurrent()) {
+      return _ -> false; // An earlier release leaves the confirmation when it restores a link.
+    }
+    List<Set<String>> hidden =
+        filter.conditions().stream()
+            .flatMap(CandidateSelector::excluded)
+            .map(Labels::confirmed)
+            .toList();
+    return entry -> hidden.stream().anyMatch(entry.labels()::containsAll);
+  }
+
+  private static Stream<String> excluded(Condition condition) {
+    return switch (condition) {
+      case LinkFilter.NotInTrash _ -> Stream.of(Labels.state(LinkState.BINNED));
+      case LinkFilter.InState(Set<LinkState> states, _) when !states.contains(LinkState.BINNED) ->
+          Stream.of(Labels.state(LinkState.BINNED));
+      case LinkFilter.Archived(boolean value) when !value -> Stream.of(Labels.ARCHIVED);
+      default -> Stream.empty();
+    };
   }
 
   private static Predicate<Entry> hasAll(List<Set<String>> required) {

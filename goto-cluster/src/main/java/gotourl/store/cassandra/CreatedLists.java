@@ -71,13 +71,18 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
       if (follows && !walk.step(scan == null ? Long.MAX_VALUE : scan.position())) {
         return page.page().withExactSearch(scan == null || scan.isExact());
       }
+      if (scan == null && walk.isAmongHidden) {
+        // The index needs a query to skip one link, while a step of sorting skips a thousand.
+        scan = lists.candidates(filter);
+        steps = 1;
+      }
     }
     return new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(1));
   }
 
   /** Reads the links lazily and in page order, so that a full page rules out the remaining ones. */
   private Stream<Link> read(List<Entry> entries, LinkFilter filter, CreatedPage page) {
-    return LinkLists.mayPass(entries, filter).stream()
+    return lists.mayPass(entries, filter).stream()
         .sorted(
             Comparator.comparingLong(Entry::createdMillis)
                 .thenComparingLong(Entry::number)
@@ -97,6 +102,9 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     private Instant oldest = Instant.MIN;
     private int rows = MIN_ROWS;
     private boolean hasLookedUp;
+
+    /** Whether the last step has met many trashed or archived links, and hardly any others. */
+    private boolean isAmongHidden;
 
     IndexWalk(ListRequest request, CreatedPage page) {
       filter = request.filter();
@@ -149,6 +157,8 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
               .filter(lists.selector().hasLabelsOf(filter))
               .toList();
       read(entries, filter, page).forEach(page::offer);
+      long hidden = entries.stream().filter(lists.selector().isHiddenBy(filter)).count();
+      isAmongHidden = hidden > MIN_ROWS && hidden > 0.9 * entries.size();
       hasLookedUp = !unsorted.isEmpty();
       position = batch.end();
       return position.precedes(page.end().createdMillis(), page.end().number())

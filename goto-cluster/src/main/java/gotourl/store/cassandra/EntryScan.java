@@ -64,7 +64,7 @@ final class EntryScan {
   private final Cache<String, Duration> frequent;
   private final boolean isNewestFirst;
   private final @Nullable Set<String> labels;
-  private final int limit;
+  private int limit;
 
   /** The link numbers from {@code first} to {@code end - 1} remain to be scanned. */
   private long first;
@@ -113,6 +113,12 @@ final class EntryScan {
   /** Returns the link number at which a later scan should resume. */
   long position() {
     return isNewestFirst ? end : first;
+  }
+
+  /** Switches to large batches, because the caller discards most entries. */
+  void widen() {
+    limit = Math.max(limit, SAMPLE);
+    shardLimit = Math.max(shardLimit, SAMPLE / Buckets.SHARDS);
   }
 
   /** Returns the next batch of entries, which may be empty. This method makes blocking queries. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Translates a text search into labels and lookups, so that it works for any number of links. It
  * finds a link by its exact code or short URL, or if every term matches one of its tags or starts a
- * word of its title, note, code, host or path (see {@link Labels#of}).
+ * word of its title, note, code, host, path or UTM values (see {@link Labels#of}).
  */
 record IndexedSearch(
     LinkPartition links, SpellingIndex spellings, CassandraTags tags, Domains domains) {

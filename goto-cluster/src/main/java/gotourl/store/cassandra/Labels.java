@@ -34,6 +34,7 @@ final class Labels {
   static final String ARCHIVED = "archived";
 
   private static final String TAG = "tag:";
+  private static final String CONFIRMED = "is:";
 
   /** The length of the indexed code prefix that is used when a search has 2 or 3 characters. */
   private static final int SHORT_PREFIX = 2;
@@ -49,6 +50,8 @@ final class Labels {
   private static final int MAX_TEXT_LABELS = 48;
 
   private static final int MAX_PATH_LABELS = 24;
+  private static final int MAX_UTM_LABELS = 32;
+
   private static final int MAX_CODE_LABELS = 16;
 
   /** The label of a link with an invalid host, which matches every filter by host. */
@@ -196,11 +199,8 @@ final class Labels {
     }
     addWords(labels, SearchWords.ofText(link.metadata().title()), MAX_TEXT_LABELS);
     addWords(labels, SearchWords.ofText(link.metadata().note()), MAX_TEXT_LABELS);
-    addWords(labels, SearchWords.ofPath(link.target()), MAX_PATH_LABELS);
-    link.settings()
-        .template()
-        .ifPresent(
-            template -> addWords(labels, SearchWords.ofPath(template.text()), MAX_PATH_LABELS));
+    addUrl(labels, link.target());
+    link.settings().template().ifPresent(template -> addUrl(labels, template.text()));
     link.content().urls().forEach(url -> addHost(labels, url.text()));
     WithImportedVisits.THRESHOLDS.stream()
         .filter(threshold -> threshold <= link.metadata().importedVisits())
@@ -213,6 +213,35 @@ final class Labels {
       labels.add(crawlable(key.domain()));
     }
     return labels;
+  }
+
+  /**
+   * Returns the labels which confirm that a link is trashed or archived. Unlike all others, they
+   * can be missing from an entry, but are never left over.
+   */
+  static Set<String> confirmations(Link link) {
+    Set<String> labels = new HashSet<>();
+    if (link.settings().trashed()) {
+      labels.add(CONFIRMED + state(LinkState.BINNED));
+    }
+    if (link.metadata().archived()) {
+      labels.add(CONFIRMED + ARCHIVED);
+    }
+    return labels;
+  }
+
+  static boolean isConfirmation(String label) {
+    return label.startsWith(CONFIRMED);
+  }
+
+  /** Returns a label together with its {@linkplain #confirmations confirmation}. */
+  static Set<String> confirmed(String label) {
+    return Set.of(label, CONFIRMED + label);
+  }
+
+  private static void addUrl(Set<String> labels, String url) {
+    addWords(labels, SearchWords.ofPath(url), MAX_PATH_LABELS);
+    addWords(labels, SearchWords.ofUtmValues(url), MAX_UTM_LABELS);
   }
 
   /** Adds each word without accents, and also with them, which earlier releases look for. */

@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Indexes short codes by link number and label in the table {@code numbers}. Rows are only hints,
  * which readers verify against the links. Labels are added before a link is written and removed
- * afterwards, so a failure can leave extra labels but never missing ones.
+ * afterwards, so a failure can leave extra labels but never missing ones. {@link
+ * Labels#confirmations} are written in the opposite order, by the same statements.
  *
  * <p>Write timestamps are derived from the link's version, so writes may arrive in any order. The
  * same steps also maintain the {@link LinkHints} and the {@link CreationIndex}.
@@ -39,8 +41,7 @@ final class LinkDirectory {
   private final CreationIndex creations;
   private final PreparedQuery insert;
   private final PreparedQuery setCreated;
-  private final PreparedQuery addLabels;
-  private final PreparedQuery removeLabels;
+  private final PreparedQuery changeLabels;
   private final PreparedQuery delete;
   private final PreparedQuery find;
   private final PreparedQuery below;
@@ -84,10 +85,11 @@ final class LinkDirectory {
                 + " USING TIMESTAMP :time");
     setCreated =
         session.prepare("UPDATE numbers USING TIMESTAMP :time SET y_created = :created" + row);
-    addLabels =
-        session.prepare("UPDATE numbers USING TIMESTAMP :time SET labels = labels + :labels" + row);
-    removeLabels =
-        session.prepare("UPDATE numbers USING TIMESTAMP :time SET labels = labels - :labels" + row);
+    changeLabels =
+        session.prepare(
+            "UPDATE numbers USING TIMESTAMP :time"
+                + " SET labels = labels + :added, labels = labels - :removed"
+                + row);
     delete = session.prepare("DELETE FROM numbers USING TIMESTAMP :time" + row);
     String select = "SELECT number, domain, code, labels, y_created FROM numbers WHERE ";
     find = session.prepare(select + "bucket = :bucket AND number = :number");
@@ -131,11 +133,13 @@ final class LinkDirectory {
   }
 
   BoundStatement entry(Link link) {
+    Set<String> labels = new HashSet<>(Labels.of(link));
+    labels.addAll(Labels.confirmations(link));
     return bind(insert, link.number())
         .setInt("domain", link.key().domain())
         .setString("code", link.key().code())
         .setLong("created", link.created().toEpochMilli())
-        .setSet("labels", Labels.of(link), String.class)
+        .setSet("labels", labels, String.class)
         .setLong("time", time(link.version(), false));
   }
 
@@ -144,7 +148,8 @@ final class LinkDirectory {
    * version or a deletion has removed stay removed, because those writes have higher timestamps.
    */
   List<CompletionStage<AsyncResultSet>> reindex(Link link) {
-    List<CompletionStage<AsyncResultSet>> writes = add(link, Labels.of(link), LinkHints.of(link));
+    List<CompletionStage<AsyncResultSet>> writes =
+        start(link, Labels.of(link), Set.of(), LinkHints.of(link));
     writes.addAll(addCreation(link, link.created().toEpochMilli()));
     return writes;
   }
@@ -158,13 +163,19 @@ final class LinkDirectory {
   /**
    * Adds the labels that {@link #reindex} could not, because an earlier release removed them when
    * it saved this version. Only these get the timestamp of the next version, which outlasts a
-   * deletion.
+   * deletion. Also corrects the confirmations, which earlier releases ignore.
    */
   void restoreLabels(Link link) {
     for (Entry entry : findAll(List.of(link.number()))) {
       Link next = link.next(link.content(), link.changed());
-      add(next, difference(Labels.of(link), entry.labels), Set.of())
+      start(next, difference(Labels.of(link), entry.labels), Set.of(), Set.of())
           .forEach(CassandraSession::await);
+      Set<String> right = Labels.confirmations(link);
+      Set<String> found =
+          entry.labels.stream().filter(Labels::isConfirmation).collect(Collectors.toSet());
+      if (!found.equals(right)) {
+        session.run(relabel(link, true, right, difference(found, right)));
+      }
     }
   }
 
@@ -176,35 +187,37 @@ final class LinkDirectory {
     }
     // Earlier releases wrote fewer labels.
     Set<String> indexed = sequences.isIndexed() ? Labels.of(before) : Set.of();
-    add(
+    start(
             next,
             difference(Labels.of(next), indexed),
+            difference(Labels.confirmations(before), Labels.confirmations(next)),
             difference(LinkHints.of(next), LinkHints.of(before)))
         .forEach(CassandraSession::await);
   }
 
-  private List<CompletionStage<AsyncResultSet>> add(Link link, Set<String> labels, Set<Hint> more) {
+  private List<CompletionStage<AsyncResultSet>> start(
+      Link link, Set<String> added, Set<String> removed, Set<Hint> more) {
     List<CompletionStage<AsyncResultSet>> writes = new ArrayList<>(hints.add(link.number(), more));
-    if (!labels.isEmpty()) {
-      writes.add(
-          session.start(
-              bind(addLabels, link.number())
-                  .setSet("labels", labels, String.class)
-                  .setLong("time", time(link.version(), false))));
+    if (!added.isEmpty() || !removed.isEmpty()) {
+      writes.add(session.start(relabel(link, false, added, removed)));
     }
     return writes;
+  }
+
+  private BoundStatement relabel(
+      Link link, boolean isFinal, Set<String> added, Set<String> removed) {
+    return bind(changeLabels, link.number())
+        .setSet("added", added, String.class)
+        .setSet("removed", removed, String.class)
+        .setLong("time", time(link.version(), isFinal));
   }
 
   /** Removes obsolete labels and hints after the next version has been saved. */
   void settle(Link before, Link next) {
     Set<String> less = difference(Labels.of(before), Labels.of(next));
-    if (!less.isEmpty()) {
-      CleanUp.start(
-          session,
-          () ->
-              bind(removeLabels, next.number())
-                  .setSet("labels", less, String.class)
-                  .setLong("time", time(next.version(), true)));
+    Set<String> more = difference(Labels.confirmations(next), Labels.confirmations(before));
+    if (!less.isEmpty() || !more.isEmpty()) {
+      CleanUp.start(session, () -> relabel(next, true, more, less));
     }
     for (Hint hint : LinkHints.of(before)) {
       if (!LinkHints.belongsTo(next, hint.day())) {

@@ -72,10 +72,11 @@ record LinkLists(
     return selector.selectsAll(filter);
   }
 
-  /** Drops the entries of deleted links, and those whose domain or code cannot pass the filter. */
-  static List<Entry> mayPass(List<Entry> entries, LinkFilter filter) {
+  /** Drops the entries of deleted links, and those which show that the filter rejects the link. */
+  List<Entry> mayPass(List<Entry> entries, LinkFilter filter) {
     return LinkDirectory.withKeys(entries).stream()
         .filter(entry -> filter.canPass(entry.key()) && filter.canPass(entry.number()))
+        .filter(selector.isHiddenBy(filter).negate())
         .toList();
   }
 
@@ -188,7 +189,11 @@ record LinkLists(
 
     /** Loads the links for these entries until the page is full. */
     private void take(List<Entry> all) {
-      for (List<Entry> batch : batches(mayPass(all, filter))) {
+      List<Entry> candidates = mayPass(all, filter);
+      if (candidates.isEmpty() && all.size() >= MAX_READS) {
+        scan.widen();
+      }
+      for (List<Entry> batch : batches(candidates)) {
         if (hasEnough()) {
           return;
         }

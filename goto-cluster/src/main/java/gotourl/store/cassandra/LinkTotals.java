@@ -82,7 +82,7 @@ record LinkTotals(
     long begin = System.nanoTime();
     long count = 0;
     while (!scan.isAtEnd() && !isOver(begin, pending)) {
-      for (List<Entry> batch : LinkLists.batches(LinkLists.mayPass(scan.next(), filter))) {
+      for (List<Entry> batch : LinkLists.batches(lists.mayPass(scan.next(), filter))) {
         if (isOver(begin, pending)) {
           return new Total(count, false);
         }

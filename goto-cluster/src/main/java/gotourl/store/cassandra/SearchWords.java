@@ -30,6 +30,7 @@ final class SearchWords {
   private static final Pattern AUTHORITY_END = Pattern.compile("[/?#]");
   private static final Pattern PORT = Pattern.compile(":[0-9]*+$");
 
+  private static final Pattern UTM = Pattern.compile("(?i)[?&]utm_\\w++=([^&#]*+)");
   private static final String WWW = "www.";
 
   private static final int MAX_HOST_WORDS = 8;
@@ -63,6 +64,15 @@ final class SearchWords {
   /** Returns the words of a URL's decoded path. Queries are mostly tracking codes and tokens. */
   static List<String> ofPath(String url) {
     return ofText(UrlParts.decode(UrlParts.split(UrlParts.withoutQuery(url)).path()));
+  }
+
+  /** Returns the words of the decoded values of a URL's UTM parameters. */
+  static List<String> ofUtmValues(String url) {
+    return UTM.matcher(url)
+        .results()
+        .flatMap(value -> split(UrlParts.decode(value.group(1))).stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns the words of a term. If it looks like a URL or its beginning, only the host counts. */

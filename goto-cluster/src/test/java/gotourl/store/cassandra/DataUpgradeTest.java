@@ -14,6 +14,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Total;
 import gotourl.link.ListRequest;
 import gotourl.link.TagStore;
+import gotourl.link.TextFilter;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.CounterTables.Sums;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -194,6 +195,58 @@ class DataUpgradeTest {
     assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(2));
     assertThat(new CassandraSequences(store.session()).isCurrent()).isTrue();
     assertTotals(store, links);
+  }
+
+  @Test
+  void theUpgradeCorrectsTheLabelsThatRelease060HasLeft() throws Exception {
+    CassandraKeyspaces.run(address, "UPDATE sequences SET x_indexed = true WHERE scope = 0");
+    Link archived = add("archived", ARCHIVED);
+    Link live = add("live", LinkContent.to("http://a/?utm_medium=paid_social"));
+    Link newest = add("newest", TAGGED);
+    String update =
+        "UPDATE numbers USING TIMESTAMP 3 SET labels = {%s} WHERE bucket = %d AND number = %d";
+    // The release has taken the link out of the archive, and has failed to remove the label.
+    CassandraKeyspaces.run(
+        address,
+        update.formatted(
+            "'archived', 'is:archived'", Buckets.SHARDED.of(live.number()), live.number()));
+    CassandraKeyspaces.run(
+        address,
+        update.formatted("'archived'", Buckets.SHARDED.of(archived.number()), archived.number()));
+    LinkFilter unarchived = LinkFilter.of(new LinkFilter.Archived(false));
+    assertThat(Listings.all(store, ListRequest.Order.NEWEST, unarchived, 9))
+        .containsExactly(newest, live);
+
+    upgrade();
+
+    StatementLog log = new StatementLog();
+    try (var next = CassandraStore.open(log.open(address), TestStores.options(address, 1), 1)) {
+      assertThat(
+              log.during(() ->
+                  assertThat(Listings.all(next, ListRequest.Order.NEWEST, unarchived, 9))
+                      .containsExactly(newest, live)))
+          .filteredOn(sent -> sent.table().equals("links"))
+          .hasSize(2);
+      LinkFilter search =
+          LinkFilter.of(((TextFilter.Valid) TextFilter.parse("paid_social")).text());
+      assertThat(Listings.all(next, ListRequest.Order.NEWEST, search, 9)).containsExactly(live);
+    }
+  }
+
+  @Test
+  void aFailedWriteNeverHidesALink() {
+    upgrade();
+    add("a", TAGGED);
+    add("b", TRASHED);
+    faults.beforeApplying("a");
+    faults.afterApplying("b");
+    List.of(store.replace(key("a"), 1, TRASHED), store.replace(key("b"), 1, TAGGED))
+        .forEach(write -> assertThat(join(write)).isInstanceOf(LinkStore.Unsaved.class));
+
+    for (ListRequest.Order order : ListRequest.Order.values()) {
+      assertThat(Listings.all(store, order, LinkFilter.of(new LinkFilter.NotInTrash()), 9))
+          .hasSize(2);
+    }
   }
 
   @Test

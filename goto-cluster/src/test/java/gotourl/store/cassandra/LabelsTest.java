@@ -25,7 +25,7 @@ class LabelsTest {
 
   @Test
   void aPlainLinkHasSixLabels() {
-    assertThat(Labels.of(link("aB3xK9q", "https://www.example.com/?utm_source=a/b", "")))
+    assertThat(Labels.of(link("aB3xK9q", "https://www.example.com/?source=a/b", "")))
         .containsExactlyInAnyOrder(
             "s:all", "s:domain:0", "code:ab", "code:ab3x", "w:exa", "w:exampl");
   }
@@ -34,6 +34,16 @@ class LabelsTest {
   void aWordHasLabelsWithAndWithoutItsAccents() {
     assertThat(Labels.of(link("a", "mailto:a", "Résumé")))
         .containsExactlyInAnyOrder("s:all", "s:domain:0", "w:rés", "w:résumé", "w:res", "w:resume");
+  }
+
+  @Test
+  void utmValuesHaveTheirOwnLimitOnLabels() {
+    String many = IntStream.range(100, 200).mapToObj(i -> "-" + i).collect(Collectors.joining());
+    String query =
+        "?utm_medium=paid_social&token=secret&UTM_Campaign=%C3%9Cber%20uns+now&utm_id=5%";
+    assertThat(Labels.of(link("a", "https://a.test/path" + query + "&utm_term=" + many, "")))
+        .contains("w:path", "w:pai", "w:social", "w:über", "w:uber", "w:uns", "w:now", "w:100")
+        .doesNotContain("w:sec", "w:utm", "w:199");
   }
 
   @Test
