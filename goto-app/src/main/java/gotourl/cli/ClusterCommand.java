@@ -12,10 +12,8 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.link.UnreachableException;
-import gotourl.store.cassandra.Schema;
 import gotourl.store.cassandra.session.ClusterException;
 import java.util.List;
-import java.util.Map;
 
 /** {@code goto cluster}: prepares the Cassandra keyspace that the servers of a cluster share. */
 final class ClusterCommand implements Command {
@@ -61,8 +59,9 @@ final class ClusterCommand implements Command {
         .add(
             "restored: run this after restoring the keyspace from a snapshot, before starting"
                 + " a server. It prevents short codes created after the snapshot from being reused "
-                + "for other links, and pauses all webhooks.",
-            this::restored)
+                + "for other links, and pauses all webhooks. It also upgrades older tables, and "
+                + "rebuilds the lists, the search index and the totals. If it is interrupted, run it again.",
+            ClusterRestored::run)
         .withUsageError(input ->
             "\"goto cluster\" expects \"init\" or \"restored\", not \"" + input.first() + "\"");
   }
@@ -96,14 +95,5 @@ final class ClusterCommand implements Command {
               .formatted(cluster.address(), e.getMessage(), task),
           e);
     }
-  }
-
-  private void restored(Configuration configuration, ClusterSettings cluster, ResultPrinter printer)
-      throws ClusterException {
-    Schema.markRestored(cluster.address());
-    printer.print(
-        Map.of("keyspace", cluster.address().keyspace()),
-        cluster.address()
-            + ": new short codes will be generated from an unused range, and any webhooks are paused");
   }
 }

@@ -41,8 +41,17 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
     return new ClusterConnection(store, clicks);
   }
 
+  interface Opener {
+    CassandraStore open(CassandraStore.Options options) throws ClusterException;
+  }
+
   /** Connects to the links only. */
   static CassandraStore store(Configuration configuration, ClusterSettings cluster)
+      throws CommandException {
+    return store(configuration, cluster, CassandraStore::open);
+  }
+
+  static CassandraStore store(Configuration configuration, ClusterSettings cluster, Opener opener)
       throws CommandException {
     CassandraStore.Options options =
         new CassandraStore.Options(
@@ -55,7 +64,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
     try {
       return ClusterRetry.call(() -> {
         try {
-          return CassandraStore.open(options);
+          return opener.open(options);
         } catch (ClusterException e) {
           if (e.getCause() instanceof UnreachableException silent) {
             throw silent;

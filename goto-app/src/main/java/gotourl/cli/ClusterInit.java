@@ -20,22 +20,14 @@ import java.util.Map;
 /** {@code goto cluster init}: creates or upgrades a keyspace, and reports its durability. */
 final class ClusterInit {
 
-  /** How many links an upgrade indexes between two progress messages. */
-  private static final long PROGRESS_LINKS = 100_000;
-
-  private final Terminal terminal;
-  private long reported;
-
-  private ClusterInit(Terminal terminal) {
-    this.terminal = terminal;
-  }
+  private ClusterInit() {}
 
   static void run(Configuration configuration, ClusterSettings cluster, ResultPrinter printer)
       throws ClusterException, CommandException {
     InitResult tables = Schema.init(cluster.address(), configuration.store().foldsCase());
     Outcome upgrade =
         tables.needsUpgrade()
-            ? new ClusterInit(printer.terminal()).upgrade(configuration, cluster)
+            ? upgrade(configuration, cluster, printer.terminal())
             : new NotNeeded();
     Durability durability = tables.durability();
     Map<String, Object> result = new LinkedHashMap<>();
@@ -50,17 +42,11 @@ final class ClusterInit {
     printer.note((durability.isSafe() ? "" : "warning: ") + durability.message());
   }
 
-  private Outcome upgrade(Configuration configuration, ClusterSettings cluster)
+  private static Outcome upgrade(
+      Configuration configuration, ClusterSettings cluster, Terminal terminal)
       throws CommandException {
     try (CassandraStore store = ClusterConnection.store(configuration, cluster)) {
-      return store.upgrade().run(this::report);
-    }
-  }
-
-  private void report(long links) {
-    if (links - reported >= PROGRESS_LINKS) {
-      reported = links;
-      terminal.printError("indexed " + links + " links");
+      return store.upgrade().run(new IndexingProgress(terminal));
     }
   }
 

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -37,6 +38,14 @@ public final class CassandraNodes implements AutoCloseable {
     return named == null || named.isEmpty()
         ? addressesIn(Path.of("target", "cluster"))
         : addresses(named);
+  }
+
+  /** Returns the shared nodes if the build has started them. The caller must not close them. */
+  public static Optional<CassandraNodes> sharedIfLocal() {
+    Path directory = Path.of("target", "cluster").toAbsolutePath();
+    return Optional.of(new CassandraNodes(directory))
+        .filter(nodes ->
+            Files.exists(directory.resolve("READY")) && nodes.addresses().equals(shared()));
   }
 
   /** Returns a unique keyspace name. */
@@ -102,6 +111,18 @@ public final class CassandraNodes implements AutoCloseable {
   /** Returns the addresses of the nodes, starting with node 1. */
   public List<InetSocketAddress> addresses() {
     return addressesIn(directory);
+  }
+
+  /** Returns the directory of a node's keyspaces. */
+  public Path data(int node) {
+    return directory.resolve("node" + node).resolve("data");
+  }
+
+  public void nodetool(int node, String... words) throws IOException {
+    run(
+        "nodetool",
+        directory,
+        Stream.concat(Stream.of(Integer.toString(node)), Stream.of(words)).toArray(String[]::new));
   }
 
   /** Kills a node with SIGKILL. */

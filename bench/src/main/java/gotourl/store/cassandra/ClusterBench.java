@@ -226,7 +226,7 @@ public final class ClusterBench {
     LinkStore.Range numbers =
         (LinkStore.Range) store.claim(LinkStore.NUMBERS, 0, 1).toCompletableFuture().join();
     long first = numbers.first();
-    ReuseTable reusable = new ReuseTable(session);
+    ReuseTable reusable = new ReuseTable(session, () -> 0);
     List<BoundStatement> entries = new ArrayList<>();
     while (filled < links) {
       UUID claim = UUID.randomUUID();

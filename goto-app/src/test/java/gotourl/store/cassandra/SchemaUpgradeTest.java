@@ -18,6 +18,7 @@ import gotourl.store.cassandra.click.SumStore;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.support.CassandraKeyspaces;
 import gotourl.support.CassandraNodes;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;
@@ -122,6 +123,32 @@ class SchemaUpgradeTest {
       assertTotalsMatchLists(server);
       assertNewClicksAreAdded(server);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SCHEMA_1", "SCHEMA_7"})
+  void aSnapshotWithoutItsIndexIsRestored(ReleasedKeyspace released) throws Exception {
+    load(released);
+    CassandraKeyspaces.run(address, "TRUNCATE numbers");
+
+    assertThat(run(ExitCode.DONE, "cluster", "restored", "-json"))
+        .contains("\"rebuildComplete\":true");
+
+    assertThat(run(ExitCode.DONE, "cluster", "init")).contains("already up to date");
+    Path file = dir.resolve("links.ndjson");
+    run(ExitCode.DONE, "export", file.toString(), "-to", "goto");
+    assertContains(
+        "export",
+        withoutNextNumber(Files.readAllLines(file)),
+        withoutNextNumber(released.lines("links.ndjson")));
+    assertExport(released, "clicks.ndjson", "clicks");
+  }
+
+  /** Parses an export without the next link number, which a restore raises. */
+  private static List<?> withoutNextNumber(List<String> lines) {
+    return lines.stream()
+        .map(line -> JsonTree.object(line.replaceFirst("(\"nextNumber\":)\\d+", "$1null")))
+        .toList();
   }
 
   private static String upgradeOf(ReleasedKeyspace released) {

@@ -169,6 +169,39 @@ final class CassandraDomains implements Domains {
     return table.now().domains;
   }
 
+  /**
+   * Adds a stand-in for a domain that a snapshot lacks, so that its links can be exported or moved.
+   * It is private, because the lost domain may have been.
+   */
+  void addIfMissing(int number) {
+    if (current().of(number).isPresent()) {
+      return;
+    }
+    NamedDomain standIn =
+        new NamedDomain(
+            new DomainKey(number, false),
+            standInName(number),
+            Fallbacks.NONE,
+            DomainOptions.NONE.withPrivate(true));
+    var _ =
+        table.change(seen ->
+            store(
+                seen,
+                new Saved(seen.state().domains.of(number).orElse(standIn)),
+                Math.max(0, number + 1 - seen.nextId())));
+  }
+
+  List<String> standIns() {
+    return current().all().stream()
+        .filter(domain -> domain.name().equals(standInName(domain.number())))
+        .map(NamedDomain::name)
+        .toList();
+  }
+
+  private static String standInName(int number) {
+    return "lost-" + number + ".invalid";
+  }
+
   boolean acceptsLinks(int number) {
     State state = table.now();
     return state.domains.of(number).isPresent() && !state.isClosed(number);

@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Adopted;
 import gotourl.link.LinkStore.AlreadyInUse;
@@ -23,9 +24,11 @@ import gotourl.store.cassandra.session.Rows;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -77,6 +80,7 @@ final class CassandraSequences {
   private volatile boolean hasIndexingBegun;
   private volatile boolean isIndexed;
   private volatile boolean isCurrent;
+  private final AtomicLong epoch = new AtomicLong();
 
   /**
    * A snapshot of the sequences table.
@@ -157,8 +161,8 @@ final class CassandraSequences {
     now = State.of(secret, foldsCase);
     read =
         session.prepare(
-            "SELECT secret, folds_case, forks, sharded_from, x_indexed, z_current, sequence, next"
-                + " FROM sequences WHERE scope = 0");
+            "SELECT secret, folds_case, forks, sharded_from, x_indexed, z_current, z_epoch, sequence,"
+                + " next FROM sequences WHERE scope = 0");
     advance =
         session.prepare(
             "UPDATE sequences SET next = :next WHERE scope = 0 AND sequence = :sequence"
@@ -224,6 +228,7 @@ final class CassandraSequences {
           isCurrent = true;
         }
       }
+      epoch.accumulateAndGet(row.getLong("z_epoch"), Math::max);
       if (!row.isNull("sequence")) {
         next[row.getByte("sequence")] = row.getLong("next");
       }
@@ -275,6 +280,28 @@ final class CassandraSequences {
   void recordIndexing(boolean isComplete) {
     var _ = session.compareAndSet((isComplete ? completeIndexing : beginIndexing).bind());
     refreshSerial();
+  }
+
+  /** Returns a number that each {@link IndexRebuild} raises. It is 0 before the first one. */
+  long epoch() {
+    return epoch.get();
+  }
+
+  /** Raises the epoch to the current minute, because a restored index can have a later epoch. */
+  void beginEpoch(Instant time) {
+    long next = Math.max(epoch() + 1, Duration.between(Instant.EPOCH, time).toMinutes());
+    session.run(
+        SimpleStatement.newInstance("UPDATE sequences SET z_epoch = ? WHERE scope = 0", next)
+            .setQueryTimestamp(next));
+    refresh();
+  }
+
+  /**
+   * Returns the Cassandra write timestamp for the index rows of a link version. Writes made after
+   * the version is saved ({@code isFinal}) get a higher timestamp than those made before.
+   */
+  long timestamp(int version, boolean isFinal) {
+    return (epoch() << Integer.SIZE) + 2L * version + (isFinal ? 1 : 0);
   }
 
   /** Returns the first link number whose index entry is in a sharded partition. */

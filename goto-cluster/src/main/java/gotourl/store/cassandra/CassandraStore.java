@@ -141,7 +141,7 @@ public final class CassandraStore implements LinkStore {
     reader = new LinkReader(links, cache, visits, calls, this::readsLocally);
     spellings = new SpellingIndex(session, links, sequences, numbers, this::ignoresSeparators);
     retries = new IdempotencyKeys(session, links);
-    reusable = new ReuseTable(session);
+    reusable = new ReuseTable(session, sequences::epoch);
     LinkHints hints = new LinkHints(session, InstantSource.system());
     directory = new LinkDirectory(session, sequences, hints);
     writer =
@@ -229,8 +229,14 @@ public final class CassandraStore implements LinkStore {
   /** Opens a store whose text searches read the newest {@code searchWindow} links in full. */
   static CassandraStore open(CassandraSession session, Options options, int searchWindow)
       throws ClusterException {
+    return open(session, options, false, searchWindow);
+  }
+
+  private static CassandraStore open(
+      CassandraSession session, Options options, boolean isRedirectOnly, int searchWindow)
+      throws ClusterException {
     try {
-      CassandraStore store = new CassandraStore(session, options, false, searchWindow);
+      CassandraStore store = new CassandraStore(session, options, isRedirectOnly, searchWindow);
       store.join.attempt(Step.NONE, Step.NONE);
       return store;
     } catch (UnreachableException e) {
@@ -240,6 +246,11 @@ public final class CassandraStore implements LinkStore {
       session.close();
       throw t;
     }
+  }
+
+  /** Opens a store for a {@link #rebuild}. It holds no counter slot, and cannot save links. */
+  public static CassandraStore openWithoutCounters(Options options) throws ClusterException {
+    return open(CassandraSession.open(options.address), options, true, CandidateSelector.WINDOW);
   }
 
   /**
@@ -372,6 +383,11 @@ public final class CassandraStore implements LinkStore {
           // The rows keep their own TTLs, so the retention does not matter.
           clicks(1, InstantSource.system()).upgrade();
         });
+  }
+
+  /** Returns the step that repairs a restored keyspace. See {@link #openWithoutCounters}. */
+  public IndexRebuild rebuild() {
+    return new IndexRebuild(session, domains, writer, deletedCodes);
   }
 
   public ClusterStatus status() {

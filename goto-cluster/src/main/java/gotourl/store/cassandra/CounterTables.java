@@ -70,6 +70,11 @@ final class CounterTables {
       return revision / step > known.revision / step;
     }
 
+    /** Returns the part of the revision that the renewals of this version rarely change. */
+    long countsRevision() {
+      return revision / REVISION_STEP;
+    }
+
     boolean isHeld(Instant now) {
       return heldUntil.isAfter(now);
     }
@@ -159,7 +164,7 @@ final class CounterTables {
 
   /**
    * Returns the current state of all slots, even if their holders do not announce them. This
-   * queries every token range, so it is used only during a schema upgrade.
+   * queries every token range, so it is used only for an upgrade or a restore.
    */
   List<Head> scan() {
     return heads(scanHeads);

@@ -75,9 +75,16 @@ public final class DataUpgrade {
    */
   public Outcome run(LongConsumer progress) {
     sequences.refresh();
-    if (sequences.isCurrent()) {
-      return new NotNeeded();
-    }
+    return sequences.isCurrent() ? new NotNeeded() : resume(progress);
+  }
+
+  /** Runs the upgrade from the first link, because an {@link IndexRebuild} has found more links. */
+  public Outcome repeat(LongConsumer progress) {
+    session.run(savePosition.bind(0L));
+    return resume(progress);
+  }
+
+  private Outcome resume(LongConsumer progress) {
     int servers = earlierServers();
     if (servers > 0) {
       return postpone(servers);

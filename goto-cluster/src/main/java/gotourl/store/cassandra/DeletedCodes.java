@@ -51,6 +51,18 @@ final class DeletedCodes {
     link.lineage().deletedCodes().forEach(number -> session.run(entry(number, link)));
   }
 
+  /** Registers those deleted codes of a restored link that its snapshot lacks. */
+  void keepMissingOf(Link link) {
+    link.lineage().deletedCodes().stream()
+        .filter(number -> link.isCurrentCode() && heir(number).isEmpty())
+        .forEach(number -> session.run(entry(number, link)));
+  }
+
+  /** Returns whether this is not a link, but a version that {@link #keep} has copied. */
+  static boolean isCopy(Link version) {
+    return version.key().equals(partition(version.number()));
+  }
+
   private BoundStatement entry(long number, Link heir) {
     return insert.bind().setLong("number", number).setLong("heir", heir.number());
   }

@@ -101,14 +101,6 @@ final class LinkDirectory {
     anywhereWithLabel = session.prepare(select + "labels CONTAINS :label LIMIT :most");
   }
 
-  /**
-   * Returns the Cassandra write timestamp for a link version. Index writes made after the version
-   * is saved ({@code isFinal}) get a higher timestamp than those made before.
-   */
-  private static long time(int version, boolean isFinal) {
-    return 2L * version + (isFinal ? 1 : 0);
-  }
-
   /** Returns the buckets of the numbers up to {@code last}. This may make a blocking query. */
   Buckets buckets(long last) {
     return new Buckets(sequences.shardedFrom(last));
@@ -129,7 +121,8 @@ final class LinkDirectory {
       all = all.thenCombine(write, (entry, _) -> entry);
     }
     return all.thenCombine(
-        creations.insertAsync(link, time(link.version(), false)), (entry, _) -> entry);
+        creations.insertAsync(link, sequences.timestamp(link.version(), false)),
+        (entry, _) -> entry);
   }
 
   BoundStatement entry(Link link) {
@@ -140,7 +133,7 @@ final class LinkDirectory {
         .setString("code", link.key().code())
         .setLong("created", link.created().toEpochMilli())
         .setSet("labels", labels, String.class)
-        .setLong("time", time(link.version(), false));
+        .setLong("time", sequences.timestamp(link.version(), false));
   }
 
   /**
@@ -155,7 +148,7 @@ final class LinkDirectory {
   }
 
   private List<CompletionStage<AsyncResultSet>> addCreation(Link link, @Nullable Long millis) {
-    long time = time(link.version(), false);
+    long time = sequences.timestamp(link.version(), false);
     BoundStatement entry = bind(setCreated, link.number()).set("created", millis, Long.class);
     return List.of(session.start(entry.setLong("time", time)), creations.insertAsync(link, time));
   }
@@ -209,7 +202,7 @@ final class LinkDirectory {
     return bind(changeLabels, link.number())
         .setSet("added", added, String.class)
         .setSet("removed", removed, String.class)
-        .setLong("time", time(link.version(), isFinal));
+        .setLong("time", sequences.timestamp(link.version(), isFinal));
   }
 
   /** Removes obsolete labels and hints after the next version has been saved. */
@@ -234,9 +227,11 @@ final class LinkDirectory {
 
   /** Deletes the entry and hints of a link that was deleted or could not be added. */
   void deleteAsync(Link last) {
-    creations.deleteAsync(last, time(last.version(), true));
+    creations.deleteAsync(last, sequences.timestamp(last.version(), true));
     CleanUp.start(
-        session, () -> bind(delete, last.number()).setLong("time", time(last.version(), true)));
+        session,
+        () ->
+            bind(delete, last.number()).setLong("time", sequences.timestamp(last.version(), true)));
     for (Hint hint : LinkHints.of(last)) {
       CleanUp.start(() -> hints.removeDeleted(last.number(), hint.day()));
     }
@@ -244,7 +239,7 @@ final class LinkDirectory {
 
   /** Deletes the entry of a purged link, including labels that a concurrent edit has added. */
   void erase(long number) {
-    session.run(bind(delete, number).setLong("time", time(Integer.MAX_VALUE, true)));
+    session.run(bind(delete, number).setLong("time", sequences.timestamp(Integer.MAX_VALUE, true)));
   }
 
   Optional<LinkKey> find(long number) {

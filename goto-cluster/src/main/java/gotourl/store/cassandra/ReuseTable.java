@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,12 +54,15 @@ final class ReuseTable {
   private static final List<LinkField> LATER_FIELDS = LinkField.PRIVATE.laterFields();
 
   private final CassandraSession session;
+  private final LongSupplier epoch;
   private final ReuseAnswers answers;
   private final PreparedQuery insert;
   private final PreparedQuery delete;
   private final PreparedQuery read;
 
-  ReuseTable(CassandraSession session) {
+  /** Creates the table, whose write timestamps include the {@link CassandraSequences#epoch}. */
+  ReuseTable(CassandraSession session, LongSupplier epoch) {
+    this.epoch = epoch;
     this.session = session;
     answers = new ReuseAnswers(session);
     String row = " WHERE hash = :hash AND shard = :shard AND slot = :slot";
@@ -186,12 +190,13 @@ final class ReuseTable {
   }
 
   /** Binds the row of a link. {@code step} orders the writes for that link. */
-  private static BoundStatement bind(PreparedQuery statement, UUID hash, long number, long step) {
+  private BoundStatement bind(PreparedQuery statement, UUID hash, long number, long step) {
     return statement
         .bind()
         .setUuid("hash", hash)
         .setByte("shard", (byte) (number % SHARDS))
         .setShort("slot", (short) (number / SHARDS % SLOTS))
-        .setLong("time", (number << VERSION_BITS) + Math.min(step, LAST_STEP));
+        .setLong(
+            "time", ((epoch.getAsLong() + number) << VERSION_BITS) + Math.min(step, LAST_STEP));
   }
 }

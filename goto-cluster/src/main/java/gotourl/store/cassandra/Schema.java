@@ -72,16 +72,20 @@ public final class Schema {
         CassandraSession.openForSchemaChanges(address, address.keyspace())) {
       int before = version(session, address);
       refuseNewer(before, address);
-      List<List<String>> versions = versions();
-      for (int version = before + 1; version <= VERSION; version++) {
-        define(session, versions.get(version - 1), before > 0);
-        session.run(
-            CassandraSession.schemaStatement(
-                "INSERT INTO schema_version (id, version) VALUES (0, ?)", version));
-      }
+      defineAfter(session, before);
       identify(session, foldsCase);
       Durability durability = new DurabilityProbe(session, address.keyspace()).read();
       return new InitResult(before, VERSION, replicas, needsUpgrade(session), durability);
+    }
+  }
+
+  private static void defineAfter(CassandraSession session, int before) {
+    List<List<String>> versions = versions();
+    for (int version = before + 1; version <= VERSION; version++) {
+      define(session, versions.get(version - 1), before > 0);
+      session.run(
+          CassandraSession.schemaStatement(
+              "INSERT INTO schema_version (id, version) VALUES (0, ?)", version));
     }
   }
 
@@ -102,11 +106,15 @@ public final class Schema {
   /**
    * Prepares a keyspace that was restored from a snapshot. The code generator jumps to a new
    * position, so that it does not reissue codes that were handed out since, and webhooks are
-   * paused.
+   * paused. Tables of an earlier version are upgraded. An {@link IndexRebuild} must follow.
    */
   public static void markRestored(ClusterAddress address) throws ClusterException {
     try (CassandraSession session =
         CassandraSession.openForSchemaChanges(address, address.keyspace())) {
+      int before = version(session, address);
+      if (before > 0) {
+        defineAfter(session, before);
+      }
       check(session, address);
       new CassandraSequences(session).forkAtNextClaim();
       InstallationId.replace(session);

@@ -158,7 +158,7 @@ final class SpellingIndex {
         .map(entry ->
             seen.head() == null
                 ? bind(insert, entry)
-                : bind(addNumber, entry, link.number(), 2L * link.version()))
+                : bind(addNumber, entry, link.number(), sequences.timestamp(link.version(), false)))
         .map(session::start)
         .reduce((first, second) -> first.thenCompose(_ -> second))
         .orElseThrow();
@@ -172,7 +172,7 @@ final class SpellingIndex {
   }
 
   private BoundStatement withdrawal(Entry entry, Link link) {
-    return bind(removeNumber, entry, link.number(), 2L * link.version() + 1);
+    return bind(removeNumber, entry, link.number(), sequences.timestamp(link.version(), true));
   }
 
   /** Deletes the rows of a link that was just deleted, or whose add was just prevented. */
@@ -189,8 +189,9 @@ final class SpellingIndex {
   /** Deletes the rows of a purged link, however long ago it was deleted. */
   void erase(LinkKey key, long number) {
     List<Entry> entries = Entry.all(key);
-    entries.forEach(
-        entry -> session.run(bind(removeNumber, entry, number, 2L * Integer.MAX_VALUE + 1)));
+    entries.forEach(entry ->
+        session.run(
+            bind(removeNumber, entry, number, sequences.timestamp(Integer.MAX_VALUE, true))));
     if (sequences.isUpgraded()) {
       LinkKeyState now = links.readSerial(key);
       if (now.link() == null) {
@@ -225,7 +226,7 @@ final class SpellingIndex {
         Stream.of(bind(insert, second)),
         // Uses the timestamp of version 1, so that the link's removal is always later.
         Objects.requireNonNull(first.getSet("numbers", Long.class)).stream()
-            .map(number -> bind(addNumber, second, number, 2)));
+            .map(number -> bind(addNumber, second, number, sequences.timestamp(1, false))));
   }
 
   private void forEachBatch(Predicate<Entry> filter, Consumer<List<Row>> action) {

@@ -154,16 +154,20 @@ record VersionWriter(
     return tryAdd(seen, link, visits, false, UUID.randomUUID());
   }
 
-  private boolean tryAdd(
-      LinkKeyState seen, Link link, int visits, boolean isGenerated, UUID claim) {
+  /** Starts writing all index rows of a link. The first stage writes its directory entry. */
+  List<CompletionStage<AsyncResultSet>> index(LinkKeyState seen, Link link, boolean isGenerated) {
     CompletionStage<AsyncResultSet> entered = directory.insertAsync(link);
     CompletionStage<AsyncResultSet> spelled =
         isGenerated ? entered : spellings.insertAsync(link, seen);
-    List<CompletionStage<AsyncResultSet>> before =
-        List.of(entered, spelled, reusable.insertAsync(link));
+    return List.of(entered, spelled, reusable.insertAsync(link));
+  }
+
+  private boolean tryAdd(
+      LinkKeyState seen, Link link, int visits, boolean isGenerated, UUID claim) {
+    List<CompletionStage<AsyncResultSet>> before = index(seen, link, isGenerated);
     if (!sequences.hasIndexingBegun()) {
       // In this order, either this server learns of the upgrade, or the upgrade finds the entry.
-      CassandraSession.await(entered);
+      CassandraSession.await(before.getFirst());
       sequences.refresh();
     }
     boolean isCounted = sequences.hasIndexingBegun();

@@ -42,7 +42,7 @@ class LinkReuseTest {
 
   private final ClusterAddress address = CassandraKeyspaces.empty(false);
   private final CassandraSession session = TestSessions.open(address);
-  private final ReuseTable table = new ReuseTable(session);
+  private final ReuseTable table = new ReuseTable(session, () -> 0);
   private final CassandraStore here = TestStores.open(address);
   private final CassandraStore there = TestStores.open(address);
 
