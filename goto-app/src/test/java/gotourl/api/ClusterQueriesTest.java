@@ -4,15 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.api.message.ApiResponse;
+import gotourl.click.Click;
+import gotourl.click.ClickStore;
+import gotourl.click.LinkGroup;
 import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.click.MemoryBlocks;
 import gotourl.store.cassandra.ranking.ClusterRanking;
 import gotourl.support.FakeOutbound;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +26,22 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests which click queries a cluster supports. */
 class ClusterQueriesTest {
 
+  private static final List<LinkGroup> DOMAIN = List.of(LinkGroup.ofDomain(0));
+  private static final Instant NOW = Instant.now();
+
   @TempDir private Path data;
 
   @SuppressWarnings("NullAway.Init") // open() initializes it.
   private TestApi api;
 
+  @SuppressWarnings("NullAway.Init") // open() initializes it.
+  private ClusterClicks clicks;
+
   @BeforeEach
   void open() {
-    InstantSource clock = InstantSource.fixed(Instant.parse("2026-12-23T12:00:00Z"));
+    InstantSource clock = InstantSource.fixed(NOW);
     MemoryBlocks blocks = new MemoryBlocks(400, clock);
-    ClusterClicks clicks =
+    clicks =
         ClusterClicks.open(
             data,
             blocks,
@@ -39,7 +51,8 @@ class ClusterQueriesTest {
                 entry -> {
                   throw new IllegalStateException("nobody clicks");
                 },
-                _ -> Map.of(),
+                links ->
+                    links.stream().boxed().collect(Collectors.toMap(link -> link, _ -> DOMAIN)),
                 clock));
     api =
         new TestApi(
@@ -77,8 +90,27 @@ class ClusterQueriesTest {
     answers("stats", "code", "docs", "country", "DE", "by", "browser");
   }
 
+  /** Clicks the links with these numbers once. */
+  private void click(LongStream links, String campaign) throws IOException {
+    try (ClickStore.Import saving = clicks.beginImport()) {
+      for (long link : links.toArray()) {
+        Instant time = NOW.minusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
+        saving.add(Click.at(link, time).campaign(new Click.Campaign("", "", campaign)).build());
+      }
+    }
+  }
+
   @Test
-  void queriesWithoutAnAggregateCoverUpToAThousandLinks() {
+  void aSmallSelectionIsExactUntilItHasManyClicks() throws IOException {
+    click(LongStream.generate(() -> 0).limit(10_000), "");
+    assertThat(body(exchange("stats"))).contains("\"clicks\":10000").doesNotContain("\"estimate\"");
+
+    click(LongStream.of(0), "");
+    assertThat(body(exchange("stats"))).contains("\"clicks\":10001", "\"estimate\":\"aggregates\"");
+  }
+
+  @Test
+  void queriesWithoutAnAggregateCoverUpToAThousandLinks() throws IOException {
     List<String[]> queries =
         List.of(
             new String[] {"country", "DE"},
@@ -91,6 +123,14 @@ class ClusterQueriesTest {
     assertThat(body(exchange("stats"))).doesNotContain("tooManyLinks");
 
     api.link("one-too-many", "https://example.org/");
+    click(LongStream.range(0, 400), "fall");
+    queries.forEach(query -> answers("stats", query));
+
+    click(LongStream.rangeClosed(400, 1_001), "fall");
+    click(LongStream.rangeClosed(1, 15), "small");
+    assertThat(body(exchange("stats", "utmCampaign", "small", "domain", "DEFAULT", "qr", "false")))
+        .contains("\"clicks\":15")
+        .doesNotContain("\"estimate\"");
     queries.forEach(query -> refuses("at most 1,000 links", "stats", query));
     refuses("at most 1,000 links", "clicks");
     assertThat(body(exchange("stats", "utmCampaign", "fall"))).contains("\"tooManyLinks\":true");

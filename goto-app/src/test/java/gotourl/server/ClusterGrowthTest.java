@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -50,12 +49,22 @@ class ClusterGrowthTest {
 
   private static final Map<String, String> EXEMPT =
       Map.of(
-          "importLinks", "is a job",
-          "startReplacement", "is a job",
-          "undoJob", "is a job",
-          "startBackup", "is a job",
-          "exportLinks", "streams all links",
-          "jobReport", "streams a line for each row of a job");
+          "importLinks",
+          "is a job",
+          "startReplacement",
+          "is a job",
+          "undoJob",
+          "is a job",
+          "runStatisticsJob",
+          "is a job",
+          "runClicksJob",
+          "is a job",
+          "startBackup",
+          "is a job",
+          "exportLinks",
+          "streams all links",
+          "jobReport",
+          "streams a line for each row of a job");
 
   /** The operations of which only a refusal is measured. All others must succeed for a caller. */
   private static final Set<String> REFUSED =
@@ -274,18 +283,17 @@ class ClusterGrowthTest {
 
   private void addCallers(AssembledServer server) throws IOException {
     String user = "{'name':'Ada','email':'ada@example.org','role':'editor','domains':['DEFAULT']}";
-    String invitation = require(server.api("POST", "users", user), "#invitation=([^&\"]+)");
+    String invitation = server.api("POST", "users", user).require("#invitation=([^&\"]+)");
     var _ = signIn(server, "'invitation':'" + invitation + "'");
     for (var share : SHARES.entrySet()) {
       String body = "{'%s':'%s'}".formatted(share.getKey(), share.getValue());
-      shareTokens.put(
-          share.getKey(), require(server.api("POST", "shares", body), "token=([^\"]+)"));
+      shareTokens.put(share.getKey(), server.api("POST", "shares", body).require("token=([^\"]+)"));
     }
   }
 
   private static String signIn(AssembledServer server, String identity) throws IOException {
     String body = "{%s,'password':'%s'}".formatted(identity, PASSWORD);
-    return require(server.api("POST", "session", JSON, body), "(?i)set-(cookie: [^;]+)");
+    return server.api("POST", "session", JSON, body).require("(?i)set-(cookie: [^;]+)");
   }
 
   /** Gives each caller a new server, so that caches in memory do not hide a cost. */
@@ -324,7 +332,7 @@ class ClusterGrowthTest {
         assertThat(reply.status()).as(request.name(caller)).isNotEqualTo(401);
       }
       for (String field : List.of("id", "number")) {
-        find(reply, "\"" + field + "\":\"?(\\w+)").ifPresent(value -> values.put(field, value));
+        reply.find("\"" + field + "\":\"?(\\w+)").ifPresent(value -> values.put(field, value));
       }
     }
     return results;
@@ -355,17 +363,5 @@ class ClusterGrowthTest {
 
   private static String fill(String text, Map<String, String> values) {
     return VARIABLE.matcher(text).replaceAll(name -> values.getOrDefault(name.group(1), "0"));
-  }
-
-  private static Optional<String> find(Reply reply, String pattern) {
-    return Pattern.compile(pattern)
-        .matcher(reply.text())
-        .results()
-        .findFirst()
-        .map(m -> m.group(1));
-  }
-
-  private static String require(Reply reply, String pattern) {
-    return find(reply, pattern).orElseThrow(() -> new AssertionError(reply.text()));
   }
 }

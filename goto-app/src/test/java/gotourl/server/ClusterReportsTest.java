@@ -88,9 +88,26 @@ class ClusterReportsTest {
       compareShares(history);
     }
 
-    System.out.println(outcomes);
     assertThat(failures).withFailMessage(() -> String.join("\n", failures)).isEmpty();
     assertThat(outcomes).containsKeys("equal", "aggregates", "refused", "job");
+  }
+
+  @Test
+  void aLargeTagKeepsItsClicksWhenANewTagTakesItsName() throws IOException {
+    var _ = new ReportHistory(1, servers);
+    for (AssembledServer server : servers) {
+      assertThat(server.api("PATCH", "tags/big", "{'name':'huge'}").status()).isEqualTo(200);
+      for (int i = 0; i < 3; i++) {
+        server.create("new" + i, ",'tags':['big']");
+      }
+    }
+
+    for (String tag : List.of("huge", "big")) {
+      String path = "stats?tag=" + tag;
+      assertThat(servers.getLast().api("GET", path, "").json())
+          .containsEntry("estimate", "aggregates")
+          .containsEntry("clicks", servers.getFirst().api("GET", path, "").json().get("clicks"));
+    }
   }
 
   private void compareReports(ReportHistory history, Caller caller, String range)

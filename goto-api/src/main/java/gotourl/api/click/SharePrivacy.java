@@ -19,10 +19,7 @@ record SharePrivacy(ClickScope scope, NamedLinks named) {
 
   /** Returns whether no private link is named, and none can be among the unnamed clicks. */
   boolean isEvident() throws ApiException {
-    return namesNoPrivateLink()
-        && (named.hasAllClicks()
-            || (scope.hasNone(new LinkFilter.MarkedPrivate())
-                && scope.hasNone(scope.domains(true))));
+    return namesNoPrivateLink() && (named.hasAllClicks() || selectsNoPrivateLink());
   }
 
   /** Returns whether all clicks of the selected private links, if any, are in the private part. */
@@ -42,9 +39,14 @@ record SharePrivacy(ClickScope scope, NamedLinks named) {
     return true;
   }
 
-  boolean hasNoTrash() throws ApiException {
-    return scope.hasNone(
-        new LinkFilter.InState(Set.of(LinkState.BINNED), scope.access().links().states()));
+  /** Returns whether no private link is named, and no selected link is private or in the trash. */
+  boolean hidesNoLink() throws ApiException {
+    var inTrash = new LinkFilter.InState(Set.of(LinkState.BINNED), scope.access().links().states());
+    return namesNoPrivateLink() && selectsNoPrivateLink() && scope.hasNone(inTrash);
+  }
+
+  private boolean selectsNoPrivateLink() throws ApiException {
+    return scope.hasNone(new LinkFilter.MarkedPrivate()) && scope.hasNone(scope.domains(true));
   }
 
   private boolean namesNoPrivateLink() {

@@ -319,18 +319,20 @@ final class SourceChooser {
     Aggregates open = whole.get().publicPart();
     Optional<Source> sums = Optional.of(Source.aggregated(open));
     NamedLinks links = named(ClickFilter.of(open).with(filter.values()));
-    if (links.hasAllClicks() && retain(links.numbers()).equals(links.numbers())) {
+    if (!open.isOfTag()
+        && links.hasAllClicks()
+        && retain(links.numbers()).equals(links.numbers())) {
       return sums;
     }
+    // Tags are often added after the clicks, so the links that a tag names are a last resort.
+    boolean triesNamed = !open.isOfTag() && (links.isComplete() || filter.campaign().isPresent());
     SharePrivacy privacy = new SharePrivacy(scope, links);
+    ClickFilter privatePart = ClickFilter.of(whole.get().privatePart());
     return firstOf(
-        () -> open.isOfTag() ? Optional.empty() : firstOf(this::fewNamed, this::namedInSelection),
-        () -> privacy.isEvident() && (isLarge() || privacy.hasNoTrash()) ? sums : Optional.empty(),
+        () -> triesNamed ? firstOf(this::fewNamed, this::namedInSelection) : Optional.empty(),
+        () -> (isLarge() ? privacy.isEvident() : privacy.hidesNoLink()) ? sums : Optional.empty(),
         this::ownClicks,
         this::namedInSelection,
-        () ->
-            privacy.holdsByCount(named(ClickFilter.of(whole.get().privatePart())), days)
-                ? sums
-                : Optional.empty());
+        () -> privacy.holdsByCount(named(privatePart), days) ? sums : Optional.empty());
   }
 }

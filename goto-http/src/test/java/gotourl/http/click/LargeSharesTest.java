@@ -89,14 +89,16 @@ class LargeSharesTest {
   private void addLinks() {
     var metadata = new LinkMetadata("", "", TagCounts.tags("sale"));
     LinkContent content = LinkContent.to("https://a.test/").withMetadata(metadata);
-    Instant time = Instant.parse("2026-12-02T12:00:00Z");
-    var campaign = new Click.Campaign("", "", "fall");
     for (int i = 0; i < LINKS; i++) {
       var added = server.store().add(server.key("link" + i), content).toCompletableFuture().join();
-      long link = ((LinkStore.Saved) added).link().number();
-      server.clicks().addToGroup(LinkGroup.ofTag("sale"), link);
-      server.clicks().add(Click.at(link, time).campaign(campaign).build());
+      click(((LinkStore.Saved) added).link().number(), LinkGroup.ofTag("sale"));
     }
+  }
+
+  private void click(long link, LinkGroup group) {
+    Instant time = Instant.parse("2026-12-02T12:00:00Z");
+    server.clicks().addToGroup(group, link);
+    server.clicks().add(Click.at(link, time).campaign(new Click.Campaign("", "", "fall")).build());
   }
 
   private void addTagged(String fields) throws IOException {
@@ -160,12 +162,31 @@ class LargeSharesTest {
   @ParameterizedTest
   @ValueSource(strings = {"'private': true", "'domain': 'team.example'"})
   void aPrivateLinkThatTheAggregateMayCountIsFoundBeyondTheLimit(String fields) throws IOException {
-    addLinks();
-    addTagged(fields);
+    long link = addPrivateBeforeOthers(fields);
+    assertThat(ok(view(SALE)).field("clicks")).as("without its clicks").isEqualTo((long) LINKS);
+
+    click(link, LinkGroup.ofTag("sale"));
 
     assertThat(view(SALE).status()).isEqualTo(501);
     assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
     assertThat(view("'utmCampaign': 'fall'").status()).isEqualTo(501);
+  }
+
+  @Test
+  void aLinkThatWasPrivateWhenItWasClickedIsLeftOut() throws IOException {
+    click(addPrivateBeforeOthers("'private': true"), LinkGroup.ofTag("sale").privatePart());
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
+    assertThat(admin.get("stats?tag=sale&from=2026-12-01&to=2026-12-31").field("clicks"))
+        .isEqualTo(LINKS + 1L);
+  }
+
+  /** Returns the link's number, which is too low for the aggregate to name it among equals. */
+  private long addPrivateBeforeOthers(String fields) throws IOException {
+    long link = server.store().nextNumber();
+    addTagged(fields);
+    addLinks();
+    return link;
   }
 
   @Test
@@ -177,9 +198,10 @@ class LargeSharesTest {
     for (int i = 0; i < 11 * MAX_CLUSTER_LINKS; i++) {
       var _ = server.store().add(server.key("hidden" + i), hidden);
     }
+    click(server.store().nextNumber() - 1, LinkGroup.ofTag("sale"));
     addTagged("'shortCode': 'open'");
     ok(view(SALE));
-    assertThat(listed).hasValue(2);
+    assertThat(listed).hasValue(1);
   }
 
   @Test
