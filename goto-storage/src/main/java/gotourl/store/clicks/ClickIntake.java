@@ -404,6 +404,11 @@ public final class ClickIntake implements ClickRings.Reader {
     }
   }
 
+  /** Adds imported clicks that have bypassed the journal to the metric of recorded clicks. */
+  public void countImported(int clicks) {
+    recorded.addAndGet(clicks);
+  }
+
   public void measure(Metrics metrics) {
     metrics.read(Metric.CLICKS, recorded::get);
     metrics.read(Metric.CLICKS_WITHOUT_DETAILS, "private", untracked::get);

@@ -157,7 +157,7 @@ public final class ClusterClicks implements ServerClicks {
             new BlockUploader(blocks, merger::written, options.clock),
             new GroupSums(sums),
             grouper);
-    this.imports = new ClusterImports(blocks, sums, grouper, options.clock);
+    this.imports = new ClusterImports(blocks, sums, grouper, intake::countImported, options.clock);
     this.pace = new UploadPace(options.clock);
     this.partDay = uploadDay();
   }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ final class ClusterImports {
   private final SumStore sums;
   private final ImportLog log;
   private final ClickGrouper grouper;
+  private final IntConsumer onSaved;
   private final InstantSource clock;
 
   /**
@@ -58,7 +60,13 @@ final class ClusterImports {
    */
   private final AtomicReference<@Nullable Journal> idle = new AtomicReference<>();
 
-  ClusterImports(BlockStore blocks, SumStore sums, ClickGrouper grouper, InstantSource clock) {
+  ClusterImports(
+      BlockStore blocks,
+      SumStore sums,
+      ClickGrouper grouper,
+      IntConsumer onSaved,
+      InstantSource clock) {
+    this.onSaved = onSaved;
     this.blocks = blocks;
     this.sums = sums;
     this.log = blocks.importLog();
@@ -180,6 +188,7 @@ final class ClusterImports {
                 upload(batch, aggregates, journal.campaigns);
                 return true;
               });
+      onSaved.accept(buffer.size());
       journal.end += buffer.size();
       buffer = new ImportBuffer();
       hasFailed = false;

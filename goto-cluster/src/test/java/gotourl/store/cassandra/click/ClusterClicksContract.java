@@ -361,7 +361,9 @@ abstract class ClusterClicksContract {
             Aggregates.of(LinkGroup.ofDomain(2)),
             LinkNumbers.of(0, 2, 4, 6, 8, 10),
             Aggregates.of(LinkGroup.ofTag("news")),
-            LinkNumbers.of(0, 3, 6, 9));
+            LinkNumbers.of(0, 3, 6, 9),
+            Aggregates.of(LinkGroup.ofDomain(2), LinkGroup.ofDomain(0)),
+            Links.All.ALL);
     Audience audience = Audience.values()[random.nextInt(3)];
     Set<Dimension> by = EnumSet.allOf(Dimension.class);
     by.removeIf(Dimension::isPlace); // Aggregates count places only by name.

@@ -80,9 +80,7 @@ public final class ClusterServer {
         .forEach(link -> {
           lookedUp.add(link);
           List<LinkGroup> own = new ArrayList<>();
-          if (link % 2 == 0) {
-            own.add(LinkGroup.ofDomain(2));
-          }
+          own.add(LinkGroup.ofDomain(link % 2 == 0 ? 2 : 0));
           if (link % 3 == 0) {
             own.add(LinkGroup.ofTag("news"));
           }

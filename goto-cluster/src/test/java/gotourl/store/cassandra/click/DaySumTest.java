@@ -53,6 +53,25 @@ class DaySumTest {
   }
 
   @Test
+  void droppedLinksAreStillKnownAfterMostOthersWerePurged() {
+    for (int links : List.of(FrequentValues.MAX_VALUES, FrequentValues.MAX_VALUES + 1)) {
+      DaySum sum = new DaySum();
+      Map<Long, ClickDeletion> purged = new HashMap<>();
+      for (long link = 0; link < links; link++) {
+        sum.add(Click.withoutDetails(link, Instant.EPOCH), false, Map.of());
+        purged.put(
+            link, new ClickDeletion(link, Instant.ofEpochSecond(1), Set.of(0L), Set.of(), false));
+      }
+      purged.remove(0L);
+      DaySum stored = reloaded(sum);
+
+      assertThat(stored.erase(0, purged)).isTrue();
+      assertThat(stored.hasDroppedValues(Dimension.LINK))
+          .isEqualTo(links > FrequentValues.MAX_VALUES);
+    }
+  }
+
+  @Test
   void aFrequentValueDisplacesEarlierOnesEvenIfEachClickIsFollowedByAReload() {
     DaySum sum = full(2);
     for (int i = 0; i < 20; i++) {
