@@ -51,7 +51,7 @@ final class JobsCommand extends RemoteCommand {
     return clientInfo(
         "jobs [ID]",
         "Shows, cancels and undoes imports, exports, backups and replacements.",
-        "Without ID, lists running and recent jobs, newest first.",
+        "Without ID, lists running and recent jobs, newest first, including large reports.",
         "-undo moves the links that an import created to the trash, and restores "
             + "the links that an import or a replacement changed.",
         "An undo is also a job and can itself be undone.",
@@ -76,10 +76,7 @@ final class JobsCommand extends RemoteCommand {
           "-undo requires a job ID and cannot be combined with -cancel");
     }
     if (input.isEmpty()) {
-      // Servers before 0.4.0 reject the parameter.
-      Optional<HttpReply> all = api.find("jobs?replacements=true", 400);
-      results.print(
-          all.isPresent() ? all.get() : api.get("jobs"), reply -> lines(reply.list("jobs")));
+      results.print(list(api), reply -> lines(reply.list("jobs")));
       return;
     }
     String path = "jobs/" + ApiClient.segment(input.first());
@@ -102,6 +99,17 @@ final class JobsCommand extends RemoteCommand {
     }
     HttpReply reply = input.isOn(CANCEL) ? api.delete(path, "") : api.get(path);
     results.print(reply, answer -> lines(List.of(answer.object())));
+  }
+
+  /** Lists as many kinds of jobs as the server knows. Older servers reject the parameters. */
+  private static HttpReply list(ApiClient api) throws CommandException {
+    for (String query : List.of("?replacements=true&reports=true", "?replacements=true")) {
+      Optional<HttpReply> reply = api.find("jobs" + query, 400);
+      if (reply.isPresent()) {
+        return reply.get();
+      }
+    }
+    return api.get("jobs");
   }
 
   private static List<String> lines(List<Map<String, @Nullable Object>> jobs) {

@@ -42,6 +42,7 @@ final class Progress implements AutoCloseable {
 
   private volatile LongSupplier done = () -> 0;
   private volatile long inAll = UNKNOWN;
+  private volatile String step = "";
 
   private Progress(Terminal terminal, @Nullable LongSupplier rows) {
     this.terminal = terminal;
@@ -76,6 +77,16 @@ final class Progress implements AutoCloseable {
     inAll = count;
   }
 
+  /** Shows a text instead of the rate. The total is 0 if it is unknown. */
+  void step(String text, long count, long total) {
+    if (text.length() < step.length()) {
+      clear();
+    }
+    step = text;
+    done = () -> count;
+    inAll = total == 0 ? UNKNOWN : total;
+  }
+
   private void show() {
     Duration between = isBar ? BETWEEN_BARS : BETWEEN_LINES;
     try {
@@ -105,6 +116,9 @@ final class Progress implements AutoCloseable {
 
   /** Formats the current progress: the rows or bytes done, the rate and the remaining time. */
   String line() {
+    if (!step.isEmpty()) {
+      return step;
+    }
     double seconds = (System.nanoTime() - begunNanos) / 1e9;
     String line =
         rows == null

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,9 @@ final class StatsCommand extends RemoteCommand {
           "only",
           "NAME=LIST",
           "only clicks with one of these values, such as country=DE,AT. Can be repeated");
+  private static final CommandOption EXACT =
+      CommandOption.flag(
+          "exact", "if a cluster would estimate or refuse, count in a job, which can take minutes");
 
   /** The default number of rows per table, chosen so that all tables fit on one screen. */
   private static final int DEFAULT_ROWS = 5;
@@ -92,7 +96,8 @@ final class StatsCommand extends RemoteCommand {
   @Override
   public List<CommandOption> ownOptions() {
     return Stream.concat(
-            StatsPeriod.options().stream(), Stream.of(BY, TOP, BOTS, ONLY, TAG, DOMAIN, ORPHANS))
+            StatsPeriod.options().stream(),
+            Stream.of(BY, TOP, BOTS, ONLY, TAG, DOMAIN, ORPHANS, EXACT))
         .toList();
   }
 
@@ -106,8 +111,10 @@ final class StatsCommand extends RemoteCommand {
     parameters.putAll(input.query(List.of(BY, TOP, BOTS)));
     parameters.putAll(only(input));
     String subject = subject(api, input, parameters);
+    StatsRequest request =
+        new StatsRequest(api, results, input.isOn(EXACT), LockSupport::parkNanos);
     results.print(
-        input.has(BY) ? statistics(api, parameters) : defaultStatistics(api, parameters),
+        input.has(BY) ? request.send(parameters) : defaultStatistics(request, parameters),
         reply -> {
           StatsResponse response = StatsResponse.of(reply);
           Map<String, @Nullable Object> link = link(api, parameters);
@@ -211,41 +218,19 @@ final class StatsCommand extends RemoteCommand {
    * Requests the default breakdowns. If the server rejects the request, it is repeated without
    * those that an older server does not know. Any other mistake is then reported.
    */
-  private static HttpReply defaultStatistics(ApiClient api, Map<String, List<String>> parameters)
-      throws CommandException {
+  private static HttpReply defaultStatistics(
+      StatsRequest request, Map<String, List<String>> parameters) throws CommandException {
     String added = parameters.containsKey(ORPHANS.name()) ? BY_ORIGIN_OF_ORPHANS : BY_ORIGIN;
     Map<String, List<String>> extended = new LinkedHashMap<>(parameters);
     extended.computeIfPresent(BY.name(), (_, by) -> List.of(by.getFirst() + "," + added));
     try {
-      return statistics(api, extended);
+      return request.send(extended);
     } catch (CommandException failure) {
       if (failure.httpStatus() != 400) {
         throw failure;
       }
-      return statistics(api, parameters);
+      return request.send(parameters);
     }
-  }
-
-  private static HttpReply statistics(ApiClient api, Map<String, List<String>> parameters)
-      throws CommandException {
-    try {
-      return api.get(ApiClient.STATS + ApiClient.query(parameters));
-    } catch (CommandException failure) {
-      if (failure.httpStatus() == 404 && !isKnown(api)) {
-        throw new CommandException(
-            api.root() + " runs an older version of Goto that has no click statistics", failure);
-      }
-      throw failure;
-    }
-  }
-
-  /**
-   * Returns whether the server's OpenAPI description includes statistics. A 404 alone could mean
-   * either an old server or a missing scope.
-   */
-  private static boolean isKnown(ApiClient api) throws CommandException {
-    return api.get("openapi.json").object().get("paths") instanceof Map<?, ?> paths
-        && paths.containsKey("/" + ApiClient.STATS);
   }
 
   /**

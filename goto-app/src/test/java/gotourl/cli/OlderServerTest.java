@@ -83,6 +83,13 @@ class OlderServerTest {
     assertThat(output.out().getLast()).contains("\"fixable\":1", "\"complete\":true");
   }
 
+  @Test
+  void jobsAreListedWithTheParametersThatTheServerKnows() {
+    assertThat(run("jobs", "-json").out()).containsExactly("{\"query\":\"null\"}");
+    version = "0.4.0";
+    assertThat(run("jobs", "-json").out()).containsExactly("{\"query\":\"replacements=true\"}");
+  }
+
   private String address() {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
@@ -112,6 +119,11 @@ class OlderServerTest {
           send(exchange, 200, JSON, "{'id':'1','rows':{'new':1}}");
         }
         case "jobs/1/report" -> exchange.sendResponseHeaders(200, -1);
+        case "jobs" -> {
+          String query = String.valueOf(exchange.getRequestURI().getQuery());
+          boolean isKnown = !query.contains(version.isEmpty() ? "replacements" : "reports");
+          send(exchange, isKnown ? 200 : 400, JSON, "{'query':'" + query + "'}");
+        }
         case "simulations" -> simulate(exchange, body);
         case "/new" -> {
           exchange.getResponseHeaders().add("Location", TARGET);

@@ -32,7 +32,7 @@ public final class FakeStatistics extends FakeApi {
    * Starts a server.
    *
    * @param answers the JSON object for each path, such as {@code /stats}. Any other text becomes
-   *     the detail of a 404 response.
+   *     the detail of a 404 response. An object that starts with a status is a problem.
    */
   public static FakeStatistics start(String secret, Map<String, String> answers) {
     FakeStatistics server = new FakeStatistics(secret, answers);
@@ -57,6 +57,9 @@ public final class FakeStatistics extends FakeApi {
       return new Reply(400, PROBLEM, "{\"type\":\"urn:goto:problem:invalid\",\"status\":400}");
     }
     String answer = answers.getOrDefault(relative, NOTHING_HERE);
+    if (answer.startsWith("{\"status\":")) {
+      return new Reply(Integer.parseInt(answer.split("[:,}]", 3)[1]), PROBLEM, answer);
+    }
     return answer.startsWith("{")
         ? Reply.json(answer)
         : new Reply(404, PROBLEM, NOT_FOUND.formatted(answer));
