@@ -433,7 +433,10 @@ class OpenApiTest {
       client.get(destinations + "?code=terms" + filters);
       client.get(destinations + "?code=terms&from=2026-01-02&to=2026-01-01");
       client.get(stats + "?from=2026-01-02&to=2026-01-01");
-      for (String path : new String[] {stats, stats + "/imported", destinations, live, clicks}) {
+      for (String path :
+          new String[] {
+            stats, stats + "/imported", destinations, live, clicks, stats + "/job", clicks + "/job"
+          }) {
         client.get(path + "?x=1");
         client.get(path + "?code=none&domain=DEFAULT");
         client.get(path + "?tag=none&orphans=true");
@@ -444,6 +447,10 @@ class OpenApiTest {
       }
       client.get(clicks + "?to=2026-01-01&from=2026-01-02");
       client.get(clicks, csv);
+      for (String job : List.of(stats + "/job?by=link", clicks + "/job?format=csv")) {
+        client.get(job);
+        client.get(job + "&to=2026-01-01&from=2026-01-02");
+      }
       Object next = client.get(clicks + "?limit=1").field("next");
       client.get(clicks + "?cursor=" + next);
     }
@@ -525,11 +532,15 @@ class OpenApiTest {
       for (int i = 0; i < 25; i++) {
         all.get("/-/api/v1/shared-stats", token, "Share-Password: " + (i == 0 ? "right" : "wrong"));
       }
+      assertThat(all.get("/-/api/v1/stats").status()).isEqualTo(501);
       shared.clicks().beforeQuery(_ -> {});
       shared.clicks().markIncomplete();
       assertThat(all.get("/-/api/v1/stats?utmCampaign=x").json()).containsEntry("incomplete", true);
       all.get("/-/api/v1/clicks" + several);
       all.delete("/-/api/v1/clicks?visitor=1&day=2026-01-01");
+      shared.jobs().cancelAll();
+      all.get("/-/api/v1/stats/job");
+      all.get("/-/api/v1/clicks/job");
     } finally {
       TestServer.storeIn(MemoryStore::new);
     }
@@ -774,7 +785,7 @@ class OpenApiTest {
       all.send("POST", path, body, "Content-Type: text/plain");
       all.send("POST", path, body, "Expect: x");
     }
-    all.get("/-/api/v1/jobs?replacements=true");
+    all.get("/-/api/v1/jobs?replacements=true&reports=true");
     Setup unreachable =
         Setup.USUAL.around(store ->
             new ForwardingStore(store) {

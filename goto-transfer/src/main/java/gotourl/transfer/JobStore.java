@@ -27,17 +27,19 @@ public interface JobStore {
 
   /**
    * Returns the jobs that share their limit with a new one, in the order in which they are deleted.
-   * Non-admins can start exports and replacements, so the author with the most loses theirs first.
+   * Non-admins can start exports, reports and replacements, so the author with the most loses
+   * theirs first.
    */
   static List<JobSummary> rivals(JobSummary begun, Collection<JobSummary> oldestFirst) {
     boolean isExport = begun.kind() == Kind.EXPORT;
+    boolean isReport = begun.kind() == Kind.REPORT;
     List<JobSummary> rivals =
         oldestFirst.stream()
             .filter(job -> (job.kind() == Kind.EXPORT) == isExport)
-            .filter(job -> (job.kind() == Kind.REPORT) == (begun.kind() == Kind.REPORT))
+            .filter(job -> (job.kind() == Kind.REPORT) == isReport)
             .filter(job -> job.isReplacement() == begun.isReplacement())
             .toList();
-    if (!isExport && !begun.isReplacement()) {
+    if (!isExport && !isReport && !begun.isReplacement()) {
       return rivals;
     }
     Map<Integer, Long> counts =

@@ -61,7 +61,7 @@ final class UndoJob implements Jobs.Work {
 
   private static void requireUndoable(JobStore store, JobSummary job)
       throws Jobs.NotUndoableException, IOException {
-    if (job.kind() == Kind.EXPORT || job.kind() == Kind.BACKUP) {
+    if (job.kind() == Kind.EXPORT || job.kind() == Kind.BACKUP || job.kind() == Kind.REPORT) {
       throw new Jobs.NotUndoableException("it changed no links");
     }
     if (job.state() == State.RUNNING) {

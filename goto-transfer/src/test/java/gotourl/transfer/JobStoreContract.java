@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The tests that {@link Jobs} must pass with every {@link JobStore}. */
 public abstract class JobStoreContract {
@@ -163,13 +165,15 @@ public abstract class JobStoreContract {
     assertThat(jobs(start()).find(imported + 2).orElseThrow().isReplacement()).isTrue();
   }
 
-  @Test
-  void exportsDisplaceOnlyExportsAndFirstThoseOfTheMostFrequentAuthor() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"EXPORT", "REPORT"})
+  void jobsOfReadersDisplaceOnlyTheirKindAndFirstThoseOfTheMostFrequentAuthor(Kind kind)
+      throws Exception {
     Jobs jobs = jobs(start());
     long imported = imports.run(jobs, OnConflict.KEEP, "a").id();
-    long ofAdmin = jobs.begin(Kind.EXPORT, "csv", 1, () -> {}).succeed("").id();
+    long ofAdmin = jobs.begin(kind, "csv", 1, () -> {}).succeed("").id();
     for (int i = 0; i < JobStore.MAX_KEPT; i++) {
-      jobs.begin(Kind.EXPORT, "csv", 7, () -> {}).succeed("");
+      jobs.begin(kind, "csv", 7, () -> {}).succeed("");
     }
 
     assertThat(jobs.find(imported)).isPresent();

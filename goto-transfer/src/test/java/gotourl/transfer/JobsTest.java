@@ -349,7 +349,7 @@ class JobsTest {
             "new":1,"same":0,"replaced":0,"renamed":0,"taken":0,"refused":1,"done":0,"message":""}\
             """);
     assertThat(Arrays.stream(JobSummary.Kind.values()).map(JobSummary.Kind::word))
-        .containsExactly("import", "export", "backup", "undo", "replace");
+        .containsExactly("import", "export", "backup", "undo", "replace", "report");
     assertThat(Arrays.stream(JobSummary.State.values()).map(JobSummary.State::word))
         .containsExactly("running", "done", "failed", "cancelled", "broken-off");
   }

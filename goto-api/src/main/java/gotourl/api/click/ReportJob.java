@@ -71,7 +71,7 @@ final class ReportJob implements Jobs.Work {
     if (!isReading) {
       return new Progress(0, links, links > total ? 0 : total);
     }
-    long earlier = Math.max(0, links - 1) / Math.max(1, total);
+    long earlier = total == 0 ? 0 : Math.max(0, links - 1) / total;
     return new Progress(earlier + 1, links - earlier * total, total);
   }
 

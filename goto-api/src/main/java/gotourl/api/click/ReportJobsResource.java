@@ -2,6 +2,7 @@ package gotourl.api.click;
 
 import gotourl.api.click.ClickQuery.Selection;
 import gotourl.api.click.ClickQuery.StatisticsOptions;
+import gotourl.api.click.ReportLines.Line;
 import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.endpoint.QueryMemory.Reservation;
 import gotourl.api.endpoint.QueryPool;
@@ -16,6 +17,7 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.click.QueryBudget.QueryTooLargeException;
@@ -23,8 +25,6 @@ import gotourl.link.UnreachableException;
 import gotourl.transfer.JobSummary;
 import gotourl.transfer.Jobs;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -39,7 +39,8 @@ record ReportJobsResource(
   private static final int RETRY_SECONDS = 2;
 
   interface Result {
-    void send(ClickScope scope, Links links, QueryBudget budget, ReportLines out)
+    /** Returns the last line of the response. Only a file writes other lines before it. */
+    Line compute(ClickScope scope, Links links, QueryBudget budget, ReportLines out)
         throws IOException;
   }
 
@@ -54,8 +55,8 @@ record ReportJobsResource(
     ClickFilter filter = query.filter();
     faults.throwIfAny();
     Result result =
-        (scope, links, budget, out) ->
-            out.send(
+        (scope, links, budget, _) ->
+            new Line(
                 "statistics",
                 StatisticsResponse.compute(
                         clicks, scope.tags(), filter.on(links), options, false, budget)
@@ -76,11 +77,10 @@ record ReportJobsResource(
         (scope, links, budget, out) -> {
           if (file.isPresent()) {
             file.get().write(clicks, filter.on(links), scope.labels(), out, budget);
-            out.completeFile();
-          } else {
-            var newest = clicks.newest(filter.on(links), cursor, limit + 1, budget);
-            out.send("page", ClickPage.json(newest, limit, scope.labels()));
+            return out.completeFile();
           }
+          var newest = clicks.newest(filter.on(links), cursor, limit + 1, budget);
+          return new Line("page", ClickPage.json(newest, limit, scope.labels()));
         };
     return new Report("clicks", choice, filter, result);
   }
@@ -109,14 +109,16 @@ record ReportJobsResource(
               RETRY_SECONDS));
     }
     boolean isDone = false;
-    try (OutputStream out = stream.begin(head.with("Location", CallerJobs.location(job.id())))) {
+    ReportLines lines;
+    Line last;
+    try {
+      lines = new ReportLines(stream.begin(head.with("Location", CallerJobs.location(job.id()))));
       stream.whenAccessLost(job::cancel);
-      ReportLines lines = new ReportLines(out);
       try {
-        compute(call, report, job, work, lines);
+        last = compute(call, report, job, work, lines);
         isDone = true;
       } catch (ApiException e) {
-        lines.send("problem", e.response().body());
+        last = new Line("problem", e.response().body());
       }
     } catch (IOException disconnected) {
       job.cancel();
@@ -124,9 +126,11 @@ record ReportJobsResource(
     } finally {
       var _ = isDone ? job.succeed("") : job.fail("the report was not completed");
     }
+    // The job has ended, so a client that reads this line can start its next report at once.
+    lines.end(last);
   }
 
-  private void compute(
+  private Line compute(
       RoutedCall call, Report report, Jobs.Job job, ReportJob work, ReportLines lines)
       throws ApiException, IOException {
     try (Reservation memory = queries.reservation(call)) {
@@ -136,7 +140,7 @@ record ReportJobsResource(
       Links links = chooser.forJob(budget);
       call.whenGivenUp(job::cancel);
       work.beginReading(links instanceof LinkNumbers numbers ? numbers.size() : 0);
-      report.result.send(scope, links, budget, lines);
+      return report.result.compute(scope, links, budget, lines);
     } catch (CancellationException e) {
       job.cancel();
       throw new ApiException(Problem.NOT_FINISHED, "The report was cancelled.");
@@ -144,8 +148,8 @@ record ReportJobsResource(
       throw new ApiException(Problem.REFUSED, String.valueOf(e.getMessage()));
     } catch (UnreachableException | CompletionException e) {
       throw new ApiException(StoreFailures.unreachable(e));
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
+    } catch (UnsupportedQueryException e) {
+      throw new ApiException(Problem.NOT_SUPPORTED, e.reason());
     }
   }
 }

@@ -8,7 +8,7 @@ import gotourl.json.JsonType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.util.concurrent.CancellationException;
 
 /**
  * The response of a {@link ReportJob}: one JSON object per line, each with one member. What is
@@ -20,6 +20,9 @@ final class ReportLines extends OutputStream {
 
   /** How far a job has come. Pass 0 finds the links, and the later ones read their clicks. */
   record Progress(long pass, long done, long total) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+  record Line(String member, byte[] json) {}
 
   private static final JsonObject<Progress> PROGRESS =
       new JsonObject<Progress>()
@@ -51,17 +54,25 @@ final class ReportLines extends OutputStream {
     this.out = out;
   }
 
+  /** Cancels the calling scan if the client has disconnected. */
   void send(Progress progress) {
     try {
-      send("progress", PROGRESS.toBytes(progress));
+      send(new Line("progress", PROGRESS.toBytes(progress)));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      CancellationException cancelled = new CancellationException("the client has disconnected");
+      cancelled.initCause(e);
+      throw cancelled;
     }
   }
 
-  void send(String member, byte[] json) throws IOException {
-    out.write(("{\"" + member + "\":").getBytes(UTF_8));
-    out.write(json);
+  void end(Line last) throws IOException {
+    send(last);
+    out.close();
+  }
+
+  private void send(Line line) throws IOException {
+    out.write(("{\"" + line.member + "\":").getBytes(UTF_8));
+    out.write(line.json);
     out.write("}\n".getBytes(UTF_8));
     out.flush();
   }
@@ -82,14 +93,14 @@ final class ReportLines extends OutputStream {
     }
   }
 
-  /** Sends the rest of the text, and the line that ends a file. */
-  void completeFile() throws IOException {
+  /** Sends the rest of the text, and returns the line that ends a file. */
+  Line completeFile() throws IOException {
     sendText();
-    send("complete", JsonType.FLAG.toBytes(true));
+    return new Line("complete", JsonType.FLAG.toBytes(true));
   }
 
   private void sendText() throws IOException {
-    send("text", JsonType.TEXT.toBytes(text.toString(UTF_8)));
+    send(new Line("text", JsonType.TEXT.toBytes(text.toString(UTF_8))));
     text.reset();
   }
 }

@@ -118,7 +118,7 @@ public final class JobApi {
               once on each server, and an admin can start a third if neither is an admin's. The \
               server keeps 50 exports, 50 replacements, 50 reports and 50 other jobs. \
               To make room for an \
-              export or a replacement, it deletes the oldest one of the caller who has the most.\
+              export, a replacement or a report, it deletes the oldest one of the caller who has the most.\
               """
                   + OWN_REPLACEMENTS)
           .needs(READ)

@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /**
  * Serves {@code jobs} and the paths below it. A job is a running or finished import, export,
- * backup, replacement or undo operation.
+ * backup, replacement, undo or report.
  */
 final class JobsResource {
 
@@ -99,7 +99,7 @@ final class JobsResource {
         jobs.all().stream()
             .filter(job -> withReplacements || !job.isReplacement())
             .filter(job -> withReports || job.kind() != JobSummary.Kind.REPORT)
-            .filter(job -> access.allows(Scope.ADMIN) || job.isReplacement())
+            .filter(job -> access.allows(Scope.ADMIN) || job.kind() != JobSummary.Kind.EXPORT)
             .filter(access.jobs()::sees)
             .toList();
     return ApiResponse.json(200, JobJson.LIST, listed);

@@ -120,7 +120,16 @@ public class SharePrivacyTest {
       for (String by : TagClicks.BREAKDOWNS) {
         assertThat(reader.get(STATS + by, token).response().body()).doesNotContain("secret");
       }
-      for (String route : List.of("stats", "stats/live", "clicks", "links", "tags", "shares")) {
+      for (String route :
+          List.of(
+              "stats",
+              "stats/live",
+              "stats/job",
+              "clicks",
+              "clicks/job",
+              "links",
+              "tags",
+              "shares")) {
         assertThat(reader.get("/-/api/v1/" + route, token).status()).as(route).isEqualTo(401);
       }
     }

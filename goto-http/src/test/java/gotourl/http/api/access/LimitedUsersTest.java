@@ -523,7 +523,9 @@ public class LimitedUsersTest {
             "stats?by=utmCampaign",
             "stats?tag=common&by=link",
             "stats?orphans=true",
-            "jobs?replacements=true"));
+            "stats/job?by=link,tag,utmCampaign",
+            "clicks/job?format=csv",
+            "jobs?replacements=true&reports=true"));
     for (ExportFormat format : ExportFormat.values()) {
       paths.add("export?form=" + format.word());
       assertThat(ada.get(paths.getLast()).status()).as(format.word()).isEqualTo(200);

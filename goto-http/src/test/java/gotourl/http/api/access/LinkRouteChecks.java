@@ -165,6 +165,8 @@ public final class LinkRouteChecks {
       case "GET /stats/destinations" ->
           reads(kind -> "stats/destinations?code=" + kind.code, false);
       case "GET /clicks" -> clicks();
+      case "GET /stats/job" -> report("stats/job?by=link,tag");
+      case "GET /clicks/job" -> report("clicks/job?format=csv");
       case "DELETE /clicks" -> deletesClicks();
       case "GET /export" -> exports();
       case "GET /tags" -> tags();
@@ -372,6 +374,12 @@ public final class LinkRouteChecks {
         "download", ada.with("Accept: text/csv").get("clicks").response().body());
     reads(kind -> "clicks?code=" + kind.code, true);
     assertThat(ada.get("clicks?orphans=true").status()).isEqualTo(seesAll() ? 200 : 403);
+  }
+
+  private void report(String path) throws IOException {
+    assertShowsVisibleLinks(path, ada.get(path).response().body());
+    reads(kind -> path + "&code=" + kind.code, true);
+    assertThat(ada.get(path + "&orphans=true").status()).isEqualTo(seesAll() ? 200 : 403);
   }
 
   private void deletesClicks() throws IOException {

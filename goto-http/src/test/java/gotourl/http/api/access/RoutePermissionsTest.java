@@ -96,6 +96,8 @@ class RoutePermissionsTest {
       GET /stats/imported                                 | read
       GET /stats/destinations                             | read      | read-all  | stats/destinations?code=LINK
       GET /clicks                                         | read      | read-all  | clicks?code=LINK
+      GET /stats/job                                      | read      | read-all  | stats/job?code=LINK
+      GET /clicks/job                                     | read      | read-all  | clicks/job?code=LINK
       GET /shared-stats                                   | anyone
       GET /utm-templates                                  | known
       GET /tags                                           | list-tags |           | tags
