@@ -102,11 +102,11 @@ class ClusterQueriesTest {
 
   @Test
   void aSmallSelectionIsExactUntilItHasManyClicks() throws IOException {
-    click(LongStream.generate(() -> 0).limit(10_000), "");
-    assertThat(body(exchange("stats"))).contains("\"clicks\":10000").doesNotContain("\"estimate\"");
+    click(LongStream.generate(() -> 0).limit(5_000), "");
+    assertThat(body(exchange("stats"))).contains("\"clicks\":5000").doesNotContain("\"estimate\"");
 
     click(LongStream.of(0), "");
-    assertThat(body(exchange("stats"))).contains("\"clicks\":10001", "\"estimate\":\"aggregates\"");
+    assertThat(body(exchange("stats"))).contains("\"clicks\":5001", "\"estimate\":\"aggregates\"");
   }
 
   @Test

@@ -21,6 +21,6 @@ public record ReadLimits(int links) {
 
   /** Returns the most clicks that are read although aggregates could answer. */
   public long cheapClicks() {
-    return 10L * links;
+    return 5L * links;
   }
 }

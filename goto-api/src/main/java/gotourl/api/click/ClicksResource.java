@@ -76,7 +76,7 @@ final class ClicksResource {
 
   private SourceChooser chooser(
       RoutedCall call, Selection choice, ClickFilter filter, Reservation memory) {
-    return new SourceChooser(scope(call, choice, memory), filter, false, queries);
+    return new SourceChooser(scope(call, choice, memory), filter, null, queries);
   }
 
   static Selection choice(ClickQuery query, RoutedCall call, FieldErrors faults) {
@@ -93,7 +93,7 @@ final class ClicksResource {
     ClickFilter filter = query.filter();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation(call)) {
-      return statistics(scope(call, choice, memory), filter, options, null);
+      return statistics(scope(call, choice, memory), filter, options, null, null);
     }
   }
 
@@ -151,7 +151,11 @@ final class ClicksResource {
     try (Reservation memory = queries.reservation(call)) {
       LinkLabels labels = labels(reader, shares::isShown);
       return statistics(
-          new ClickScope(call, reader, choice, totals, labels, memory), filter, options, subject);
+          new ClickScope(call, reader, choice, totals, labels, memory),
+          filter,
+          options,
+          shares,
+          subject);
     }
   }
 
@@ -159,10 +163,11 @@ final class ClicksResource {
       ClickScope scope,
       ClickFilter filter,
       StatisticsOptions options,
+      @Nullable Shares shares,
       StatisticsResponse.@Nullable Subject subject)
       throws ApiException {
     boolean isShare = subject != null;
-    var chooser = new SourceChooser(scope, options.inBothRanges(filter), isShare, queries);
+    var chooser = new SourceChooser(scope, options.inBothRanges(filter), shares, queries);
     SourceChooser.Source source = chooser.forStatistics(options.byTag());
     boolean isLarge = !isShare && chooser.isLarge();
     byte[] json =

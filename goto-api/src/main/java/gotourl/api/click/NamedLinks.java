@@ -31,6 +31,11 @@ record NamedLinks(Breakdown links, int limit, boolean mayLackClicks) {
     return LinkNumbers.of(links.values().stream().mapToLong(NamedLinks::number).toArray());
   }
 
+  /** Returns the clicks of the named links, which leaves out those that were deleted. */
+  long clicks() {
+    return clicksOf(numbers());
+  }
+
   long clicksOf(LinkNumbers some) {
     return links.values().stream()
         .filter(link -> some.has(number(link)))

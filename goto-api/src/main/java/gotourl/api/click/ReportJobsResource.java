@@ -135,7 +135,7 @@ record ReportJobsResource(
       throws ApiException, IOException {
     try (Reservation memory = queries.reservation(call)) {
       ClickScope scope = requests.scope(call, report.choice, memory);
-      SourceChooser chooser = new SourceChooser(scope, report.filter, false, queries);
+      SourceChooser chooser = new SourceChooser(scope, report.filter, null, queries);
       QueryBudget budget = work.begin(chooser.countedLinks(), lines::send);
       Links links = chooser.forJob(budget);
       call.whenGivenUp(job::cancel);

@@ -3,10 +3,9 @@ package gotourl.api.click;
 import gotourl.api.message.ApiException;
 import gotourl.click.ClickStore;
 import gotourl.click.Periods;
-import gotourl.link.DomainRules;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
-import gotourl.link.domain.DomainList;
+import gotourl.link.document.Shares;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +14,7 @@ import java.util.Set;
  *
  * @param named the links that this part names
  */
-record SharePrivacy(ClickScope scope, NamedLinks named) {
+record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
 
   /** Returns whether no private link is named, and none can be among the unnamed clicks. */
   boolean isEvident() throws ApiException {
@@ -50,7 +49,6 @@ record SharePrivacy(ClickScope scope, NamedLinks named) {
   }
 
   private boolean namesNoPrivateLink() {
-    DomainList domains = scope.totals().links().domains().current();
-    return scope.retain(named.numbers(), link -> DomainRules.isPrivate(domains, link)).size() == 0;
+    return scope.retain(named.numbers(), shares::isPrivate).size() == 0;
   }
 }

@@ -15,6 +15,7 @@ import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.ReadLimits;
 import gotourl.link.LinkFilter;
+import gotourl.link.document.Shares;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ final class SourceChooser {
   private final ReadLimits limits;
   private final QueryPool queries;
   private final ClickFilter filter;
-  private final boolean isShare;
+  private final @Nullable Shares shares;
 
   /** The selected links. A share leaves out private links and the trash. */
   private final LinkFilter selected;
@@ -66,15 +67,20 @@ final class SourceChooser {
 
   private final Map<ClickFilter, NamedLinks> named = new HashMap<>();
 
-  /** Creates a chooser. The filter has the whole time range that the response covers. */
-  SourceChooser(ClickScope scope, ClickFilter filter, boolean isShare, QueryPool queries) {
+  /**
+   * Creates a chooser.
+   *
+   * @param filter has the whole time range that the response covers
+   * @param shares null unless the report is for a share
+   */
+  SourceChooser(ClickScope scope, ClickFilter filter, @Nullable Shares shares, QueryPool queries) {
     this.scope = scope;
     this.clicks = scope.totals().clicks();
     this.limits = clicks.limits();
     this.queries = queries;
     this.filter = filter;
-    this.isShare = isShare;
-    this.selected = isShare ? shareable(scope) : scope.filter();
+    this.shares = shares;
+    this.selected = shares != null ? shareable(scope) : scope.filter();
     this.days = Periods.one(filter.from(), filter.until()).wholeDays();
   }
 
@@ -86,8 +92,9 @@ final class SourceChooser {
   }
 
   Source forStatistics(boolean byTag) throws ApiException {
-    if (isShare) {
-      return first(() -> direct(false), this::forShare);
+    Shares shared = shares;
+    if (shared != null) {
+      return first(() -> direct(false), () -> forShare(shared));
     }
     Optional<Links> sums =
         aggregates().filter(links -> !byTag || scope.tags().canUseAggregates(filter.on(links)));
@@ -140,14 +147,18 @@ final class SourceChooser {
     return scope
         .access()
         .links()
-        .minCount(isShare ? links.and(LinkFilter.of(new LinkFilter.NotInTrash())) : links);
+        .minCount(isShare() ? links.and(LinkFilter.of(new LinkFilter.NotInTrash())) : links);
+  }
+
+  private boolean isShare() {
+    return shares != null;
   }
 
   private Source first(Option... options) throws ApiException {
     return firstOf(options)
         .orElseThrow(() ->
             new UnsupportedQueryException(
-                isShare
+                isShare()
                     ? "A cluster can count at most 1,000 links and aliases for this share. Select"
                         + " a shorter time range, or ask its creator to share fewer links."
                     : "In a cluster, this query can cover at most 1,000 links and aliases. Select"
@@ -199,19 +210,31 @@ final class SourceChooser {
     if (sums instanceof Aggregates some && some.isOfSeveralDomains()) {
       return fewLinks();
     }
-    Optional<LinkNumbers> links;
-    if (filter.campaign().isPresent()) {
-      links = ofCampaign().filter(few -> few.size() <= limits.cheapLinks()).map(this::retain);
-    } else if (countedLinks() > limits.cheapLinks()) {
-      links = Optional.empty();
-    } else if (!isEverything()) {
-      links = scope.upTo(limits.cheapLinks(), selected);
-    } else if (clicks.areDetailsExpired(filter.from())) {
-      links = Optional.empty(); // Without their IDs, only the aggregates know these visitors.
-    } else {
-      links = complete(ClickFilter.ALL).filter(few -> few.size() <= limits.cheapLinks());
+    boolean isCampaign = filter.campaign().isPresent();
+    // Once their IDs have expired, only the aggregates know the visitors of all links.
+    if (!isCampaign
+        && (countedLinks() > limits.cheapLinks()
+            || (isEverything() && clicks.areDetailsExpired(filter.from())))) {
+      return Optional.empty();
     }
-    return links.filter(few -> hasAtMost(limits.cheapClicks(), few)).map(Source::exact);
+    // A campaign's own aggregates are much smaller than those that prove its links complete.
+    Links own = isCampaign ? campaignAggregates() : sums;
+    if (named(ClickFilter.of(own)).clicks() > limits.cheapClicks()) {
+      return Optional.empty();
+    }
+    Optional<LinkNumbers> links =
+        isCampaign
+            ? ofCampaign().map(this::retain)
+            : isEverything()
+                ? complete(ClickFilter.ALL)
+                : scope.upTo(limits.cheapLinks(), selected);
+    return links
+        .filter(few -> few.size() <= limits.cheapLinks() && hasAtMost(limits.cheapClicks(), few))
+        .map(Source::exact);
+  }
+
+  private Aggregates campaignAggregates() {
+    return Aggregates.of(LinkGroup.ofCampaign(filter.campaign().orElseThrow()));
   }
 
   private boolean hasAtMost(long limit, LinkNumbers links) {
@@ -252,7 +275,7 @@ final class SourceChooser {
             .tag()
             .<Links>map(scope.totals()::aggregates)
             .or(() -> scope.access().clicks().aggregate(Optional.empty(), scope.domain()))
-            .map(links -> isShare && links instanceof Aggregates all ? all.publicPart() : links);
+            .map(links -> isShare() && links instanceof Aggregates all ? all.publicPart() : links);
     return sums.isEmpty()
         ? Optional.empty()
         : read(complete(ClickFilter.of(sums.get())))
@@ -263,7 +286,7 @@ final class SourceChooser {
   private Optional<Source> read(Optional<LinkNumbers> candidates) {
     return candidates
         .map(this::retain)
-        .filter(links -> isShare || hasAtMost(limits.clicks(), links))
+        .filter(links -> isShare() || hasAtMost(limits.clicks(), links))
         .map(Source::exact);
   }
 
@@ -302,13 +325,9 @@ final class SourceChooser {
    * A share reads only the public part of aggregates. That part keeps the clicks of links that went
    * to the trash or became private later. A large share may count the former, but never the latter.
    */
-  private Optional<Source> forShare() throws ApiException {
+  private Optional<Source> forShare(Shares shared) throws ApiException {
     Optional<Aggregates> whole =
-        aggregates()
-            .flatMap(links ->
-                links instanceof Aggregates some
-                    ? Optional.of(some)
-                    : filter.campaign().map(LinkGroup::ofCampaign).map(Aggregates::of));
+        aggregates().map(links -> links instanceof Aggregates some ? some : campaignAggregates());
     if (whole.isEmpty()) {
       return firstOf(this::ownClicks, this::namedInSelection);
     }
@@ -326,7 +345,7 @@ final class SourceChooser {
     }
     // Tags are often added after the clicks, so the links that a tag names are a last resort.
     boolean triesNamed = !open.isOfTag() && (links.isComplete() || filter.campaign().isPresent());
-    SharePrivacy privacy = new SharePrivacy(scope, links);
+    SharePrivacy privacy = new SharePrivacy(scope, shared, links);
     ClickFilter privatePart = ClickFilter.of(whole.get().privatePart());
     return firstOf(
         () -> triesNamed ? firstOf(this::fewNamed, this::namedInSelection) : Optional.empty(),
