@@ -231,7 +231,7 @@ class GeneratedClientTest {
     Files.delete(file);
 
     JobsApi jobs = new JobsApi(admin);
-    Job listed = jobs.listJobs(null).getJobs().getFirst();
+    Job listed = jobs.listJobs(null, null).getJobs().getFirst();
     assertThat(jobs.showJob(listed.getId().toString()).getKind()).isEqualTo(Job.KindEnum.EXPORT);
   }
 }
