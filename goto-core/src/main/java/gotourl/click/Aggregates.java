@@ -31,10 +31,6 @@ public record Aggregates(List<LinkGroup> groups) implements ClickFilter.Links {
     return groups.stream().allMatch(LinkGroup::isTag);
   }
 
-  public boolean isOfSeveralDomains() {
-    return publicPart().groups.size() > 1;
-  }
-
   @Override
   public boolean has(long link) {
     throw new IllegalStateException("aggregates have no list of their links");

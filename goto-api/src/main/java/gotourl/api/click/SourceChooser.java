@@ -118,13 +118,23 @@ final class SourceChooser {
     if (!clicks.hasGroups()) {
       return Source.exact(isEverything() ? Links.All.ALL : scope.search(all -> all.all(selected)));
     }
-    return first(() -> aggregates().map(Source::aggregated), this::fewLinks);
+    Optional<Source> sums = aggregates().map(Source::aggregated);
+    return sums.filter(source -> isOfSeveralDomains(source.links)).isPresent()
+        ? first(this::fewLinks, () -> sums)
+        : first(() -> sums, this::fewLinks);
+  }
+
+  /** Several domains stay exact for as long as possible, because 0.6.0 had no estimate for them. */
+  private static boolean isOfSeveralDomains(Links sums) {
+    return sums instanceof Aggregates some && some.publicPart().groups().size() > 1;
   }
 
   /** Finds the selected links, however many there are. */
   Links forJob(QueryBudget budget) throws ApiException {
     Optional<Source> known = direct(true);
-    if (known.isEmpty()) {
+    if (known.isEmpty()
+        && filter.campaign().isPresent()
+        && named(campaignFilter()).hasAllClicks()) {
       known = ofCampaign().map(this::retain).map(Source::exact);
     }
     if (known.isEmpty() && isEverything()) {
@@ -207,7 +217,7 @@ final class SourceChooser {
 
   /** Returns the links if their own clicks are to be preferred to these aggregates. */
   private Optional<Source> insteadOf(Links sums) throws ApiException {
-    if (sums instanceof Aggregates some && some.isOfSeveralDomains()) {
+    if (isOfSeveralDomains(sums)) {
       return fewLinks();
     }
     boolean isCampaign = filter.campaign().isPresent();
@@ -300,10 +310,12 @@ final class SourceChooser {
 
   /** Returns all links with clicks of the selected campaign, if its aggregates name them. */
   private Optional<LinkNumbers> ofCampaign() throws ApiException {
-    Optional<String> name = filter.campaign();
-    return name.isEmpty()
-        ? Optional.empty()
-        : complete(ClickFilter.ALL.with(Map.of(Dimension.UTM_CAMPAIGN, Set.of(name.get()))));
+    return filter.campaign().isEmpty() ? Optional.empty() : complete(campaignFilter());
+  }
+
+  private ClickFilter campaignFilter() {
+    return ClickFilter.ALL.with(
+        Map.of(Dimension.UTM_CAMPAIGN, Set.of(filter.campaign().orElseThrow())));
   }
 
   private Optional<LinkNumbers> complete(ClickFilter sums) throws ApiException {
