@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
-import { notInCluster } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -196,20 +195,16 @@ browserTest('a tab is requested when it is selected, and keeps the focus', async
   await page.locator(':focus').and(tab(page, 'Channels')).waitFor();
 });
 
-browserTest(
-  'a click counts for each tag of its link, and a tag row selects those links',
-  async ({ page }) => {
-    await open(page, 'domain=DEFAULT');
-    await tab(page, 'Tags').click();
-    await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
-    await row(page, 'Tags', 'print').click();
-    await figure(page, 'Clicks', '6');
-    await page.locator('#picker').click();
-    await page.getByRole('option', { name: 'All links' }).click();
-    await figure(page, 'Clicks', '20');
-  },
-  { skip: notInCluster('a cluster cannot break a domain down by tag') },
-);
+browserTest('a click counts for each tag of its link, and a tag row selects those links', async ({ page }) => {
+  await open(page, 'domain=DEFAULT');
+  await tab(page, 'Tags').click();
+  await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
+  await row(page, 'Tags', 'print').click();
+  await figure(page, 'Clicks', '6');
+  await page.locator('#picker').click();
+  await page.getByRole('option', { name: 'All links' }).click();
+  await figure(page, 'Clicks', '20');
+});
 
 browserTest('unmatched visits list the unknown paths, and offer to create each on its own domain', async ({ page }) => {
   await open(page, 'orphans=true');
@@ -307,40 +302,10 @@ browserTest('the rows of an estimated breakdown are marked', async ({ page }) =>
   await hasRows(page, 'Sources', ['Facebook ≈3']);
 });
 
-browserTest('in a cluster, the lists of too many links explain why they do not filter', async ({ page }) => {
+browserTest('the lists of very many links still filter', async ({ page }) => {
   await override(page, /stats\?.*tag=shop/, { tooManyLinks: true });
   await open(page, 'tag=shop');
-  await tab(page, 'Channels').click();
-  await hasRows(page, 'Channels', ['Social 2', 'Email 1', 'QR code 1']);
-  await row(page, 'Channels', 'Social').click();
-  await page.getByRole('dialog').getByText('work for up to 1,000 links').waitFor();
-  await page.getByRole('button', { name: 'OK', exact: true }).click();
-  await eventually(
-    () => page.getByRole('link', { name: 'Choose a link' }).getAttribute('href'),
-    '#/links?tag=shop&order=clicks',
-  );
-  await open(page, 'code=sale');
   await row(page, 'Sources', 'Facebook').click();
-  await page.getByRole('button', { name: 'Remove filter Source: Facebook' }).waitFor();
-  await page.goto('/-/#/links');
-  await open(page, 'tag=shop');
-  await hasRows(page, 'Sources', ['Facebook 2', 'QR code 1', 'partner 1']);
-});
-
-browserTest('a query that a cluster does not support offers to clear the filters', async ({ page }) => {
-  await page.route(/stats\?.*country=/, (route) => route.fulfill({ status: 501, json: { status: 501 } }));
-  await open(page, 'tag=shop&country=DE');
-  await page.getByText('Not available in a cluster').waitFor();
-  await page.getByRole('button', { name: 'Clear filters' }).click();
-  await figure(page, 'Clicks', '4');
-});
-
-browserTest('the filters of "Choose a link" are dropped if the user goes elsewhere', async ({ page }) => {
-  await page.route(/stats\?.*country=/, (route) => route.fulfill({ status: 501, json: { status: 501 } }));
-  await open(page, 'tag=shop&country=DE');
-  await page.getByRole('link', { name: 'Choose a link' }).click();
-  await page.getByRole('link', { name: 'Settings', exact: true }).click();
-  await open(page, 'code=plain');
   await figure(page, 'Clicks', '2');
 });
 
@@ -353,23 +318,25 @@ browserTest('the page says if the server does not record clicks', async ({ page 
   assert.equal(await page.getByText('Set up countries').count(), 0);
 });
 
-browserTest('if a cluster cannot count by tag, only the Tags tab shows the reason', async ({ page }) => {
-  const detail = 'A cluster cannot break the clicks of one domain down by tag.';
+browserTest('if a cluster cannot count by tag, only the Tags tab offers a job', async ({ page }) => {
   await page.route(
-    (url) => !!url.searchParams.get('by')?.split(',').includes('tag'),
-    (route) => route.fulfill({ status: 501, contentType: 'application/problem+json', json: { status: 501, detail } }),
+    (url) => url.pathname.endsWith('/stats') && !!url.searchParams.get('by')?.split(',').includes('tag'),
+    (route) => route.fulfill({ status: 501, contentType: 'application/problem+json', json: { status: 501 } }),
   );
   await open(page, 'domain=DEFAULT');
   await tab(page, 'Tags').click();
-  await list(page, 'Tags').getByText(detail).waitFor();
+  await list(page, 'Tags').getByText('Run report').waitFor();
   await page.reload();
-  await list(page, 'Tags').getByText(detail).waitFor();
+  await list(page, 'Tags').getByText('Run report').waitFor();
   await figure(page, 'Clicks', '20');
   await tab(page, 'Channels').click();
   await list(page, 'Channels').getByText('Social').waitFor();
   await tab(page, 'Top links').click();
   await list(page, 'Top links').getByRole('link', { name: 'sale' }).waitFor();
-  assert.equal(await page.getByText(detail).count(), 0);
+  assert.equal(await page.getByText('Run report').count(), 0);
+  await tab(page, 'Tags').click();
+  await tab(page, 'Run report').click();
+  await hasRows(page, 'Tags', ['print 6', 'shop 4', 'No tag 14']);
 });
 
 browserTest('"Show all" has the referrers and UTM sources of all sources', async ({ page }) => {

@@ -119,18 +119,14 @@ describe('two servers behind a load balancer', { skip: !IS_CLUSTER && 'needs the
     await eventually(() => codes(page), ['regret']);
   });
 
-  browserTest('the statistics of too many links lead to a selection that can be filtered', async ({ page, server }) => {
+  browserTest('the statistics of many links can be filtered if few were clicked', async ({ page, server }) => {
     const links = Array.from({ length: 1000 }, (_, i) => ({ shortCode: `more${i}`, longUrl: 'https://example.org/' }));
     await server.import('json', links);
     const isLarge = async () => (await server.call('GET', 'stats')).tooManyLinks;
     await eventually(async () => [await isLarge(), await isLarge()], [true, true]);
     await page.goto('/-/#/statistics');
     await hasClicks(page, '4');
-    await page.getByText('work for up to 1,000 links').waitFor();
     await page.goto('/-/#/statistics?source=blog.example');
-    await page.getByText('Not available in a cluster').waitFor();
-    await page.getByRole('link', { name: 'Choose a link' }).click();
-    await page.locator('.link-rows').getByRole('link', { name: 'menu', exact: true }).click();
     await hasClicks(page, '1');
   });
 });

@@ -5,8 +5,9 @@ import { repeat } from '../lib/directives/repeat.js';
 import { change, link } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
 import { empty, loading } from '../ui/states.js';
-import { isTranslated, t } from '../texts.js';
+import { t } from '../texts.js';
 import { hasValue, isWide, selectedTabs, sourceDetails, tabsOf, withTab } from './groups.js';
+import { jobOffer } from './job-control.js';
 import { worldMap } from './map.js';
 import { baseOf } from './query.js';
 import { rankedRows, showRanking } from './ranking.js';
@@ -22,7 +23,7 @@ import { restRows, row } from './rows.js';
  * @property {URLSearchParams} query
  * @property {import('./query.js').Choice} choice
  * @property {import('./names.js').Rules} rules the rules of the selected link
- * @property {boolean} canFilter whether clicking the map filters the statistics
+ * @property {import('./accuracy.js').Action} [action] counts the report in a job
  * @property {boolean} isPublic whether this is a shared page, whose readers cannot use the dashboard
  */
 
@@ -59,7 +60,7 @@ function card(context, group) {
     <h2 id="by-${dimension}" class=${tabs.length > 1 ? 'hidden' : ''} tabindex="-1">${title}</h2>
     ${tabs.length > 1 ? html`<div class="tabs">${repeat(tabs, (each) => each, tab)}</div>` : nothing}
     <div class="card-body">
-      ${hasMap ? worldMap(statistics, context.canFilter) : nothing}
+      ${hasMap ? worldMap(statistics, !context.isPublic) : nothing}
       <div class="ranking">${explanation(context, dimension) ?? ranking(context, dimension, title)}</div>
     </div>
   </section>`;
@@ -71,12 +72,11 @@ function card(context, group) {
  * @param {Context} context
  * @param {Dimension} dimension
  */
-function explanation({ report, statistics, query, isPublic }, dimension) {
+function explanation({ report, statistics, query, action, isPublic }, dimension) {
   const note = (/** @type {import('../ui/icons.js').IconName} */ picture, /** @type {string} */ title, hint = '') =>
     empty(title, hint && !isPublic ? html`<p>${hint}</p>` : nothing, picture);
-  if (dimension === 'tag' && report.tagsUnavailable) {
-    const reason = isTranslated ? t.statistics.cluster.noTags : report.tagsUnavailable;
-    return note('tag', t.statistics.cluster.unsupported, reason);
+  if (dimension === 'tag' && report.tagsNeedJob && action) {
+    return jobOffer(action.job, action.task);
   }
   if (!statistics.by[dimension] || hasValue(statistics, dimension) || query.has(dimension)) {
     return undefined;

@@ -5,24 +5,44 @@ import { domainNames } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
 import { isInCluster, may } from '../api/session.js';
 import { selectedDomain } from '../route.js';
-import { campaignLimit } from './limits.js';
+import { unlessTooLarge } from './job.js';
+import { keepResult, keptResult } from './job-results.js';
 import { daysAgo, FIRST_DAY } from './period.js';
 
 /** @type {Remote<Api.Tag[]>} */
 export const allTags = new Remote(async () => (await get('tags', { limit: 1000 })).tags);
 
+const campaignsSince = (/** @type {string} */ from) => ({
+  from,
+  domain: selectedDomain(),
+  interval: 'year',
+  by: 'utmCampaign',
+  top: 1000,
+});
+
+const campaignsIn = (/** @type {Api.Statistics | null} */ list) =>
+  list?.by.utmCampaign?.values.map(({ value }) => value) ?? [];
+
+/** A cluster reads one aggregate per day, so it looks back only a year. */
+const firstDay = () => (isInCluster() ? daysAgo(364) : FIRST_DAY);
+
 /**
- * The campaigns with the most clicks in the last 7 days, and then those with the most clicks ever. A cluster reads
- * one aggregate per day, so it looks back only a year.
- * @type {Remote<string[]>}
+ * The campaigns with the most clicks in the last 7 days, and then those with the most clicks ever.
+ * @type {Remote<{names: string[], needJob: boolean}>}
  */
 export const allCampaigns = new Remote(async () => {
-  const since = (/** @type {string} */ from) =>
-    get('stats', { from, domain: selectedDomain(), interval: 'year', by: 'utmCampaign', top: 1000 });
-  const lists = await Promise.all([daysAgo(6), isInCluster() ? daysAgo(364) : FIRST_DAY].map(since));
-  const usable = lists.filter((list) => !campaignLimit(list)).flatMap(({ by }) => by.utmCampaign?.values ?? []);
-  return [...new Set(usable.map(({ value }) => value))].filter(Boolean);
+  const counted = keptResult('campaigns', selectedDomain())?.value;
+  const since = (/** @type {string} */ from) => unlessTooLarge(get('stats', campaignsSince(from)));
+  const lists = counted ? [] : await Promise.all([daysAgo(6), firstDay()].map(since));
+  return { names: [...new Set(counted ?? lists.flatMap(campaignsIn))].filter(Boolean), needJob: lists.includes(null) };
 });
+
+/** @type {import('./job.js').Task} */
+export async function countCampaigns(requests) {
+  const query = campaignsSince(firstDay());
+  keepResult('campaigns', query.domain, campaignsIn(await requests.statistics(query)));
+  await allCampaigns.load();
+}
 
 /** @type {Remote<boolean>} */
 const isEmpty = new Remote(async () => {

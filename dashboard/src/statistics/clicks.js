@@ -5,6 +5,7 @@ import { callJson } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
 import { day, moment } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
+import { redraw } from '../ui/redraw.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { Remote } from '../api/remote.js';
 import { loading } from '../ui/states.js';
@@ -12,6 +13,10 @@ import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { getInZone } from '../api/zone.js';
 import { attempt } from '../ui/limits.js';
+import { countedLine } from './accuracy.js';
+import { Job, unlessTooLarge } from './job.js';
+import { jobControl, jobOffer } from './job-control.js';
+import { forgetResults, keepResult, keptResult } from './job-results.js';
 import { visitorDeletionLimit } from './limits.js';
 import { nameOf } from './names.js';
 import { dayOf } from './period.js';
@@ -20,13 +25,36 @@ import { dayOf } from './period.js';
 
 const PAGE = 50;
 
+/** The API's largest page. A job takes as long for it as for a small one. */
+const JOB_PAGE = 1_000;
+
 /** @type {import('../api/client.js').Parameters} */
 let selection = {};
 
-/** All clicks that have been loaded, and the cursor of the next page. @type {Remote<Api.ClickPage> | null} */
+/** All clicks that have been loaded, and the cursor of the next page. @type {Remote<Api.ClickPage | 'refused'> | null} */
 let log = null;
 
 let isOpen = false;
+
+const job = new Job();
+
+/** The clicks that a job has read, which replace `log`. @type {import('./job-results.js').Result<Api.ClickPage> | null} */
+let counted = null;
+
+/** How many of those clicks are shown. */
+let revealed = PAGE;
+
+export const cancelClickLog = () => job.cancel();
+
+/** @param {Api.ClickPage} [newer] the clicks to continue from @returns {import('./job.js').Task} */
+const readInJob = (newer) => async (requests) => {
+  const page = await requests.page({ ...selection, limit: JOB_PAGE, cursor: newer?.next });
+  counted = keepResult('clicks', selection, joined(newer, page));
+  revealed = (newer?.clicks.length ?? 0) + PAGE;
+};
+
+/** @param {Api.ClickPage | undefined} newer @param {Api.ClickPage} page */
+const joined = (newer, page) => ({ ...page, clicks: [...(newer?.clicks ?? []), ...page.clicks] });
 
 /**
  * Sets the query of the click log. Clicks are only loaded while the log is open.
@@ -39,6 +67,9 @@ export function chooseClicks(chosen) {
   }
   selection = chosen;
   log = null;
+  job.cancel();
+  counted = keptResult('clicks', selection);
+  revealed = PAGE;
   if (isOpen) {
     load();
   }
@@ -46,10 +77,13 @@ export function chooseClicks(chosen) {
 
 /** @param {Api.ClickPage} [newer] the clicks to continue from */
 function load(newer) {
+  if (counted) {
+    return;
+  }
   const shown = log?.value ?? null;
   log = new Remote(async () => {
-    const page = await getInZone('clicks', { ...selection, limit: PAGE, cursor: newer?.next });
-    return { ...page, clicks: [...(newer?.clicks ?? []), ...page.clicks] };
+    const page = await unlessTooLarge(getInZone('clicks', { ...selection, limit: PAGE, cursor: newer?.next }));
+    return page ? joined(newer, page) : 'refused';
   });
   log.value = shown;
   void log.load();
@@ -80,6 +114,7 @@ async function deleteVisitor({ visitor, time }, whenDeleted) {
       const { deleted } = /** @type {Api.DeletedClicks} */ (
         await callJson('DELETE', 'clicks', { query: { visitor, day: date } })
       );
+      forgetResults();
       toast(t.statistics.deleted(deleted));
       document.getElementById('single-clicks')?.focus();
       load();
@@ -93,13 +128,36 @@ async function deleteVisitor({ visitor, time }, whenDeleted) {
 /** @param {() => void} whenDeleted called after clicks were deleted */
 export const clickLog = (whenDeleted) => html`<details class="card click-log" ?open=${isOpen} @toggle=${toggle}>
   <summary id="single-clicks">${t.statistics.clickLog}</summary>
-  ${log?.show((page) => list(page, whenDeleted)) ?? loading()}
+  ${counted ? countedList(counted.value, whenDeleted) : (log?.show((page) => loadedList(page, whenDeleted)) ?? loading())}
 </details>`;
 
-const list = (/** @type {Api.ClickPage} */ page, /** @type {() => void} */ whenDeleted) =>
-  html`${page.clicks.length === 0 ? html`<p class="soft">${t.statistics.none}</p>` : nothing}
+/** @param {Api.ClickPage | 'refused'} page @param {() => void} whenDeleted */
+const loadedList = (page, whenDeleted) =>
+  page === 'refused'
+    ? jobOffer(job, readInJob())
+    : html`${list(page.clicks, whenDeleted)} ${moreButton(page, !!page.next, () => load(page))}`;
+
+/** @param {Api.ClickPage} page @param {() => void} whenDeleted */
+function countedList(page, whenDeleted) {
+  const hasHidden = revealed < page.clicks.length;
+  const reveal = () => {
+    revealed += PAGE;
+    redraw();
+  };
+  return html`${countedLine([counted], { job, task: readInJob() })} ${list(page.clicks.slice(0, revealed), whenDeleted)}
+    ${page.next && !hasHidden ? jobControl(job, readInJob(page), t.statistics.older) : moreButton(page, hasHidden, reveal)}`;
+}
+
+/** @param {Api.ClickPage} page @param {boolean} hasMore @param {() => void} show */
+const moreButton = (page, hasMore, show) =>
+  hasMore || page.clicks.length > PAGE
+    ? html`<button type="button" class="quiet" aria-disabled=${!hasMore} @click=${() => hasMore && show()}>${t.statistics.older}</button>`
+    : nothing;
+
+const list = (/** @type {Click[]} */ clicks, /** @type {() => void} */ whenDeleted) =>
+  html`${clicks.length === 0 ? html`<p class="soft">${t.statistics.none}</p>` : nothing}
     <ol class="clicks">
-      ${page.clicks.map(
+      ${clicks.map(
         (click) => html`<li>
           <time datetime=${click.time ?? ''}>${click.time ? moment(click.time) : t.statistics.unknown}</time>
           <span class="what">${what(click)}</span>
@@ -112,12 +170,7 @@ const list = (/** @type {Api.ClickPage} */ page, /** @type {() => void} */ whenD
           }
         </li>`,
       )}
-    </ol>
-    ${
-      page.next || page.clicks.length > PAGE
-        ? html`<button type="button" class="quiet" aria-disabled=${!page.next} @click=${() => page.next && load(page)}>${t.statistics.older}</button>`
-        : nothing
-    }`;
+    </ol>`;
 
 function what(/** @type {Click} */ { orphan, shortCode, domain, path }) {
   if (path) {

@@ -9,19 +9,22 @@ import { Remote } from '../api/remote.js';
 import { change, go, link, selectedDomain } from '../route.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
-import { whenDatesAreKnown } from './all-time.js';
+import { countedLine, estimateLine } from './accuracy.js';
+import { countDates, estimateOfDates, whenDatesAreKnown } from './all-time.js';
 import { isDistinct } from './choices.js';
 import { comparedItems, comparisonUrl, MAX_COMPARED, parametersOf, referenceText } from './compared.js';
 import { saveTable } from './downloads.js';
 import { incompleteNotice, totalText, trend } from './figures.js';
 import { filterChips } from './filters.js';
 import { following, keepPeriod, restorePeriod } from './following.js';
+import { isTooLarge, Job } from './job.js';
+import { jobOffer } from './job-control.js';
 import { nameOf } from './names.js';
 import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './over-time.js';
 import { rangeName } from './period.js';
 import { createPicker } from './picker.js';
 import { pictureOf } from './pictures.js';
-import { intervalOf, selection } from './query.js';
+import { intervalOf, isSameReport, selection } from './query.js';
 import { Report } from './report.js';
 import { kindOf, subjectLabel, subjectName } from './subject.js';
 import {
@@ -48,6 +51,8 @@ let entries = [];
 
 let query = new URLSearchParams();
 let isShown = false;
+
+const job = new Job();
 
 /** Creates an entry. It gets the first free colour, so that the other lines keep theirs. @returns {Entry} */
 function createEntry(/** @type {Reference} */ reference) {
@@ -147,7 +152,7 @@ function chart() {
 function cells(/** @type {Entry} */ { report, colour }) {
   const { statistics, failure } = report;
   if (failure instanceof Problem && [404, 501].includes(failure.status)) {
-    return html`<td colspan="4" class="soft">${failure.status === 404 ? words.missing : t.statistics.cluster.tooManyLinks}</td>`;
+    return html`<td colspan="4" class="soft">${failure.status === 404 ? words.missing : t.statistics.job.notCounted}</td>`;
   }
   if (failure) {
     return html`<td colspan="4">${/** @type {Error} */ (failure).message}
@@ -206,10 +211,40 @@ const clicksOf = (/** @type {Reference} */ entry) => ({
   ...parametersOf(entry),
 });
 
-function load() {
-  for (const entry of entries) {
-    void entry.report.show({ ...selection({}, query), ...clicksOf(entry), interval: intervalOf(query) }, ['source']);
+const load = () =>
+  Promise.all(
+    entries.map((entry) =>
+      entry.report.show({ ...selection({}, query), ...clicksOf(entry), interval: intervalOf(query) }, ['source']),
+    ),
+  );
+
+const isRefused = (/** @type {Report} */ report) => isTooLarge(report.failure);
+
+/** Counts reports in turn, because a server runs one job at a time. @returns {import('./job.js').Task} */
+const counting = (/** @type {(report: Report) => unknown} */ isWanted) => async (requests) => {
+  await countDates(query, requests);
+  await load();
+  for (const { report } of entries) {
+    if (isRefused(report) || isWanted(report)) {
+      await report.count(requests, ['source']);
+    }
   }
+};
+
+/** Renders one control for the jobs of all entries. */
+function accuracy() {
+  const reports = entries.map(({ report }) => report);
+  const estimates = [...loadedEntries().map(({ statistics }) => statistics.estimate), estimateOfDates(query)];
+  if (reports.some(isRefused)) {
+    return html`${estimateLine(estimates)}<div class="card">${jobOffer(job, counting(isRefused))}</div>`;
+  }
+  return (
+    estimateLine(estimates, { job, task: counting(({ statistics }) => statistics?.estimate) }) ??
+    countedLine(
+      reports.map(({ counted }) => counted),
+      { job, task: counting(({ counted }) => counted) },
+    )
+  );
 }
 
 export const comparison = {
@@ -225,6 +260,9 @@ export const comparison = {
     }
     if (!isShown && references.length < 2) {
       focusOn('#picker');
+    }
+    if (!isSameReport(query, parameters)) {
+      job.cancel();
     }
     isShown = true;
     query = new URLSearchParams(parameters);
@@ -246,7 +284,7 @@ export const comparison = {
     ${entries.length > 0 ? html`<ul class="chips" aria-label=${words.links}>${entries.map(chip)}</ul>` : nothing}
     ${filterChips(query)}
     <div class="numbers" aria-busy=${entries.some(({ report }) => report.isLoading)}>
-      ${incompleteNotice(...entries.map(({ report }) => report.statistics))}
+      ${accuracy()} ${incompleteNotice(...entries.map(({ report }) => report.statistics))}
       ${
         entries.length > 0
           ? html`${chart()} ${table()}`
@@ -257,6 +295,7 @@ export const comparison = {
 
   leave() {
     isShown = false;
+    job.cancel();
     select([]);
     resetToolbar();
     keepPeriod();

@@ -8,7 +8,8 @@ import { save } from '../ui/files.js';
 import { number } from '../ui/format.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
-import { attempt } from '../ui/limits.js';
+import { isTooLarge } from './job.js';
+import { offerInDialog } from './job-control.js';
 import { dayOf, inDays } from './period.js';
 import { pointsOf } from './query.js';
 
@@ -63,14 +64,31 @@ async function saveClicks(type, { clicks }, selection) {
     return;
   }
   isBusy = true;
-  toast(t.statistics.downloading);
+  const hideToast = toast(t.statistics.downloading);
   try {
     const response = await call('GET', 'clicks', { query: selection, headers: { Accept: TYPES[type] } });
     save(fileName('clicks', selection, type), TYPES[type], await response.blob());
   } catch (error) {
-    toastError(error);
+    if (isTooLarge(error)) {
+      hideToast();
+      offerJob(type, selection);
+    } else {
+      toastError(error);
+    }
   }
   isBusy = false;
+}
+
+/** A job cannot write Parquet, so it offers CSV instead. @param {keyof typeof TYPES} type @param {Selection} selection */
+function offerJob(type, selection) {
+  const format = type === 'parquet' ? 'csv' : type;
+  void offerInDialog(
+    t.statistics.formatsTitle,
+    async (requests) =>
+      save(fileName('clicks', selection, format), TYPES[format], await requests.file({ ...selection, format })),
+    format === 'csv' ? t.statistics.downloadCsv : t.statistics.download,
+    format === type ? '' : t.statistics.job.noParquet,
+  );
 }
 
 /** Offers the formats for scripts and databases. @param {Api.Statistics} statistics @param {Selection} selection */
@@ -92,19 +110,18 @@ async function chooseFormat(statistics, selection) {
 /**
  * @param {Api.Statistics} statistics
  * @param {Selection} selection the query for the clicks to download
- * @param {string} limit why individual clicks cannot be downloaded, or an empty string
  * @returns {import('./toolbar.js').MenuEntry[]}
  */
-export const downloadItems = (statistics, selection, limit) => [
+export const downloadItems = (statistics, selection) => [
   { label: t.statistics.chartFile, icon: 'download', run: () => saveChart(statistics, selection) },
   {
     label: t.statistics.clickFile,
     icon: 'download',
-    run: () => attempt(limit, () => saveClicks('csv', statistics, selection)),
+    run: () => saveClicks('csv', statistics, selection),
   },
   {
     label: t.statistics.moreFormats,
     icon: 'more',
-    run: () => attempt(limit, () => chooseFormat(statistics, selection)),
+    run: () => chooseFormat(statistics, selection),
   },
 ];

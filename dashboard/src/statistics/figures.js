@@ -54,10 +54,11 @@ export function trend({ comparison }, metric, id = `trend-${metric}`) {
  * @param {number} recorded the clicks that this server has recorded
  * @param {Imported} imported
  * @param {boolean} isLive whether the number changes with each click
+ * @param {string} doubt why the number is an estimate, unless the whole report is marked as one
  */
-export const totalFigure = (recorded, { importedVisits: imported, exact }, isLive) => html`<div class="all-time">
+export const totalFigure = (recorded, { importedVisits: imported, exact }, isLive, doubt) => html`<div class="all-time">
   <dt>${t.statistics.total}</dt>
-  <dd><strong>${number(recorded + imported)}${exact ? '' : '+'}</strong> ${isLive ? html`<span class="live badge">${t.statistics.live}</span>` : nothing}
+  <dd><strong class=${doubt ? 'estimated' : nothing} title=${doubt || nothing}>${number(recorded + imported)}${exact ? '' : '+'}</strong> ${isLive ? html`<span class="live badge">${t.statistics.live}</span>` : nothing}
     ${imported > 0 ? html`<small>${t.statistics.imported(`${number(imported)}${exact ? '' : '+'}`)}</small>` : nothing}</dd>
 </div>`;
 
@@ -93,5 +94,5 @@ export const visitorNotes = (/** @type {Statistics} */ { visitorsEstimated, prev
 /** Warns if a cluster may have lost some of a campaign's clicks. @param {(Statistics | null)[]} all */
 export const incompleteNotice = (...all) =>
   all.some((statistics) => statistics?.incomplete)
-    ? html`<p class="notice">${icon('info')}<span>${t.statistics.cluster.incomplete}</span></p>`
+    ? html`<p class="notice">${icon('info')}<span>${t.statistics.estimate.incomplete}</span></p>`
     : nothing;

@@ -1,7 +1,7 @@
 // Carries the period from one view of the statistics to the next. Filters only follow the links within a report, because
 // they would hide the clicks of an unrelated link.
 
-import { change, onRouteChange } from '../route.js';
+import { change } from '../route.js';
 import { GENERAL_FILTERS } from './query.js';
 
 const PERIOD = ['period', 'from', 'to', 'interval'];
@@ -9,16 +9,7 @@ const PERIOD = ['period', 'from', 'to', 'interval'];
 /** @type {Record<string, string>} */
 let remembered = {};
 
-/** @type {Record<string, string> | null} the period and filters for the link that the user is choosing in the list */
-let forChosenLink = null;
-
 let isArriving = true;
-
-onRouteChange(({ name, query }) => {
-  if (name !== 'links' && !query.has('code')) {
-    forChosenLink = null;
-  }
-});
 
 /** @returns {Record<string, string>} the URL parameters that follow the user who drills down from a report */
 export const following = (/** @type {URLSearchParams} */ query) =>
@@ -33,12 +24,10 @@ export const following = (/** @type {URLSearchParams} */ query) =>
  */
 export function restorePeriod(query) {
   const own = Object.entries(following(query));
-  const restored = (query.has('code') && forChosenLink) || remembered;
-  const isRestored = isArriving && own.length === 0 && Object.keys(restored).length > 0;
+  const isRestored = isArriving && own.length === 0 && Object.keys(remembered).length > 0;
   isArriving = false;
-  forChosenLink = null;
   if (isRestored) {
-    change(restored, { replace: true });
+    change(remembered, { replace: true });
   } else {
     remembered = Object.fromEntries(own.filter(([name]) => PERIOD.includes(name)));
   }
@@ -48,9 +37,4 @@ export function restorePeriod(query) {
 /** Makes the next view start with the remembered period. */
 export function keepPeriod() {
   isArriving = true;
-}
-
-/** Applies these filters to the link that the user opens next, unless they first leave the list of links. */
-export function keepFilters(/** @type {URLSearchParams} */ query) {
-  forChosenLink = following(query);
 }

@@ -87,6 +87,17 @@ export function dimensionsOf(groups, query) {
   return needed.includes('rule') ? [...needed, 'target'] : needed;
 }
 
+/** Returns the dimensions of all tabs. Tags take a job another pass, so they are included only while shown. */
+export const dimensionsOfJob = (/** @type {Group[]} */ groups, /** @type {URLSearchParams} */ query) => [
+  ...new Set([
+    ...dimensionsOf(groups, query),
+    ...groups
+      .flat()
+      .filter((each) => each !== 'tag')
+      .flatMap((each) => [each, ...OPTIONAL.filter((base) => base === baseOf(each))]),
+  ]),
+];
+
 /**
  * Returns whether a breakdown has a known value other than `except`.
  *

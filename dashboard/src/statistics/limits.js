@@ -5,7 +5,6 @@ import { nothing } from '../lib/lit-html.js';
 import { isPrivateDomain, isPrivateLink } from '../api/domains.js';
 import { mayChange, mayChangeAll } from '../api/ownership.js';
 import { currentUser, isInCluster, isLimitedToDomains, may } from '../api/session.js';
-import { selectedDomain } from '../route.js';
 import { t } from '../texts.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
@@ -18,24 +17,6 @@ export const titleOf = (/** @type {string} */ limit) => limit || nothing;
 const isLimitedToTags = () => !!currentUser()?.tags.length;
 
 export const writeLimit = () => (may('write') ? '' : words.readOnly);
-
-/** Limits filters, the click log and click downloads. */
-export const clickLimit = (/** @type {Api.Statistics} */ { tooManyLinks }) =>
-  tooManyLinks ? t.statistics.cluster.tooManyLinks : '';
-
-/** A cluster has a campaign's totals only for all links of the server. */
-export const campaignLimit = (/** @type {Api.Statistics} */ ofAllLinks) =>
-  selectedDomain() || isLimitedToDomains() || isLimitedToTags() ? clickLimit(ofAllLinks) : '';
-
-/**
- * @param {{choice: Choice, statistics: Api.Statistics}} context
- * @param {string} dimension
- * @param {string} value empty for the clicks without a value
- */
-export function filterLimit({ choice, statistics }, dimension, value) {
-  const isCampaign = dimension === 'utmCampaign' && value && !choice.tag;
-  return isCampaign ? campaignLimit(statistics) : clickLimit(statistics);
-}
 
 export const orphansLimit = () => (currentUser()?.seesOnlyOwnLinks || isLimitedToTags() ? words.orphans : '');
 

@@ -1,9 +1,9 @@
 // The live click total, which the server sends as server-sent events. The stream is closed while the tab is hidden.
 
 import { url } from '../api/client.js';
-import { currentUser } from '../api/session.js';
+import { currentUser, isInCluster } from '../api/session.js';
 
-/** @typedef {{total: number, bots: number}} Total */
+/** @typedef {{total: number, bots: number, estimate?: string}} Total */
 
 /**
  * Returns the number of clicks by people, bots or both.
@@ -16,6 +16,7 @@ export const countOf = ({ total, bots }, audience) =>
 
 /** The delay before reconnecting after an error response such as 503, which EventSource does not retry by itself. */
 const RETRY_MILLIS = 30_000;
+const MAX_RETRY_MILLIS = 600_000;
 
 /** @type {EventSource | null} */
 let source = null;
@@ -34,13 +35,17 @@ let open = null;
  */
 export function follow({ code, domain, tag }, listener) {
   unfollow();
+  let delay = RETRY_MILLIS;
   open = () => {
     source = new EventSource(url('stats/live', { code, domain, tag }));
+    source.onopen = () => (delay = RETRY_MILLIS);
     source.onmessage = ({ data }) => listener(JSON.parse(data));
     source.onerror = () => {
       if (source?.readyState === EventSource.CLOSED) {
         listener(null);
-        retry = setTimeout(resume, RETRY_MILLIS);
+        retry = setTimeout(resume, delay);
+        // A cluster always refuses some selections, and EventSource does not reveal the status.
+        delay = isInCluster() ? Math.min(2 * delay, MAX_RETRY_MILLIS) : delay;
       }
     };
   };

@@ -1,7 +1,7 @@
 // The statistics panel for a link, a tag, a campaign, a domain or all links, with a chart, breakdowns and filters.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { get, path, Problem } from '../api/client.js';
+import { get, path } from '../api/client.js';
 import { icon } from '../ui/icons.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { redraw } from '../ui/redraw.js';
@@ -10,22 +10,23 @@ import { hasFeature, may } from '../api/session.js';
 import { empty, failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { getInZone } from '../api/zone.js';
-import { whenDatesAreKnown } from './all-time.js';
+import { countedLine, estimateLine, reasonOf } from './accuracy.js';
+import { countDates, estimateOfDates, whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
-import { chooseClicks, clickLog } from './clicks.js';
-import { howToFilter, unsupported } from './cluster-limits.js';
+import { cancelClickLog, chooseClicks, clickLog } from './clicks.js';
 import { comparisonUrl } from './compared.js';
 import { downloadItems } from './downloads.js';
 import { incompleteNotice, totalFigure } from './figures.js';
 import { filterChips } from './filters.js';
 import { keepPeriod, restorePeriod } from './following.js';
-import { dimensionsOf, groupsOf } from './groups.js';
-import { clickLimit } from './limits.js';
+import { dimensionsOf, dimensionsOfJob, groupsOf } from './groups.js';
+import { isTooLarge, Job } from './job.js';
+import { jobOffer } from './job-control.js';
 import { countOf, follow, unfollow } from './live.js';
 import { noClicks } from './no-clicks.js';
 import { overview } from './overview.js';
 import { ALL_TIME, FIRST_DAY, hasPeriod } from './period.js';
-import { campaignOf, filtersOf, intervalOf, isRunning, selection } from './query.js';
+import { campaignOf, filtersOf, intervalOf, isRunning, isSameReport, selection } from './query.js';
 import { Report } from './report.js';
 import { shareButton } from './share-dialog.js';
 import { subjectOf, subjectText } from './subject.js';
@@ -56,6 +57,11 @@ let report = new Report();
 let isShown = false;
 let refreshedAt = -Infinity;
 let refreshTimer = 0;
+
+const job = new Job();
+
+/** The URL's parameters. Unlike `query`, they never have a period that the panel has chosen. */
+let requested = query;
 
 /** The all-time click total. @type {import('./live.js').Total | null} */
 let total = null;
@@ -91,6 +97,8 @@ function stop() {
   unfollow();
   clearTimeout(refreshTimer);
   resetToolbar();
+  job.cancel();
+  cancelClickLog();
   report.stop();
   report = new Report();
   isShown = false;
@@ -129,15 +137,26 @@ const campaign = () => subjectOf(choice, query).utmCampaign;
 /** Returns the URL's parameters without that campaign. */
 const filterQuery = () => new URLSearchParams([...query].filter(([name]) => name !== 'utmCampaign' || !campaign()));
 
+function showReport() {
+  const chosen = selection(choice, query);
+  chooseClicks(chosen);
+  return report.show({ ...chosen, interval: intervalOf(query) }, dimensionsOf(groupsOf(choice), query));
+}
+
+/** @type {import('./job.js').Task} */
+async function count(requests) {
+  await countDates(query, requests);
+  void showReport();
+  await report.count(requests, dimensionsOfJob(groupsOf(choice), query));
+}
+
 function load() {
   if (widening === 'yes' && !hasPeriod(query)) {
     query.set('period', ALL_TIME); // The URL stays as it is, because the user has not chosen this period.
   }
   whenDatesAreKnown(query, [{ ...choice, utmCampaign: campaignOf(query) }], async () => {
     const shown = report;
-    const chosen = selection(choice, query);
-    chooseClicks(chosen);
-    await shown.show({ ...chosen, interval: intervalOf(query) }, dimensionsOf(groupsOf(choice), query));
+    await showReport();
     if (shown === report && widening === 'unknown') {
       await widenIfEmpty();
     }
@@ -175,8 +194,8 @@ const scopeNames = () => (choice.code ? [] : [subjectText(subjectOf(choice, quer
 const rulesOf = (/** @type {Api.Link | null} */ saved) => saved && { ...saved, destinations: report.destinations };
 
 function failure() {
-  if (report.failure instanceof Problem && report.failure.status === 501) {
-    return unsupported(choice, query);
+  if (isTooLarge(report.failure)) {
+    return jobOffer(job, count);
   }
   return failed(report.failure, () => {
     keepFocus();
@@ -198,17 +217,20 @@ function content(/** @type {Rules} */ rules) {
   const recorded = total ?? link?.value?.clicks;
   // The server has no all-time total for a filter.
   const hasTotal = recorded && filtersOf(query).length === 0;
-  const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, total !== null) : nothing;
-  const canFilter = !statistics.tooManyLinks;
+  const estimate = statistics.estimate ?? estimateOfDates(query);
+  const doubt = total?.estimate && !estimate ? reasonOf(total.estimate) : '';
+  const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, total !== null, doubt) : nothing;
+  const action = { job, task: count };
   return html`<div class="numbers" aria-busy=${report.isLoading}>
+    ${estimateLine([estimate], action) ?? countedLine([report.counted], action)}
     ${incompleteNotice(statistics)}
     ${
       statistics.clicks === 0
         ? html`<div class="card">${hasTotal && earlier.importedVisits > 0 ? html`<dl class="figures">${allTime}</dl>` : nothing}
           ${noClicks(choice, filterQuery(), statistics.bots, recorded?.total === 0)}</div>`
         : html`${overview(statistics, report.before, query, intervalField(query), allTime)}
-          ${breakdowns(groupsOf(choice), { report, statistics, query, choice, rules, canFilter, isPublic: false })}
-          ${canFilter ? clickLog(() => report.reload()) : howToFilter(choice, query)}`
+          ${breakdowns(groupsOf(choice), { report, statistics, query, choice, rules, action, isPublic: false })}
+          ${clickLog(() => report.reload())}`
     }
   </div>`;
 }
@@ -216,9 +238,10 @@ function content(/** @type {Rules} */ rules) {
 /** @returns {import('./toolbar.js').MenuEntry[]} */
 function menuItems() {
   const { code, domain = null } = choice;
-  const downloads = report.statistics?.clicks
-    ? downloadItems(report.statistics, selection(choice, query), clickLimit(report.statistics))
-    : [];
+  const downloads =
+    report.statistics?.clicks && !isTooLarge(report.failure)
+      ? downloadItems(report.statistics, selection(choice, query))
+      : [];
   return [
     downloads.length > 0 && SEPARATOR,
     ...downloads,
@@ -247,6 +270,10 @@ export const statisticsPanel = {
     if (!isShown || JSON.stringify(scope) !== JSON.stringify(choice)) {
       start(scope);
     }
+    if (!isSameReport(requested, parameters)) {
+      job.cancel();
+    }
+    requested = new URLSearchParams(parameters);
     query = new URLSearchParams(parameters);
     load();
   },

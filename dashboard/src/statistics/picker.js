@@ -10,7 +10,8 @@ import { selectedDomain } from '../route.js';
 import { icon } from '../ui/icons.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
-import { allCampaigns, allTags, loadCampaigns } from './choices.js';
+import { allCampaigns, allTags, countCampaigns, loadCampaigns } from './choices.js';
+import { offerInDialog } from './job-control.js';
 import { subjectLabel, subjectName, subjectText } from './subject.js';
 
 /** @typedef {import('./subject.js').Subject} Subject */
@@ -21,6 +22,9 @@ const MAX_PER_KIND = 5;
 
 /** The pause in typing after which the search starts. */
 const PAUSE_MILLIS = 150;
+
+/** The offer that stands for the campaigns that only a job can list. @type {Subject} */
+const MORE_CAMPAIGNS = { utmCampaign: t.statistics.job.campaigns };
 
 /** Returns the subjects that have all words of a text, with an exact match first. "black friday" finds black_friday. */
 function matching(/** @type {Subject[]} */ subjects, /** @type {string} */ text) {
@@ -56,11 +60,12 @@ export function createPicker({ id, label, pick, isOffered, first = [], staysOpen
     const kinds = [
       first,
       (allDomains.value ?? []).map(({ name }) => ({ domain: name })),
-      (allCampaigns.value ?? []).map((utmCampaign) => ({ utmCampaign })),
+      (allCampaigns.value?.names ?? []).map((utmCampaign) => ({ utmCampaign })),
       (allTags.value ?? []).map(({ name }) => ({ tag: name })),
     ];
     const best = (/** @type {Subject[]} */ all) => matching(all.filter(isOffered), typed ?? '').slice(0, MAX_PER_KIND);
-    return found ? [...kinds.flatMap(best), ...found.filter(isOffered)] : [];
+    const more = allCampaigns.value?.needJob ? [MORE_CAMPAIGNS] : [];
+    return found ? [...kinds.flatMap(best), ...[...found, ...more].filter(isOffered)] : [];
   }
 
   function setText(/** @type {string | null} */ text) {
@@ -107,9 +112,22 @@ export function createPicker({ id, label, pick, isOffered, first = [], staysOpen
     }
   }
 
+  async function findCampaigns() {
+    const text = typed;
+    await offerInDialog(t.statistics.by.utmCampaign, countCampaigns);
+    if (document.activeElement?.id === id) {
+      setText(text);
+      await search();
+    }
+  }
+
   function choose(/** @type {Subject} */ subject) {
-    close();
-    pick(subject);
+    if (subject === MORE_CAMPAIGNS) {
+      void findCampaigns();
+    } else {
+      close();
+      pick(subject);
+    }
   }
 
   function press(/** @type {KeyboardEvent} */ event) {

@@ -103,6 +103,13 @@ export function intervalOf(query, hasHours = true) {
   return interval === 'hour' && !hasHours ? 'day' : interval;
 }
 
+/** Returns whether two URLs differ at most in how they present the same clicks. */
+export function isSameReport(/** @type {URLSearchParams} */ one, /** @type {URLSearchParams} */ other) {
+  const text = (/** @type {URLSearchParams} */ query) =>
+    JSON.stringify([...query].filter(([name]) => name !== 'tabs' && name !== 'metric').sort());
+  return text(one) === text(other);
+}
+
 export const metricOf = (/** @type {URLSearchParams} */ query) =>
   METRICS.find((each) => each === query.get('metric')) ?? METRICS[0];
 

@@ -4,6 +4,8 @@ import { EMPTY, Problem } from '../api/client.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
+import { isTooLarge, unlessTooLarge } from './job.js';
+import { keepResult, keptResult } from './job-results.js';
 
 /**
  * @typedef {import('../api/client.js').Parameters} Selection
@@ -26,6 +28,8 @@ const MAX_DOMAINS = 10;
 /** @type {Api.Destinations} */
 const NO_DESTINATIONS = { rules: [], defaults: [] };
 
+const withoutTags = (/** @type {Dimension[]} */ by) => by.filter((dimension) => dimension !== 'tag');
+
 export class Report {
   /** The last response, which is kept during a reload. @type {Statistics | null} */
   statistics = null;
@@ -39,8 +43,11 @@ export class Report {
   /** The URLs of the link's earlier rules, and the clicks of each default destination that it had. */
   destinations = NO_DESTINATIONS;
 
-  /** The server's reason if it cannot count the clicks by tag, or else empty. */
-  tagsUnavailable = '';
+  /** Whether the breakdown by tag is missing, because it needs a job. */
+  tagsNeedJob = false;
+
+  /** A job's result, which is shown until the selection changes. @type {import('./job-results.js').Result<Statistics> | null} */
+  counted = null;
 
   /** @type {unknown} */
   failure = null;
@@ -53,6 +60,7 @@ export class Report {
   /** @type {Dimension[]} */
   #dimensions = [];
 
+  #isRefused = false;
   #top = TOP;
   #loading = Promise.resolve();
   #controller = new AbortController();
@@ -75,9 +83,31 @@ export class Report {
     if (!isSame || dimensions.some((dimension) => !this.#dimensions.includes(dimension))) {
       this.#selection = selection;
       this.#dimensions = dimensions;
+      if (!isSame) {
+        const kept = keptResult('statistics', selection);
+        this.counted = withoutTags(dimensions).every((each) => kept?.value.by[each]) ? kept : null;
+        this.tagsNeedJob = false;
+      }
       this.#loading = this.#load({ isExtension: isSame });
     }
     await this.#loaded();
+  }
+
+  /**
+   * Counts the selection in a job.
+   *
+   * @param {import('./job.js').Requests} requests
+   * @param {Dimension[]} dimensions all that the user can open afterwards
+   */
+  async count(requests, dimensions) {
+    const selection = this.#selection;
+    const statistics = await requests.statistics({ ...selection, top: TOP_ALL, by: dimensions.join(',') });
+    const result = keepResult('statistics', selection, statistics);
+    if (JSON.stringify(selection) === JSON.stringify(this.#selection)) {
+      this.counted = result;
+      this.reload();
+      await this.#loaded();
+    }
   }
 
   /** Loads as many values of a breakdown as the API provides. */
@@ -103,9 +133,9 @@ export class Report {
     this.#loading = this.#load();
   }
 
-  /** Reloads in the background, unless a request is running. A temporary failure keeps the old numbers. */
+  /** Reloads in the background, unless a request is running or the report takes a job. A temporary failure keeps the old numbers. */
   refresh() {
-    if (!this.isLoading && 'from' in this.#selection) {
+    if (!this.isLoading && !this.counted && !this.#isRefused && 'from' in this.#selection) {
       void this.#load({ isRefresh: !this.failure });
     }
   }
@@ -131,7 +161,8 @@ export class Report {
     this.isLoading = !isRefresh;
     redraw();
     try {
-      const { statistics, reason } = await loadBreakdowns(request, this.#dimensions);
+      const by = this.tagsNeedJob ? withoutTags(this.#dimensions) : this.#dimensions;
+      const statistics = structuredClone(this.counted?.value) ?? (await loadBreakdowns(request, by));
       const unrecorded = await loadPositions(request, statistics, 'target' in selection);
       const isSame = isRefresh && JSON.stringify(statistics.by.rule) === JSON.stringify(this.statistics?.by.rule);
       const destinations = isSame ? this.destinations : await loadDestinations(this.#selection, statistics, signal);
@@ -141,17 +172,19 @@ export class Report {
       signal.throwIfAborted();
       if (!keepsPrevious || statistics.previous.from !== this.statistics?.previous.from) {
         this.before = [];
-        void this.#loadPrevious(request, statistics.previous);
+        void this.#loadPrevious(request, statistics);
       }
       this.statistics = statistics;
       this.unrecorded = unrecorded;
       this.destinations = destinations;
-      this.tagsUnavailable = reason;
+      this.tagsNeedJob = this.#dimensions.includes('tag') && !statistics.by.tag;
+      this.#isRefused = false;
       this.failure = null;
     } catch (error) {
       if (signal.aborted) {
         return;
       }
+      this.#isRefused = isTooLarge(error);
       if (!isRefresh || (error instanceof Problem && error.status === 404)) {
         this.#fail(error);
       }
@@ -168,11 +201,13 @@ export class Report {
     }
   }
 
-  /** @param {Request} request @param {import('./query.js').Totals} previous */
-  async #loadPrevious(request, { from, to, clicks }) {
+  /** @param {Request} request @param {Statistics} statistics */
+  async #loadPrevious(request, { estimate, previous: { from, to, clicks } }) {
     if (clicks > 0) {
       try {
-        this.before = (await request({ from, to })).periods;
+        const previous = await request({ from, to });
+        // An exact report shows no estimated line that contradicts its total.
+        this.before = previous.estimate && !estimate && previous.clicks !== clicks ? [] : previous.periods;
         redraw();
       } catch {
         // The chart omits the line of the previous period. The change in the totals is still shown.
@@ -187,20 +222,10 @@ export class Report {
  *
  * @param {Request} request
  * @param {Dimension[]} by
- * @returns {Promise<{statistics: Statistics, reason: string}>} the reason is set if the tags are missing
  */
 async function loadBreakdowns(request, by) {
-  try {
-    return { statistics: await request({ by: by.join(',') }), reason: '' };
-  } catch (error) {
-    if (!(error instanceof Problem && error.status === 501 && by.includes('tag'))) {
-      throw error;
-    }
-    return {
-      statistics: await request({ by: by.filter((dimension) => dimension !== 'tag').join(',') }),
-      reason: error.message,
-    };
-  }
+  const withTags = by.includes('tag') ? await unlessTooLarge(request({ by: by.join(',') })) : null;
+  return withTags ?? request({ by: withoutTags(by).join(',') });
 }
 
 /**

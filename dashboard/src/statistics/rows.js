@@ -9,8 +9,7 @@ import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { breakable } from '../fields/names.js';
 import { following } from './following.js';
-import { attempt, scopeLimit, explain } from '../ui/limits.js';
-import { filterLimit, titleOf } from './limits.js';
+import { scopeLimit, explain } from '../ui/limits.js';
 import { countDestinations } from './destinations.js';
 import { destinationName, nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
@@ -36,7 +35,6 @@ import { readableHost } from '../urls/international.js';
  * @property {string | undefined} [shortUrl]
  * @property {string | null} [title] the title of a link
  * @property {Record<string, string>} [filter] the URL parameters that select the row's clicks
- * @property {string} [limit] why the filter is not available
  * @property {unknown} [action] a button at the end of the row
  */
 
@@ -91,7 +89,7 @@ export function rowsOf(context, dimension, entry) {
   return [
     {
       ...plain,
-      ...(!isPublic && { filter: { [dimension]: value || UNKNOWN }, limit: filterLimit(context, dimension, value) }),
+      ...(!isPublic && { filter: { [dimension]: value || UNKNOWN } }),
       ...(dimension === 'path' && pathDetails(entry)),
     },
   ];
@@ -162,7 +160,7 @@ export function row(context, entry, most, medium) {
  *
  * @param {unknown} content
  */
-export function control({ query }, { href, filter, limit = '' }, content) {
+export function control({ query }, { href, filter }, content) {
   if (!filter) {
     return href ? html`<a class="value" href=${href}>${content}</a>` : html`<span class="value">${content}</span>`;
   }
@@ -173,8 +171,8 @@ export function control({ query }, { href, filter, limit = '' }, content) {
     }
     change(isChosen ? Object.fromEntries(Object.keys(filter).map((parameter) => [parameter, null])) : filter);
   };
-  return html`<button type="button" class="value" aria-pressed=${isChosen} title=${titleOf(limit)}
-    @click=${() => attempt(limit, toggle)}>${content}</button>`;
+  return html`<button type="button" class="value" aria-pressed=${isChosen}
+    @click=${toggle}>${content}</button>`;
 }
 
 export const clicksText = (/** @type {Row} */ { clicks, isEstimated }) => `${isEstimated ? '≈' : ''}${number(clicks)}`;

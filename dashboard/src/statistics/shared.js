@@ -10,12 +10,14 @@ import { Remote } from '../api/remote.js';
 import { empty, failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastRegion } from '../ui/toasts.js';
+import { estimateLine } from './accuracy.js';
 import { whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
 import { incompleteNotice } from './figures.js';
 import { dimensionsOf, groupsOf } from './groups.js';
+import { isTooLarge, unlessTooLarge } from './job.js';
 import { overview } from './overview.js';
-import { followZoneOf, hasPeriod, inDays, periodOf, periodParameters, presetFor, today } from './period.js';
+import { daysAgo, followZoneOf, hasPeriod, inDays, periodOf, periodParameters, presetFor, today } from './period.js';
 import { intervalOf } from './query.js';
 import { Report } from './report.js';
 import { intervalField, periodFields, printedSelection, resetToolbar } from './toolbar.js';
@@ -88,7 +90,9 @@ const nameOf = (/** @type {Subject} */ shown) => shown.name ?? shown.title ?? de
 async function loadSubject() {
   /** @type {Remote<Subject>} */
   const remote = new Remote(async () => {
-    const response = await request({ from: today(), to: today() });
+    const on = (/** @type {string} */ day) => request({ from: day, to: day });
+    // If a cluster cannot count today's clicks, a day that has none yet provides the subject.
+    const response = (await unlessTooLarge(on(today()))) ?? (await on(daysAgo(-4)));
     if (subject === remote) {
       followZoneOf(response.to);
       sessionStorage.setItem(passwordKey(), password);
@@ -120,14 +124,18 @@ function loadReport() {
   whenDatesAreKnown(query, [{}], load, request);
 }
 
+/** @param {unknown} error @param {() => void} retry */
+const failureState = (error, retry) =>
+  isTooLarge(error) ? empty(words.tooLarge, html`<p>${words.tooLargeHint}</p>`, 'calendar') : failed(error, retry);
+
 function numbers(/** @type {Subject} */ shown) {
   const { statistics, failure } = report;
   if (failure || !statistics) {
-    return html`<div class="card placeholder">${failure ? failed(failure, () => report.reload()) : loading()}</div>`;
+    return html`<div class="card placeholder">${failure ? failureState(failure, () => report.reload()) : loading()}</div>`;
   }
-  const context = { report, statistics, query, choice: choiceOf(shown), rules: null, canFilter: false, isPublic: true };
+  const context = { report, statistics, query, choice: choiceOf(shown), rules: null, isPublic: true };
   return html`<div class="numbers" aria-busy=${report.isLoading}>
-    ${incompleteNotice(statistics)}
+    ${estimateLine([statistics.estimate])} ${incompleteNotice(statistics)}
     ${
       statistics.clicks === 0
         ? html`<div class="card placeholder">${empty(t.statistics.noneInPeriod, nothing, 'calendar')}</div>`
@@ -169,7 +177,7 @@ function content() {
     return passwordForm(/** @type {Problem} */ (subject?.error));
   }
   if (!shown) {
-    return subject?.error ? failed(subject.error, loadSubject) : loading();
+    return subject?.error ? failureState(subject.error, loadSubject) : loading();
   }
   return html`<div class="statistics">
     <div class="page-head">

@@ -12,6 +12,7 @@ export const JOB_ICONS = /** @type {const} */ ({
   backup: 'backup',
   undo: 'undo',
   replace: 'search',
+  report: 'chart',
 });
 
 const BADGES = { running: '', done: 'good', failed: 'bad', cancelled: 'warning', 'broken-off': 'bad' };

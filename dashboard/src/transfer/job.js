@@ -99,6 +99,7 @@ export function jobView() {
       export: t.transfer.exporting,
       backup: t.transfer.exporting,
       replace: jobName(job),
+      report: jobName(job),
     }[job.kind];
     return progressOf({ title, done: job.done, isOffline, isCancelled, cancel });
   }

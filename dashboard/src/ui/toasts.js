@@ -19,7 +19,7 @@ const SHOWN_MILLIS = 8_000;
 let toasts = [];
 
 /**
- * Shows a toast. It stays visible while it is hovered or focused.
+ * Shows a toast, and returns a function that hides it. It stays visible while it is hovered or focused.
  *
  * @param {string} text
  * @param {{undo?: () => unknown, isError?: boolean}} [more]
@@ -31,6 +31,7 @@ export function toast(text, { undo, isError = false } = {}) {
   const leave = () => (document.querySelector('.toasts:is(:hover, :focus-within)') ? later() : remove(shown));
   const later = () => setTimeout(leave, SHOWN_MILLIS);
   later();
+  return () => remove(shown);
 }
 
 export function toastError(/** @type {unknown} */ error) {

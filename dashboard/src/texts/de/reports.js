@@ -206,6 +206,7 @@ export const reports = {
       export: 'Die Datei konnte nicht vollständig geschrieben werden.',
       backup: 'Das Backup konnte nicht geschrieben werden. Prüfen Sie das Verzeichnis und den freien Speicherplatz.',
       replace: 'Es konnten nicht alle Links geändert werden.',
+      report: 'Der Bericht konnte nicht erstellt werden.',
       undo: 'Es konnten nicht alle Änderungen rückgängig gemacht werden.',
     };
     return CODES[code]?.([]) ?? fallback[kind];

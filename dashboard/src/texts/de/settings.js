@@ -471,7 +471,14 @@ export const settings = {
     },
     jobs: {
       title: 'Jobs',
-      kinds: { import: 'Import', export: 'Export', backup: 'Backup', undo: 'Rücknahme', replace: 'Ersetzung' },
+      kinds: {
+        import: 'Import',
+        export: 'Export',
+        backup: 'Backup',
+        undo: 'Rücknahme',
+        replace: 'Ersetzung',
+        report: 'Bericht',
+      },
       states: {
         running: 'Läuft',
         done: 'Abgeschlossen',

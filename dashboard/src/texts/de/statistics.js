@@ -196,15 +196,32 @@ export const statistics = {
     onlyBots: (count) => `Keine menschlichen Besucher, aber ${many(count, ['Klick', 'Klicks'])} von Bots`,
     noOrphans: 'Keine Besuche ohne passenden Link in diesem Zeitraum',
 
-    cluster: {
-      unsupported: 'Im Cluster nicht verfügbar',
-      tooManyLinks:
-        'Im Cluster gibt es Filter, einzelne Klicks und manche Berichte für bis zu 1.000 Links. Wählen Sie einen kleineren Tag, eine kleinere Domain oder einen einzelnen Link aus.',
-      campaignDetails:
-        'Klicks aus der Zeit vor dem Upgrade des Clusters auf Version 0.5.0 zählen in Summe und Diagramm, aber ohne Besucher und ohne Aufschlüsselung. Dasselbe gilt bei mehr als 256 Kampagnen pro Tag.',
+    job: {
+      title: 'Dieser Bericht dauert länger',
+      hint: 'Das Lesen der Klicks so vieler Links kann einige Minuten dauern.',
+      run: 'Bericht erstellen',
+      again: 'Neu erstellen',
+      asOf: (time) => `Stand: ${time}`,
+      waiting: 'Warten auf den Server …',
+      finding: 'Links werden gesucht …',
+      reading: 'Klicks werden gelesen …',
+      pass: (pass) => `Klicks werden gelesen (Durchlauf ${pass}) …`,
+      progress: 'Fortschritt',
+      links: (done, total) => `${done} von ${total} Links`,
+      interrupted: 'Die Verbindung wurde getrennt, bevor der Bericht fertig war.',
+      notCounted: 'Noch nicht gezählt',
+      campaigns: 'Weitere Kampagnen suchen …',
+      noParquet: 'Einen Download dieser Größe gibt es nur als CSV oder NDJSON.',
+    },
+    estimate: {
+      title: 'Schätzung',
+      count: 'Genau zählen',
+      aggregates:
+        'Diese Zahlen stammen aus Stundensummen. Sie enthalten später gelöschte Klicks und verwenden die Tags und die Domain, die ein Link beim Klick hatte.',
+      addedLinks: 'Links, die diesen Tag oder diese Domain erst nach ihren Klicks erhalten haben, können fehlen.',
+      deletedLinks: 'Klicks auf endgültig gelöschte Links fehlen.',
+      other: 'Diese Zahlen können von einer genauen Zählung abweichen.',
       incomplete: 'Die Zahlen einer Kampagne können zu niedrig sein, weil es an einem Tag mehr als 256 Kampagnen gab.',
-      noTags: 'Ein Cluster zählt Klicks nach Tag nur ohne Domain oder Kampagne und für bis zu 500 Tags.',
-      chooseLink: 'Link auswählen',
     },
 
     limits: {
@@ -278,6 +295,8 @@ export const statistics = {
     },
 
     shared: {
+      tooLarge: 'Dieser Bericht ist zu groß',
+      tooLargeHint: 'Wählen Sie einen kürzeren Zeitraum, oder bitten Sie den Absender, weniger Links zu teilen.',
       title: 'Geteilte Statistik',
       tag: (tag) => `Links mit dem Tag „${tag}“`,
       campaign: (name) => `Kampagne „${name}“`,

@@ -463,7 +463,14 @@ export const settings = {
     },
     jobs: {
       title: 'Jobs',
-      kinds: { import: 'Import', export: 'Export', backup: 'Backup', undo: 'Undo', replace: 'Replacement' },
+      kinds: {
+        import: 'Import',
+        export: 'Export',
+        backup: 'Backup',
+        undo: 'Undo',
+        replace: 'Replacement',
+        report: 'Report',
+      },
       states: {
         running: 'Running',
         done: 'Done',

@@ -203,15 +203,32 @@ export const statistics = {
     onlyBots: (/** @type {number} */ count) => `No human visitors, but ${many(count, ['click', 'clicks'])} from bots`,
     noOrphans: 'No unmatched visits in this period',
 
-    cluster: {
-      unsupported: 'Not available in a cluster',
-      tooManyLinks:
-        'In a cluster, filters, the click log and some reports work for up to 1,000 links. Select a smaller tag or domain, or a single link.',
-      campaignDetails:
-        'Clicks from before the cluster’s upgrade to version 0.5.0 are in the total and the chart, but have no visitors and are listed as Other. The same applies above 256 campaigns a day.',
+    job: {
+      title: 'This report takes longer',
+      hint: 'Reading the clicks of this many links can take a few minutes.',
+      run: 'Run report',
+      again: 'Run again',
+      asOf: (/** @type {string} */ time) => `As of ${time}`,
+      waiting: 'Waiting for the server…',
+      finding: 'Finding links…',
+      reading: 'Reading clicks…',
+      pass: (/** @type {string} */ pass) => `Reading clicks (pass ${pass})…`,
+      progress: 'Progress',
+      links: (/** @type {string} */ done, /** @type {string} */ total) => `${done} of ${total} links`,
+      interrupted: 'The connection was lost before the report was finished.',
+      notCounted: 'Not counted yet',
+      campaigns: 'Find more campaigns…',
+      noParquet: 'A download of this size is available only as CSV or NDJSON.',
+    },
+    estimate: {
+      title: 'Estimate',
+      count: 'Count exactly',
+      aggregates:
+        'These numbers come from hourly totals. They include clicks that were deleted later, and use the tags and domain that a link had when it was clicked.',
+      addedLinks: 'Links that got this tag or domain after they were clicked may be missing.',
+      deletedLinks: 'Clicks on permanently deleted links are missing.',
+      other: 'These numbers may differ from an exact count.',
       incomplete: 'A campaign’s counts may be too low, because a day had more than 256 campaigns.',
-      noTags: 'A cluster counts clicks by tag only without a domain or a campaign, and for up to 500 tags.',
-      chooseLink: 'Choose a link',
     },
 
     limits: {
@@ -279,6 +296,8 @@ export const statistics = {
     },
 
     shared: {
+      tooLarge: 'This report is too large',
+      tooLargeHint: 'Select a shorter period, or ask the sender to share fewer links.',
       title: 'Shared statistics',
       tag: (/** @type {string} */ tag) => `Links tagged “${tag}”`,
       campaign: (/** @type {string} */ name) => `Campaign “${name}”`,

@@ -178,6 +178,7 @@ const FAILURES = {
   export: 'No se ha podido generar el archivo completo.',
   backup: 'No se ha podido crear la copia de seguridad. Comprueba el directorio y el espacio libre.',
   replace: 'No se han podido modificar todos los enlaces.',
+  report: 'No se ha podido generar el informe.',
   undo: 'No se han podido deshacer todos los cambios.',
 };
 

@@ -456,6 +456,7 @@ export const settings = {
         backup: 'Copia de seguridad',
         undo: 'Reversión',
         replace: 'Reemplazo',
+        report: 'Informe',
       },
       states: {
         running: 'En curso',

@@ -188,16 +188,32 @@ export const statistics = {
     noneWithFilters: 'Ningún clic coincide con estos filtros',
     onlyBots: (n) => `Ningún visitante humano, pero ${count(n, 'clic', 'clics')} de bots`,
     noOrphans: 'No hay visitas sin enlace en este periodo',
-    cluster: {
-      unsupported: 'No disponible en un clúster',
-      tooManyLinks:
-        'En un clúster, los filtros, el registro de clics y algunos informes admiten hasta 1000 enlaces. Selecciona una etiqueta o un dominio con menos enlaces, o un solo enlace.',
-      campaignDetails:
-        'Los clics anteriores a la actualización del clúster a la versión 0.5.0 figuran en el total y en el gráfico, pero no tienen visitantes y aparecen como Otros. Lo mismo ocurre con más de 256 campañas al día.',
+    job: {
+      title: 'Este informe tarda más',
+      hint: 'Leer los clics de tantos enlaces puede tardar unos minutos.',
+      run: 'Generar informe',
+      again: 'Volver a generar',
+      asOf: (time) => `Datos del ${time}`,
+      waiting: 'Esperando al servidor…',
+      finding: 'Buscando enlaces…',
+      reading: 'Leyendo clics…',
+      pass: (pass) => `Leyendo clics (pasada ${pass})…`,
+      progress: 'Progreso',
+      links: (done, total) => `${done} de ${total} enlaces`,
+      interrupted: 'Se perdió la conexión antes de terminar el informe.',
+      notCounted: 'Aún sin contar',
+      campaigns: 'Buscar más campañas…',
+      noParquet: 'Una descarga de este tamaño solo está disponible en CSV o NDJSON.',
+    },
+    estimate: {
+      title: 'Estimación',
+      count: 'Contar con exactitud',
+      aggregates:
+        'Estas cifras proceden de totales por hora. Incluyen clics eliminados después y usan las etiquetas y el dominio que tenía el enlace en el momento del clic.',
+      addedLinks: 'Pueden faltar enlaces que recibieron esta etiqueta o este dominio después de sus clics.',
+      deletedLinks: 'Faltan los clics de los enlaces eliminados definitivamente.',
+      other: 'Estas cifras pueden diferir de un recuento exacto.',
       incomplete: 'Las cifras de una campaña pueden ser demasiado bajas, porque un día tuvo más de 256 campañas.',
-      noTags:
-        'Un clúster solo cuenta los clics por etiqueta sin dominio ni campaña, y para un máximo de 500 etiquetas.',
-      chooseLink: 'Elegir un enlace',
     },
     limits: {
       readOnly:
@@ -267,6 +283,8 @@ export const statistics = {
       revoked: 'URL revocada',
     },
     shared: {
+      tooLarge: 'Este informe es demasiado grande',
+      tooLargeHint: 'Selecciona un periodo más corto o pide al remitente que comparta menos enlaces.',
       title: 'Estadísticas compartidas',
       tag: (tag) => `Enlaces con la etiqueta «${tag}»`,
       campaign: (name) => `Campaña «${name}»`,

@@ -180,6 +180,7 @@ const FAILURES = {
   export: 'Le fichier n’a pas pu être écrit en entier.',
   backup: 'La sauvegarde n’a pas pu être écrite. Vérifiez le répertoire et l’espace disque disponible.',
   replace: 'Certains liens n’ont pas pu être modifiés.',
+  report: 'Le rapport n’a pas pu être généré.',
   undo: 'Certaines modifications n’ont pas pu être annulées.',
 };
 

@@ -454,7 +454,14 @@ export const settings = {
     },
     jobs: {
       title: 'Tâches',
-      kinds: { import: 'Import', export: 'Export', backup: 'Sauvegarde', undo: 'Annulation', replace: 'Remplacement' },
+      kinds: {
+        import: 'Import',
+        export: 'Export',
+        backup: 'Sauvegarde',
+        undo: 'Annulation',
+        replace: 'Remplacement',
+        report: 'Rapport',
+      },
       states: {
         running: 'En cours',
         done: 'Terminé',

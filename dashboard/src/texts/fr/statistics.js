@@ -188,16 +188,33 @@ export const statistics = {
     noneWithFilters: 'Aucun clic ne correspond à ces filtres',
     onlyBots: (n) => `Aucun visiteur humain, mais ${count(n, 'clic', 'clics')} de robots`,
     noOrphans: 'Aucune visite sans lien sur cette période',
-    cluster: {
-      unsupported: 'Non disponible dans un cluster',
-      tooManyLinks:
-        'Dans un cluster, les filtres, le journal des clics et certains rapports sont limités à 1 000 liens. Sélectionnez un tag ou un domaine plus petit, ou un seul lien.',
-      campaignDetails:
-        'Les clics antérieurs au passage du cluster à la version 0.5.0 figurent dans le total et le graphique, mais n’ont pas de visiteurs et sont classés dans Autres. Il en va de même au-delà de 256 campagnes par jour.',
+    job: {
+      title: 'Ce rapport prend plus de temps',
+      hint: 'La lecture des clics d’autant de liens peut prendre quelques minutes.',
+      run: 'Générer le rapport',
+      again: 'Relancer',
+      asOf: (time) => `Données du ${time}`,
+      waiting: 'En attente du serveur…',
+      finding: 'Recherche des liens…',
+      reading: 'Lecture des clics…',
+      pass: (pass) => `Lecture des clics (passe ${pass})…`,
+      progress: 'Progression',
+      links: (done, total) => `Liens : ${done} sur ${total}`,
+      interrupted: 'La connexion a été perdue avant la fin du rapport.',
+      notCounted: 'Pas encore compté',
+      campaigns: 'Rechercher d’autres campagnes…',
+      noParquet: 'Un téléchargement de cette taille n’est disponible qu’en CSV ou NDJSON.',
+    },
+    estimate: {
+      title: 'Estimation',
+      count: 'Compter exactement',
+      aggregates:
+        'Ces chiffres proviennent de totaux horaires. Ils incluent les clics supprimés depuis et utilisent les tags et le domaine du lien au moment du clic.',
+      addedLinks: 'Les liens qui ont reçu ce tag ou ce domaine après leurs clics peuvent manquer.',
+      deletedLinks: 'Les clics sur les liens supprimés définitivement ne sont pas comptés.',
+      other: 'Ces chiffres peuvent différer d’un décompte exact.',
       incomplete:
         'Les chiffres d’une campagne sont peut-être sous-estimés, car une journée a compté plus de 256 campagnes.',
-      noTags: 'Un cluster ne compte les clics par tag que sans domaine ni campagne, et pour 500 tags au plus.',
-      chooseLink: 'Choisir un lien',
     },
     limits: {
       readOnly:
@@ -268,6 +285,8 @@ export const statistics = {
       revoked: 'URL révoquée',
     },
     shared: {
+      tooLarge: 'Ce rapport est trop volumineux',
+      tooLargeHint: 'Sélectionnez une période plus courte ou demandez à l’expéditeur de partager moins de liens.',
       title: 'Statistiques partagées',
       tag: (tag) => `Liens avec le tag « ${tag} »`,
       campaign: (name) => `Campagne « ${name} »`,

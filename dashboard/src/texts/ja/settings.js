@@ -447,6 +447,7 @@ export const settings = {
         backup: 'バックアップ',
         undo: '元に戻す',
         replace: '置換',
+        report: 'レポート',
       },
       states: {
         running: '実行中',

@@ -143,6 +143,7 @@ const FAILURES = {
   export: '无法完整写入文件。',
   backup: '无法写入备份。请检查目录和磁盘剩余空间。',
   replace: '未能更改所有链接。',
+  report: '无法生成报告。',
   undo: '未能撤销所有更改。',
 };
 

@@ -430,7 +430,7 @@ export const settings = {
     },
     jobs: {
       title: '任务',
-      kinds: { import: '导入', export: '导出', backup: '备份', undo: '撤销', replace: '替换' },
+      kinds: { import: '导入', export: '导出', backup: '备份', undo: '撤销', replace: '替换', report: '报告' },
       states: {
         running: '进行中',
         done: '已完成',

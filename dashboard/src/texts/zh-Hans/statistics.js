@@ -176,15 +176,31 @@ export const statistics = {
     noneWithFilters: '没有符合筛选条件的点击',
     onlyBots: (n) => `没有真人访客，但有 ${number(n)} 次来自机器人的点击`,
     noOrphans: '此时间范围内没有未匹配的访问',
-    cluster: {
-      unsupported: '集群中不可用',
-      tooManyLinks:
-        '在集群中，筛选、点击记录和部分报告最多支持 1,000 个链接。请选择链接较少的标签或域名，或选择单个链接。',
-      campaignDetails:
-        '集群升级到 0.5.0 版之前的点击会计入总数和图表，但没有访客数据，并归入“其他”。一天内超过 256 个广告系列时也是如此。',
+    job: {
+      title: '此报告需要较长时间',
+      hint: '链接较多，读取点击可能需要几分钟。',
+      run: '生成报告',
+      again: '重新生成',
+      asOf: (time) => `截至 ${time}`,
+      waiting: '正在等待服务器…',
+      finding: '正在查找链接…',
+      reading: '正在读取点击…',
+      pass: (pass) => `正在读取点击（第 ${pass} 轮）…`,
+      progress: '进度',
+      links: (done, total) => `${done} / ${total} 个链接`,
+      interrupted: '报告完成前连接已断开。',
+      notCounted: '尚未统计',
+      campaigns: '查找更多广告系列…',
+      noParquet: '此规模的下载仅支持 CSV 或 NDJSON。',
+    },
+    estimate: {
+      title: '估算值',
+      count: '精确统计',
+      aggregates: '这些数据来自每小时汇总，包含后来删除的点击，并按链接被点击时的标签和域名统计。',
+      addedLinks: '被点击后才使用此标签或域名的链接可能未计入。',
+      deletedLinks: '已永久删除的链接的点击未计入。',
+      other: '这些数据可能与精确统计不同。',
       incomplete: '某天的广告系列超过了 256 个，因此广告系列的数据可能偏低。',
-      noTags: '集群只有在未选择域名或广告系列时才按标签统计点击，且最多 500 个标签。',
-      chooseLink: '选择链接',
     },
     limits: {
       readOnly: '您只有只读权限，无法分享统计数据。请让编辑者或管理员分享。',
@@ -246,6 +262,8 @@ export const statistics = {
       revoked: '已撤销网址',
     },
     shared: {
+      tooLarge: '此报告过大',
+      tooLargeHint: '请选择更短的时间段，或请分享者减少分享的链接。',
       title: '分享的统计数据',
       tag: (tag) => `带有“${tag}”标签的链接`,
       campaign: (name) => `广告系列“${name}”`,
