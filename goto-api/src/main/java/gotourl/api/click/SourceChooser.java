@@ -343,9 +343,14 @@ final class SourceChooser {
     if (whole.isEmpty()) {
       return firstOf(this::ownClicks, this::namedInSelection);
     }
-    Optional<Source> cheap = insteadOf(whole.get());
-    if (cheap.isPresent()) {
-      return cheap;
+    ClickFilter privatePart = ClickFilter.of(whole.get().privatePart());
+    Optional<Source> exact =
+        firstOf(
+            () -> insteadOf(whole.get()),
+            // The public part lacks the earlier clicks of a link that is no longer private.
+            () -> retain(named(privatePart).numbers()).size() > 0 ? ownClicks() : Optional.empty());
+    if (exact.isPresent()) {
+      return exact;
     }
     Aggregates open = whole.get().publicPart();
     Optional<Source> sums = Optional.of(Source.aggregated(open));
@@ -358,7 +363,6 @@ final class SourceChooser {
     // Tags are often added after the clicks, so the links that a tag names are a last resort.
     boolean triesNamed = !open.isOfTag() && (links.isComplete() || filter.campaign().isPresent());
     SharePrivacy privacy = new SharePrivacy(scope, shared, links);
-    ClickFilter privatePart = ClickFilter.of(whole.get().privatePart());
     return firstOf(
         () -> triesNamed ? firstOf(this::fewNamed, this::namedInSelection) : Optional.empty(),
         () -> (isLarge() ? privacy.isEvident() : privacy.hidesNoLink()) ? sums : Optional.empty(),

@@ -87,9 +87,13 @@ class LargeSharesTest {
   }
 
   private void addLinks() {
+    addLinks(LINKS);
+  }
+
+  private void addLinks(int count) {
     var metadata = new LinkMetadata("", "", TagCounts.tags("sale"));
     LinkContent content = LinkContent.to("https://a.test/").withMetadata(metadata);
-    for (int i = 0; i < LINKS; i++) {
+    for (int i = 0; i < count; i++) {
       var added = server.store().add(server.key("link" + i), content).toCompletableFuture().join();
       click(((LinkStore.Saved) added).link().number(), LinkGroup.ofTag("sale"));
     }
@@ -179,6 +183,18 @@ class LargeSharesTest {
     assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
     assertThat(admin.get("stats?tag=sale&from=2026-12-01&to=2026-12-31").field("clicks"))
         .isEqualTo(LINKS + 1L);
+  }
+
+  @Test
+  void aLinkThatBecomesPublicBringsItsClicksIfTheLinksCanBeRead() throws IOException {
+    long link = server.store().nextNumber();
+    addTagged("'shortCode': 'launch', 'private': true");
+    click(link, LinkGroup.ofTag("sale").privatePart());
+    addLinks(200);
+
+    ok(admin.patch("links/launch", "{'private': false}"));
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(201L);
   }
 
   /** Returns the link's number, which is too low for the aggregate to name it among equals. */
