@@ -114,3 +114,24 @@ browserTest('a share explains a refusal and marks an estimate, but offers no job
   await page.locator(':popover-open').getByText('may differ from an exact count').waitFor();
   assert.equal(await button(page, 'Count exactly').count(), 0);
 });
+
+browserTest('an exact report catches up with clicks that the live total had first', async ({ page }) => {
+  await page.clock.install();
+  let clicks = 7;
+  await page.route(/stats\?/, async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), clicks } }),
+  );
+  const shows = (/** @type {string} */ count) =>
+    eventually(() => page.locator('.figures strong').first().textContent(), count);
+  await page.route(/stats\/live/, async (route) => {
+    await shows('7');
+    clicks = 8;
+    const events = [7, 9].map((total) => `data: ${JSON.stringify({ total, bots: 0, estimate: 'aggregates' })}\n\n`);
+    await route.fulfill({ contentType: 'text/event-stream', body: `retry: 600000\n${events.join('')}` });
+  });
+  await page.goto('/-/#/statistics');
+  await shows('8');
+  clicks = 9;
+  await page.clock.fastForward(20_000);
+  await shows('9');
+});

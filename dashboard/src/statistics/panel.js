@@ -119,14 +119,18 @@ function listen(/** @type {import('./live.js').Total | null} */ now) {
 }
 
 /** Schedules a refresh. It waits while the pointer is over a list, so that rows do not move under the pointer. */
-function refreshSoon() {
+function refreshSoon(isRepeat = false) {
   const refresh = () => {
     refreshedAt = performance.now();
     report.refresh();
+    // A cluster updates the aggregates of the live total before it stores the clicks that an exact report reads.
+    if (!isRepeat && total?.estimate && !report.statistics?.estimate) {
+      refreshSoon(true);
+    }
   };
   clearTimeout(refreshTimer);
   refreshTimer = window.setTimeout(
-    () => (document.querySelector('.breakdowns:hover') ? refreshSoon() : refresh()),
+    () => (document.querySelector('.breakdowns:hover') ? refreshSoon(isRepeat) : refresh()),
     Math.max(REFRESH_DELAY, refreshedAt + REFRESH_PAUSE - performance.now()),
   );
 }
