@@ -107,6 +107,13 @@ final class ReportHistory {
       for (AssembledServer server : servers) {
         assertThat(server.api("POST", "changes", ROWS, row).text()).contains("\"status\":20");
       }
+      if (how.equals("purge")) { // The embedded store deletes the clicks in the background.
+        String all = "stats?from=2020-01-01&interval=year&bots=include&by=utmSource&top=999";
+        Eventually.untilAsserted(() ->
+            assertThat(servers.getFirst().api("GET", all, "").text())
+                .startsWith("HTTP/1.1 200")
+                .doesNotContain("\"from-" + link + "\""));
+      }
     }
   }
 

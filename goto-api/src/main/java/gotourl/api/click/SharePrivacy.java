@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks that the public part of a share's aggregates has no clicks of a link that is private now.
+ * Checks that the aggregates that a share would read have no clicks of a link that is private now.
  *
- * @param named the links that this part names
+ * @param named the links that these aggregates name
  */
 record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
 

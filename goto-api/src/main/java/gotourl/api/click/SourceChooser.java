@@ -104,7 +104,7 @@ final class SourceChooser {
         : first(() -> direct(filter.selectsByDetails()), this::ownClicks, this::namedInSelection);
   }
 
-  /** Chooses the links of the click log or of a download, which are never an estimate. */
+  /** Chooses the links of the click log or of a download, which aggregates cannot provide. */
   Links forClicks() throws ApiException {
     return first(() -> direct(true), this::ownClicks).links;
   }
@@ -284,8 +284,7 @@ final class SourceChooser {
             .choice()
             .tag()
             .<Links>map(scope.totals()::aggregates)
-            .or(() -> scope.access().clicks().aggregate(Optional.empty(), scope.domain()))
-            .map(links -> isShare() && links instanceof Aggregates all ? all.publicPart() : links);
+            .or(() -> scope.access().clicks().aggregate(Optional.empty(), scope.domain()));
     return sums.isEmpty()
         ? Optional.empty()
         : read(complete(ClickFilter.of(sums.get())))
@@ -294,9 +293,10 @@ final class SourceChooser {
 
   /** Reads the selected ones of some links, unless their clicks call for a job. */
   private Optional<Source> read(Optional<LinkNumbers> candidates) {
+    boolean hasNoLimit = isShare() || (isEverything() && !isLarge());
     return candidates
         .map(this::retain)
-        .filter(links -> isShare() || hasAtMost(limits.clicks(), links))
+        .filter(links -> hasNoLimit || hasAtMost(limits.clicks(), links))
         .map(Source::exact);
   }
 
@@ -333,31 +333,39 @@ final class SourceChooser {
     return links;
   }
 
-  /**
-   * A share reads only the public part of aggregates. That part keeps the clicks of links that went
-   * to the trash or became private later. A large share may count the former, but never the latter.
-   */
   private Optional<Source> forShare(Shares shared) throws ApiException {
     Optional<Aggregates> whole =
         aggregates().map(links -> links instanceof Aggregates some ? some : campaignAggregates());
-    if (whole.isEmpty()) {
-      return firstOf(this::ownClicks, this::namedInSelection);
+    return whole.isEmpty()
+        ? firstOf(this::ownClicks, this::namedInSelection)
+        : firstOf(() -> insteadOf(whole.get()), () -> shareParts(shared, whole.get()));
+  }
+
+  /** Leaves out the private part of aggregates, unless all its links have become public. */
+  private Optional<Source> shareParts(Shares shared, Aggregates whole) throws ApiException {
+    NamedLinks apart = named(ClickFilter.of(whole.privatePart()));
+    Option publicPart = () -> share(shared, whole.publicPart(), apart);
+    if (retain(apart.numbers()).size() == 0) {
+      return publicPart.attempt();
     }
-    ClickFilter privatePart = ClickFilter.of(whole.get().privatePart());
-    Optional<Source> exact =
-        firstOf(
-            () -> insteadOf(whole.get()),
-            // The public part lacks the earlier clicks of a link that is no longer private.
-            () -> retain(named(privatePart).numbers()).size() > 0 ? ownClicks() : Optional.empty());
-    if (exact.isPresent()) {
-      return exact;
-    }
-    Aggregates open = whole.get().publicPart();
+    return areAllSelected(apart)
+        ? share(shared, whole, apart)
+        : firstOf(this::ownClicks, publicPart);
+  }
+
+  private boolean areAllSelected(NamedLinks links) {
+    return links.hasAllClicks() && retain(links.numbers()).equals(links.numbers());
+  }
+
+  /**
+   * Aggregates keep the clicks of links that went to the trash or became private later. A large
+   * share may count the former, but never the latter.
+   */
+  private Optional<Source> share(Shares shared, Aggregates open, NamedLinks privatePart)
+      throws ApiException {
     Optional<Source> sums = Optional.of(Source.aggregated(open));
     NamedLinks links = named(ClickFilter.of(open).with(filter.values()));
-    if (!open.isOfTag()
-        && links.hasAllClicks()
-        && retain(links.numbers()).equals(links.numbers())) {
+    if (!open.isOfTag() && areAllSelected(links)) {
       return sums;
     }
     // Tags are often added after the clicks, so the links that a tag names are a last resort.
@@ -368,6 +376,6 @@ final class SourceChooser {
         () -> (isLarge() ? privacy.isEvident() : privacy.hidesNoLink()) ? sums : Optional.empty(),
         this::ownClicks,
         this::namedInSelection,
-        () -> privacy.holdsByCount(named(privatePart), days) ? sums : Optional.empty());
+        () -> privacy.holdsByCount(privatePart, days) ? sums : Optional.empty());
   }
 }

@@ -190,11 +190,23 @@ class LargeSharesTest {
     long link = server.store().nextNumber();
     addTagged("'shortCode': 'launch', 'private': true");
     click(link, LinkGroup.ofTag("sale").privatePart());
+    click(link + 1, LinkGroup.ofTag("sale").privatePart());
+    addTagged("'private': true");
     addLinks(200);
 
     ok(admin.patch("links/launch", "{'private': false}"));
 
     assertThat(ok(view(SALE)).field("clicks")).isEqualTo(201L);
+  }
+
+  @Test
+  void aLargeShareHasAllClicksOnceNoClickedLinkIsPrivate() throws IOException {
+    long link = addPrivateBeforeOthers("'shortCode': 'launch', 'private': true");
+    click(link, LinkGroup.ofTag("sale").privatePart());
+
+    ok(admin.patch("links/launch", "{'private': false}"));
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(LINKS + 1L);
   }
 
   /** Returns the link's number, which is too low for the aggregate to name it among equals. */

@@ -44,7 +44,7 @@ record SumQueries(
   static List<LinkGroup> groups(ClickFilter filter) {
     if (filter.selectsOnlyCampaign()) {
       Aggregates whole = Aggregates.of(LinkGroup.ofCampaign(filter.campaign().orElseThrow()));
-      if (filter.links() instanceof Links.All) {
+      if (filter.links() instanceof Links.All || filter.links().equals(whole)) {
         return whole.groups();
       }
       if (filter.links().equals(whole.publicPart())) {
