@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterQueriesTest {
 
   private static final List<LinkGroup> DOMAIN = List.of(LinkGroup.ofDomain(0));
-  private static final Instant NOW = Instant.now();
+  private final Instant now = Instant.now();
 
   @TempDir private Path data;
 
@@ -39,7 +39,7 @@ class ClusterQueriesTest {
 
   @BeforeEach
   void open() {
-    InstantSource clock = InstantSource.fixed(NOW);
+    InstantSource clock = InstantSource.fixed(now);
     MemoryBlocks blocks = new MemoryBlocks(400, clock);
     clicks =
         ClusterClicks.open(
@@ -94,7 +94,7 @@ class ClusterQueriesTest {
   private void click(LongStream links, String campaign) throws IOException {
     try (ClickStore.Import saving = clicks.beginImport()) {
       for (long link : links.toArray()) {
-        Instant time = NOW.minusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
+        Instant time = now.minusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
         saving.add(Click.at(link, time).campaign(new Click.Campaign("", "", campaign)).build());
       }
     }

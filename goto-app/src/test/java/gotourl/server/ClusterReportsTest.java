@@ -34,13 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterReportsTest {
   private static final String JSON = "Content-Type: application/json\r\nOrigin: http://localhost";
   private static final Pattern SOURCE = Pattern.compile("from-(\\d+)");
-  private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
+  private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
   /** A range in which most links were clicked, and one in which few were. */
-  private static final List<String> RANGES =
+  private final List<String> ranges =
       List.of(
-          "from=" + TODAY.minusDays(6) + "&to=" + TODAY.plusDays(1),
-          "from=" + TODAY.minusDays(106) + "&to=" + TODAY.minusDays(100));
+          "from=" + today.minusDays(6) + "&to=" + today.plusDays(1),
+          "from=" + today.minusDays(106) + "&to=" + today.minusDays(100));
 
   /** A caller, with its header for each server and the links that it may count. */
   private record Caller(String name, List<String> headers, Predicate<State> sees) {}
@@ -81,7 +81,7 @@ class ClusterReportsTest {
         history.step();
       }
       history.awaitUpload();
-      for (String range : RANGES) {
+      for (String range : ranges) {
         compareReports(history, admin, range);
         compareReports(history, limited, range);
       }
@@ -155,7 +155,7 @@ class ClusterReportsTest {
         headers.add("Share-Token: " + share.require("token=([^\"]+)"));
       }
       Caller reader = new Caller("share " + subject.getKey(), headers, state -> !state.isPrivate());
-      for (String range : RANGES) {
+      for (String range : ranges) {
         compare(
             history, reader, "shared-stats?top=999&by=link,source&" + range, subject.getValue());
       }
