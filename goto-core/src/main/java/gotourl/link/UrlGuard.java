@@ -110,7 +110,10 @@ public final class UrlGuard {
       LinkContent content,
       Supplier<CompletionStage<Shortened>> save) {
     if (code.isEmpty() && prefix.isEmpty() && content.metadata().aliases().isEmpty() && !isDryRun) {
-      return save.get().thenApply(outcome -> withWarnings(Verdict.ALLOWED, content, outcome));
+      // Only rules can cause a warning here, so a plain save needs no further stage.
+      return content.settings().rules().isEmpty()
+          ? save.get()
+          : save.get().thenApply(outcome -> withWarnings(Verdict.ALLOWED, content, outcome));
     }
     LinkKey key = LinkKey.ofStored(domain, "");
     if (!code.isEmpty()) {

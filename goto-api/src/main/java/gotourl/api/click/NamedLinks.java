@@ -33,7 +33,7 @@ record NamedLinks(Breakdown links, int limit, boolean mayLackClicks) {
 
   /** Returns the clicks of the named links, which leaves out those that were deleted. */
   long clicks() {
-    return clicksOf(numbers());
+    return links.values().stream().mapToLong(Value::clicks).sum();
   }
 
   long clicksOf(LinkNumbers some) {

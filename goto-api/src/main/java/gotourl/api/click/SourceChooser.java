@@ -232,15 +232,16 @@ final class SourceChooser {
     if (named(ClickFilter.of(own)).clicks() > limits.cheapClicks()) {
       return Optional.empty();
     }
-    Optional<LinkNumbers> links =
-        isCampaign
-            ? ofCampaign().map(this::retain)
-            : isEverything()
-                ? complete(ClickFilter.ALL)
-                : scope.upTo(limits.cheapLinks(), selected);
-    return links
+    return cheapCandidates()
         .filter(few -> few.size() <= limits.cheapLinks() && hasAtMost(limits.cheapClicks(), few))
         .map(Source::exact);
+  }
+
+  private Optional<LinkNumbers> cheapCandidates() throws ApiException {
+    if (filter.campaign().isPresent()) {
+      return ofCampaign().map(this::retain);
+    }
+    return isEverything() ? complete(ClickFilter.ALL) : scope.upTo(limits.cheapLinks(), selected);
   }
 
   private Aggregates campaignAggregates() {

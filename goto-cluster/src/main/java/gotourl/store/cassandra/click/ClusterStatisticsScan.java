@@ -73,7 +73,7 @@ final class ClusterStatisticsScan {
     this.audience = selected.audience();
     this.budget = budget;
     this.store = store;
-    // If only one link was clicked, its visitors need not be compared with those of other links.
+    // Visitors are cheaper to count if only one of the links was ever clicked.
     boolean isFew = links.size() > 1 && links.size() <= ClickStore.MAX_CLUSTER_LINKS;
     this.clicked = isFew ? store.clicked(links) : links;
     budget.advance(links.size() - clicked.size());

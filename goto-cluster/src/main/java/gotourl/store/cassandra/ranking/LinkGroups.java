@@ -53,7 +53,7 @@ public final class LinkGroups {
 
   /** Returns each link's groups (none for a deleted link). Blocks while querying the store. */
   public Map<Long, List<LinkGroup>> of(LinkNumbers links) {
-    // Live clicks rarely need a lookup, and must not wait for those of an import.
+    // Live clicks rarely need a lookup, so they skip the lock that an import may hold.
     return links.size() == 0 ? Map.of() : lookUp(links);
   }
 
