@@ -7,13 +7,10 @@ import gotourl.access.UserSessions;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
-import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
-import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.json.JsonType;
 import java.util.Comparator;
-import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
@@ -70,11 +67,8 @@ final class SessionsResource {
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    FieldErrors faults = new FieldErrors();
-    boolean wantsAll =
-        RequestField.flag(RequestField.texts(call, List.of(ALL), faults), ALL, faults);
-    faults.throwIfAny();
-    Stream<SessionInfo> wanted = wantsAll ? otherRemembered(call.credential()) : Stream.empty();
+    Stream<SessionInfo> wanted =
+        call.flag(ALL) ? otherRemembered(call.credential()) : Stream.empty();
     // The queue holds one session too many, which shows that the list is incomplete.
     PriorityQueue<SessionInfo> others = new PriorityQueue<>(BY_USE);
     wanted.forEach(session -> {

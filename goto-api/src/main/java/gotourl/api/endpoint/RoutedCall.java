@@ -6,6 +6,7 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.PasswordAttempts;
 import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
@@ -124,6 +125,16 @@ public final class RoutedCall implements ApiRequest {
   /** Returns the query parameters of this type that the route declares. */
   public <P extends RequestField> Set<P> declared(Class<P> type) {
     return declared.stream().map(type::cast).collect(Collectors.toSet());
+  }
+
+  /** Validates the query of a route that declares only {@link Spec}s, and returns one flag. */
+  public boolean flag(Spec parameter) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    boolean isSet =
+        RequestField.flag(
+            RequestField.texts(this, declared(Spec.class), faults), parameter, faults);
+    faults.throwIfAny();
+    return isSet;
   }
 
   @Override

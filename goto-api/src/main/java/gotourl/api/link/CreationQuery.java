@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.FieldError;
-import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
-import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.crypto.Sha256;
 import gotourl.json.JsonType;
@@ -69,16 +67,7 @@ final class CreationQuery {
   }
 
   static boolean isDryRun(RoutedCall call) throws ApiException {
-    return flag(call, DRY_RUN);
-  }
-
-  private static boolean flag(RoutedCall call, Spec parameter) throws ApiException {
-    FieldErrors faults = new FieldErrors();
-    boolean isSet =
-        RequestField.flag(
-            RequestField.texts(call, call.declared(Spec.class), faults), parameter, faults);
-    faults.throwIfAny();
-    return isSet;
+    return call.flag(DRY_RUN);
   }
 
   /** Reads the options for bulk creation, which has no idempotency key. */
@@ -93,7 +82,7 @@ final class CreationQuery {
   }
 
   private static boolean reuses(RoutedCall call) throws ApiException {
-    boolean reuses = flag(call, REUSE);
+    boolean reuses = call.flag(REUSE);
     if (reuses) {
       requireReuse(call.access().reuse());
     }
