@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.NavigableSet;
+import java.util.Optional;
 
 /**
  * Inspects segment files one by one, so that damage in one file does not affect the others. The
@@ -38,7 +39,7 @@ public final class SegmentInspector {
     NavigableSet<SegmentName> names = SegmentName.in(disk);
     for (SegmentName name : names) {
       try {
-        inspectFile(name.file(), name.equals(names.last()), end(name, names));
+        inspectFile(name.file(), name.equals(names.last()), successor(name, names));
       } catch (NoSuchFileException | FileNotFoundException e) {
         visitor.damage(
             new DamagedRange(name.file(), 0, 0, "the file was deleted during the check"));
@@ -48,26 +49,25 @@ public final class SegmentInspector {
 
   /** Inspects a whole file, regardless of its name. */
   public void inspectFile(String file) throws IOException {
-    inspectFile(file, true, Long.MAX_VALUE);
+    inspectFile(file, true, Optional.empty());
   }
 
-  /** Returns the end of a segment according to the next segment's header. */
-  private long end(SegmentName name, NavigableSet<SegmentName> names) throws IOException {
+  /** Returns the header of the next segment, which records the end of this one. */
+  private Optional<SegmentHeader> successor(SegmentName name, NavigableSet<SegmentName> names)
+      throws IOException {
     SegmentName next = names.higher(new SegmentName(name.number(), Long.MAX_VALUE));
     if (name.generation() != 0 || next == null) {
-      return Long.MAX_VALUE;
+      return Optional.empty();
     }
     try (Disk.Reader reader = disk.open(next.file())) {
-      return switch (SegmentHeader.read(reader)) {
-        case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt) ->
-            header.first() == name.number() + 1 ? header.previousEnd() : Long.MAX_VALUE;
-        case SegmentHeader.Decoded.Newer newer -> Long.MAX_VALUE;
-        case SegmentHeader.Decoded.Damaged damaged -> Long.MAX_VALUE;
-      };
+      return SegmentHeader.read(reader) instanceof SegmentHeader.Decoded.Valid valid
+          ? Optional.of(valid.header()).filter(header -> header.first() == name.number() + 1)
+          : Optional.empty();
     }
   }
 
-  private void inspectFile(String file, boolean mayBeTorn, long end) throws IOException {
+  private void inspectFile(String file, boolean mayBeTorn, Optional<SegmentHeader> successor)
+      throws IOException {
     try (Disk.Reader reader = disk.open(file)) {
       long size = reader.size();
       switch (SegmentHeader.read(reader)) {
@@ -92,6 +92,11 @@ public final class SegmentInspector {
                     SegmentHeader.COPY_BYTES,
                     "this copy of the header is damaged"));
           }
+          long end =
+              successor
+                  .filter(next -> next.journal().equals(header.journal()))
+                  .map(SegmentHeader::previousEnd)
+                  .orElse(size);
           SegmentHeader.Compacted compacted = header.compacted();
           long stop = Math.min(size, compacted == null ? end : compacted.end());
           new SegmentScan(reader, header.salt(), stop)

@@ -65,7 +65,7 @@ final class SegmentsTarget implements FuzzTarget {
     HighestNumber highest = new HighestNumber();
     SegmentInspector inspector = new SegmentInspector(disk, highest);
     inspector.inspectAll();
-    // That stops at the end which the next segment records, but recovery ignores a foreign segment.
+    // That stops at the end which the next segment records, but recovery ignores a stale segment.
     for (String file : disk.list()) {
       inspector.inspectFile(file);
     }

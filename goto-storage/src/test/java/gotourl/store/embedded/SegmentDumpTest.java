@@ -180,6 +180,17 @@ class SegmentDumpTest {
         .startsWith(SEGMENT + " 0 damage bytes=100 both copies of the header are damaged");
   }
 
+  @Test
+  void aSegmentOfAnotherJournalHidesNoFrames(@TempDir Path other) throws Exception {
+    writeJournal();
+    List<String> frames = dump(dir.resolve(SEGMENT));
+    EmbeddedStore.open(new EmbeddedStore.Options(other, SyncPolicy.ALWAYS, 100, false)).close();
+    String next = "0000000000000002.seg";
+    Files.write(dir.resolve(next), Files.readAllBytes(other.resolve(next)));
+
+    assertThat(dump(dir)).containsSequence(frames);
+  }
+
   private static List<String> dump(Path path) throws IOException {
     List<String> lines = new ArrayList<>();
     SegmentDump.print(path, lines::add);
