@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -139,6 +140,13 @@ final class AssembledServer implements AutoCloseable {
   /** Reloads all files, as SIGHUP does. */
   void reload() {
     assembly.reloadable().forEach(part -> part.reload().run());
+  }
+
+  /** Ends the cleanup thread, which otherwise races a request for the links of a private domain. */
+  void stopCleanup() throws ReflectiveOperationException {
+    Field field = ServerAssembly.class.getDeclaredField("cleanupScheduler");
+    field.setAccessible(true);
+    ((CleanupScheduler) field.get(assembly)).close();
   }
 
   CassandraSession session() {

@@ -105,12 +105,6 @@ class ClusterGrowthTest {
           "stats?code=c0&browser=firefox",
           "summaries do not combine details, so it reads the link's clicks in the range");
 
-  /**
-   * The cost of the 500 links that a change of a domain's privacy waits for. A measurement can be
-   * lower, because the cleanup thread may save some of them first.
-   */
-  private static final Cost PRIVACY_CHANGE = new Cost(1_560, 3_570);
-
   private static final Map<String, String> SHARES =
       Map.of("shortCode", "c0", "tag", "sale", "domain", "DEFAULT", "utmCampaign", "spring");
   private static final String PASSWORD = "correct horse battery";
@@ -127,18 +121,13 @@ class ClusterGrowthTest {
     String name(Caller caller) {
       return "%s %s %s %s".formatted(caller, operation.method(), path, body).strip();
     }
-
-    boolean changesDomainPrivacy() {
-      return operation.id().equals("editDomain") && body.contains("'private'");
-    }
   }
 
   private record Result(Request request, int status, Cost cost) {
     /** Leaves room for retries, and for rows that are spread differently over partitions. */
     boolean exceeds(Result small) {
-      Cost usual = request.changesDomainPrivacy() && status < 300 ? PRIVACY_CHANGE : small.cost;
-      return cost.statements() > 1.25 * usual.statements() + 50
-          || cost.rows() > 1.25 * usual.rows() + 50;
+      return cost.statements() > 1.25 * small.cost.statements() + 50
+          || cost.rows() > 1.25 * small.cost.rows() + 50;
     }
 
     @Override
@@ -311,6 +300,7 @@ class ClusterGrowthTest {
     Map<String, Result> results = new LinkedHashMap<>();
     for (Caller caller : Caller.values()) {
       try (AssembledServer server = start(address)) {
+        server.stopCleanup();
         costs.watch(server.session());
         results.putAll(sendAll(server, caller, size));
       }
