@@ -3,11 +3,13 @@ package gotourl.api.click;
 import gotourl.api.message.ApiException;
 import gotourl.click.ClickStore;
 import gotourl.click.Periods;
+import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.document.Shares;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Checks that the aggregates that a share would read have no clicks of a link that is private now.
@@ -19,6 +21,19 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
   /** Returns whether no private link is named, and none can be among the unnamed clicks. */
   boolean isEvident() throws ApiException {
     return namesNoPrivateLink() && (named.hasAllClicks() || selectsNoPrivateLink());
+  }
+
+  /**
+   * Returns whether every click is on a selected link that is public, even if it is in the trash.
+   */
+  boolean hasOnlyPublicLinks() {
+    LinkFilter selected = scope.filter();
+    Predicate<Link> isPublic =
+        link ->
+            scope.access().links().canAccess(link)
+                && selected.passes(link)
+                && !shares.isPrivate(link);
+    return named.hasAllClicks() && scope.retain(named.numbers(), isPublic).equals(named.numbers());
   }
 
   /** Returns whether all clicks of the selected private links, if any, are in the private part. */

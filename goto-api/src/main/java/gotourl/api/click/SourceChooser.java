@@ -356,9 +356,15 @@ final class SourceChooser {
     if (retain(apart.numbers()).size() == 0) {
       return publicPart.attempt();
     }
-    return areAllSelected(apart)
-        ? share(shared, whole, apart)
-        : firstOf(this::ownClicks, publicPart);
+    if (areAllSelected(apart)) {
+      return share(shared, whole, apart);
+    }
+    SharePrivacy privacy = new SharePrivacy(scope, shared, apart);
+    return firstOf(
+        this::ownClicks,
+        this::namedInSelection,
+        () -> privacy.hasOnlyPublicLinks() ? share(shared, whole, apart) : Optional.empty(),
+        publicPart);
   }
 
   private boolean areAllSelected(NamedLinks links) {

@@ -91,11 +91,15 @@ class LargeSharesTest {
   }
 
   private void addLinks(int count) {
+    addLinks(count, LinkGroup.ofTag("sale"));
+  }
+
+  private void addLinks(int count, LinkGroup clickedIn) {
     var metadata = new LinkMetadata("", "", TagCounts.tags("sale"));
     LinkContent content = LinkContent.to("https://a.test/").withMetadata(metadata);
     for (int i = 0; i < count; i++) {
       var added = server.store().add(server.key("link" + i), content).toCompletableFuture().join();
-      click(((LinkStore.Saved) added).link().number(), LinkGroup.ofTag("sale"));
+      click(((LinkStore.Saved) added).link().number(), clickedIn);
     }
   }
 
@@ -187,11 +191,7 @@ class LargeSharesTest {
 
   @Test
   void aLinkThatBecomesPublicBringsItsClicksIfTheLinksCanBeRead() throws IOException {
-    long link = server.store().nextNumber();
-    addTagged("'shortCode': 'launch', 'private': true");
-    click(link, LinkGroup.ofTag("sale").privatePart());
-    click(link + 1, LinkGroup.ofTag("sale").privatePart());
-    addTagged("'private': true");
+    clickWhilePrivate("launch", "other");
     addLinks(200);
 
     ok(admin.patch("links/launch", "{'private': false}"));
@@ -207,6 +207,49 @@ class LargeSharesTest {
     ok(admin.patch("links/launch", "{'private': false}"));
 
     assertThat(ok(view(SALE)).field("clicks")).isEqualTo(LINKS + 1L);
+  }
+
+  @Test
+  void aLargeShareKeepsThoseClicksWhenAnotherSuchLinkGoesToTheTrash() throws IOException {
+    clickWhilePrivate("launch", "other");
+    addLinks();
+    ok(admin.patch("links/launch", "{'private': false}"));
+    ok(admin.patch("links/other", "{'private': false}"));
+
+    ok(admin.delete("links/other"));
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(LINKS + 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?purge=true"})
+  void aLinkThatBecomesPublicNeverBringsTheClicksOfADeletedPrivateLink(String query)
+      throws IOException {
+    clickWhilePrivate("launch", "other");
+    addLinks();
+    ok(admin.patch("links/launch", "{'private': false}"));
+
+    ok(admin.delete("links/other" + query));
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
+  }
+
+  @Test
+  void aLinkThatBecomesPublicBringsItsClicksIfFewLinksOfTheShareWereClicked() throws IOException {
+    clickWhilePrivate("launch", "other");
+    addLinks(LINKS, LinkGroup.ofTag("earlier"));
+
+    ok(admin.patch("links/launch", "{'private': false}"));
+
+    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(1L);
+  }
+
+  private void clickWhilePrivate(String... codes) throws IOException {
+    for (String code : codes) {
+      long link = server.store().nextNumber();
+      addTagged("'shortCode': '" + code + "', 'private': true");
+      click(link, LinkGroup.ofTag("sale").privatePart());
+    }
   }
 
   /** Returns the link's number, which is too low for the aggregate to name it among equals. */
