@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -47,13 +47,17 @@ final class QrImages {
 
   private final ShortUrls urls;
   private final Executor drawing;
+  private final Semaphore queueSlots = new Semaphore(MAX_WAITING);
 
   QrImages(ShortUrls urls, Executor drawing) {
     this.urls = urls;
     this.drawing = drawing;
   }
 
-  /** Returns a single thread with a low priority, so that a flood leaves the CPU to redirects. */
+  /**
+   * Returns a single thread with a low priority, so that a flood leaves the CPU to redirects. Its
+   * queue has no lock, because an event loop must not wait for such a thread.
+   */
   static ExecutorService newExecutor() {
     ThreadPoolExecutor executor =
         new ThreadPoolExecutor(
@@ -61,7 +65,7 @@ final class QrImages {
             1,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MAX_WAITING),
+            new LinkedTransferQueue<>(),
             task -> TimeSlices.backgroundThread("goto-qr", task));
     executor.allowCoreThreadTimeOut(true);
     return executor;
@@ -117,14 +121,20 @@ final class QrImages {
   }
 
   private HandlerResult later(Supplier<HandlerResult> task) {
-    try {
-      CompletableFuture<HandlerResult> result = CompletableFuture.supplyAsync(task, drawing);
-      // The task of a completed future is skipped.
-      Runnable cancel = () -> result.complete(StandardResponses.BUSY);
-      return new HandlerResult.Later<>(result, done -> done, cancel, StandardResponses.FAILED);
-    } catch (RejectedExecutionException queueIsFull) {
+    if (!queueSlots.tryAcquire()) {
       return StandardResponses.BUSY;
     }
+    CompletableFuture<HandlerResult> result = CompletableFuture.supplyAsync(task, this::enqueue);
+    // The task of a completed future is skipped.
+    Runnable cancel = () -> result.complete(StandardResponses.BUSY);
+    return new HandlerResult.Later<>(result, done -> done, cancel, StandardResponses.FAILED);
+  }
+
+  private void enqueue(Runnable task) {
+    drawing.execute(() -> {
+      queueSlots.release();
+      task.run();
+    });
   }
 
   private static HandlerResult draw(

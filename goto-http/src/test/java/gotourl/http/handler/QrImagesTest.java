@@ -19,9 +19,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,7 +109,6 @@ class QrImagesTest {
 
   @Test
   void aFloodWaitsOffTheEventLoopUntilTheQueueIsFull() {
-    Semaphore turn = new Semaphore(0);
     Domains domains = server.store().domains();
     Request request =
         Request.of(
@@ -121,22 +120,20 @@ class QrImagesTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
                 false,
                 TrustedProxies.NONE));
-    List<HandlerResult> results;
-    try (ExecutorService drawing = QrImages.newExecutor()) {
-      drawing.execute(turn::acquireUninterruptibly);
-      QrImages images = new QrImages(new ShortUrls(TestServer.BASE, domains), drawing);
-      try {
-        results =
-            Stream.generate(() ->
-                    images.answer(request, "-/qr/a.png", domains.current().ofDefault().domain()))
-                .limit(513)
-                .toList();
-        assertThat(drawing.shutdownNow()).hasSize(512);
-      } finally {
-        turn.release();
-      }
-    }
-    assertThat(results.getFirst()).isInstanceOf(HandlerResult.Later.class);
+    List<Runnable> queue = new ArrayList<>();
+    QrImages images = new QrImages(new ShortUrls(TestServer.BASE, domains), queue::add);
+    Supplier<HandlerResult> load =
+        () -> images.answer(request, "-/qr/a.png", domains.current().ofDefault().domain());
+
+    List<HandlerResult> results = Stream.generate(load).limit(513).toList();
+    assertThat(queue).hasSize(512);
     assertThat(results.getLast()).isSameAs(StandardResponses.BUSY);
+
+    ((HandlerResult.Later<?>) results.getFirst()).cancel().run();
+    queue.removeFirst().run();
+    queue.removeFirst().run();
+    assertThat(Stream.generate(load).limit(3))
+        .as("after a canceled image and a finished one")
+        .containsOnlyOnce(StandardResponses.BUSY);
   }
 }
