@@ -38,7 +38,7 @@ const SCREENSHOTS = {
   },
   link: { hash: '#/link?code=winter', height: 840 },
   rules: { hash: '#/link?code=app&tab=rules', height: 900 },
-  qr: { hash: '#/link?code=winter&tab=qr', height: 920 },
+  qr: { hash: '#/link?code=winter&tab=qr', height: 1040 },
   statistics: { hash: '#/statistics', height: 1770 },
   import: {
     hash: '#/moving',
