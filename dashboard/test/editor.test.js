@@ -44,6 +44,19 @@ browserTest(
   },
 );
 
+browserTest('an appended UTM parameter joins the others, and a whole URL replaces them', async ({ page, server }) => {
+  await server.add({ shortCode: 'hero', longUrl: 'https://a.example/?q=1&utm_source=news' });
+  await page.goto('/-/#/link?code=hero&tab=edit');
+  const destination = field(page, 'Destination URL');
+  await destination.press('End');
+  await page.keyboard.type('&utm_content=hero');
+  assert.deepEqual(await save(page), { longUrl: 'https://a.example/?q=1&utm_content=hero&utm_source=news' });
+
+  await destination.selectText();
+  await page.keyboard.type('https://a.example/?q=1&utm_source=ads');
+  assert.deepEqual(await save(page), { longUrl: 'https://a.example/?q=1&utm_source=ads' });
+});
+
 browserTest('the parameters that one URL has brought do not spread to a second one', async ({ page, server }) => {
   await page.goto('/-/#/links?new=true');
   await field(page, 'Destination URL').fill('https://list.example/1?utm_source=own');

@@ -48,6 +48,12 @@ export class Draft {
   #replaced = '';
   #entered = '';
 
+  /** Whether the next change of the destination keeps some of the field's text. */
+  keepsText = false;
+
+  /** Whether the user has only edited the text of the previous destination, and has not entered another one. */
+  #isEdited = false;
+
   /** The destination before the user added more URLs. The parameters that it has brought stay its own. */
   #first = '';
 
@@ -151,8 +157,11 @@ export class Draft {
   set destination(text) {
     if (this.typed('longUrl') === undefined) {
       this.#replaced = this.values.longUrl;
+      this.#isEdited = !this.values.list;
     }
     const list = this.isNew && isList(text) ? text : '';
+    this.#isEdited &&= this.keepsText && !list;
+    this.keepsText = false;
     if (list && !this.values.list) {
       this.#first = this.#replaced;
       this.#replaced = withUtm(this.saved.longUrl, this.#chosenIn(this.#replaced));
@@ -171,11 +180,12 @@ export class Draft {
     );
   }
 
-  /** Returns an entered URL with the UTM parameters of the form's destination, unless it brings its own. */
+  /** Returns an entered URL with the UTM parameters of the form's destination, unless a new URL has its own. */
   #withFields(/** @type {string} */ entered, /** @type {string} */ current) {
     const url = entered && entered === pageOf(this.#first) ? this.#first : entered;
     const chosen = Object.entries(this.#chosenIn(current)).filter(([, value]) => value);
-    return hasUtm(url) ? withUtm(url, Object.fromEntries(chosen)) : keepUtm(url, current, this.saved.longUrl);
+    const merged = keepUtm(url, current, this.saved.longUrl);
+    return hasUtm(url) ? withUtm(this.#isEdited ? merged : url, Object.fromEntries(chosen)) : merged;
   }
 
   /** Leaves the UTM parameters of a typed destination to their own fields. */
