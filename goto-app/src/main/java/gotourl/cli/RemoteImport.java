@@ -78,8 +78,9 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
               progress.counting(in, ImportCommand.size(file)),
               failure -> {
                 progress.end();
+                printReportOfFailure(api, failure.header("Location"));
                 if (isDryRun) {
-                  ReadingTable.print(failure.get("reading"), terminal);
+                  ReadingTable.print(failure.object().get("reading"), terminal);
                 }
               });
       progress.end();
@@ -91,6 +92,22 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
           ResultPrinter.of(terminal, input), input.first(), job, isDryRun, access.locationSuffix());
     } catch (IOException e) {
       throw new CommandException(input.first() + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** Prints the rows of a failed job, such as the two readings of an ambiguous file. */
+  private void printReportOfFailure(ApiClient api, String location) {
+    String job = location.substring(location.lastIndexOf('/') + 1);
+    if (job.isEmpty()) {
+      return;
+    }
+    Terminal errors = new Terminal(terminal.err(), terminal.err());
+    try {
+      api.download(
+          "jobs/" + ApiClient.segment(job) + "/report",
+          body -> JobsCommand.printRows(body, errors));
+    } catch (CommandException e) {
+      terminal.printError("cannot read the report of job " + job + ": " + e.getMessage());
     }
   }
 }

@@ -114,6 +114,25 @@ class CommandsWithRunningServerTest {
   }
 
   @Test
+  void aFailedImportPrintsItsReportBeforeTheReason() throws Exception {
+    String rows =
+        """
+        https://example.org/long/page,https://s.example/k30x
+        https://other.example/docs/x?y=1,https://s.example/k30xb
+        """;
+    try (CliTestServer server = new CliTestServer(dir)) {
+      server.announce();
+
+      Output failed = server.runBesideWithInput(rows, "import", "-");
+
+      assertThat(failed.code()).isEqualTo(ExitCode.FAILED);
+      assertThat(failed.out()).isEmpty();
+      assertThat(failed.err()).filteredOn(line -> line.contains(" redirects to ")).hasSize(2);
+      assertThat(failed.err().getLast()).contains("either of the two URLs can be the short URL");
+    }
+  }
+
+  @Test
   void purgeNeedsTheDomainFlagForALinkOfAnotherDomain() throws Exception {
     String row = "{\"shortCode\":\"a\",\"longUrl\":\"http://a/\",\"domain\":\"x.example\"}\n";
     try (CliTestServer server = new CliTestServer(dir)) {

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -255,9 +254,13 @@ public final class ApiClient {
             .withMethod("POST", Content.of(rows)));
   }
 
+  /** Receives the error response of a job that has failed. */
+  public interface FailureListener {
+    void accept(HttpReply failure) throws CommandException;
+  }
+
   /** Uploads a file. If its job fails, {@code onFailure} gets the problem before it is thrown. */
-  public HttpReply upload(
-      String path, InputStream in, Consumer<Map<String, @Nullable Object>> onFailure)
+  public HttpReply upload(String path, InputStream in, FailureListener onFailure)
       throws CommandException {
     OutboundRequest request =
         request(path)
@@ -266,7 +269,7 @@ public final class ApiClient {
             .withMethod("POST", Content.of(in));
     HttpReply reply = server.exchange(request);
     if (reply.status() == 422 && reply.hasContentType(ErrorMapper.PROBLEM)) {
-      onFailure.accept(reply.object());
+      onFailure.accept(reply);
     }
     return requireSuccess(reply, request);
   }
