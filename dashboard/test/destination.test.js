@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { variantUrls } from '../src/fields/variants.js';
-import { hasUtm, keepUtm, pageOf, utmOf, withUtm } from '../src/urls/utm-fields.js';
+import { hasUtm, keepUtm, pageOf, replacesUtm, utmOf, withUtm } from '../src/urls/utm-fields.js';
 import { partsOf, UTM_NAMES } from '../src/urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../src/urls/variant-labels.js';
 
@@ -47,6 +47,16 @@ test("a URL's own parameters take precedence, and a phone number gets none", () 
   assert.equal(keepUtm('b.example?utm_campaign=new', previous), 'b.example?utm_campaign=new&utm_source=ads');
   assert.equal(keepUtm('tel:+123', previous), 'tel:+123');
   assert.equal(keepUtm('tel:+123', keepUtm('', previous)), 'tel:+123');
+});
+
+test('an entered URL replaces the campaign, unless it only adds parameters on the same site', () => {
+  const replaces = (/** @type {string} */ url) => replacesUtm(url, 'https://a.example/p?utm_source=news&utm_term=t');
+  for (const url of ['https://b.example/', 'https://a.example/p?utm_content=hero', 'A.example/new?utm_content=hero']) {
+    assert.ok(!replaces(url), url);
+  }
+  for (const url of ['https://b.example/p?utm_content=hero', 'https://a.example/p?utm_content=hero&utm_source=news']) {
+    assert.ok(replaces(url), url);
+  }
 });
 
 /** @returns {import('../src/urls/campaign.js').Destinations} */

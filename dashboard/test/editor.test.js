@@ -44,24 +44,41 @@ browserTest(
   },
 );
 
-browserTest('an appended UTM parameter joins the others, and a whole URL replaces them', async ({ page, server }) => {
+browserTest('the entered text decides the UTM parameters, however it was typed', async ({ page, server }) => {
   await server.add({ shortCode: 'hero', longUrl: 'https://a.example/?q=1&utm_source=news' });
   await page.goto('/-/#/link?code=hero&tab=edit');
   const destination = field(page, 'Destination URL');
+  await destination.fill('https://b.example/?utm_source=wrong');
+  await destination.press('Tab');
+  await destination.press('ControlOrMeta+z');
+  assert.equal(await destination.inputValue(), 'https://a.example/?q=1');
   await destination.press('End');
   await page.keyboard.type('&utm_content=hero');
   assert.deepEqual(await save(page), { longUrl: 'https://a.example/?q=1&utm_content=hero&utm_source=news' });
 
-  await destination.selectText();
-  await page.keyboard.type('https://a.example/?q=1&utm_source=ads');
-  assert.deepEqual(await save(page), { longUrl: 'https://a.example/?q=1&utm_source=ads' });
+  await destination.press('End');
+  for (let left = 'a.example/?q=1'.length; left > 0; left--) {
+    await page.keyboard.press('Backspace');
+  }
+  await page.keyboard.type('b.example/?utm_source=ads');
+  assert.deepEqual(await save(page), { longUrl: 'https://b.example/?utm_source=ads' });
+});
+
+browserTest('a URL that is replaced before saving leaves no UTM parameters behind', async ({ page, server }) => {
+  await server.add({ shortCode: 'plain', longUrl: 'https://a.example/' });
+  await page.goto('/-/#/link?code=plain&tab=edit');
+  await field(page, 'Destination URL').fill('https://b.example/?utm_source=wrong&utm_term=wrong');
+  await field(page, 'Source').fill('chosen');
+  await field(page, 'Destination URL').fill('https://c.example/');
+  assert.deepEqual(await save(page), { longUrl: 'https://c.example/?utm_source=chosen' });
 });
 
 browserTest('the parameters that one URL has brought do not spread to a second one', async ({ page, server }) => {
   await page.goto('/-/#/links?new=true');
-  await field(page, 'Destination URL').fill('https://list.example/1?utm_source=own');
+  const destination = field(page, 'Destination URL');
+  await destination.fill('https://list.example/0?utm_source=own');
   await field(page, 'Medium').fill('all');
-  await field(page, 'Destination URL').fill('https://list.example/1\nhttps://list.example/2');
+  await destination.fill(`${(await destination.inputValue()).replace('/0', '/1')}\nhttps://list.example/2`);
   await page.locator('#new-submit').click();
   await page.getByRole('region', { name: 'Just created' }).waitFor();
   /** @type {{links: Api.Link[]}} */

@@ -164,8 +164,7 @@ class CreateForm {
     if (urls.length > 1 && !this.isComplete) {
       // Only the URLs without a link stay, so that trying again does not create the other links twice.
       const rest = [...failed.map(({ url }) => url), ...urls.slice(created.length + failed.length)];
-      draft.destination = rest.length > 1 ? rest.join('\n') : draft.targetOf(rest[0]);
-      draft.finishDestination();
+      draft.destination = rest.join('\n');
       this.#rejectedText = draft.destination;
       this.rejected = failed.filter(({ problem }) => 'longUrl' in problem.errors);
     }

@@ -6,7 +6,7 @@ import { isList } from '../fields/url-fields.js';
 import { redraw } from '../ui/redraw.js';
 import { inheritUtm, rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
 import { findUrls, unwrap } from '../urls/parse.js';
-import { hasUtm, keepUtm, pageOf, withUtm } from '../urls/utm-fields.js';
+import { dropUtm, hasUtm, keepUtm, pageOf, replacesUtm, utmNamesOf, withUtm } from '../urls/utm-fields.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js';
 
@@ -44,18 +44,11 @@ export class Draft {
   /** @type {Record<string, {text: string, value: unknown}>} */
   #typed = {};
 
-  /** The destination before the user began to type another one, and the text that they typed last. */
+  /** The destination before the user began to type another one. It has the UTM parameters that the text does not show. */
   #replaced = '';
+
+  /** The URL that the user has typed last. */
   #entered = '';
-
-  /** Whether the next change of the destination keeps some of the field's text. */
-  keepsText = false;
-
-  /** Whether the user has only edited the text of the previous destination, and has not entered another one. */
-  #isEdited = false;
-
-  /** The destination before the user added more URLs. The parameters that it has brought stay its own. */
-  #first = '';
 
   /** The UTM fields that the user has changed. They replace the values that a URL brings. */
   #utm = {};
@@ -149,7 +142,7 @@ export class Draft {
     return (this.isNew && findDomain(this.values.newDomain)?.defaultExtraPath) || 'none';
   }
 
-  /** The text in the destination field. */
+  /** The text in the destination field. Unsaved text stays as it is typed, so that the user can correct or undo it. */
   get destination() {
     return this.typed('longUrl') ?? (this.values.list || pageOf(this.values.longUrl));
   }
@@ -157,15 +150,8 @@ export class Draft {
   set destination(text) {
     if (this.typed('longUrl') === undefined) {
       this.#replaced = this.values.longUrl;
-      this.#isEdited = !this.values.list;
     }
     const list = this.isNew && isList(text) ? text : '';
-    this.#isEdited &&= this.keepsText && !list;
-    this.keepsText = false;
-    if (list && !this.values.list) {
-      this.#first = this.#replaced;
-      this.#replaced = withUtm(this.saved.longUrl, this.#chosenIn(this.#replaced));
-    }
     this.#entered = list ? '' : unwrap(text.trim());
     this.set('list', list);
     this.set('longUrl', this.#withFields(this.#entered, this.#replaced), text);
@@ -180,12 +166,12 @@ export class Draft {
     );
   }
 
-  /** Returns an entered URL with the UTM parameters of the form's destination, unless a new URL has its own. */
-  #withFields(/** @type {string} */ entered, /** @type {string} */ current) {
-    const url = entered && entered === pageOf(this.#first) ? this.#first : entered;
+  /** Returns an entered URL with the UTM parameters of the form's destination, unless it replaces them. */
+  #withFields(/** @type {string} */ url, /** @type {string} */ current) {
     const chosen = Object.entries(this.#chosenIn(current)).filter(([, value]) => value);
-    const merged = keepUtm(url, current, this.saved.longUrl);
-    return hasUtm(url) ? withUtm(this.#isEdited ? merged : url, Object.fromEntries(chosen)) : merged;
+    return replacesUtm(url, current)
+      ? withUtm(url, Object.fromEntries(chosen))
+      : keepUtm(url, current, this.saved.longUrl);
   }
 
   /** Leaves the UTM parameters of a typed destination to their own fields. */
@@ -194,9 +180,13 @@ export class Draft {
     redraw();
   }
 
+  /** Changes UTM fields. Their parameters leave the typed URL, and its other parameters stay there. */
   setUtm(/** @type {Partial<import('../urls/utm-fields.js').UtmValues>} */ changes) {
     Object.assign(this.#utm, changes);
-    this.set('longUrl', withUtm(this.values.longUrl, changes));
+    const longUrl = withUtm(this.values.longUrl, changes);
+    const text = this.values.list ? '' : dropUtm(unwrap(this.destination.trim()), Object.keys(changes));
+    this.#replaced = dropUtm(longUrl, utmNamesOf(text));
+    this.set('longUrl', longUrl, hasUtm(text) ? text : undefined);
   }
 
   /** The URLs in the list, and the text that is skipped. A list can be long, so it is parsed only once. */

@@ -76,19 +76,13 @@ function destination(/** @type {Draft} */ draft, /** @type {unknown} */ rejected
       /** @type {HTMLTextAreaElement} */ (event.target).form?.requestSubmit();
     }
   };
-  const beforeInput = (/** @type {Event} */ { target }) => {
-    const { selectionStart, selectionEnd, value } = /** @type {HTMLTextAreaElement} */ (target);
-    draft.keepsText = selectionEnd - selectionStart < value.length;
-  };
-  // A user who switches windows to copy the next URL has not finished.
-  const leave = (/** @type {Event} */ { target }) => target === document.activeElement || draft.finishDestination();
   return field(
     draft,
     'longUrl',
     html`<textarea id=${draft.idOf('longUrl')} rows=${Math.min(Math.max(linesOf(text).length, 2), MAX_ROWS)} required
       ?autofocus=${isNew} ?data-one-url=${!isNew} inputmode="url" autocapitalize="off" spellcheck="false"
       placeholder="https://example.com/landing-page" .value=${live(text)} aria-describedby="${draft.idOf('longUrl')}-help"
-      aria-invalid=${'longUrl' in draft.errors || !!rejected} @keydown=${press} @blur=${leave} @beforeinput=${beforeInput}
+      aria-invalid=${'longUrl' in draft.errors || !!rejected} @keydown=${press}
       @input=${(/** @type {Event} */ event) => (draft.destination = textOf(event))}></textarea>`,
     rejected || hint(skipped.length > 0 ? t.links.skipped(skipped.join(' · ')) : isNew && t.editor.destinationHint),
   );

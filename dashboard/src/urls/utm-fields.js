@@ -9,7 +9,9 @@ const WEB_URL = /^(https?:|[^:/?#]+([/?#]|$)|\/\/|(localhost|[^:/]+\.[^:/]+):\d)
 
 export const isWebUrl = (/** @type {string} */ url) => WEB_URL.test(url);
 
-export const hasUtm = (/** @type {string} */ url) => UTM_NAMES.some((name) => readUtm(url, name));
+export const utmNamesOf = (/** @type {string} */ url) => UTM_NAMES.filter((name) => readUtm(url, name));
+
+export const hasUtm = (/** @type {string} */ url) => utmNamesOf(url).length > 0;
 
 /** Returns the UTM parameters of a URL. */
 export const utmOf = (/** @type {string} */ target) =>
@@ -22,8 +24,21 @@ export const withUtm = (/** @type {string} */ target, /** @type {Partial<UtmValu
     target,
   );
 
+export const dropUtm = (/** @type {string} */ url, /** @type {readonly string[]} */ names) =>
+  withUtm(url, Object.fromEntries(names.map((name) => [name, null])));
+
 /** Returns a URL without the UTM parameters that appear in fields. Others stay, such as utm_id. */
-export const pageOf = (/** @type {string} */ url) => withUtm(url, utmOf(''));
+export const pageOf = (/** @type {string} */ url) => dropUtm(url, UTM_NAMES);
+
+/** Returns the host of a URL, which may lack its scheme or be incomplete. */
+const siteOf = (/** @type {string} */ url) => /^(?:[^/?#]*\/\/)?([^/?#]*)/.exec(url)?.[1]?.toLowerCase();
+
+/**
+ * Returns whether the UTM parameters of an entered URL replace those of the previous destination. They join them only
+ * on the same site, and only if that destination has none of them.
+ */
+export const replacesUtm = (/** @type {string} */ url, /** @type {string} */ previous) =>
+  utmNamesOf(url).some((name) => readUtm(previous, name) || siteOf(url) !== siteOf(previous));
 
 /**
  * Returns a URL with those UTM parameters of the previous destination that it lacks, in their original spelling.
