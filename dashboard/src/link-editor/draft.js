@@ -44,7 +44,7 @@ export class Draft {
   /** @type {Record<string, {text: string, value: unknown}>} */
   #typed = {};
 
-  /** The destination before the user began to type another one. It has the UTM parameters that the text does not show. */
+  /** The destination whose UTM parameters the typed URL can keep. */
   #replaced = '';
 
   /** The URL that the user has typed last. */

@@ -34,8 +34,8 @@ export const pageOf = (/** @type {string} */ url) => dropUtm(url, UTM_NAMES);
 const siteOf = (/** @type {string} */ url) => /^(?:[^/?#]*\/\/)?([^/?#]*)/.exec(url)?.[1]?.toLowerCase();
 
 /**
- * Returns whether the UTM parameters of an entered URL replace those of the previous destination. They join them only
- * on the same site, and only if that destination has none of them.
+ * Returns whether an entered URL replaces the previous destination's UTM parameters. It does if it sets a parameter
+ * that the destination already has, or any parameter on another site.
  */
 export const replacesUtm = (/** @type {string} */ url, /** @type {string} */ previous) =>
   utmNamesOf(url).some((name) => readUtm(previous, name) || siteOf(url) !== siteOf(previous));
