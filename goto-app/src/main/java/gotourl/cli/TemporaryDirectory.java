@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import gotourl.console.CommandException;
+import gotourl.io.TemporaryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ record TemporaryDirectory(Path path) implements AutoCloseable {
     try {
       return new TemporaryDirectory(Files.createTempDirectory(name));
     } catch (IOException e) {
-      throw new CommandException("cannot create a temporary directory: " + e.getMessage(), e);
+      throw new CommandException(TemporaryFile.explain(e), e);
     }
   }
 

@@ -15,7 +15,10 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -47,13 +50,12 @@ public final class TemporaryFile implements AutoCloseable {
 
   /** Opens an unlinked file, for callers that do their own buffering. */
   public static FileChannel open(Path directory, String name) throws IOException {
-    return FileChannel.open(
-        Files.createTempFile(directory, name, null), READ, WRITE, DELETE_ON_CLOSE);
+    return FileChannel.open(create(directory, name), READ, WRITE, DELETE_ON_CLOSE);
   }
 
   /** Writes a file that can be opened by its path. The caller must delete it, unless this fails. */
   public static Path write(Path directory, String name, Content content) throws IOException {
-    Path file = Files.createTempFile(directory, name, null);
+    Path file = create(directory, name);
     try (OutputStream out = Files.newOutputStream(file)) {
       content.writeTo(out);
       return file;
@@ -61,6 +63,27 @@ public final class TemporaryFile implements AutoCloseable {
       Files.deleteIfExists(file);
       throw e;
     }
+  }
+
+  private static Path create(Path directory, String name) throws IOException {
+    try {
+      return Files.createTempFile(directory, name, null);
+    } catch (FileSystemException e) {
+      throw directory.equals(defaultDirectory()) ? new IOException(explain(e), e) : e;
+    }
+  }
+
+  /** Explains why nothing could be created in the temporary directory, and how to fix it. */
+  public static String explain(IOException e) {
+    String reason =
+        switch (e) {
+          case NoSuchFileException _ -> "it does not exist";
+          case AccessDeniedException _ -> "permission denied";
+          case FileSystemException other -> other.getReason();
+          default -> e.getMessage();
+        };
+    return "the temporary directory %s cannot be written (%s); to choose another one, set GOTO_JAVA_OPTS=-Djava.io.tmpdir=DIR"
+        .formatted(defaultDirectory(), reason);
   }
 
   public DataOutputStream out() {

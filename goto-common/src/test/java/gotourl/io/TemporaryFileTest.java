@@ -25,6 +25,19 @@ class TemporaryFileTest {
   }
 
   @Test
+  void aMissingTemporaryDirectoryIsNamedWithItsRemedy(@TempDir Path parent) {
+    Path missing = parent.resolve("missing");
+    String usual = System.setProperty("java.io.tmpdir", missing.toString());
+    try {
+      assertThatThrownBy(() -> new TemporaryFile("goto-test").close())
+          .hasMessageStartingWith("the temporary directory %s cannot be written", missing)
+          .hasMessageEndingWith("-Djava.io.tmpdir=DIR");
+    } finally {
+      System.setProperty("java.io.tmpdir", usual);
+    }
+  }
+
+  @Test
   void aFailedWriteLeavesNoFile(@TempDir Path directory) {
     TemporaryFile.Content failing =
         out -> {
