@@ -153,6 +153,8 @@ export const CODES = {
   'bare-code': (code) => `${quoted(code)} ist keine URL und wird als Kurzcode gelesen.`,
   'other-spelling': ([row, link]) => `Die Zeile mit „${row}“ ändert den Link „${link}“, der anders geschrieben wird.`,
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
+  'possible-redirects-file': () =>
+    'Falls dies eine _redirects-Datei ist, wählen Sie dieses Dateiformat in den Optionen aus, damit die Links ihre URL-Parameter weitergeben.',
   'generated-codes': () => 'Die Datei hat keine Spalte mit Kurzcodes. Jeder Link erhält einen neuen Kurzcode.',
   'unknown-charset': () =>
     'Die Datei ist nicht in UTF-8 kodiert. Wählen Sie die Zeichenkodierung aus, falls Umlaute oder andere Zeichen falsch aussehen.',

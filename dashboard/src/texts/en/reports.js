@@ -142,6 +142,8 @@ const CODES = {
   'other-spelling': ([row, link]) =>
     `The row with ${quoted([row ?? ''])} changes the link ${quoted([link ?? ''])}, which is spelled differently.`,
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
+  'possible-redirects-file': () =>
+    'If this is a _redirects file, select that file format in the options, so that its links forward the query.',
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
   'unknown-charset': () =>
     'The file is not encoded in UTF-8. Select its character encoding if some characters look wrong.',

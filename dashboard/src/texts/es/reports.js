@@ -150,6 +150,8 @@ export const CODES = {
   'bare-code': (code) => `${quoted(code)} no es una URL, así que se lee como código corto.`,
   'other-spelling': ([row, link]) => `La fila con «${row}» modifica el enlace «${link}», que se escribe de otra forma.`,
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
+  'possible-redirects-file': () =>
+    'Si es un archivo _redirects, selecciona ese formato en las opciones para que sus enlaces reenvíen los parámetros de la URL.',
   'generated-codes': () => 'El archivo no tiene una columna de códigos cortos. Cada enlace recibe uno nuevo.',
   'unknown-charset': () =>
     'El archivo no está codificado en UTF-8. Selecciona su codificación si las tildes u otros caracteres se ven mal.',

@@ -152,6 +152,8 @@ export const CODES = {
   'bare-code': (code) => `La valeur ${quoted(code)} n’est pas une URL. Elle est lue comme un code court.`,
   'other-spelling': ([row, link]) => `La ligne avec « ${row} » modifie le lien « ${link} », qui s’écrit différemment.`,
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
+  'possible-redirects-file': () =>
+    'S’il s’agit d’un fichier _redirects, sélectionnez ce format dans les options pour que ses liens transmettent les paramètres d’URL.',
   'generated-codes': () => 'Le fichier n’a pas de colonne de codes courts. Chaque lien reçoit un nouveau code court.',
   'unknown-charset': () =>
     'Le fichier n’est pas encodé en UTF-8. Sélectionnez son encodage si certains caractères s’affichent mal.',

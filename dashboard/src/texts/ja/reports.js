@@ -145,6 +145,8 @@ export const CODES = {
   'bare-code': (code) => `${quoted(code)}はURLではないため、短縮コードとして読み込まれます。`,
   'other-spelling': ([row, link]) => `「${row}」の行は、表記が異なるリンク「${link}」を変更します。`,
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
+  'possible-redirects-file': () =>
+    '_redirectsファイルの場合は、オプションでそのファイル形式を選択してください。リンクがクエリパラメータを転送します。',
   'generated-codes': () => '短縮コードの列がないため、リンクごとにコードが自動生成されます。',
   'unknown-charset': () =>
     'ファイルの文字コードがUTF-8ではありません。文字化けしている場合は、文字コードを選択してください。',

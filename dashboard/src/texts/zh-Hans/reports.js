@@ -118,6 +118,7 @@ export const CODES = {
   'bare-code': (code) => `${quoted(code)}不是网址，因此将作为短码读取。`,
   'other-spelling': ([row, link]) => `“${row}”所在的行会更改写法不同的链接“${link}”。`,
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
+  'possible-redirects-file': () => '如果这是 _redirects 文件，请在选项中选择该文件格式，以便其链接转发查询参数。',
   'generated-codes': () => '文件中没有短码列。每个链接都会获得新短码。',
   'unknown-charset': () => '文件不是 UTF-8 编码。如果出现乱码，请选择其字符编码。',
 

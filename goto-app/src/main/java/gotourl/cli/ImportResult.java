@@ -57,7 +57,7 @@ final class ImportResult {
       members.put("reading", reading);
     }
     if (isDryRun && !results.json()) {
-      ReadingTable.print(reading, results.terminal());
+      ReadingTable.printWithMapping(reading, results.terminal());
     }
     if (!report.redirectSummary().isEmpty()) {
       results.note(report.redirectSummary());

@@ -29,12 +29,16 @@ final class ReadingTable {
         .addAll(JsonTree.objects(reading.get("columns")), "position", "name", "field", "sample")
         .lines(terminal.columns().getAsInt())
         .forEach(errors::println);
-    String mapping = JsonTree.text(reading, "mapping");
-    errors.println(
-        mapping.isEmpty()
-            ? "To choose the columns, pass a list such as -columns 1=shortCode,2=longUrl"
-            : "To repeat or edit this reading, pass -columns '"
-                + mapping.replace("'", "'\\''")
-                + "'");
+  }
+
+  /** Also prints the option that repeats the reading. After a failure, the error has the advice. */
+  static void printWithMapping(@Nullable Object json, Terminal terminal) {
+    print(json, terminal);
+    String mapping = json instanceof Map<?, ?> reading ? JsonTree.text(reading, "mapping") : "";
+    if (!mapping.isEmpty()) {
+      String quoted = "'" + mapping.replace("'", "'\\''") + "'";
+      new Terminal(terminal.err(), terminal.err())
+          .println("To repeat or edit this reading, pass -columns " + quoted);
+    }
   }
 }

@@ -37,7 +37,7 @@ record AccessWarning(String message, Diagnostic diagnostic) {
     return of(
         Code.ENDS_EARLIER,
         code,
-        " ends earlier than in the source; edit the link, or use -on-conflict update, to change: ",
+        " ends earlier than in the source; edit the link, or use -on-conflict update if the source has changed, to change: ",
         limits);
   }
 

@@ -151,7 +151,7 @@ final class ImportRun implements CodeImport.Saver {
       }
     } catch (IOException e) {
       if (e instanceof AmbiguousColumnsException ambiguous) {
-        ambiguous.readings().forEach(this::take);
+        ambiguous.report().forEach(this::take);
       } else if (e instanceof AmbiguousDateException ambiguous) {
         take(ambiguous.example());
       }

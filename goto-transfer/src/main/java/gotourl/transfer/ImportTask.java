@@ -63,17 +63,7 @@ public final class ImportTask {
       return Report.NONE;
     }
     TextOptions text = options.textOptions(ownUrls).reportingTo(latest -> reading = latest);
-    ImportFormat format;
-    try {
-      format = format(input, name, options, ownUrls);
-    } catch (TransferException unknown) {
-      try {
-        input.reportColumns(text);
-      } catch (IOException e) {
-        unknown.addSuppressed(e);
-      }
-      throw unknown;
-    }
+    ImportFormat format = format(input, name, options, text);
     try (ReadAhead ahead = new ReadAhead(input.source(format, text))) {
       UnderstoodRows rows = new UnderstoodRows(ahead, format, options.format().isPresent());
       Report report = run(BasePathSource.of(rows, format, ownUrls.path()), format.defaultDomains());
@@ -116,7 +106,11 @@ public final class ImportTask {
   /** Returns the given or detected format, or throws an exception that explains what to do. */
   public static ImportFormat format(
       SourceFile input, String name, ImportOptions options, OwnUrls ownUrls) throws IOException {
-    TextOptions text = options.textOptions(ownUrls);
+    return format(input, name, options, options.textOptions(ownUrls));
+  }
+
+  private static ImportFormat format(
+      SourceFile input, String name, ImportOptions options, TextOptions text) throws IOException {
     Optional<ImportFormat> given = options.format();
     Optional<ImportFormat> found = given.isPresent() ? given : input.format(text);
     if (found.isEmpty()) {
@@ -128,16 +122,28 @@ public final class ImportTask {
   private static TransferException unsupportedFormat(
       SourceFile input, String name, TextOptions options) throws IOException {
     String reason = input.reason(options);
-    if (!reason.isEmpty()) {
-      return new TransferException(name + " cannot be imported: " + reason, Code.UNSUPPORTED_FILE);
+    Code code =
+        reason.isEmpty() && input.isTable(options) ? Code.UNKNOWN_COLUMNS : Code.UNSUPPORTED_FILE;
+    String columns;
+    try {
+      columns = input.reportColumns(options);
+    } catch (IOException e) {
+      TransferException unsupported = new TransferException(name + explain(reason, "", code), code);
+      unsupported.addSuppressed(e);
+      return unsupported;
     }
-    String table =
-        input.tableFault(options).map(fault -> "; when read as a table: " + fault).orElse("");
-    return new TransferException(
-        name
-            + " is not in a supported import format"
-            + (table.isEmpty() ? "; " + UnderstoodRows.REMEDY : table),
-        table.isEmpty() ? Code.UNSUPPORTED_FILE : Code.UNKNOWN_COLUMNS);
+    return new TransferException(name + explain(reason, columns, code), code);
+  }
+
+  /** Prefers advice about this file's columns to the general reason, and both to general advice. */
+  private static String explain(String reason, String columns, Code code) {
+    if (UnderstoodRows.hasAdvice(columns) || !reason.isEmpty()) {
+      return " cannot be imported: " + (UnderstoodRows.hasAdvice(columns) ? columns : reason);
+    }
+    boolean isTable = code == Code.UNKNOWN_COLUMNS && !columns.isEmpty();
+    return " is not in a supported import format; "
+        + (isTable ? "when read as a table: " + columns + "; " : "")
+        + UnderstoodRows.REMEDY;
   }
 
   /** Returns the row and click counts so far. */

@@ -81,6 +81,11 @@ final class UnderstoodRows implements Source {
       case Row.Unreadable refused when NOT_UNDERSTOOD.contains(refused.diagnostic().code()) -> {
         note(row, refused.reason(), refused.diagnostic().code());
         hasUnreadable = true;
+        if (refused.diagnostic().code() == Code.UNKNOWN_COLUMNS) {
+          // The failure has the advice, so the row only says what is wrong.
+          String fault = refused.reason().split("; ", 2)[0];
+          return new Row.Unreadable(refused.position(), fault, refused.diagnostic());
+        }
       }
       case Row.Warning warning when warning.diagnostic().code() == Code.IGNORED_DIRECTIVES -> {
         note(row, warning.message(), Code.NONE);
@@ -95,6 +100,10 @@ final class UnderstoodRows implements Source {
       default -> hasUnderstood = true;
     }
     return row;
+  }
+
+  static boolean hasAdvice(String reason) {
+    return reason.contains("-columns");
   }
 
   private void note(Row row, String message, Code cause) {
@@ -112,7 +121,7 @@ final class UnderstoodRows implements Source {
               + name
               + "; "
               + reason
-              + (reason.contains("-columns") ? "" : "; " + REMEDY),
+              + (hasAdvice(reason) ? "" : "; " + REMEDY),
           code);
     }
   }

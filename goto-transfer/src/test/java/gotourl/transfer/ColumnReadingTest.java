@@ -59,13 +59,18 @@ class ColumnReadingTest {
             .importing(
                 "file",
                 ((ImportOptionsParser.Valid) parser.parse(false)).options(),
-                row -> report.add(row.outcome() + " " + row + " " + row.link()));
+                row -> report.add(withoutAdvice(row.outcome() + " " + row + " " + row.link())));
     try {
       var _ = task.run(new ByteArrayInputStream(file));
     } catch (IOException | TransferException e) {
       report.add("FAILED " + e.getMessage());
     }
     return new Result(task.reading(), report);
+  }
+
+  /** Removes the value of an advised {@code -columns}, because it repeats the user's mapping. */
+  private static String withoutAdvice(String line) {
+    return line.replaceAll("-columns \"[^\"]*\"", "-columns");
   }
 
   @ParameterizedTest
@@ -230,6 +235,16 @@ class ColumnReadingTest {
     assertThat(result.fields()).containsExactly("shortCode", "longUrl", "unused");
     assertThat(result.report())
         .anyMatch(line -> line.contains("the field \"alts\" is not imported"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://a.test/some/page\thttps://go.b.test/x\n",
+        "Source,Address,Final Address\nhttps://a.test/,https://a.test/x,https://a.test/y\n"
+      })
+  void columnsThatTheUserMustChooseAreNotShownAsChosen(String file) {
+    assertThat(read(file, "").fields()).containsOnly("unused");
   }
 
   @Test

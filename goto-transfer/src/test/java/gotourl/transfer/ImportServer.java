@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.ListRequest;
+import gotourl.link.ShortUrls;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.RowReport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ final class ImportServer {
           new MemoryCredentials(),
           new UrlPolicy(new UrlPolicy.Options(BASE, Set.of())),
           BASE);
-  private final List<Diagnostic> reported = new ArrayList<>();
+  private final List<RowReport> reported = new ArrayList<>();
 
   static ImportServer with(String file) {
     return new ImportServer().load(file.getBytes(UTF_8), ImportOptions.DEFAULT);
@@ -41,18 +43,24 @@ final class ImportServer {
   }
 
   static ImportOptions option(String name, String value) {
+    return options(Map.of(name, value));
+  }
+
+  /** Parses options by their names on the command line, such as {@code on-conflict}. */
+  static ImportOptions options(Map<String, String> values) {
     ImportOptionsParser parser = new ImportOptionsParser();
-    parser.set(
-        ImportOption.ALL.stream()
-            .filter(each -> each.parameter().equals(name))
-            .findFirst()
-            .orElseThrow(),
-        value);
+    values.forEach((name, value) ->
+        parser.set(
+            ImportOption.ALL.stream()
+                .filter(each -> each.parameter().equalsIgnoreCase(name.replace("-", "")))
+                .findFirst()
+                .orElseThrow(),
+            value));
     return ((ImportOptionsParser.Valid) parser.parse(false)).options();
   }
 
   ImportServer load(byte[] file, ImportOptions options) {
-    ImportTask task = transfer.importing("file", options, row -> reported.add(row.diagnostic()));
+    ImportTask task = transfer.importing("file", options, reported::add);
     try {
       task.run(new ByteArrayInputStream(file));
     } catch (IOException e) {
@@ -64,9 +72,14 @@ final class ImportServer {
   /** Returns the values of each message with this code. */
   List<List<String>> reported(String code) {
     return reported.stream()
+        .map(RowReport::diagnostic)
         .filter(each -> each.code().word().equals(code))
         .map(Diagnostic::values)
         .toList();
+  }
+
+  List<String> messages() {
+    return reported.stream().map(RowReport::toString).toList();
   }
 
   /** Returns the newest page of links. */
@@ -79,6 +92,12 @@ final class ImportServer {
     Map<String, LinkContent> contents = new TreeMap<>();
     links().forEach(link -> contents.put(link.key().code(), link.content()));
     return contents;
+  }
+
+  /** Returns the links as "DOMAIN/CODE". */
+  List<String> shortUrls() throws IOException {
+    ShortUrls urls = new ShortUrls(BASE, store.domains());
+    return links().stream().map(link -> urls.shortUrl(link.key()).replace("https://", "")).toList();
   }
 
   /** Returns the links as "CODE TARGET", ordered by code. */

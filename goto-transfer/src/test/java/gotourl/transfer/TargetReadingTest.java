@@ -3,7 +3,6 @@ package gotourl.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gotourl.support.Xlsx;
@@ -50,6 +49,31 @@ class TargetReadingTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'', ?utm_source=b#pricing",
+    "'', ?utm_source=b#/plans/team",
+    "'', ?utm_source=b#:~:text=Pricing",
+    "'', #pricing?utm_source=b",
+    "#pricing, ?utm_source=b#pricing"
+  })
+  void aCampaignUrlCanHaveAnAnchor(String plain, String tagged) throws IOException {
+    String file =
+        "code,url,Tagged\na,http://t/,http://t/?utm_source=a\nb,http://t/%s,http://t/%s\n"
+            .formatted(plain, tagged);
+
+    assertThat(ImportServer.with(file).redirects())
+        .containsExactly("a http://t/?utm_source=a", "b http://t/" + tagged);
+  }
+
+  @Test
+  void anAnchorAloneIsNoCampaign() throws IOException {
+    String file = "code,url,Other\na,PAGE,PAGE&utm_id=1\nb,PAGE,PAGE#SECRET\n";
+
+    assertThat(ImportServer.with(file.replace("PAGE", "http://t/?id=1")).redirects())
+        .containsExactly("a http://t/?id=1&utm_id=1", "b http://t/?id=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "?utm_source=a, ?utm_source=b, ''",
     "?utm_source=a, ?utm_source=a&utm_id=1, ?utm_source=a&utm_id=1",
     "?utm_source=a b, ?utm_source=a%20b, ?utm_source=a%20b"
@@ -68,7 +92,10 @@ class TargetReadingTest {
   @CsvSource({
     "?key=SECRET&utm_id=1, ''",
     "?utm_id=1;key=SECRET, ''",
-    "?utm_id=1#SECRET, ''",
+    "?utm_id=1#key=SECRET, ''",
+    "?utm_id=1#top&SECRET, ''",
+    "?utm_id=1&edit#SECRET, ''",
+    "?utm_id=1, ?edit#SECRET",
     "?key=SECRET, ?utm_id=1",
     "?utm_id=1, ?SECRET"
   })
@@ -96,6 +123,15 @@ class TargetReadingTest {
       assertThat(readings(file, "code=Word"))
           .containsExactly(List.of("a http://t/"), List.of("a " + url));
     }
+  }
+
+  @Test
+  void theReadingsKeepALongMapping() throws IOException {
+    String mapping = IntStream.range(4, 40).mapToObj(i -> i + "=ignore").collect(joining(","));
+    String url = "http://t/?key=SECRET&utm_id=1";
+
+    assertThat(readings(("code,url,Other\na,http://t/," + url).getBytes(UTF_8), mapping))
+        .containsExactly(List.of("a http://t/"), List.of("a " + url));
   }
 
   @Test
@@ -150,13 +186,15 @@ class TargetReadingTest {
     }
   }
 
-  @Test
-  void pagesOfManySitesBesideOneHostHaveTwoReadings() throws IOException {
-    String file =
-        "https://docs.one.test/d/1,HOST/a\nhttps://two.test/d/2,HOST/b\nhttps://three.test/d/3,HOST/c\n";
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.one.test", "two.test"})
+  void pagesOfSeveralHostsBesideOneHostHaveTwoReadings(String other) throws IOException {
+    String file = "https://www.one.test/d/1,HOST/a\nhttps://" + other + "/d/2,HOST/b\n";
 
     assertThat(readings(file.replace("HOST", "https://mybrand.test").getBytes(UTF_8), ""))
-        .hasSize(2);
+        .containsExactly(
+            List.of("d/1 https://mybrand.test/a", "d/2 https://mybrand.test/b"),
+            List.of("a https://www.one.test/d/1", "b https://" + other + "/d/2"));
     assertThat(ImportServer.with(file.replace("HOST", "https://www.new.test")).redirects())
         .startsWith("d/1 https://www.new.test/a");
   }
@@ -167,12 +205,6 @@ class TargetReadingTest {
             ImportServer.with(pairs("https://old.test/blog/*", "\t", "https://new.de/:splat"))
                 .contents())
         .containsOnlyKeys("blog");
-  }
-
-  @Test
-  void anAmbiguousRedirectsFileCanKeepItsFormat() {
-    assertThatThrownBy(() -> ImportServer.with("https://old.test/a.php\thttps://new.de/a\n"))
-        .hasMessageContaining("use -from \"netlify\" or -columns");
   }
 
   @Test

@@ -24,7 +24,7 @@ final class AssumedZone {
     return Optional.of(
         new Row.Warning(
             place,
-            "times without a time zone, such as %s, are read as UTC; use -zone to choose another one"
+            "times without a time zone, such as %s, are read as UTC; to choose another zone, pass an option such as -zone Europe/Berlin"
                 .formatted(QuotedText.of(time.strip())),
             Code.ASSUMED_UTC.of(time.strip())));
   }

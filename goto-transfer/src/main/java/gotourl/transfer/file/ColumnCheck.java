@@ -31,10 +31,12 @@ final class ColumnCheck {
       "(?:to|final|redirect(?:s|ed)?|resolved|landing|dest|destination|target|new){1,3}"
           + "(?:page)?(?:url|uri|address|link)?\\d*";
 
+  private final TableOptions options;
   private final TableHeader header;
   private final List<TableRow> rows;
 
-  ColumnCheck(TableHeader header, List<TableRow> first) {
+  ColumnCheck(TableOptions options, TableHeader header, List<TableRow> first) {
+    this.options = options;
     this.header = header;
     this.rows = first.stream().filter(row -> !row.isBlank()).toList();
   }
@@ -89,14 +91,16 @@ final class ColumnCheck {
     if (isNamed(target, "value") && links > 0 && all(row -> !isTarget(row.url(target)))) {
       indexes.remove(TableColumn.SHORT_URL);
       indexes.put(TableColumn.TARGET, link);
-      warnings.accept(target, dropped(place, target, "URLs", "url"));
+      warnings.accept(target, dropped(place, target, "URLs", TableColumn.TARGET));
     } else if (isNamed(code, "source") && arePaths && matching == 0) {
       indexes.remove(TableColumn.SHORT_URL);
-      warnings.accept(link, dropped(place, link, "URLs that end with their source", "shortUrl"));
+      warnings.accept(
+          link, dropped(place, link, "URLs that end with their source", TableColumn.SHORT_URL));
     } else if (links == rows.size() || !isCode) {
       boolean isDropped = code != index(TableColumn.CODE);
       if (isDropped && matching == 0 && count(row -> !row.url(code).isEmpty()) > 0) {
-        warnings.accept(code, dropped(place, code, "codes that match their link", "code"));
+        warnings.accept(
+            code, dropped(place, code, "codes that match their link", TableColumn.CODE));
       }
       return header;
     }
@@ -117,12 +121,15 @@ final class ColumnCheck {
     return rest.hasCodes() ? rest : header;
   }
 
-  private Row dropped(RowPosition place, int column, String expected, String field) {
+  private Row dropped(RowPosition place, int column, String expected, TableColumn field) {
     String name = header.name(column);
     return new Row.Warning(
         place,
-        "the column %s is ignored, because its first rows have no %s; to read it, pass -columns %s"
-            .formatted(QuotedText.of(name), expected, QuotedText.of(field + "=" + name)),
+        "the column %s is ignored, because its first rows have no %s; to read it, pass %s"
+            .formatted(
+                QuotedText.of(name),
+                expected,
+                new ColumnAdvice(options, header).byName(column, field.label()).flag()),
         Code.DOUBTFUL_COLUMN.of(name));
   }
 
@@ -140,7 +147,7 @@ final class ColumnCheck {
    * columns hold the redirect. It only warns if their names or values leave doubt, or if the last
    * of them is the usual partner of a source, or if the user has chosen the source.
    */
-  Optional<Row> checkSource(RowPosition place, ColumnCorrections stated) {
+  Optional<Row> checkSource(RowPosition place) {
     int source = index(TableColumn.CODE);
     if (!isNamed(source, "(?:source|from|origin)(?:url)?") || !all(row -> hasUrl(row, source))) {
       return Optional.empty();
@@ -155,13 +162,16 @@ final class ColumnCheck {
       return Optional.empty();
     }
     String message =
-        "%s may hold the referring pages rather than the old URLs; choose the columns, for example with -columns %s"
+        "%s may hold the referring pages rather than the old URLs; choose the columns, for example with %s"
             .formatted(
                 QuotedText.of(header.name(source)),
-                QuotedText.of("code=" + header.name(from) + ",url=" + header.name(to)));
+                new ColumnAdvice(options, header)
+                    .byName(from, TableColumn.CODE.label())
+                    .byName(to, TableColumn.TARGET.label())
+                    .flag());
     return Optional.of(
         !isCertain
-                || stated.has(source)
+                || options.corrections().has(source)
                 || (to == index(TableColumn.TARGET)
                     && isNamed(to, "to|(?:target|destination)(?:url)?"))
             ? new Row.Warning(place, message, Code.DOUBTFUL_COLUMN.of(header.name(source)))
@@ -192,16 +202,18 @@ final class ColumnCheck {
             .filter(Objects::nonNull)
             .toList();
     int target = index(TableColumn.TARGET);
+    MissingColumns others = new MissingColumns(options, header, rows);
     if (!codes.isEmpty()) {
       int code = codes.getLast();
       if (isMost(count(row -> codes.stream().noneMatch(index -> isCode(row.url(index)))))
           || (TableColumn.isAmbiguousCodeName(header.name(code))
               && isMost(count(row -> isRepeated(row, code, target))))) {
-        warnings.add(warning(place, code, "a valid short code of their own", "code"));
+        warnings.add(
+            warning(place, code, "a valid short code of their own", others.ofOtherCodes()));
       }
     }
     if (isMost(count(row -> !isTarget(row.url(target)))) && otherUrls(".*", target, 0) >= 0) {
-      warnings.add(warning(place, target, "a URL", "url"));
+      warnings.add(warning(place, target, "a URL", others.ofOtherTargets()));
     }
     return warnings;
   }
@@ -224,11 +236,11 @@ final class ColumnCheck {
             > 0;
   }
 
-  private Row warning(RowPosition place, int column, String expected, String field) {
+  private Row warning(RowPosition place, int column, String expected, String advice) {
     return new Row.Warning(
         place,
-        "most of the first rows lack %s in the column %s; if another column has it, pass -columns %s=NAME"
-            .formatted(expected, QuotedText.of(header.name(column)), field),
+        "most of the first rows lack %s in the column %s%s"
+            .formatted(expected, QuotedText.of(header.name(column)), advice),
         Code.DOUBTFUL_COLUMN.of(header.name(column)));
   }
 

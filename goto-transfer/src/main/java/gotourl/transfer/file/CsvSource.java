@@ -144,13 +144,9 @@ final class CsvSource implements Source {
     return new TableSource(table, options);
   }
 
-  /** Explains why a table cannot be read as links. Returns empty if the file is not a table. */
-  static Optional<String> fault(byte[] head, TextOptions options) throws IOException {
-    Optional<Character> separator = widest(head, options);
-    return separator.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new HeaderFinder(first(head, options, separator.get()), options.table()).reason());
+  /** Returns whether the first rows have the form of a table, whatever their columns are. */
+  static boolean isTableAt(byte[] head, TextOptions options) throws IOException {
+    return widest(head, options).isPresent();
   }
 
   /** Returns the separator of a table with unknown columns, whose rows may differ in length. */

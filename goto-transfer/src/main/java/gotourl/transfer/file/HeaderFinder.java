@@ -221,23 +221,27 @@ final class HeaderFinder {
     return -1;
   }
 
-  /** Explains why no header was found and how to fix it. */
-  String reason() {
+  /**
+   * Explains why a table has no links, and how to choose its columns.
+   *
+   * @param detected the columns that are known without the user's corrections
+   * @param sample the first rows below the header
+   */
+  String reason(TableHeader detected, List<TableRow> sample) {
     TableRow shown = mostLikely();
     if (shown == null) {
       return "no header found: the first rows are empty or have more than " + MAX_CELLS + " cells";
     }
     List<String> names =
         shown.cells().stream().map(Whitespace::trim).filter(name -> !name.isEmpty()).toList();
-    TableHeader header = TableHeader.of(shown.cells(), 0);
-    String missing =
-        header.hasTargets()
-            ? "the code (or short URL)"
-            : header.hasCodes() ? "the target" : "the code (or short URL) and the target";
+    Map<TableColumn, Integer> places = chosenPlaces(shown.cells());
+    TableOptions stated = options.byNumber(places);
+    TableHeader header = stated.corrections().applyTo(detected.layout()).header();
     // The message is stored with the job, and a row of data may have secrets.
     boolean mayBeLink =
         hasUrl(shown)
-            || (header.indexes().isEmpty() && rows.stream().anyMatch(HeaderFinder::hasUrl));
+            || (TableHeader.of(shown.cells(), 0).indexes().isEmpty()
+                && rows.stream().anyMatch(HeaderFinder::hasUrl));
     boolean isData =
         UnknownTable.hasTarget(shown) || (mayBeLink && UnknownTable.headerRows(rows) == 0);
     String found =
@@ -246,8 +250,7 @@ final class HeaderFinder {
             .map(name -> isData ? SampleText.of(name, false) : UnknownTable.safeName(name))
             .map(QuotedText::of)
             .collect(Collectors.joining(", "));
-    return "no column found for "
-        + missing
+    return missing(header, places)
         + "; line "
         + shown.line()
         + " has "
@@ -255,7 +258,19 @@ final class HeaderFinder {
         + (names.size() > MAX_NAMES_SHOWN
             ? " and " + (names.size() - MAX_NAMES_SHOWN) + " more"
             : "")
-        + "; map the columns by name or number, for example -columns code=Alias,url=Target";
+        + new MissingColumns(stated, header, sample).ofStop();
+  }
+
+  private String missing(TableHeader header, Map<TableColumn, Integer> places) {
+    for (Map.Entry<TableColumn, String> each : chosen.entrySet()) {
+      if (!places.containsKey(each.getKey())) {
+        return "there is no column " + QuotedText.of(each.getValue());
+      }
+    }
+    return "no column found for "
+        + (header.hasTargets()
+            ? "the code (or short URL)"
+            : header.hasCodes() ? "the target" : "the code (or short URL) and the target");
   }
 
   /** Returns the row most likely to be the header, judging mainly by its known column names. */
@@ -267,7 +282,8 @@ final class HeaderFinder {
         continue;
       }
       int known =
-          TableHeader.of(row.cells(), 0).indexes().size() * 2 + (filled(row.cells()) > 1 ? 1 : 0);
+          (TableHeader.of(row.cells(), 0).indexes().size() + chosenPlaces(row.cells()).size()) * 2
+              + (filled(row.cells()) > 1 ? 1 : 0);
       if (known > most && !row.isBlank()) {
         most = known;
         best = row;

@@ -44,8 +44,27 @@ final class IgnoredColumns {
   /** The fields of unknown meaning that are true for some link. */
   private final Set<String> flags = new LinkedHashSet<>();
 
-  /** How to use each field that adds parameters to a target. */
-  private final Map<String, String> remedies = new HashMap<>();
+  /** The columns that have URLs, by their names. */
+  private final Map<String, UrlCounts> urls = new HashMap<>();
+
+  private final TableOptions options;
+  private long rows;
+
+  /** How the URLs of an ignored column relate to the targets. */
+  private static final class UrlCounts {
+    private final int index;
+    private long all;
+    private long different;
+    private long withAddedParameters;
+
+    UrlCounts(int index) {
+      this.index = index;
+    }
+  }
+
+  IgnoredColumns(TableOptions options) {
+    this.options = options;
+  }
 
   static boolean isUrlOrTrue(String value) {
     return isUrl(value) || YES.matcher(value).matches();
@@ -63,26 +82,28 @@ final class IgnoredColumns {
   /** Notes the other cells of a link, and returns whether they could change its redirect. */
   boolean drop(TableRow row, TableHeader.Layout layout, TableLink link) {
     Set<String> fields = new LinkedHashSet<>();
+    rows++;
     for (int index : layout.ignored()) {
       String value = row.url(index);
       String name = layout.header().name(index);
       dropped.set(index, dropped.get(index) || !(value.isEmpty() || value.equals(link.target)));
-      if (!isUrlOrTrue(value) || link.hasUrl(value) || DESCRIPTIVE.matcher(name).find()) {
+      boolean isUrl = isUrl(value);
+      if (isUrl && layout.header().hasTargets()) {
+        UrlCounts counts = urls.computeIfAbsent(name, _ -> new UrlCounts(index));
+        counts.all++;
+        counts.different += value.equals(link.target) ? 0 : 1;
+        counts.withAddedParameters +=
+            UrlColumns.addedParameters(row, index, layout.header().target()).isEmpty() ? 0 : 1;
+      }
+      if (!(isUrl || YES.matcher(value).matches())
+          || link.hasUrl(value)
+          || DESCRIPTIVE.matcher(name).find()) {
         continue;
       }
-      if (!isUrl(value) && !REDIRECT_FLAG.matcher(name).find()) {
+      if (!isUrl && !REDIRECT_FLAG.matcher(name).find()) {
         flags.add(name);
       } else {
         fields.add(name.replaceFirst("\\b\\.\\b.*", "")); // geo.DE and geo.FR are one field.
-        TableHeader head = layout.header();
-        if (!remedies.containsKey(name)
-            && head.hasTargets()
-            && !UrlColumns.addedParameters(row, index, head.target()).isEmpty()) {
-          remedies.put(
-              name,
-              "; to use it as the target, pass -columns "
-                  + QuotedText.of("prefer=" + head.reference(index)));
-        }
       }
     }
     fields.forEach(field -> links.merge(field, 1L, Long::sum));
@@ -104,16 +125,13 @@ final class IgnoredColumns {
     }
   }
 
-  void reportLinks(RowPosition place, Consumer<Row> warnings) {
+  void reportLinks(TableHeader head, RowPosition place, Consumer<Row> warnings) {
     links.forEach((field, count) ->
         warnings.accept(
             new Row.Warning(
                 place,
                 "%s may redirect differently, because the field %s is not imported%s"
-                    .formatted(
-                        Plural.of(count, "link"),
-                        QuotedText.of(field),
-                        remedies.getOrDefault(field, "")),
+                    .formatted(Plural.of(count, "link"), QuotedText.of(field), remedy(field, head)),
                 Code.IGNORED_SETTING.of(field, count.toString()))));
     if (!flags.isEmpty()) {
       warnings.accept(
@@ -123,5 +141,23 @@ final class IgnoredColumns {
                   .formatted(flags.stream().map(QuotedText::of).collect(joining(", "))),
               new Diagnostic(Code.IGNORED_FLAGS, List.copyOf(flags))));
     }
+  }
+
+  /** Says how to use a column that adds parameters to targets. It is empty for any other column. */
+  private String remedy(String field, TableHeader head) {
+    UrlCounts counts = urls.get(field);
+    if (counts == null || counts.withAddedParameters == 0) {
+      return "";
+    }
+    ColumnAdvice advice = new ColumnAdvice(options, head);
+    String prefer = advice.byName(counts.index, ColumnCorrections.PREFER).flag();
+    if (counts.withAddedParameters == counts.different) {
+      return "; to use it as the target, pass " + prefer;
+    }
+    return counts.all == rows
+        ? "; to use it as the target, pass "
+            + advice.byNumber(counts.index, TableColumn.TARGET.label()).flag()
+        : "; to use it for the %s to whose target it only adds parameters, pass %s"
+            .formatted(Plural.of(counts.withAddedParameters, "link"), prefer);
   }
 }

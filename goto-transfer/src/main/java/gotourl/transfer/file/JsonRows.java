@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ final class JsonRows {
   private static final RowPosition START = new RowPosition(RowPosition.Unit.LINE, 1);
 
   private final JsonShape shape;
+  private final TableOptions options;
   private final List<String> columns;
   private final List<Integer> ignored;
   private final int keyColumn;
@@ -63,6 +65,7 @@ final class JsonRows {
 
   JsonRows(JsonShape shape, TableOptions options) {
     this.shape = shape;
+    this.options = options;
     this.columns = shape.columns();
     this.keyColumn = columns.indexOf(JsonMaps.KEY);
     Optional<TableHeader> header = JsonShape.header(columns, options);
@@ -149,9 +152,27 @@ final class JsonRows {
             + ": "
             + quoted(keys)
             + (shape.hasMaps() && codeColumn != keyColumn
-                ? "; to use the keys as codes, pass -columns code=" + JsonMaps.KEY
+                ? "; to use the keys as codes, pass " + QuotedText.option("columns", keysAsCodes())
                 : ""),
         new Diagnostic(Code.IGNORED_KEYS, keys));
+  }
+
+  /** Returns the mapping that reads the keys. They become the first column, unless they are one. */
+  private String keysAsCodes() {
+    Map<Integer, String> moved = new TreeMap<>();
+    options
+        .corrections()
+        .fields()
+        .forEach((index, field) -> {
+          if (!field.equals(TableColumn.CODE.label())
+              && !field.equals(TableColumn.SHORT_URL.label())) {
+            moved.put(keyColumn < 0 ? index + 1 : index, field);
+          }
+        });
+    return options
+        .with(TableColumn.CODE, JsonMaps.KEY)
+        .with(new ColumnCorrections(moved))
+        .mapping();
   }
 
   private static String quoted(List<String> names) {

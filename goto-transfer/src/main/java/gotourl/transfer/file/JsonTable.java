@@ -58,7 +58,7 @@ final class JsonTable implements Table {
         || shapeAt(json).findLinks(options)) {
       return options;
     }
-    return options.withTarget(field.get());
+    return options.with(TableColumn.TARGET, field.get());
   }
 
   private JsonTable(
@@ -89,7 +89,7 @@ final class JsonTable implements Table {
       if (shape.isTooWide()) {
         throw new IOException("the JSON has too many distinct field names to be a list of links");
       }
-      if (!shape.findLinks(options) && options.columns().isEmpty()) {
+      if (!shape.findLinks(options) && (options.columns().isEmpty() || shape.hasText())) {
         var _ = shape.findUnknownLinks();
       }
       rows = new JsonRows(shape, options);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
 import gotourl.transfer.redirects.TomlToJson;
 import gotourl.transfer.redirects.YamlHead;
@@ -17,6 +18,7 @@ import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -109,38 +111,61 @@ public final class SourceFile implements Closeable {
     if (isTable) {
       return Optional.of(ImportFormat.CSV);
     }
-    return format.isEmpty() && !options.table().corrections().isEmpty()
-        ? unknownTableFormat(options)
-        : format;
+    TableOptions table = options.table();
+    if (format.isPresent() || !table.statesColumns()) {
+      return format;
+    }
+    return table.corrections().isEmpty()
+        ? unknownObjectsFormat(
+            options, shape -> JsonShape.header(shape.columns(), table).isPresent())
+        : unknownTableFormat(options);
   }
 
-  /** Reports the columns of a file without a {@link #format}, if it has any to choose from. */
-  public void reportColumns(TextOptions options) throws IOException {
+  /**
+   * Reports the columns of a file without a {@link #format}, and returns why they give no links.
+   * The result is empty if the file has no columns to choose from.
+   */
+  public String reportColumns(TextOptions options) throws IOException {
     Optional<ImportFormat> format = unknownTableFormat(options);
-    if (format.isPresent()) {
-      try (Source rows = source(format.get(), options)) {
-        var _ = rows.next();
+    if (format.isEmpty()) {
+      return "";
+    }
+    try (Source rows = source(format.get(), options)) {
+      Row row = rows.next();
+      while (row instanceof Row.Warning) {
+        row = rows.next();
       }
+      return row instanceof Row.Unreadable refused ? refused.reason() : "";
     }
   }
 
   private Optional<ImportFormat> unknownTableFormat(TextOptions options) throws IOException {
+    Optional<ImportFormat> objects = unknownObjectsFormat(options, _ -> true);
+    return objects.isPresent() || !reason(options).isEmpty()
+        ? objects
+        : CsvSource.unknownSeparator(text(options.charset()), options.inUtf8())
+            .map(_ -> ImportFormat.CSV);
+  }
+
+  private Optional<ImportFormat> unknownObjectsFormat(
+      TextOptions options, Predicate<JsonShape> fits) throws IOException {
     byte[] text = text(options.charset());
     if (FileKind.of(FileKind.latin(head)).or(() -> FileKind.of(FileKind.latin(text))).isPresent()) {
       return Optional.empty();
     }
-    if (JsonTable.shapeAt(text).findUnknownLinks()) {
-      return Optional.of(ImportFormat.JSON);
+    for (ImportFormat format : List.of(ImportFormat.JSON, ImportFormat.TOML, ImportFormat.YAML)) {
+      JsonShape shape =
+          JsonTable.shapeAt(
+              switch (format) {
+                case TOML -> TomlToJson.ofHead(text);
+                case YAML -> YamlHead.toJson(text);
+                default -> text;
+              });
+      if (shape.findUnknownLinks()) {
+        return fits.test(shape) ? Optional.of(format) : Optional.empty();
+      }
     }
-    if (JsonTable.shapeAt(TomlToJson.ofHead(text)).findUnknownLinks()) {
-      return Optional.of(ImportFormat.TOML);
-    }
-    if (JsonTable.shapeAt(YamlHead.toJson(text)).findUnknownLinks()) {
-      return Optional.of(ImportFormat.YAML);
-    }
-    return reason(options).isEmpty()
-        ? CsvSource.unknownSeparator(text, options.inUtf8()).map(_ -> ImportFormat.CSV)
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /** Returns whether this zip archive is an Excel workbook. Its entries may be in any order. */
@@ -191,9 +216,9 @@ public final class SourceFile implements Closeable {
     return YamlHead.syntaxError(text, head.length < ImportFormat.HEAD_BYTES).orElse("");
   }
 
-  /** Explains why a table cannot be read as links. Returns empty if the file is not a table. */
-  public Optional<String> tableFault(TextOptions options) throws IOException {
-    return CsvSource.fault(text(options.charset()), options.inUtf8());
+  /** Returns whether the file has the form of a CSV file, whatever its columns are. */
+  public boolean isTable(TextOptions options) throws IOException {
+    return CsvSource.isTableAt(text(options.charset()), options.inUtf8());
   }
 
   /** Detects the format of an undamaged file. */

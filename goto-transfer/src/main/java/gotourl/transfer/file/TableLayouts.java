@@ -79,7 +79,7 @@ final class TableLayouts {
    * Describes how the rows so far were read.
    *
    * @param campaigns the columns that have replaced a target
-   * @param isInDoubt whether the user must choose the code and target, so that the mapping must not
+   * @param isInDoubt whether the user must choose the code and target, so that the reading must not
    */
   ColumnReading reading(Set<Integer> campaigns, boolean isInDoubt) {
     List<TableRow> body = first.subList(detected.header().rows(), first.size());
@@ -97,7 +97,7 @@ final class TableLayouts {
       if (!name(i).isEmpty() || !sample.isEmpty() || fields.containsKey(i)) {
         columns.add(
             new ColumnReading.Column(
-                i + 1, SampleText.shortened(name(i)), field(i, campaigns), sample));
+                i + 1, SampleText.shortened(name(i)), field(i, campaigns, isInDoubt), sample));
       }
     }
     Map<Integer, String> stated = new TreeMap<>(options.corrections().fields());
@@ -127,10 +127,12 @@ final class TableLayouts {
     return name.isEmpty() ? first.get(head.rows() - 1).url(index) : name;
   }
 
-  private String field(int index, Set<Integer> campaigns) {
+  private String field(int index, Set<Integer> campaigns, boolean isInDoubt) {
     TableColumn field = fields.get(index);
     if (field != null) {
-      return field.label();
+      boolean isOpen =
+          isInDoubt && TableColumn.VERBATIM.contains(field) && !options.corrections().has(index);
+      return isOpen ? ColumnCorrections.UNUSED : field.label();
     }
     String role = campaigns.contains(index) ? ColumnCorrections.CAMPAIGN : ColumnCorrections.UNUSED;
     if (options.ignores(name(index), index)) {

@@ -101,6 +101,7 @@ final class TableLink {
   /** Whether Goto wrote the file, in which case its values are taken literally. */
   private final boolean isOurs;
 
+  private final TableOptions options;
   private final TableHeader header;
 
   /** The index of the cell that is being read. */
@@ -132,8 +133,9 @@ final class TableLink {
 
   private List<Warning> warnings = List.of();
 
-  TableLink(ZoneId zone, Optional<DateOrder> dates, TableHeader header) {
-    this.zone = zone;
+  TableLink(TextOptions options, Optional<DateOrder> dates, TableHeader header) {
+    this.zone = options.zone();
+    this.options = options.table();
     this.dates = dates;
     this.header = header;
     this.isOurs = header.isOurs();
@@ -144,7 +146,8 @@ final class TableLink {
     String name = header.name(cellIndex);
     return isOurs || ColumnName.normalize(name).contains("passwor")
         ? ""
-        : "; to ignore this column, pass -columns " + QuotedText.of("ignore=" + name);
+        : "; to ignore this column, pass "
+            + new ColumnAdvice(options, header).byName(cellIndex, ColumnCorrections.IGNORE).flag();
   }
 
   /** Returns whether the table is from BL.INK, where an archived link does not redirect. */

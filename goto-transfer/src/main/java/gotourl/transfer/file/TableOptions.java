@@ -71,6 +71,18 @@ public record TableOptions(
     return new TableOptions(columns, dates, inactive, expiresAtEndOfDay, ignored, preferred, other);
   }
 
+  /** Replaces the mapped columns with corrections for those that were found at these indexes. */
+  TableOptions byNumber(Map<TableColumn, Integer> places) {
+    ColumnCorrections all = ColumnCorrections.NONE;
+    for (Map.Entry<TableColumn, Integer> each : places.entrySet()) {
+      all = all.with(each.getValue(), each.getKey().label());
+    }
+    for (Map.Entry<Integer, String> each : corrections.fields().entrySet()) {
+      all = all.with(each.getKey(), each.getValue());
+    }
+    return new TableOptions(Map.of(), dates, inactive, expiresAtEndOfDay, ignored, preferred, all);
+  }
+
   /** Returns whether the user has chosen any column, and so takes the file for a table. */
   boolean statesColumns() {
     return !columns.isEmpty() || !corrections.isEmpty();
@@ -119,9 +131,9 @@ public record TableOptions(
         .anyMatch(name::equalsIgnoreCase);
   }
 
-  TableOptions withTarget(String name) {
+  TableOptions with(TableColumn field, String name) {
     Map<String, String> mapped = new LinkedHashMap<>(columns);
-    mapped.put(TableColumn.TARGET.label(), name);
+    mapped.put(field.label(), name);
     return new TableOptions(
         mapped, dates, inactive, expiresAtEndOfDay, ignored, preferred, corrections);
   }

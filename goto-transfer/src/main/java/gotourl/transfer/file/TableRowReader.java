@@ -101,7 +101,7 @@ final class TableRowReader {
       pending.add(new Row.Unreadable(row.place(), row.damage()));
       return;
     }
-    TableLink link = new TableLink(options.zone(), dates, head);
+    TableLink link = new TableLink(options, dates, head);
     try {
       rejectExtraCells(row, head);
       requireNumberedTarget(row, head);
@@ -163,7 +163,7 @@ final class TableRowReader {
   private Row withLink(
       Row.Unreadable refused, TableRow row, Layout layout, Optional<DateOrder> dates) {
     TableHeader head = layout.header();
-    TableLink link = new TableLink(options.zone(), dates, head);
+    TableLink link = new TableLink(options, dates, head);
     for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
       try {
         readCell(row, column, head, link);

@@ -27,7 +27,7 @@ final class TableSource implements Source {
 
   private final Table table;
   private final TextOptions options;
-  private final IgnoredColumns ignored = new IgnoredColumns();
+  private final IgnoredColumns ignored;
 
   private final TableStart start;
   private final TableRowReader reader;
@@ -57,6 +57,7 @@ final class TableSource implements Source {
   TableSource(Table table, TextOptions options) {
     this.table = table;
     this.options = options;
+    this.ignored = new IgnoredColumns(options.table());
     this.pending = new RedirectRows(options.site(), Precedence.LONGEST_MATCH);
     this.start = new TableStart(table, options, pending::add);
     this.targets = new TargetChoice(options.table(), this::warnAtHeader);
@@ -178,7 +179,7 @@ final class TableSource implements Source {
         if (table.hasObjects()) {
           ignored.reportNames(columns, headerPlace, pending::add);
         }
-        ignored.reportLinks(headerPlace, pending::add);
+        ignored.reportLinks(head, headerPlace, pending::add);
         table.takeWarnings().forEach(pending::add);
         pending.end();
         return pending.poll();

@@ -70,7 +70,7 @@ final class TableStart {
 
   ColumnCheck.Fit fit() throws IOException {
     return header()
-        .map(head -> new ColumnCheck(head, sample).fit(numbered.isPresent()))
+        .map(head -> new ColumnCheck(options.table(), head, sample).fit(numbered.isPresent()))
         .orElse(ColumnCheck.Fit.NONE);
   }
 
@@ -98,8 +98,9 @@ final class TableStart {
       finder.skipped(header, false).forEach(report);
       if (!options.table().mapsCodes()) {
         header =
-            new ColumnCheck(header, body).resolveLink(placeOf(header), this::warnUnlessCorrected);
-        header = new ColumnCheck(header, body).withoutTaggedTargets();
+            new ColumnCheck(options.table(), header, body)
+                .resolveLink(placeOf(header), this::warnUnlessCorrected);
+        header = new ColumnCheck(options.table(), header, body).withoutTaggedTargets();
       }
       if (!header.hasHeader()
           && numbered.isEmpty()
@@ -140,10 +141,7 @@ final class TableStart {
     boolean isUnknown =
         found.isEmpty() && (chosen.corrections().isEmpty() || !chosen.columns().isEmpty());
     if (isUnknown || !layouts.corrected().header().hasTargets()) {
-      String reason =
-          isUnknown
-              ? finder.reason()
-              : "no column is read as the target; add an entry such as 2=longUrl to -columns";
+      String reason = finder.reason(detected, sample);
       report.accept(new Row.Unreadable(top.place(), reason, Code.UNKNOWN_COLUMNS.of()));
       return false;
     }
@@ -167,8 +165,8 @@ final class TableStart {
     if (head.hasHeader() && !head.isOurs() && !options.table().mapsCodes()) {
       List<TableRow> alike =
           sample.stream().filter(row -> head.hasLinkColumnsOf(layouts().of(row).header())).toList();
-      ColumnCheck check = new ColumnCheck(head, alike);
-      Optional<Row> doubt = check.checkSource(placeOf(head), stated);
+      ColumnCheck check = new ColumnCheck(options.table(), head, alike);
+      Optional<Row> doubt = check.checkSource(placeOf(head));
       isInDoubt = doubt.orElse(null) instanceof Row.Unreadable;
       doubt.ifPresentOrElse(report, () -> check.checkValues(placeOf(head)).forEach(report));
     }

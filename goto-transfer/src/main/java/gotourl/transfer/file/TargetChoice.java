@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +34,10 @@ final class TargetChoice {
 
   private static final Predicate<String> IS_CAMPAIGN =
       Pattern.compile("(?i)^(?:utm|mtm|pk)_").asPredicate();
+
+  /** Captures a fragment that names a place on the page. One with a value may be a secret. */
+  private static final Pattern ANCHOR =
+      Pattern.compile("[^#]*+#((?:[^?&#=]*:~:text=)?[^?&#=]*+)(?:[?&#]|$)");
 
   private final TableOptions options;
   private final BiConsumer<String, Diagnostic> warnings;
@@ -98,7 +102,7 @@ final class TargetChoice {
       return;
     }
     for (int index : candidates) {
-      List<String> added = UrlColumns.addedParameters(row, index, head.target());
+      List<String> added = addedWithoutAnchor(row, index, head.target());
       if (added.isEmpty() || isRuledOut(index)) {
         continue;
       }
@@ -106,7 +110,7 @@ final class TargetChoice {
         withCampaigns.add(index);
       }
       if (!added.stream().allMatch(IS_CAMPAIGN)) {
-        withOthers.computeIfAbsent(index, _ -> ambiguity(row, head, index, added));
+        withOthers.computeIfAbsent(index, _ -> ambiguity(row, head, index));
       }
       if (withCampaigns.contains(index) && withOthers.containsKey(index)) {
         throw withOthers.get(index);
@@ -124,8 +128,11 @@ final class TargetChoice {
     int index = best(row, head.target());
     if (index != head.target() && candidates.contains(index) && reported.add(index)) {
       warnings.accept(
-          "targets are read from the column %s, because it adds campaign parameters to %s; to choose another, pass -columns"
-              .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
+          "targets are read from the column %s, because it adds campaign parameters to %s; to ignore it, pass %s"
+              .formatted(
+                  QuotedText.of(head.name(index)),
+                  QuotedText.of(head.name(head.target())),
+                  new ColumnAdvice(options, head).byName(index, ColumnCorrections.IGNORE).flag()),
           Code.TARGET_COLUMN.of(head.name(index)));
     }
     return index;
@@ -147,7 +154,7 @@ final class TargetChoice {
     }
     Map<Integer, Set<String>> tagged = new HashMap<>();
     for (int index : candidates) {
-      List<String> added = UrlColumns.addedParameters(row, index, plain);
+      List<String> added = addedWithoutAnchor(row, index, plain);
       if (!added.isEmpty() && added.stream().allMatch(IS_CAMPAIGN)) {
         tagged.put(index, Set.copyOf(added.stream().map(UrlParts::decode).toList()));
       }
@@ -166,30 +173,33 @@ final class TargetChoice {
         .orElse(plain);
   }
 
+  private static List<String> addedWithoutAnchor(TableRow row, int index, int plain) {
+    List<String> added = UrlColumns.addedParameters(row, index, plain);
+    Matcher anchor = ANCHOR.matcher(row.url(index));
+    return !added.isEmpty() && anchor.lookingAt()
+        ? added.stream().filter(part -> !part.equals(anchor.group(1))).toList()
+        : added;
+  }
+
   /** Omits the values of the other parameters, because reports are stored. */
-  private AmbiguousColumnsException ambiguity(
-      TableRow row, TableHeader head, int index, List<String> added) {
+  private AmbiguousColumnsException ambiguity(TableRow row, TableHeader head, int index) {
+    List<String> added = UrlColumns.addedParameters(row, index, head.target());
     Set<String> others = Set.copyOf(added.stream().filter(IS_CAMPAIGN.negate()).toList());
     StringBuilder shown = new StringBuilder();
     for (String part : AddedParameters.DELIMITER.splitWithDelimiters(row.url(index), 0)) {
       shown.append(others.contains(part) ? part.substring(0, part.indexOf('=') + 1) + "…" : part);
     }
-    UnaryOperator<String> mapping =
-        role ->
-            options.columnsWith(
-                options.corrections().has(index)
-                    ? (index + 1) + "=" + role
-                    : role + "=" + head.reference(index));
+    ColumnAdvice advice = new ColumnAdvice(options, head);
     String source = head.sourceOf(row);
     return new AmbiguousColumnsException(
         row.place(),
         "the target is ambiguous, because the column %s adds both campaign parameters and others to %s"
             .formatted(QuotedText.of(head.name(index)), QuotedText.of(head.name(head.target()))),
         new Reading(
-            "columns",
-            mapping.apply(ColumnCorrections.IGNORE),
+            advice.byName(index, ColumnCorrections.IGNORE).mapping(),
             source,
             row.url(best(row, head.target()))),
-        new Reading("columns", mapping.apply(ColumnCorrections.PREFER), source, shown.toString()));
+        new Reading(
+            advice.byName(index, ColumnCorrections.PREFER).mapping(), source, shown.toString()));
   }
 }

@@ -78,11 +78,19 @@ final class UrlPairs {
 
   AmbiguousColumnsException ambiguity() {
     TableRow row = example();
+    String reason = "either of the two URLs can be the short URL";
+    String lines =
+        rows.stream().map(each -> String.join("\t", each.cells())).collect(joining("\n"));
+    if (!hasTabs || !RedirectFile.NETLIFY.recognizes(lines)) {
+      return new AmbiguousColumnsException(row.place(), reason, reading(row, 1), reading(row, 0));
+    }
+    Row remark =
+        new Row.Warning(
+            row.place(),
+            "if this is a _redirects file, pass -from netlify, so that its links forward the query",
+            Code.POSSIBLE_REDIRECTS_FILE.of());
     return new AmbiguousColumnsException(
-        row.place(),
-        "either of the two URLs can be the short URL",
-        reading(row, 1),
-        reading(row, 0));
+        row.place(), reason, reading(row, 1), reading(row, 0), remark);
   }
 
   private TableRow example() {
@@ -111,13 +119,13 @@ final class UrlPairs {
         && !most(0, options.ownUrls()::contains)
         && rows.stream().noneMatch(row -> row.url(0).endsWith("/*"))
         && (most(1, url -> isShortUrl(url) || SHORT_DOMAIN.matcher(host(url)).matches())
-            || (sites(0) > 2 && !most(1, url -> host(url).startsWith("www."))));
+            || (hosts(0) > 1 && !most(1, url -> host(url).startsWith("www."))));
   }
 
-  /** Counts the unrelated hosts. Short links lead to many sites, but a site has few old domains. */
-  private long sites(int column) {
+  /** Short links lead to several hosts, but an old site is on one, with or without "www". */
+  private long hosts(int column) {
     return urls(column).stream()
-        .map(url -> List.of(host(url).split("\\.", -1)).reversed().stream().limit(2).toList())
+        .map(url -> host(url).replaceFirst("^www\\.", ""))
         .distinct()
         .count();
   }
@@ -143,18 +151,15 @@ final class UrlPairs {
   }
 
   private Reading reading(TableRow row, int target) {
-    String lines =
-        rows.stream().map(each -> String.join("\t", each.cells())).collect(joining("\n"));
-    if (target == 1 && hasTabs && RedirectFile.NETLIFY.recognizes(lines)) {
-      // Read as a table, its links would not forward the query.
-      return new Reading("from", ImportFormat.NETLIFY.word(), row.url(0), row.url(1));
-    }
     boolean hasTitles =
         found.indexes().containsKey(TableColumn.TITLE)
             && rows.stream().anyMatch(each -> each.cells().size() > 2);
+    String columns =
+        "shortUrl=%s,url=%s%s".formatted(2 - target, target + 1, hasTitles ? ",title=3" : "");
+    Map<Integer, String> others = new TreeMap<>(options.table().corrections().fields());
+    others.keySet().removeAll(List.of(0, 1));
     return new Reading(
-        "columns",
-        "shortUrl=%s,url=%s%s".formatted(2 - target, target + 1, hasTitles ? ",title=3" : ""),
+        options.table().with(new ColumnCorrections(others)).columnsWith(columns),
         row.url(1 - target),
         row.url(target));
   }

@@ -190,6 +190,8 @@ public record Diagnostic(Code code, List<String> values) {
     POSSIBLE_READING,
     NEEDS_COUNTRIES,
     NEEDS_CITIES,
+    /** An ambiguous table could also be a {@code _redirects} file. */
+    POSSIBLE_REDIRECTS_FILE,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
@@ -216,6 +218,7 @@ public record Diagnostic(Code code, List<String> values) {
             IGNORED_DIRECTIVES,
             EXPIRY_END_OF_DAY,
             ASSUMED_UTC,
+            POSSIBLE_REDIRECTS_FILE,
             DOMAIN_ADDED,
             UNKNOWN_HOST ->
             true;
@@ -244,6 +247,7 @@ public record Diagnostic(Code code, List<String> values) {
             TARGET_COLUMN,
             DOUBTFUL_COLUMN,
             POSSIBLE_READING,
+            POSSIBLE_REDIRECTS_FILE,
             DEFAULT_STATUS,
             CHANGED_STATUS,
             TRAILING_SLASH,
@@ -269,9 +273,15 @@ public record Diagnostic(Code code, List<String> values) {
     }
   }
 
-  /** Limits the number and length of the values, because they come from the source. */
+  /**
+   * Limits the number and length of the values, because they come from the source. The option of a
+   * reading comes from the user, who must be able to pass it back.
+   */
   public Diagnostic {
-    values = values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
+    values =
+        code == Code.POSSIBLE_READING
+            ? List.copyOf(values)
+            : values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
   }
 
   public int footprint() {

@@ -25,6 +25,15 @@ public final class QuotedText {
     return "code " + of(code);
   }
 
+  /** Formats an option with its whole value, so that it can be copied into a shell. */
+  public static String option(String name, String value) {
+    boolean needsSingleQuotes = value.chars().anyMatch(c -> "\"$`!\\".indexOf(c) >= 0);
+    String shown = value.replaceAll("\\p{Cc}", " ");
+    return "-%s %s"
+        .formatted(
+            name, needsSingleQuotes ? "'" + shown.replace("'", "'\\''") + "'" : '"' + shown + '"');
+  }
+
   /** Escapes text without quoting or truncating it, for messages that have their own quotes. */
   public static String escaped(String text) {
     if (isPlain(text)) {

@@ -171,7 +171,7 @@ class ColumnChoiceTest {
     assertThat(rows("key,value,link\na,http://t/,\n")).containsExactly("a -> http://t/");
     assertThat(rows("key,value,link\na,12,http://t/\n"))
         .satisfiesExactly(
-            row -> assertThat(row).contains("warning:", "-columns \"url=value\""),
+            row -> assertThat(row).contains("warning:", "-columns \"longUrl=value\""),
             row -> assertThat(row).isEqualTo("a -> http://t/"));
   }
 
@@ -216,7 +216,7 @@ class ColumnChoiceTest {
   void aLinkIsOtherwiseTheShortUrl(String file) throws IOException {
     assertThat(rows(file))
         .satisfiesExactly(
-            row -> assertThat(row).contains("warning:", "-columns \"code="),
+            row -> assertThat(row).contains("warning:", "-columns \"shortCode="),
             row -> assertThat(row).isEqualTo("a -> http://t/ [domain=s.test]"));
   }
 
@@ -231,7 +231,7 @@ class ColumnChoiceTest {
   void asksWhichColumnsOfACrawlersReportToRead(String from, String to) throws IOException {
     String file =
         "Source,%s,%s\nhttp://s.test/page,http://s.test/a,http://t/\n".formatted(from, to);
-    String columns = "code=%s,url=%s".formatted(from, to);
+    String columns = "shortCode=%s,longUrl=%s".formatted(from, to);
 
     assertThat(rows(file)).singleElement().asString().contains("refused:", columns);
     assertThat(rows(file, columns)).containsExactly("a -> http://t/ [domain=s.test]");
@@ -242,15 +242,15 @@ class ColumnChoiceTest {
       delimiter = '|',
       textBlock =
           """
-          Source,File,URL | Spring sale,a,http://t/1 | Fall sale,b,http://t/2 | Source | code=
-          Source,File,URL | mail,a,http://t/1 | mail,b,http://t/2 | Source | code=
-          Short URL,Word,URL | ,a,http://t/1 | ,b,http://t/2 | Short URL | code=
-          Code,Target,Page | a,Students,http://t/1 | b,Staff,http://t/2 | Target | url=
+          Source,File,URL | Spring sale,a,http://t/1 | Fall sale,b,http://t/2 | Source | 2=shortCode
+          Source,File,URL | mail,a,http://t/1 | mail,b,http://t/2 | Source | 2=shortCode
+          Short URL,Word,URL | ,a,http://t/1 | ,b,http://t/2 | Short URL | 1=unused,2=shortCode
+          Code,Target,Page | a,Students,http://t/1 | b,Staff,http://t/2 | Target | 3=longUrl
           """)
   void namesAColumnWhoseValuesDoNotFit(
       String header, String first, String second, String column, String remedy) throws IOException {
     assertThat(rows(String.join("\n", header, first, second, "")).getFirst())
-        .contains("warning:", '"' + column + '"', "-columns " + remedy);
+        .contains("warning:", '"' + column + '"', "-columns \"" + remedy);
   }
 
   @Test

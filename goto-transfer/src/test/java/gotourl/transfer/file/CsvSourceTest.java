@@ -362,8 +362,7 @@ class CsvSourceTest {
     assertThat(rows("name,age\nx,1\ny,2\n"))
         .containsExactly(
             "line 1 refused: no column found for the code (or short URL) and the target; line 1"
-                + " has \"name\", \"age\"; map the columns by name or number, for example -columns"
-                + " code=Alias,url=Target");
+                + " has \"name\", \"age\"");
     assertThat(rows("code,url,\"torn\na,u,t\n"))
         .containsExactly(
             "line 1 refused: a quoted cell is not closed before the end of the file; skipped through"

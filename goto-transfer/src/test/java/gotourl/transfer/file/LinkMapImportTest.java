@@ -70,7 +70,7 @@ class LinkMapImportTest {
             "2 other -> http://x/2",
             "3 bare -> http://x/3",
             "2 warning: used the code inside each link instead of its key, which differs for 1"
-                + " link: \"1018\"; to use the keys as codes, pass -columns code=key");
+                + " link: \"1018\"; to use the keys as codes, pass -columns \"shortCode=key\"");
     TextOptions byKey =
         RuleRows.options(TableOptions.ofMapping("code=key").columns(), Inactive.DISABLE);
     assertThat(Rows.codes(RuleRows.read(JSON, json.getBytes(UTF_8), byKey)))

@@ -222,7 +222,7 @@ class TableFilesTest {
     assertThat(rows(table))
         .singleElement()
         .asString()
-        .contains("line 1 has \"Wort\", \"Wohin\", \"Titel\"", "-columns code=Alias,url=Target");
+        .contains("line 1 has \"Wort\", \"Wohin\", \"Titel\"");
     for (String columns : List.of("code=Wort,url=wohin", "code=1,url=2")) {
       TableOptions named =
           new TableOptions(

@@ -60,17 +60,9 @@ class UrlColumnsTest {
             """;
     assertThat(read(file))
         .contains("a -> http://t/?utm_id=1#top", "b -> http://t/?id=2&utm_id=1", "c -> http://t/c")
-        .containsOnlyOnce(name);
+        .containsOnlyOnce("column \"" + name);
     assertThat(rows(file, "url=Destination")).noneMatch(row -> row.contains("utm_id=1"));
     assertThat(rows(file, "ignore=1")).noneMatch(row -> row.contains("utm_id=1"));
-  }
-
-  @Test
-  void theWarningAboutOtherParametersSaysHowToUseThem() throws IOException {
-    assertThat(AnyFile.rows("code,url,Partner\na,http://t/,http://t/?ref=1\n"))
-        .last()
-        .asString()
-        .endsWith("pass -columns \"prefer=Partner\"");
   }
 
   @Test

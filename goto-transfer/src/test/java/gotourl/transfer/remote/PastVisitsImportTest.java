@@ -373,7 +373,7 @@ class PastVisitsImportTest {
     assertThat(reports)
         .containsExactly(
             "line 8: code \"abc\": the click has no timestamp",
-            "line 4: times without a time zone, such as \"2024-02-01 12:00:00\", are read as UTC; use -zone to choose another one",
+            "line 4: times without a time zone, such as \"2024-02-01 12:00:00\", are read as UTC; to choose another zone, pass an option such as -zone Europe/Berlin",
             "line 11: the source redirected with status 301, but these links use the server's default of 302; to keep it, start the server with -redirect 301",
             "line 9: code \"deleted\" does not exist on this server, so its 1 click was skipped");
     List<Click> all = new ArrayList<>();

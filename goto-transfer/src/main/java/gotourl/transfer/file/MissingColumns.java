@@ -1,0 +1,129 @@
+package gotourl.transfer.file;
+
+import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.QuotedText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Suggests the columns that could have a table's codes and targets. Only messages use them, and an
+ * import reads them only after the user has chosen them.
+ */
+final class MissingColumns {
+  private static final String CODE = TableColumn.CODE.label();
+  private static final String TARGET = TableColumn.TARGET.label();
+
+  private static final Set<TableColumn> DESCRIPTIONS = Set.of(TableColumn.TITLE, TableColumn.NOTE);
+
+  private final TableOptions options;
+  private final TableHeader head;
+  private final List<TableRow> rows;
+
+  MissingColumns(TableOptions options, TableHeader head, List<TableRow> first) {
+    this.options = options;
+    this.head = head;
+    this.rows = first.stream().filter(row -> !row.isBlank()).toList();
+  }
+
+  /** Returns the end of the message that stops an import, which is empty if no column has URLs. */
+  String ofStop() {
+    Optional<Integer> code = head.hasCodes() ? Optional.empty() : code();
+    Optional<Integer> target =
+        head.hasTargets() ? Optional.of(head.target()) : target(code.orElse(-1));
+    if (target.isEmpty()) {
+      return "";
+    }
+    ColumnAdvice advice = new ColumnAdvice(options, head).byNumber(target.get(), TARGET);
+    List<String> conditions = new ArrayList<>();
+    String codes = head.hasCodes() ? "" : " to give each link a new code";
+    if (code.isPresent()) {
+      conditions.add(describe(code.get()) + " has the codes");
+      advice = advice.byNumber(code.get(), CODE);
+      codes = "; without %d=%s, each link gets a new code".formatted(code.get() + 1, CODE);
+    }
+    if (!head.hasTargets()) {
+      conditions.add(describe(target.get()) + " has the targets");
+    }
+    String condition = conditions.isEmpty() ? "" : "if " + String.join(" and ", conditions) + ", ";
+    return "; " + condition + "pass " + advice.flag() + codes;
+  }
+
+  /** Returns the end of a warning about the codes, which is empty if no other column has any. */
+  String ofOtherCodes() {
+    return code().map(index -> ofOther(index, CODE)).orElse("");
+  }
+
+  String ofOtherTargets() {
+    return target(-1).map(index -> ofOther(index, TARGET)).orElse("");
+  }
+
+  private String ofOther(int index, String field) {
+    return "; to use %s instead, pass %s"
+        .formatted(describe(index), new ColumnAdvice(options, head).byNumber(index, field).flag());
+  }
+
+  /** Prefers a column that is not imported, and bare codes to URLs. */
+  private Optional<Integer> code() {
+    return columns()
+        .filter(index -> most(row -> ColumnCheck.isCode(row.url(index))) && isUnique(index))
+        .filter(index -> head.hasTargets() || target(index).isPresent())
+        .min(
+            Comparator.comparing((Integer index) -> head.indexes().containsValue(index))
+                .thenComparing(index -> most(row -> HeaderFinder.isUrl(row, index))));
+  }
+
+  private Optional<Integer> target(int code) {
+    return columns()
+        .filter(index -> index != code && rows.stream().anyMatch(row -> mayBeTarget(row, index)))
+        .min(
+            Comparator.comparing((Integer index) -> !most(row -> row.url(index).contains("://")))
+                .thenComparing(index -> !most(row -> mayBeTarget(row, index))));
+  }
+
+  private static boolean mayBeTarget(TableRow row, int index) {
+    return HeaderFinder.isUrl(row, index)
+        || NumberedColumns.PATH_OR_URL.matcher(row.url(index)).lookingAt();
+  }
+
+  /** Returns the columns that the user has not chosen, and that have at most a title or a note. */
+  private Stream<Integer> columns() {
+    int width = rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
+    return IntStream.range(0, Math.min(width, HeaderFinder.MAX_CELLS))
+        .filter(index -> !options.corrections().reads(index) && !isRuledOut(index))
+        .filter(index ->
+            head.indexes().entrySet().stream()
+                .allMatch(each -> each.getValue() != index || DESCRIPTIONS.contains(each.getKey())))
+        .boxed();
+  }
+
+  private boolean isRuledOut(int index) {
+    return options.corrections().is(index, ColumnCorrections.IGNORE)
+        || SampleText.isSecret(name(index), Optional.of(TableColumn.CODE));
+  }
+
+  private boolean isUnique(int index) {
+    List<String> cells =
+        rows.stream().map(row -> row.url(index)).filter(cell -> !cell.isEmpty()).toList();
+    return cells.stream().distinct().count() == cells.size();
+  }
+
+  private boolean most(Predicate<TableRow> test) {
+    return 2 * rows.stream().filter(test).count() > rows.size();
+  }
+
+  private String name(int index) {
+    return index < head.names().size() ? head.names().get(index) : "";
+  }
+
+  private String describe(int index) {
+    return "column "
+        + (index + 1)
+        + (name(index).isEmpty() ? "" : " (" + QuotedText.of(name(index)) + ")");
+  }
+}
