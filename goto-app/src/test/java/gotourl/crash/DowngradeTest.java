@@ -54,7 +54,7 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc"})
+  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc", "16257d31"})
   void aRecentReleaseServesEveryLinkOfThisBuild(String commit) throws Exception {
     serve(Builds.CURRENT, NewerLinks::create);
     serve(Builds.release(commit), NewerLinks::assertServed);
@@ -92,7 +92,7 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc"})
+  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc", "16257d31"})
   void thisBuildServesEveryLinkOfARecentRelease(String commit) throws Exception {
     serve(Builds.release(commit), NewerLinks::create);
     serve(Builds.CURRENT, NewerLinks::assertServed);
@@ -110,7 +110,7 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"f712182a", "5f2159fc"})
+  @ValueSource(strings = {"f712182a", "5f2159fc", "16257d31"})
   void aReleaseWithDomainLimitsEnforcesThoseOfThisBuild(String commit) throws Exception {
     LimitedUsers users = new LimitedUsers();
 

@@ -96,7 +96,8 @@ class RollingUpgradeTest {
     "bfec9e6b, from version 4 to .* 2 servers of an earlier version, completed the upgrade",
     "9946012c, from version 5 to .* 2 servers of an earlier version, completed the upgrade",
     "f712182a, from version 6 to .* 2 servers of an earlier version, completed the upgrade",
-    "5f2159fc, from version 7 to .* 2 servers of an earlier version, completed the upgrade"
+    "5f2159fc, from version 7 to .* 2 servers of an earlier version, completed the upgrade",
+    "16257d31, already up to date, already up to date"
   })
   void everythingSurvivesAnUpgradeFromARecentRelease(
       String commit, String firstInit, String lastInit) throws Throwable {

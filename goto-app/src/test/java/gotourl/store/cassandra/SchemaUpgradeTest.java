@@ -109,7 +109,7 @@ class SchemaUpgradeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6", "SCHEMA_7"})
+  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6", "SCHEMA_7", "SCHEMA_8"})
   void aLaterKeyspaceKeepsItsDataAndAcceptsNewClicks(ReleasedKeyspace released) throws Exception {
     load(released);
 

@@ -33,7 +33,9 @@ public enum ReleasedKeyspace {
   /** Written by 0.5.0. */
   SCHEMA_6(6),
   /** Written by 0.6.0. */
-  SCHEMA_7(7);
+  SCHEMA_7(7),
+  /** Written by 0.7.0. */
+  SCHEMA_8(8);
 
   private final int schema;
 
