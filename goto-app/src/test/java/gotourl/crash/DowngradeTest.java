@@ -21,6 +21,7 @@ class DowngradeTest {
 
   @TempDir private Path dir;
 
+  @Tag("old-releases")
   @ParameterizedTest
   @ValueSource(strings = {"d487062", "5243dd06"})
   void aReleaseNeverServesANewerLinkWithAWrongTarget(String commit) throws Exception {
@@ -31,6 +32,7 @@ class DowngradeTest {
     serve(Builds.CURRENT, NewerLinks::assertServed);
   }
 
+  @Tag("old-releases")
   @ParameterizedTest
   @ValueSource(strings = {"d487062", "5243dd06"})
   void aReleaseServesNoLinkOfAPrivateDefaultDomain(String commit) throws Exception {
@@ -54,13 +56,21 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc", "16257d31"})
+  @ValueSource(strings = {"5f2159fc", "16257d31"})
   void aRecentReleaseServesEveryLinkOfThisBuild(String commit) throws Exception {
     serve(Builds.CURRENT, NewerLinks::create);
     serve(Builds.release(commit), NewerLinks::assertServed);
     serve(Builds.CURRENT, NewerLinks::assertServed);
   }
 
+  @Tag("old-releases")
+  @ParameterizedTest
+  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a"})
+  void anOldReleaseServesEveryLinkOfThisBuild(String commit) throws Exception {
+    aRecentReleaseServesEveryLinkOfThisBuild(commit);
+  }
+
+  @Tag("old-releases")
   @ParameterizedTest
   @ValueSource(strings = {"9946012c", "f712182a"})
   void aReleaseKeepsTheOptionsAndFieldsThatItKnows(String commit) throws Exception {
@@ -92,12 +102,20 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc", "16257d31"})
+  @ValueSource(strings = {"5f2159fc", "16257d31"})
   void thisBuildServesEveryLinkOfARecentRelease(String commit) throws Exception {
     serve(Builds.release(commit), NewerLinks::create);
     serve(Builds.CURRENT, NewerLinks::assertServed);
   }
 
+  @Tag("old-releases")
+  @ParameterizedTest
+  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a"})
+  void thisBuildServesEveryLinkOfAnOldRelease(String commit) throws Exception {
+    thisBuildServesEveryLinkOfARecentRelease(commit);
+  }
+
+  @Tag("old-releases")
   @ParameterizedTest
   @ValueSource(strings = {"bfec9e6b", "9946012c"})
   void aReleaseWithoutDomainLimitsNeitherAdmitsNorChangesALimitedUser(String commit)
@@ -110,12 +128,19 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"f712182a", "5f2159fc", "16257d31"})
+  @ValueSource(strings = {"5f2159fc", "16257d31"})
   void aReleaseWithDomainLimitsEnforcesThoseOfThisBuild(String commit) throws Exception {
     LimitedUsers users = new LimitedUsers();
 
     serve(Builds.CURRENT, users::create, LimitedUsers.FLAGS);
     serve(Builds.release(commit), users::assertLimited, LimitedUsers.FLAGS);
+  }
+
+  @Tag("old-releases")
+  @ParameterizedTest
+  @ValueSource(strings = "f712182a")
+  void anOldReleaseWithDomainLimitsEnforcesThoseOfThisBuild(String commit) throws Exception {
+    aReleaseWithDomainLimitsEnforcesThoseOfThisBuild(commit);
   }
 
   private void serve(String jar, ThrowingConsumer<FailoverClient> requests, String... flags)

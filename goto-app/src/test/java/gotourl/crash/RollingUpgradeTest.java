@@ -75,6 +75,7 @@ class RollingUpgradeTest {
     server.err().all().forEach(System.out::println);
   }
 
+  @Tag("old-releases")
   @Test
   void everythingSurvivesAnUpgradeFromRelease020() throws Throwable {
     assertEverythingSurvives(
@@ -91,11 +92,20 @@ class RollingUpgradeTest {
         });
   }
 
+  @Tag("old-releases")
   @ParameterizedTest
   @CsvSource({
     "bfec9e6b, from version 4 to .* 2 servers of an earlier version, completed the upgrade",
     "9946012c, from version 5 to .* 2 servers of an earlier version, completed the upgrade",
-    "f712182a, from version 6 to .* 2 servers of an earlier version, completed the upgrade",
+    "f712182a, from version 6 to .* 2 servers of an earlier version, completed the upgrade"
+  })
+  void everythingSurvivesAnUpgradeFromAnOldRelease(String commit, String firstInit, String lastInit)
+      throws Throwable {
+    everythingSurvivesAnUpgradeFromARecentRelease(commit, firstInit, lastInit);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "5f2159fc, from version 7 to .* 2 servers of an earlier version, completed the upgrade",
     "16257d31, already up to date, already up to date"
   })
