@@ -91,9 +91,9 @@ public record ReuseRule(
   }
 
   /**
-   * Returns the first candidate that matches. If that is someone else's link with a fetched title,
-   * the caller's own link without a title comes first, because releases up to 0.6.0 have returned
-   * that.
+   * Returns the first candidate that matches. If that has a fetched title, the caller's own link
+   * without a title comes first, because releases up to 0.6.0 have returned that. However, an
+   * imported link never displaces one of the caller's own.
    */
   public Optional<Link> choose(Stream<Link> candidates, LinkContent requested) {
     boolean lacksTitle = equality == Equality.ALL_FIELDS && requested.metadata().title().isEmpty();
@@ -102,11 +102,13 @@ public record ReuseRule(
       return Optional.empty();
     }
     Link first = matching.next();
-    boolean yields =
-        lacksTitle && first.metadata().hasFetchedText() && first.author() != requested.author();
+    boolean yields = lacksTitle && first.metadata().hasFetchedText();
+    boolean isOwn = first.author() == requested.author();
     while (yields && matching.hasNext()) {
       Link next = matching.next();
-      if (next.author() == requested.author() && next.metadata().title().isEmpty()) {
+      if (next.author() == requested.author()
+          && next.metadata().title().isEmpty()
+          && (!isOwn || next.metadata().baseline().isNone())) {
         return Optional.of(next);
       }
     }

@@ -5,6 +5,7 @@ import static gotourl.support.TagCounts.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
+import gotourl.link.ImportBaseline;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -28,6 +29,7 @@ import gotourl.link.TextFilter;
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +134,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
     Link link = awaitReuse();
     LinkMetadata fetched = link.metadata().withTitleFrom(link.target(), "Fetched", 2);
     Link titled = saved(store.replace(link.key(), 1, link.content().withMetadata(fetched)));
-    LinkContent typed = link.content().withMetadata(fetched.asTyped());
+    LinkContent typed = link.content().withMetadata(fetched.withFetchedTitle(Optional.empty()));
 
     assertThat(join(store.add(key("b"), link.content(), REUSING))).isEqualTo(new Existing(titled));
     assertThat(join(store.add(key("b"), typed, REUSING))).isEqualTo(new Existing(titled));
@@ -148,6 +150,28 @@ public abstract class SearchingStoreContract extends OwnerContract {
     Link own = added(store.add(key("b"), link.content().withAuthor(7)));
 
     assertThat(join(store.add(key("c"), own.content(), REUSING))).isEqualTo(new Existing(own));
+  }
+
+  @Test
+  void theCallersUntitledLinkComesBeforeItsOlderOneWithAFetchedTitle() {
+    Link link = awaitReuse();
+    LinkMetadata fetched = link.metadata().withTitleFrom(link.target(), "Fetched", 2);
+    saved(store.replace(link.key(), 1, link.content().withMetadata(fetched)));
+    Link untitled = added(store.add(key("b"), link.content()));
+
+    assertThat(join(store.add(key("c"), link.content(), REUSING)))
+        .isEqualTo(new Existing(untitled));
+  }
+
+  @Test
+  void anImportedLinkDoesNotDisplaceTheCallersLinkWithAFetchedTitle() {
+    Link link = awaitReuse();
+    LinkMetadata fetched = link.metadata().withTitleFrom(link.target(), "Fetched", 2);
+    Link titled = saved(store.replace(link.key(), 1, link.content().withMetadata(fetched)));
+    ImportBaseline baseline = ImportBaseline.read(ByteBuffer.allocate(8));
+    added(store.add(key("b"), link.content().withMetadata(link.metadata().withBaseline(baseline))));
+
+    assertThat(join(store.add(key("c"), link.content(), REUSING))).isEqualTo(new Existing(titled));
   }
 
   @Test
