@@ -350,9 +350,28 @@ public final class CallerAccess {
             ? options
             : options.changingReuse(
                 rule -> rule.within(LinkFilter.of(new LinkFilter.SavedBy(Set.of(author())))));
-    return code == null
-        ? shortener.shortenAccepted(domain, content, format, allowed, guard(false))
-        : shortener.shortenAccepted(domain, content, code, allowed);
+    CompletionStage<Shortened> created =
+        code == null
+            ? shortener.shortenAccepted(domain, content, format, allowed, guard(false))
+            : shortener.shortenAccepted(domain, content, code, allowed);
+    String title = content.metadata().title();
+    // The caller knows the title that it has sent, even if the reused link has it from its page.
+    return mayRead() || title.isEmpty()
+        ? created
+        : created.thenApply(outcome ->
+            outcome instanceof LinkStore.Existing(Link link)
+                ? new LinkStore.Existing(withTypedTitle(link, title))
+                : outcome);
+  }
+
+  /** Returns the link as a response may show it. A fetched title needs the read scope. */
+  public Link shown(Link link) {
+    return mayRead() ? link : withTypedTitle(link, link.metadata().typedTitle());
+  }
+
+  private static Link withTypedTitle(Link link, String title) {
+    LinkMetadata typed = link.metadata().withFetchedTitle(Optional.empty()).withTitle(title);
+    return link.withContent(link.content().withMetadata(typed));
   }
 
   /** Throws for a link that the handler should have refused with an error for the client. */

@@ -90,7 +90,9 @@ final class ResultMapper {
     this.places = places;
   }
 
-  List<LinkView> views(List<Link> shown, Optional<ClickDays> days, CallerAccess access) {
+  /** Prepares links for a response of any API, without what the caller may not see. */
+  List<LinkView> views(List<Link> links, Optional<ClickDays> days, CallerAccess access) {
+    List<Link> shown = links.stream().map(access::shown).toList();
     LinkValues values = new LinkValues(urls, states.get(), codeNames(access));
     return LinkView.of(shown, values, access.links(), brokenLinks, owners, totals, days);
   }
