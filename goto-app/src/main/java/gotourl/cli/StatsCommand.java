@@ -8,6 +8,7 @@ import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
+import gotourl.click.ExpiredVisits;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.link.ranking.TagClicks;
@@ -135,6 +136,11 @@ final class StatsCommand extends RemoteCommand {
           }
           return lines;
         });
+    if (!input.isOn(ORPHANS)
+        && input.last(BY).filter(by -> by.contains(ExpiredVisits.API_NAME)).isPresent()) {
+      results.note(
+          "expiredLink is empty without -orphans. To list the links that redirected visitors after expiry, use goto stats -orphans -by expiredLink.");
+    }
   }
 
   /** Returns the fields of the selected link, or none if the selection is not a single link. */

@@ -68,6 +68,18 @@ class StatsCommandTest {
   }
 
   @Test
+  void aBreakdownByExpiredLinkNamesTheOptionThatItNeeds() {
+    try (FakeStatistics server = answering(NO_CLICKS)) {
+      Output said = exchange(server, "stats", "-by", "country,expiredLink");
+
+      assertThat(said.code()).isZero();
+      assertThat(said.out()).isEqualTo(exchange(server, "stats", "-by", "country").out());
+      assertThat(said.err()).singleElement().asString().contains("-orphans -by expiredLink");
+      assertThat(exchange(server, "stats", "-orphans", "-by", "expiredLink").err()).isEmpty();
+    }
+  }
+
+  @Test
   void theClicksOfALinkAreShownAsAChart() {
     try (FakeStatistics server = answering(ANSWER)) {
       Output said = exchange(server, "stats", "docs");
