@@ -650,6 +650,16 @@ class CompareCommandTest {
   }
 
   @Test
+  void aFixSaysThatItsExpiredUrlIsNotAccepted() throws IOException {
+    serve("sale", "302 " + SITE + "sale");
+
+    Output output =
+        compare(write(exported("sale", "sale", ",'expiredUrl':'mailto:a@example.org'")));
+
+    assertThat(output.out().getFirst()).contains("expiredUrl", "-schemes", "\"fixable\":true");
+  }
+
+  @Test
   void aLinkWithAPasswordMustBeProtectedInGoto() throws IOException {
     add("locked", "-password");
     add("unstated", "-password");

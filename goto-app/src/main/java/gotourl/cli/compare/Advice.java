@@ -13,8 +13,11 @@ import gotourl.cli.compare.PublishedUrls.Probe;
 import gotourl.cli.compare.Verdict.Kind;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
+import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
+import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.model.SourceLink;
 import java.util.ArrayList;
@@ -243,11 +246,28 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
             && probe.refusal().isEmpty()
             && isLinkStatus()
             && ((probe.isActive() && !probe.isProtected()) || old().redirectsTo(row.target()));
-    List<String> targets =
-        new ArrayList<>(List.of(row.rules().isEmpty() ? old().location() : row.target()));
-    row.rules().forEach(rule -> targets.add(rule.target()));
-    row.settings().template().ifPresent(template -> targets.add(template.directory()));
-    return checked(result, remedy, isPossible ? here.creation(row, old()) : "", targets);
+    String fix = isPossible ? here.creation(row, old()) : "";
+    if (fix.isEmpty() || !(RulesReader.read(row.rules()) instanceof Rules.Valid(Rules rules))) {
+      return finding(result, remedy);
+    }
+    LinkContent content =
+        LinkContent.to(rules.isEmpty() ? old().location() : row.target())
+            .withSettings(row.settings().withRules(rules));
+    List<String> targets = new ArrayList<>();
+    String note = "";
+    for (LinkContent.Url url : content.urls()) {
+      switch (url.kind()) {
+        case TARGET, RULE -> targets.add(url.text());
+        case TEMPLATE -> targets.add(row.settings().template().orElseThrow().directory());
+        // The import skips such a URL and creates the link, so the fix is still offered.
+        case EXPIRED ->
+            note =
+                Simulation.refusal(api, List.of(url.text()))
+                    .map(reason -> " Goto does not accept the link's expiredUrl. " + reason)
+                    .orElse("");
+      }
+    }
+    return checked(result, remedy + note, fix, targets);
   }
 
   /** Offers a fix only if the server accepts the targets that it adds. */
