@@ -50,8 +50,16 @@ public interface CountryLookup {
     return false;
   }
 
-  /** Returns a lookup for a visitor whose country is given, and whose place is found on demand. */
-  static CountryLookup given(String country, Function<@Nullable InetAddress, Location> places) {
+  /** Returns whether the name of a city can end with a district, as in {@code Berlin (Mitte)}. */
+  default boolean hasDistricts() {
+    return false;
+  }
+
+  /**
+   * Returns a lookup for a visitor whose country is given, and whose place is found on demand. Its
+   * names are read like those of this lookup.
+   */
+  default CountryLookup given(String country, Function<@Nullable InetAddress, Location> places) {
     return new CountryLookup() {
       @Override
       public @Nullable String of(@Nullable InetAddress address) {
@@ -61,6 +69,11 @@ public interface CountryLookup {
       @Override
       public Location place(@Nullable InetAddress address) {
         return places.apply(address).withCountry(country);
+      }
+
+      @Override
+      public boolean hasDistricts() {
+        return CountryLookup.this.hasDistricts();
       }
     };
   }

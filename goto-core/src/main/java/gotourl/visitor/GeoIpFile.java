@@ -107,6 +107,12 @@ public final class GeoIpFile implements CountryLookup {
     return data.detailedLayout() != data.countries;
   }
 
+  @Override
+  public boolean hasDistricts() {
+    String type = loaded.reader.getMetadata().databaseType();
+    return type != null && type.startsWith("DBIP-");
+  }
+
   /**
    * Reads the file again. If that fails, the previous data stays in use.
    *

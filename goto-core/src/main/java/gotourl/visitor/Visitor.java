@@ -30,6 +30,8 @@ public final class Visitor {
   private boolean isCountryKnown;
   private @Nullable String country;
   private @Nullable Location place;
+  private @Nullable String foldedCity;
+  private @Nullable String foldedRegion;
   private @Nullable Long hash;
 
   Visitor(
@@ -123,6 +125,30 @@ public final class Visitor {
       place = known;
     }
     return known;
+  }
+
+  /** Returns whether the visitor is in this city or a district of it, ignoring case and accents. */
+  public boolean isInCity(String name) {
+    String city = foldedCity;
+    if (city == null) {
+      city = PlaceName.fold(place().city());
+      foldedCity = city;
+    }
+    String wanted = PlaceName.fold(name);
+    return city.equals(wanted)
+        || (city.startsWith(wanted)
+            && city.startsWith(" (", wanted.length())
+            && visitors.countries().hasDistricts());
+  }
+
+  /** Returns whether the visitor is in this region, ignoring case and accents. */
+  public boolean isInRegion(String name) {
+    String region = foldedRegion;
+    if (region == null) {
+      region = PlaceName.fold(place().region());
+      foldedRegion = region;
+    }
+    return region.equals(PlaceName.fold(name));
   }
 
   public boolean isIn(AddressBlock block) {

@@ -42,6 +42,7 @@ public final class TinyMmdb {
   private static final int DATA = -2;
 
   private final int ipVersion;
+  private final String databaseType;
   private final List<int[]> nodes = new ArrayList<>(List.of(new int[] {EMPTY, EMPTY}));
   private final ByteArrayOutputStream data = new ByteArrayOutputStream();
 
@@ -51,7 +52,12 @@ public final class TinyMmdb {
    * @param ipVersion 4 or 6; an IPv6 tree stores IPv4 addresses after 96 zero bits
    */
   public TinyMmdb(int ipVersion) {
+    this(ipVersion, "Tiny-Country");
+  }
+
+  public TinyMmdb(int ipVersion, String databaseType) {
     this.ipVersion = ipVersion;
+    this.databaseType = databaseType;
   }
 
   /** Adds a network with its data, whose values are strings or nested maps. */
@@ -113,7 +119,7 @@ public final class TinyMmdb {
     metadata.put("binary_format_major_version", 2);
     metadata.put("binary_format_minor_version", 0);
     metadata.put("build_epoch", 1_795_000_000L);
-    metadata.put("database_type", "Tiny-Country");
+    metadata.put("database_type", databaseType);
     metadata.put("description", Map.of("en", "for tests"));
     metadata.put("ip_version", ipVersion);
     metadata.put("languages", List.of("en"));

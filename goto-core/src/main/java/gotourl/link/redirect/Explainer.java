@@ -32,7 +32,7 @@ public record Explainer(Redirector redirector, VisitorFactory visitors) {
   public Redirector.Explained explain(Link link, SimulatedVisitor simulated, Instant at) {
     VisitorFactory there =
         new VisitorFactory(
-            CountryLookup.given(simulated.place().country(), _ -> simulated.place()),
+            visitors.countries().given(simulated.place().country(), _ -> simulated.place()),
             visitors.salt());
     Visitor visitor =
         there.of(simulated.userAgent(), simulated.languages(), null, simulated.query());

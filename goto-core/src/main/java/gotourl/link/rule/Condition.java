@@ -36,10 +36,10 @@ public sealed interface Condition {
    */
   record InMainLanguage(List<LanguageRange> ranges) implements Condition {}
 
-  /** The visitor's IP address is located in a city with this name, ignoring case. */
+  /** The visitor's IP address is located in a city with this name, or in its districts. */
   record InCity(String name) implements Condition {}
 
-  /** The visitor's IP address is located in a region with this name, ignoring case. */
+  /** The visitor's IP address is located in a region with this name. */
   record InRegion(String name) implements Condition {}
 
   /** The visit happens on certain days of the week, or at certain hours. */
@@ -94,8 +94,8 @@ public sealed interface Condition {
           visitor.rank(ranges) >= visit.minLanguageRank();
       case InMainLanguage(List<LanguageRange> ranges) ->
           ranges.stream().anyMatch(visitor::hasMainLanguage);
-      case InCity(String name) -> name.equalsIgnoreCase(visitor.place().city());
-      case InRegion(String name) -> name.equalsIgnoreCase(visitor.place().region());
+      case InCity(String name) -> visitor.isInCity(name);
+      case InRegion(String name) -> visitor.isInRegion(name);
       case During(WeeklyHours hours) -> hours.contains(visit.at());
       case InCountry(List<String> codes) -> visitor.country().filter(codes::contains).isPresent();
       case FromAddress(List<AddressBlock> blocks) -> {

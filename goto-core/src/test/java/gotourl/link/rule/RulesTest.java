@@ -322,14 +322,13 @@ class RulesTest {
   @Test
   void aPlaceMatchesInAnyCaseUnlessAProxyReportsAnotherCountry() {
     assertHolds(inZurich("CH"), on("city", "ZÜRICH"), on("region", "zurich"));
-    assertFails(inZurich("CH"), on("city", "Zurich"));
     assertFails(inZurich("DE"), on("city", "Zürich"));
     assertFails(german, on("city", "unknown"));
   }
 
   private Visitor inZurich(String reportedCountry) {
     var lookup =
-        CountryLookup.given(
+        CountryLookup.UNKNOWN.given(
             reportedCountry, _ -> new CountryLookup.Location("CH", "Zurich", "Zürich"));
     return new VisitorFactory(lookup, visitors.salt()).of(LINUX, "", null, "");
   }

@@ -4,7 +4,6 @@ import gotourl.http.message.HeaderLookup;
 import gotourl.http.proxy.Peer;
 import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.PathSuffix;
-import gotourl.visitor.CountryLookup;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -63,6 +62,6 @@ final class RequestContext implements RedirectContext {
     return country.isEmpty()
         ? visitors
         : new VisitorFactory(
-            CountryLookup.given(country, visitors.countries()::place), visitors.salt());
+            visitors.countries().given(country, visitors.countries()::place), visitors.salt());
   }
 }

@@ -93,6 +93,11 @@ final class DownloadedGeoIp implements CountryLookup {
   }
 
   @Override
+  public boolean hasDistricts() {
+    return current.lookup.hasDistricts();
+  }
+
+  @Override
   public int version() {
     return current.version;
   }
