@@ -14,6 +14,8 @@ import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.rule.KnownPlaces;
+import gotourl.link.rule.Rule.RuleText;
+import gotourl.link.rule.RuleWarnings;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.BaseUrl;
 import java.time.Instant;
@@ -61,6 +63,8 @@ public final class UrlGuard {
   /** The link's rules after a successful write or dry run. */
   private volatile Rules rules = Rules.NONE;
 
+  private volatile Rules previousRules = Rules.NONE;
+
   /**
    * Creates a guard.
    *
@@ -85,16 +89,25 @@ public final class UrlGuard {
     return warnings;
   }
 
-  /** Returns the {@link #warnings()}, and one for rules that need places that the server lacks. */
+  /** Returns the {@link #warnings()}, and those about rules that may not match as intended. */
   public List<Warning> warnings(KnownPlaces places) {
     if (rules.isEmpty()) {
       return warnings;
     }
-    Optional<Warning> cities =
-        places
-            .cityWarning(rules.texts())
-            .map(text -> new Warning("needs-cities", "The link's " + text + "."));
-    return Stream.concat(warnings.stream(), cities.stream()).toList();
+    List<Warning> all = new ArrayList<>(warnings);
+    List<RuleText> texts = rules.texts();
+    places
+        .cityWarning(texts)
+        .ifPresent(text -> all.add(new Warning("needs-cities", "The link's " + text + ".")));
+    if (!rules.equals(previousRules)) {
+      places
+          .countryWarning(texts)
+          .ifPresent(text -> all.add(new Warning("needs-countries", "The link's " + text + ".")));
+      RuleWarnings entered = new RuleWarnings(rules, previousRules);
+      entered.severalPlaces().ifPresent(text -> all.add(new Warning("several-places", text)));
+      entered.ambiguousHours().ifPresent(text -> all.add(new Warning("ambiguous-hours", text)));
+    }
+    return all;
   }
 
   /**
@@ -194,6 +207,7 @@ public final class UrlGuard {
 
   /** Guards an edit. {@code after} has the new key and content. */
   Edited edit(Link before, Link after, Supplier<Edited> save) {
+    previousRules = before.settings().rules();
     Verdict verdict = checkEdit(before, after);
     return verdict.refusal.orElseGet(
         () -> withWarnings(verdict, after.content(), isDryRun ? new Saved(before) : save.get()));

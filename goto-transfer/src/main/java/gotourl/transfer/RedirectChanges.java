@@ -1,7 +1,12 @@
 package gotourl.transfer;
 
+import gotourl.link.ImportOrigin;
 import gotourl.link.LinkSettings;
 import gotourl.link.rule.KnownPlaces;
+import gotourl.link.rule.RuleWarnings;
+import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
+import gotourl.link.url.UrlPolicy;
 import gotourl.text.Plural;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.Row;
@@ -46,6 +51,7 @@ final class RedirectChanges {
     }
     if (row instanceof Row.Read read && !read.link().rules().isEmpty()) {
       checkPlaces(read);
+      checkNotation(read);
     }
     boolean wasWarned = isNextChanged;
     isNextChanged = row instanceof Row.Changed;
@@ -59,6 +65,21 @@ final class RedirectChanges {
     places
         .cityWarning(row.link().rules())
         .ifPresent(text -> count(new Row.Warning(row.position(), text, Code.NEEDS_CITIES.of())));
+  }
+
+  private void checkNotation(Row.Read row) {
+    // A link with a number is from an export, which shortens hours that were entered clearly.
+    if (row.link().origin().number() == ImportOrigin.NO_NUMBER
+        && RulesReader.parse(row.link().rules(), UrlPolicy.Accepted::new)
+            instanceof Rules.Valid(Rules rules)) {
+      RuleWarnings entered = new RuleWarnings(rules, Rules.NONE);
+      entered
+          .severalPlaces()
+          .ifPresent(text -> pipeline.warn(row.position(), text, Code.SEVERAL_PLACES.of()));
+      entered
+          .ambiguousHours()
+          .ifPresent(text -> pipeline.warn(row.position(), text, Code.AMBIGUOUS_HOURS.of()));
+    }
   }
 
   /** Holds back a warning, so that {@link #finish} reports each kind once. */

@@ -93,6 +93,17 @@ class LinkMergeTest {
         .anyMatch(line -> line.startsWith("needs-cities"));
   }
 
+  @Test
+  void anImportWarnsOfTypedRulesThatMayMeanSomethingElse() throws Exception {
+    String hours = withRule("time','name':'UTC", "sat,sun 10:00-14:00");
+
+    assertThat(load(UPDATE, withRule("city", "Ulm, Bonn")))
+        .anyMatch(line -> line.startsWith("several-places"));
+    assertThat(load(UPDATE, hours)).anyMatch(line -> line.startsWith("ambiguous-hours"));
+    assertThat(load(UPDATE, hours.replace("'shortCode'", "'number':5,'shortCode'")))
+        .noneMatch(line -> line.startsWith("ambiguous-hours"));
+  }
+
   private static String withRule(String type, String value) {
     return "{'type':'link','shortCode':'a','longUrl':'http://a/','rules':[{'longUrl':'http://b/','conditions':[{'type':'%s','value':'%s'}]}]}\n"
         .formatted(type, value);

@@ -155,7 +155,8 @@ public sealed interface Condition {
           case InMainLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case InCity(String name) -> Footprint.of(name);
           case InRegion(String name) -> Footprint.of(name);
-          case During(WeeklyHours hours) -> Footprint.OBJECT * (3 + hours.windows().size());
+          case During(WeeklyHours hours) ->
+              Footprint.OBJECT * (3 + hours.windows().size()) + hours.ambiguity().length();
           case InCountry(List<String> codes) -> Footprint.OBJECT * codes.size();
           case FromAddress(List<AddressBlock> blocks) -> Footprint.OBJECT * blocks.size();
           case WithParameter(String name, String value) ->

@@ -145,22 +145,24 @@ final class ConditionReader {
       case QUERY -> throw new IllegalArgumentException("query conditions are parsed by the caller");
       case DATE -> between(value);
       case SHARE -> share(value);
-      case TIME -> during(name, each(value, TimeWindow::parse));
+      case TIME -> during(name, value);
       case CITY -> new Condition.InCity(place(value));
       case REGION -> new Condition.InRegion(place(value));
       case MAIN_LANGUAGE -> new Condition.InMainLanguage(each(value, LanguageRange::parse));
     };
   }
 
-  private Condition during(String zone, List<TimeWindow> windows) {
+  private Condition during(String zone, String value) {
+    List<TimeWindow> windows = each(value, TimeWindow::parse);
+    String ambiguity = isStored || faulty ? "" : OpeningHours.ambiguity(value, windows);
     try {
-      return new Condition.During(new WeeklyHours(zone, ZoneId.of(zone), windows));
+      return new Condition.During(new WeeklyHours(zone, ZoneId.of(zone), windows, ambiguity));
     } catch (DateTimeException unknown) {
       if (!isStored) {
         refuse(
             "name", quoted(zone) + " is not a known time zone; use a name such as Europe/Berlin");
       }
-      return new Condition.During(new WeeklyHours(zone, null, windows));
+      return new Condition.During(new WeeklyHours(zone, null, windows, ambiguity));
     }
   }
 

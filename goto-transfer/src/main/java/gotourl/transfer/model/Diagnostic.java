@@ -192,6 +192,8 @@ public record Diagnostic(Code code, List<String> values) {
     NEEDS_CITIES,
     /** An ambiguous table could also be a {@code _redirects} file. */
     POSSIBLE_REDIRECTS_FILE,
+    SEVERAL_PLACES,
+    AMBIGUOUS_HOURS,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
