@@ -202,8 +202,10 @@ export const warningsOf = (/** @type {Response} */ { headers }) =>
   }));
 
 function showWarnings(/** @type {Warning[]} */ warnings) {
-  if (warnings.length > 0) {
-    toast(warnings.map(({ code, message }) => t.common.warnings[code] ?? message).join(' '));
+  // The picker of days and hours shows what a time condition means, so its text cannot mislead.
+  const shown = warnings.filter(({ code }) => code !== 'ambiguous-hours');
+  if (shown.length > 0) {
+    toast(shown.map(({ code, message }) => t.common.warnings[code] ?? message).join(' '));
   }
 }
 

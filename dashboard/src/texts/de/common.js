@@ -32,6 +32,9 @@ export const common = {
     warnings: {
       'more-public':
         'Der Link ist jetzt für mehr Besucher zugänglich. Prüfen Sie Status, Passwort, Zeitraum und Besuchslimit.',
+      'needs-countries': 'Regeln nach Land benötigen eine GeoIP-Datenbank.',
+      'several-places':
+        'Eine Stadt oder Region trifft nur als ganzer Name zu. Fügen Sie für mehrere Orte je eine eigene Regel hinzu.',
       'needs-cities': 'Regeln nach Stadt oder Region benötigen eine Städtedatenbank.',
       'hides-default-link': 'Dieser Link verdeckt jetzt einen Link der Standarddomain.',
       'hides-similar-code': 'Dieser Link erhält jetzt Besucher eines Links mit ähnlichem Kurzcode.',

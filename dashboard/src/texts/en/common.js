@@ -31,6 +31,9 @@ export const common = {
     /** @type {Record<string, string>} The texts by the code in a Goto-Warning header. */
     warnings: {
       'more-public': 'The link is now more public. Check its status, password, dates and visit limit.',
+      'needs-countries': 'Rules by country need a GeoIP database.',
+      'several-places':
+        'A city or region matches only as one whole name. For several places, add a separate rule for each.',
       'needs-cities': 'Rules by city or region need a city database.',
       'hides-default-link': 'This link now hides a link of the default domain.',
       'hides-similar-code': 'This link now gets visitors of a link with a similar short code.',

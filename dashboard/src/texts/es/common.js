@@ -34,6 +34,9 @@ export const common = {
     warnings: {
       'more-public':
         'El enlace es ahora más accesible. Revisa su estado, su contraseña, sus fechas y su límite de visitas.',
+      'needs-countries': 'Las reglas por país necesitan una base de datos GeoIP.',
+      'several-places':
+        'Una ciudad o región solo coincide como un nombre completo. Para varios lugares, añade una regla para cada uno.',
       'needs-cities': 'Las reglas por ciudad o región necesitan una base de datos de ciudades.',
       'hides-default-link': 'Este enlace oculta ahora un enlace del dominio predeterminado.',
       'hides-similar-code': 'Este enlace recibe ahora los visitantes de un enlace con un código corto similar.',

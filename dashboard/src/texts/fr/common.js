@@ -34,6 +34,9 @@ export const common = {
     warnings: {
       'more-public':
         'Le lien est désormais plus accessible. Vérifiez son statut, son mot de passe, ses dates et sa limite de visites.',
+      'needs-countries': 'Les règles par pays nécessitent une base de données GeoIP.',
+      'several-places':
+        'Une ville ou une région ne correspond que par son nom entier. Pour plusieurs lieux, ajoutez une règle par lieu.',
       'needs-cities': 'Les règles par ville ou région nécessitent une base de données de villes.',
       'hides-default-link': 'Ce lien masque désormais un lien du domaine par défaut.',
       'hides-similar-code': 'Ce lien reçoit désormais les visiteurs d’un lien au code court similaire.',

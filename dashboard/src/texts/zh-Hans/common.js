@@ -29,6 +29,8 @@ export const common = {
     },
     warnings: {
       'more-public': '此链接的公开范围已扩大。请检查其状态、密码、日期和访问次数上限。',
+      'needs-countries': '按国家/地区的规则需要 GeoIP 数据库。',
+      'several-places': '城市或省/州只会作为一个完整名称进行匹配。如需多个地点，请为每个地点分别添加规则。',
       'needs-cities': '按城市或省/州的规则需要城市数据库。',
       'hides-default-link': '此链接现在会覆盖默认域名的一个链接。',
       'hides-similar-code': '此链接现在会接收短码相似的另一个链接的访客。',
