@@ -75,6 +75,20 @@ browserTest('days and hours are picked, and the tester shows the time in their z
   assert.equal(await page.locator('.hours').count(), 2);
 });
 
+browserTest('a list of cities gets a warning, but picked hours do not', async (fixture) => {
+  const { page } = fixture;
+  await open(fixture, 'weekend', [
+    RULE('open', { type: 'time', name: 'UTC', value: 'sat' }, { type: 'city', value: 'Ulm' }),
+  ]);
+  await page.getByRole('button', { name: 'Add hours' }).click();
+  await page.getByRole('button', { name: 'Sun' }).nth(1).click();
+  await page.getByLabel('from', { exact: true }).nth(1).fill('10:00');
+  await page.getByLabel('until', { exact: true }).nth(1).fill('14:00');
+  await page.getByPlaceholder('Munich').first().fill('Ulm, Bonn');
+  assert.match(JSON.stringify(await save(fixture, 'weekend')), /sat,sun 10:00-14:00/);
+  await page.getByText(/add a separate rule for each\.$/).waitFor();
+});
+
 browserTest('an incomplete rule stays on the page with a warning, and is not saved', async (fixture) => {
   const { page } = fixture;
   await open(fixture, 'half', [RULE('app', IOS)]);
