@@ -131,10 +131,10 @@ public final class Visitor {
   public boolean isInCity(String name) {
     String city = foldedCity;
     if (city == null) {
-      city = PlaceName.fold(place().city());
+      city = PlaceFolding.fold(place().city());
       foldedCity = city;
     }
-    String wanted = PlaceName.fold(name);
+    String wanted = PlaceFolding.fold(name);
     return city.equals(wanted)
         || (city.startsWith(wanted)
             && city.startsWith(" (", wanted.length())
@@ -145,10 +145,10 @@ public final class Visitor {
   public boolean isInRegion(String name) {
     String region = foldedRegion;
     if (region == null) {
-      region = PlaceName.fold(place().region());
+      region = PlaceFolding.fold(place().region());
       foldedRegion = region;
     }
-    return region.equals(PlaceName.fold(name));
+    return region.equals(PlaceFolding.fold(name));
   }
 
   public boolean isIn(AddressBlock block) {

@@ -7,9 +7,9 @@ import java.text.Normalizer;
 import java.util.Locale;
 
 /** Folds the names of places, because one GeoIP database has both "São Paulo" and "Zurich". */
-final class PlaceName {
+final class PlaceFolding {
 
-  private PlaceName() {}
+  private PlaceFolding() {}
 
   /**
    * Returns the name in lowercase, and without accents on Latin letters. Other scripts keep their
