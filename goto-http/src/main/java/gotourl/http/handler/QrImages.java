@@ -145,7 +145,8 @@ final class QrImages {
     return file.isEmpty()
         ? invalid("size must be at least " + image.style().minSize(code) + " for this short code.")
         : Assets.Asset.of(file.get(), format.type(), CACHING, new Header("X-Robots-Tag", "noindex"))
-            .answer(request);
+            .answer(request)
+            .with("Access-Control-Allow-Origin", "*");
   }
 
   private static Response invalid(String message) {

@@ -86,7 +86,7 @@ public final class Assets {
       return hash.replace("\"", "");
     }
 
-    public HandlerResult.Now answer(Request request) {
+    public Response answer(Request request) {
       if (!request.isGetOrHead()) {
         return StandardResponses.READ_ONLY;
       }

@@ -83,6 +83,17 @@ class QrImagesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"GET, \"old\", 200", "HEAD, \"old\", 200", "GET, *, 304"})
+  void anyPageMayFetchAnImage(String method, String known, int status) throws IOException {
+    try (RawClient client = server.connect()) {
+      client.send(TestServer.request(method, "/-/qr/docs.svg", "If-None-Match: " + known));
+      RawClient.Response response = client.readHead();
+      assertThat(response.status()).isEqualTo(status);
+      assertThat(response.all("Access-Control-Allow-Origin")).containsExactly("*");
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "docs,                     404, .png or .svg",
     "docs.gif,                 404, .png or .svg",
