@@ -5,6 +5,7 @@ import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Random;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
@@ -18,6 +19,12 @@ public final class TestLogos {
 
   public static byte[] red(int width, int height) throws IOException {
     return png(width, height, (_, _) -> RED);
+  }
+
+  /** Returns a logo near the size limit that cannot be compressed, so its QR codes are large. */
+  public static byte[] noise() throws IOException {
+    Random random = new Random(1);
+    return png(120, 120, (_, _) -> random.nextInt());
   }
 
   static byte[] png(int width, int height, IntBinaryOperator argb) throws IOException {

@@ -42,8 +42,6 @@ public final class QueryPool {
   private static final int IDLE_SECONDS = 30;
   private static final int GIVEN_UP_CHECK_MILLIS = 200;
 
-  private final AtomicInteger started = new AtomicInteger();
-
   private final QueryMemory memory = QueryMemory.ofThisProcess();
 
   /** Limits concurrent downloads, so that slow clients always leave one thread free for queries. */
@@ -51,14 +49,7 @@ public final class QueryPool {
 
   private final AtomicInteger adminDownloads = new AtomicInteger();
 
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          memory.queries(),
-          memory.queries(),
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_WAITING + Privilege.READER.reserve(RESERVED_WAITING)),
-          this::thread);
+  private final ThreadPoolExecutor threads;
 
   /** A query that stays within a memory budget. */
   public interface Query<T> {
@@ -71,11 +62,31 @@ public final class QueryPool {
   }
 
   public QueryPool() {
+    this("goto-question-", 0);
+  }
+
+  private QueryPool(String name, int fewerThreads) {
+    int size = memory.queries() - fewerThreads;
+    AtomicInteger started = new AtomicInteger();
+    threads =
+        new ThreadPoolExecutor(
+            size,
+            size,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING + Privilege.READER.reserve(RESERVED_WAITING)),
+            task -> TimeSlices.backgroundThread(name + started.getAndIncrement(), task));
     threads.allowCoreThreadTimeOut(true);
   }
 
-  private Thread thread(Runnable task) {
-    return TimeSlices.backgroundThread("goto-question-" + started.getAndIncrement(), task);
+  /** Returns a separate pool for archives of QR codes. It has one thread with the default heap. */
+  public static QueryPool forQrArchives() {
+    return new QueryPool("goto-qr-zip-", 1);
+  }
+
+  /** Returns whether any task is waiting for a thread. */
+  public boolean hasWaiting() {
+    return !threads.getQueue().isEmpty();
   }
 
   public QueryMemory.Reservation reservation(ApiRequest call) {

@@ -84,7 +84,7 @@ public final class LinkApi {
     this.simulations = new SimulationResource(mapper);
     this.lookup = new LookupResource(mapper, urls);
     this.qrCodes = new QrCodeResource(passwords, urls);
-    this.qrArchives = new QrArchiveResource(urls, queries);
+    this.qrArchives = new QrArchiveResource(urls);
     this.icons = new IconResource(features.icons());
     this.tags = new TagsResource(links.tags(), tagReferences);
     this.hosts = new HostResource(links.changes().hostDisabling());

@@ -1,7 +1,6 @@
 package gotourl.api.link;
 
 import gotourl.api.endpoint.CallerAccess.LinkName;
-import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError.FieldErrors;
@@ -13,6 +12,7 @@ import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
+import gotourl.memory.MemoryBudget;
 import gotourl.qr.QrArchive;
 import java.io.IOException;
 import java.util.Base64;
@@ -27,7 +27,7 @@ final class QrArchiveInput {
   private static final int MAX_BYTES = 512 << 10;
 
   /** The limit on the heap of a parsed body, which only one with far too many values exceeds. */
-  private static final int MAX_PARSED_BYTES = 3 << 20;
+  static final int MAX_PARSED_BYTES = 3 << 20;
 
   private static final class Name {
     private String code = "";
@@ -67,15 +67,21 @@ final class QrArchiveInput {
   List<LinkName> links = List.of();
   byte @Nullable [] logo;
 
-  /** Reads the body, and parses it in the pool, which limits the memory of all such requests. */
-  static QrArchiveInput read(StreamingApiRequest call, QueryPool queries)
+  /** Reads the body, and parses it within the memory that all such requests share. */
+  static QrArchiveInput read(StreamingApiRequest call, MemoryBudget parsing)
       throws ApiException, IOException {
     ContentTypes.requireReadable(call, ContentTypes.JSON);
+    byte[] body;
     try {
-      byte[] body = call.in().readNBytes(MAX_BYTES + 1);
-      return queries.run(call, () -> parse(body));
+      body = call.in().readNBytes(MAX_BYTES + 1);
     } catch (CallAbortedException cut) {
       throw new ApiException(Problem.rejected(cut.status(), cut.message()));
+    }
+    parsing.reserve(MAX_PARSED_BYTES);
+    try {
+      return parse(body);
+    } finally {
+      parsing.release(MAX_PARSED_BYTES);
     }
   }
 

@@ -16,29 +16,43 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
+import gotourl.memory.MemoryBudget;
+import gotourl.memory.SpooledOutput;
 import gotourl.qr.ImageFormat;
 import gotourl.qr.QrArchive;
 import gotourl.qr.QrArchive.Entry;
-import gotourl.qr.QrLogo;
 import gotourl.qr.QrOption;
 import gotourl.transfer.model.QuotedText;
 import java.io.IOException;
-import java.util.Comparator;
+import java.io.OutputStream;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Serves {@code qr.zip}, which has the QR codes of many links in one style. */
-record QrArchiveResource(ShortUrls urls, QueryPool queries) {
+final class QrArchiveResource {
 
   private static final RequestField FORMAT = new OptionParameter(QrOption.FORMAT);
 
   static final List<RequestField> PARAMETERS =
       Stream.concat(Stream.of(FORMAT), QrParameter.ALL.stream()).toList();
+
+  private final MemoryBudget parsing = new MemoryBudget(QrArchiveInput.MAX_PARSED_BYTES);
+  private final QueryPool pool = QueryPool.forQrArchives();
+
+  /** Two archives keep their decoded logo between turns. Any others decode it in every turn. */
+  private final Semaphore keptLogos = new Semaphore(2);
+
+  private final ShortUrls urls;
+
+  QrArchiveResource(ShortUrls urls) {
+    this.urls = urls;
+  }
 
   void write(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     FieldErrors faults = new FieldErrors();
@@ -48,29 +62,21 @@ record QrArchiveResource(ShortUrls urls, QueryPool queries) {
       faults.add(FieldError.shape(FORMAT.label(), "must be png or svg"));
     }
     Options options = QrParameter.parse(texts, faults);
-    QrArchiveInput input = QrArchiveInput.read(stream, queries);
+    QrArchiveInput input = QrArchiveInput.read(stream, parsing);
     List<Entry> entries = find(call.access(), input.links);
-    byte[] logoFile = input.logo;
-    queries.download(
-        call,
-        budget -> {
-          QrLogo logo = logoFile == null ? null : QrCodeResource.decodeLogo(logoFile);
-          // If the size is too small for any link, this fails before the response begins.
-          var _ = options.draw(longestUrl(entries), logo, format.orElseThrow());
-          QrArchive archive = new QrArchive(entries, format.orElseThrow(), stream.begin(head()));
-          for (Entry entry : entries) {
-            budget.checkCancelled();
-            archive.add(entry, options.draw(entry.shortUrl(), logo, format.orElseThrow()));
-          }
-          archive.finish();
-        });
-  }
-
-  private static String longestUrl(List<Entry> entries) {
-    return entries.stream()
-        .map(Entry::shortUrl)
-        .max(Comparator.comparingInt(String::length))
-        .orElseThrow();
+    try (var drawing =
+        new QrArchiveDrawing(entries, format.orElseThrow(), options, input.logo, keptLogos)) {
+      // An invalid logo or size fails in the first turn, before the response begins.
+      OutputStream out = null;
+      while (!drawing.isComplete()) {
+        try (SpooledOutput part = new SpooledOutput()) {
+          drawing.takeTurn(pool, call, part);
+          out = out == null ? stream.begin(head()) : out;
+          part.writeTo(out);
+          out.flush();
+        }
+      }
+    }
   }
 
   private static ApiResponse head() {

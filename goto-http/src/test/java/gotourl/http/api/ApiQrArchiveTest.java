@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.Scope;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
+import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.TestServer;
+import gotourl.qr.TestLogos;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.Collections;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what {@code qr.zip} refuses. The tests of {@code goto qr} read the archive. */
+/** Tests the limits of {@code qr.zip}. The tests of {@code goto qr} read the archive. */
 class ApiQrArchiveTest {
 
   private final KnownSecrets secrets = new KnownSecrets();
@@ -30,6 +36,35 @@ class ApiQrArchiveTest {
             "/-/api/v1/qr.zip" + query,
             body.replace('\'', '"'),
             "Content-Type: application/json");
+  }
+
+  /** Requests an archive of 1,000 links with a logo, and reads only the head of the response. */
+  private RawClient startLargeArchive(Scope scope, String query) throws IOException {
+    String links =
+        IntStream.range(0, 1_000).mapToObj("{'shortCode':'c%d'}"::formatted).toList().toString();
+    String logo = Base64.getEncoder().encodeToString(TestLogos.noise());
+    RawClient client = server.connect();
+    client.send(
+        TestServer.post(
+            "/-/api/v1/qr.zip" + query,
+            "application/json",
+            "{'links':%s,'logo':'%s'}".formatted(links, logo).replace('\'', '"'),
+            "Authorization: Bearer " + secrets.of(scope)));
+    assertThat(client.readHead().status()).isEqualTo(200);
+    return client;
+  }
+
+  /** The SVG files fill the buffers of a client that does not read. The PNG files take minutes. */
+  @ParameterizedTest
+  @ValueSource(strings = {"?format=svg", "?size=2048"})
+  void largeArchivesHoldUpNeitherReportsNorASmallArchive(String query) throws IOException {
+    IntStream.range(0, 1_000).forEach(i -> server.link("c" + i, "https://example.org/"));
+    try (RawClient _ = startLargeArchive(Scope.READ, query);
+        RawClient _ = startLargeArchive(Scope.ADMIN, query)) {
+      ApiClient reader = new ApiClient(server, secrets.of(Scope.READ));
+      assertThat(reader.get("/-/api/v1/stats").status()).isEqualTo(200);
+      assertThat(post("", "{'links':[{'shortCode':'c0'}]}").status()).isEqualTo(200);
+    }
   }
 
   @Test
