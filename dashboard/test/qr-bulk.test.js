@@ -38,6 +38,8 @@ async function download(/** @type {Page} */ page, format = 'PNG') {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, format).click()]);
   assert.equal(file.suggestedFilename(), 'qr-codes.zip');
   const all = await members(new Blob([new Uint8Array(await readFile(await file.path()))]));
+  const index = await all.find(({ name }) => name === 'index.csv')?.unpack();
+  assert.match(String(await index?.text()), /^file,shortUrl,title\r\n/);
   const images = all
     .filter(({ name }) => name !== 'index.csv')
     .map(async ({ name, unpack }) => [name, Buffer.from(await (await unpack()).arrayBuffer())]);

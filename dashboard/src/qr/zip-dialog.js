@@ -38,7 +38,7 @@ async function fetchMatches(/** @type {URLSearchParams} */ query, /** @type {Abo
  * @param {AbortSignal} signal
  */
 async function download(links, format, signal) {
-  const query = { format, ...imageQuery() };
+  const query = { format, ...imageQuery(), titles: true };
   const logo = await logoFile();
   const body = {
     links: links.map(({ shortCode, domain }) => ({ shortCode, domain })),

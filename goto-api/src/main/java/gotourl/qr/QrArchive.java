@@ -1,10 +1,14 @@
 package gotourl.qr;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.transfer.model.FormulaGuard;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
@@ -37,14 +41,18 @@ public final class QrArchive {
   private static final Pattern SPECIAL =
       Pattern.compile("[.=+-].*|(?i)(con|prn|aux|nul|(com|lpt)[0-9¹²³])(\\..*)?");
 
-  public record Entry(String host, String code, String shortUrl) {}
+  /** A link in the archive. Its title is used only if the index has titles. */
+  public record Entry(String host, String code, String shortUrl, String title) {}
 
   private final Map<Entry, String> names = new HashMap<>();
-  private final StringBuilder index = new StringBuilder("file,shortUrl\r\n");
+  private final List<Entry> entries;
+  private final boolean hasTitles;
   private final ZipOutputStream zip;
 
-  /** Starts an archive for these distinct entries. */
-  public QrArchive(List<Entry> entries, ImageFormat format, OutputStream out) {
+  /** Starts an archive for these distinct entries, each of which must then be added. */
+  public QrArchive(List<Entry> entries, ImageFormat format, boolean hasTitles, OutputStream out) {
+    this.entries = entries;
+    this.hasTitles = hasTitles;
     this.zip = new ZipOutputStream(new BufferedOutputStream(out));
     boolean hasFolders = entries.stream().map(Entry::host).distinct().count() > 1;
     Map<String, Integer> uses = new HashMap<>();
@@ -66,20 +74,32 @@ public final class QrArchive {
   }
 
   public void add(Entry entry, byte[] image) throws IOException {
-    String name = Objects.requireNonNull(names.get(entry));
-    write(name, image);
-    index.append("\"%s\",\"%s\"\r\n".formatted(name, entry.shortUrl));
+    begin(Objects.requireNonNull(names.get(entry)));
+    zip.write(image);
   }
 
   /** Adds the index and closes the stream. Without this call, the archive cannot be opened. */
   public void finish() throws IOException {
-    write("index.csv", index.toString().getBytes(UTF_8));
-    zip.close();
+    begin("index.csv");
+    try (Writer index = new OutputStreamWriter(zip, UTF_8)) {
+      // Excel reads a file as UTF-8 only if it has a byte order mark.
+      if (hasTitles || !names.values().stream().allMatch(US_ASCII.newEncoder()::canEncode)) {
+        index.write('\uFEFF');
+      }
+      index.write(hasTitles ? "file,shortUrl,title\r\n" : "file,shortUrl\r\n");
+      for (Entry entry : entries) {
+        // A file name is never guarded against formulas, because a mail merge must find the file.
+        index.write("\"%s\",\"%s\"".formatted(names.get(entry), entry.shortUrl));
+        if (hasTitles) {
+          index.write(",\"" + FormulaGuard.on(entry.title).replace("\"", "\"\"") + '"');
+        }
+        index.write("\r\n");
+      }
+    }
   }
 
-  private void write(String name, byte[] content) throws IOException {
+  private void begin(String name) throws IOException {
     // This adds an extra field, without which Info-ZIP's unzip ignores that the name is in UTF-8.
     zip.putNextEntry(new ZipEntry(name).setLastModifiedTime(FileTime.from(Instant.now())));
-    zip.write(content);
   }
 }

@@ -70,6 +70,15 @@ public final class QrOption {
       OptionSpec.of("format", new Text("png", List.of("png", "svg")), "The format of the images.")
           .withFlag("format FORMAT", "format of the images in the ZIP file: png or svg");
 
+  /** Only for an archive. */
+  public static final OptionSpec TITLES =
+      OptionSpec.of(
+              "titles",
+              SWITCH,
+              "If true, index.csv has each link's title in a third column. A title that looks like a"
+                  + " spreadsheet formula gets a leading apostrophe.")
+          .withFlag("titles", "add the links' titles to index.csv in the ZIP file");
+
   public static final List<OptionSpec> ALL =
       List.of(SIZE, MARGIN, COLOR, BACKGROUND, ERROR_CORRECTION, DPI, TRACK);
 

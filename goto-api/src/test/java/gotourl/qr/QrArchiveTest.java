@@ -20,12 +20,16 @@ class QrArchiveTest {
   }
 
   private static byte[] zip(String... links) throws IOException {
-    List<Entry> entries =
+    return zip(
         Stream.of(links)
-            .map(link -> new Entry(link.split("/", 2)[0], link.split("/", 2)[1], link))
-            .toList();
+            .map(link -> new Entry(link.split("/", 2)[0], link.split("/", 2)[1], link, "Title"))
+            .toList(),
+        false);
+  }
+
+  private static byte[] zip(List<Entry> entries, boolean hasTitles) throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    QrArchive archive = new QrArchive(entries, ImageFormat.PNG, file);
+    QrArchive archive = new QrArchive(entries, ImageFormat.PNG, hasTitles, file);
     for (Entry entry : entries) {
       QrCode code = QrCode.of(entry.shortUrl(), QrCode.ErrorCorrection.MEDIUM).orElseThrow();
       archive.add(entry, ImageFormat.PNG.draw(code, ImageStyle.PLAIN).orElseThrow());
@@ -47,6 +51,24 @@ class QrArchiveTest {
         .containsOnlyKeys("z.png", "a,b.png", "index.csv")
         .containsEntry(
             "index.csv", "file,shortUrl\r\n\"z.png\",\"go/z\"\r\n\"a,b.png\",\"go/a,b\"\r\n");
+  }
+
+  @Test
+  void theIndexHasAByteOrderMarkIfAFileNameIsNotAscii() throws Exception {
+    assertThat(archive("go/a", "go/menü").get("index.csv")).startsWith("\uFEFFfile,shortUrl\r\n");
+  }
+
+  @Test
+  void titlesAreGuardedAgainstFormulasButFileNamesAreNot() throws Exception {
+    List<Entry> entries =
+        List.of(new Entry("go", "'a", "go/'a", "=\"A\",1"), new Entry("go", "b", "go/b", ""));
+    assertThat(Scanner.readZip(zip(entries, true)).get("index.csv"))
+        .isEqualTo(
+            """
+            \uFEFFfile,shortUrl,title\r
+            "'a.png","go/'a","'=""A"",1"\r
+            "b.png","go/b",""\r
+            """);
   }
 
   @Test

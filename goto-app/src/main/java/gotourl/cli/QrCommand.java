@@ -46,6 +46,10 @@ final class QrCommand extends RemoteCommand {
     return CommandOption.of(QrOption.FORMAT);
   }
 
+  private static CommandOption titles() {
+    return CommandOption.of(QrOption.TITLES);
+  }
+
   /** Returns the options that style an image, starting with its dimensions. */
   private static List<CommandOption> styles() {
     List<String> first = List.of(QrOption.SIZE.flag(), QrOption.DPI.flag());
@@ -68,7 +72,8 @@ final class QrCommand extends RemoteCommand {
   @Override
   public List<CommandOption> ownOptions() {
     CommandOption track = CommandOption.of(QrOption.TRACK);
-    return Stream.concat(Stream.of(SVG, PNG, ZIP, format(), LOGO, track, LIGHT), styles().stream())
+    return Stream.concat(
+            Stream.of(SVG, PNG, ZIP, format(), titles(), LOGO, track, LIGHT), styles().stream())
         .toList();
   }
 
@@ -87,12 +92,18 @@ final class QrCommand extends RemoteCommand {
         throw CommandException.usageError("-zip cannot be used with -svg or -png; use -format");
       }
       parameters.putAll(input.query(List.of(format())));
+      if (input.isOn(titles())) {
+        parameters.put(QrOption.TITLES.parameter(), List.of("true"));
+      }
       new QrArchiveDownload(api, results)
           .run(input.first(), parameters, logo, input.last(ZIP).get());
       return;
     }
     if (input.has(format())) {
       throw CommandException.usageError("-format requires -zip");
+    }
+    if (input.isOn(titles())) {
+      throw CommandException.usageError("-titles requires -zip");
     }
     LinkPath link = LinkResolver.resolve(api, input.first());
     boolean toFile = false;

@@ -690,6 +690,19 @@ class RemoteCommandTest {
   }
 
   @Test
+  void theIndexOfQrCodesHasTitlesOnRequestEvenForAnAlias() throws Exception {
+    server.run("add", URL, "-code=docs", "-title=Manual", "-aliases=help");
+    Path zip = dir.resolve("codes.zip");
+    server.runWithInput("docs\nhelp", "qr", "-", "-zip=" + zip, "-titles");
+    assertThat(Scanner.readZip(Files.readAllBytes(zip)).get("index.csv"))
+        .contains("/docs\",\"Manual\"", "/help\",\"Manual\"");
+    server.run("qr", "docs", "-zip=" + zip);
+    assertThat(Scanner.readZip(Files.readAllBytes(zip)).get("index.csv")).doesNotContain("Manual");
+    assertThat(server.run("qr", "docs", "-titles").err().toString())
+        .contains("-titles requires -zip");
+  }
+
+  @Test
   void aTrackedQrCodeCarriesTheMarker() throws Exception {
     server.run("add", URL, "-code=docs");
     String tracked = "http://go.example/docs?qr=1";

@@ -649,7 +649,7 @@ class OpenApiTest {
     for (ApiClient client : clients) {
       client.send(
           "POST",
-          zip + "?format=svg",
+          zip + "?format=svg&titles=true",
           links.formatted(link.substring(link.lastIndexOf('/') + 1)),
           json);
       client.send("POST", zip, links.formatted("no-such-link"), json);

@@ -368,6 +368,7 @@ public final class LinkApi {
               """
               Each image is named after its short code, and is in a folder for its host if the \
               links have several domains. The file index.csv lists each image with its short URL. \
+              It starts with a byte order mark if it has titles, or a file name that is not ASCII. \
               If a link is not found, the response is 422. The body may have up to 512 KiB.\
               """)
           .needs(READ)

@@ -63,10 +63,11 @@ final class QrArchiveDrawing implements AutoCloseable {
   QrArchiveDrawing(
       List<Entry> entries,
       ImageFormat format,
+      boolean hasTitles,
       Options options,
       byte @Nullable [] logoFile,
       Semaphore keptLogos) {
-    this.archive = new QrArchive(entries, format, output);
+    this.archive = new QrArchive(entries, format, hasTitles, output);
     this.entries = entries;
     this.format = format;
     this.options = options;

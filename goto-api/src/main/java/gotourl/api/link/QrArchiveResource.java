@@ -13,6 +13,7 @@ import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.OptionParameter;
 import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
+import gotourl.link.Link;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
@@ -38,9 +39,12 @@ import java.util.stream.Stream;
 final class QrArchiveResource {
 
   private static final RequestField FORMAT = new OptionParameter(QrOption.FORMAT);
+  private static final RequestField TITLES = new OptionParameter(QrOption.TITLES);
 
   static final List<RequestField> PARAMETERS =
-      Stream.concat(Stream.of(FORMAT), QrParameter.ALL.stream()).toList();
+      Stream.of(List.of(FORMAT), QrParameter.ALL, List.of(TITLES))
+          .<RequestField>flatMap(List::stream)
+          .toList();
 
   private final MemoryBudget parsing = new MemoryBudget(QrArchiveInput.MAX_PARSED_BYTES);
   private final QueryPool pool = QueryPool.forQrArchives();
@@ -61,11 +65,13 @@ final class QrArchiveResource {
     if (format.isEmpty()) {
       faults.add(FieldError.shape(FORMAT.label(), "must be png or svg"));
     }
+    boolean hasTitles = RequestField.flag(texts, TITLES, faults);
     Options options = QrParameter.parse(texts, faults);
     QrArchiveInput input = QrArchiveInput.read(stream, parsing);
-    List<Entry> entries = find(call.access(), input.links);
+    List<Entry> entries = find(call.access(), input.links, hasTitles);
     try (var drawing =
-        new QrArchiveDrawing(entries, format.orElseThrow(), options, input.logo, keptLogos)) {
+        new QrArchiveDrawing(
+            entries, format.orElseThrow(), hasTitles, options, input.logo, keptLogos)) {
       // An invalid logo or size fails in the first turn, before the response begins.
       OutputStream out = null;
       while (!drawing.isComplete()) {
@@ -84,7 +90,8 @@ final class QrArchiveResource {
         .with("Content-Disposition", "attachment; filename=\"qr-codes.zip\"");
   }
 
-  private List<Entry> find(CallerAccess access, List<LinkName> names) throws ApiException {
+  private List<Entry> find(CallerAccess access, List<LinkName> names, boolean hasTitles)
+      throws ApiException {
     FieldErrors faults = new FieldErrors();
     Set<Entry> entries = new LinkedHashSet<>();
     try {
@@ -92,7 +99,8 @@ final class QrArchiveResource {
         access
             .find(name)
             .ifPresentOrElse(
-                link -> entries.add(entry(link.key())), () -> faults.add(missing(name)));
+                link -> entries.add(entry(link.key(), hasTitles ? title(access, link) : "")),
+                () -> faults.add(missing(name)));
       }
     } catch (UnreachableException | CompletionException e) {
       throw StoreFailures.ofQuery(e);
@@ -101,9 +109,14 @@ final class QrArchiveResource {
     return List.copyOf(entries);
   }
 
-  private Entry entry(LinkKey key) {
+  /** An alias has the title of its link, provided that the caller can see that link. */
+  private static String title(CallerAccess access, Link link) {
+    return access.links().linkOf(link).metadata().title();
+  }
+
+  private Entry entry(LinkKey key, String title) {
     String host = urls.isInDefaultDomain(key) ? urls.base().host() : urls.domainName(key);
-    return new Entry(host, key.code(), urls.shortUrl(key));
+    return new Entry(host, key.code(), urls.shortUrl(key), title);
   }
 
   private static FieldError missing(LinkName name) {

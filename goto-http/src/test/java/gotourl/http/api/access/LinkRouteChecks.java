@@ -223,7 +223,7 @@ public final class LinkRouteChecks {
 
   private void zips(Kind kind) throws IOException {
     String body = "{\"links\": [{\"shortCode\": \"%s\"}]}".formatted(kind.code);
-    assertThat(ada.post("qr.zip", body).status()).isEqualTo(sees(kind) ? 200 : 422);
+    assertThat(ada.post("qr.zip?titles=true", body).status()).isEqualTo(sees(kind) ? 200 : 422);
   }
 
   private void lists() throws IOException {
