@@ -17,7 +17,7 @@
  *       bodies (then they wait). The sizes grow with the heap.
  *   <li>Bulk requests, 30 MiB, or 15 MiB without long lists of values: 10 requests, each with 1 MiB
  *       of pending rows, one parsed row, and the stacks of 256 virtual threads.
- *   <li>ZIP files of QR codes, 35 MiB, or 60 MiB with the longest codes and titles: 10 bulk
+ *   <li>ZIP files of QR codes, 35 MiB, or 70 MiB with the longest codes and titles: 10 bulk
  *       requests, each with its links and 1 MiB of output, three decoded logos of 4 MiB, and one
  *       image being drawn. Further output is in temporary files. The images being drawn grow with
  *       the heap.
