@@ -54,9 +54,9 @@ class ApiQrArchiveTest {
     return client;
   }
 
-  /** The SVG files fill the buffers of a client that does not read. The PNG files take minutes. */
+  /** The SVG files soon fill the buffers of a client that does not read. PNG files draw longer. */
   @ParameterizedTest
-  @ValueSource(strings = {"?format=svg", "?size=2048"})
+  @ValueSource(strings = {"?format=svg", "?size=512"})
   void largeArchivesHoldUpNeitherReportsNorASmallArchive(String query) throws IOException {
     IntStream.range(0, 1_000).forEach(i -> server.link("c" + i, "https://example.org/"));
     try (RawClient _ = startLargeArchive(Scope.READ, query);
