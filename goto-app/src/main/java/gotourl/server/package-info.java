@@ -21,8 +21,9 @@
  *       batch or for one page. The limits of the batch or request apply to them.
  *   <li>{@code goto-question-N}, two or with a larger heap up to half the cores, run statistics
  *       queries, Parquet downloads and lists by clicks at low priority.
- *   <li>{@code goto-qr-zip-N}, one fewer than those, draw ZIP files of QR codes in turns, and
- *       {@code goto-qr} draws public QR images. They start on demand, and have low priority.
+ *   <li>{@code goto-qr-zip-N}, one fewer than those and as many again for admins, draw ZIP files of
+ *       QR codes in turns, and {@code goto-qr} draws public QR images. They start on demand, and
+ *       have low priority.
  *   <li>{@code goto-password}, on demand and up to a quarter of the cores, hash link passwords.
  *   <li>{@code goto-robots}, on demand, generates {@code /robots.txt}.
  *   <li>{@code goto-admin}, virtual, collects metrics and health checks.

@@ -17,9 +17,9 @@
  *       bodies (then they wait). The sizes grow with the heap.
  *   <li>Bulk requests, 30 MiB, or 15 MiB without long lists of values: 10 requests, each with 1 MiB
  *       of pending rows, one parsed row, and the stacks of 256 virtual threads.
- *   <li>ZIP files of QR codes, 35 MiB, or 70 MiB with the longest codes and titles: 10 bulk
- *       requests, each with its links and 1 MiB of output, three decoded logos of 4 MiB, and one
- *       image being drawn. Further output is in temporary files. The images being drawn grow with
+ *   <li>ZIP files of QR codes, 42 MiB, or 77 MiB with the longest codes and titles: 10 bulk
+ *       requests, each with its links and 1 MiB of output, four decoded logos of 4 MiB, and two
+ *       images being drawn. Further output is in temporary files. The images being drawn grow with
  *       the heap.
  *   <li>List pages, 20 MiB with their JSON: 32 of 128 KiB, and two of 2 MiB. This grows with the
  *       heap.

@@ -80,8 +80,8 @@ public final class QueryPool {
   }
 
   /** Returns a separate pool for archives of QR codes. It has one thread with the default heap. */
-  public static QueryPool forQrArchives() {
-    return new QueryPool("goto-qr-zip-", 1);
+  public static QueryPool forQrArchives(String threadName) {
+    return new QueryPool(threadName, 1);
   }
 
   /** Returns whether any task is waiting for a thread. */

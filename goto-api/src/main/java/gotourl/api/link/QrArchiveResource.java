@@ -9,6 +9,7 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.OptionParameter;
 import gotourl.api.message.StoreFailures;
@@ -47,7 +48,10 @@ final class QrArchiveResource {
           .toList();
 
   private final MemoryBudget parsing = new MemoryBudget(QrArchiveInput.MAX_PARSED_BYTES);
-  private final QueryPool pool = QueryPool.forQrArchives();
+  private final QueryPool pool = QueryPool.forQrArchives("goto-qr-zip-");
+
+  /** An admin's archive does not share a thread with those of other callers. */
+  private final QueryPool adminPool = QueryPool.forQrArchives("goto-qr-zip-admin-");
 
   /** Two archives keep their decoded logo between turns. Any others decode it in every turn. */
   private final Semaphore keptLogos = new Semaphore(2);
@@ -76,7 +80,7 @@ final class QrArchiveResource {
       OutputStream out = null;
       while (!drawing.isComplete()) {
         try (SpooledOutput part = new SpooledOutput()) {
-          drawing.takeTurn(pool, call, part);
+          drawing.takeTurn(call.privilege() == Privilege.ADMIN ? adminPool : pool, call, part);
           out = out == null ? stream.begin(head()) : out;
           part.writeTo(out);
           out.flush();
