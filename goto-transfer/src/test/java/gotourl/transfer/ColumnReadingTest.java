@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -245,6 +246,27 @@ class ColumnReadingTest {
       })
   void columnsThatTheUserMustChooseAreNotShownAsChosen(String file) {
     assertThat(read(file, "").fields()).containsOnly("unused");
+  }
+
+  @Test
+  void aStopShowsNoRowOfDataAsNames() {
+    String json =
+        "[{'id': 1, 'kind': 'url', 'token': 'sunshine'}, {'id': 2, 'cel': 'https://a.test/'}]";
+
+    assertThat(read(json.replace('\'', '"'), "").report().getLast())
+        .contains("\"kind\"")
+        .doesNotContain("sunshine");
+    assertThat(read("ab,sunshine,x\ncd,moonlight,y\n", "1=code").toString())
+        .doesNotContain("sunshine");
+  }
+
+  @Test
+  void anEmptyPageWithNumberedColumnsHasNoLinks() throws IOException {
+    String page = "{'results': [], '_links': [{'rel': 'self', 'href': 'https://a.test/'}]}";
+    ImportOptions options = ImportServer.options(Map.of("from", "json", "columns", "code=1,url=2"));
+
+    assertThat(new ImportServer().load(page.replace('\'', '"').getBytes(UTF_8), options).links())
+        .isEmpty();
   }
 
   @Test

@@ -93,6 +93,14 @@ class ImportAdviceTest {
   }
 
   @Test
+  void aMisspelledColumnWithARestrictionIsNotLeftOutOfTheAdvice() {
+    Run stop = run("code,url,Bis\na,http://t/,2030-01-02\n", "validUntil=Biss");
+
+    assertThat(stop.offers("columns")).isEmpty();
+    assertThat(stop.output.getLast()).contains("there is no column \"Biss\"", "\"Bis\"");
+  }
+
+  @Test
   void aStoppedWorkbookGetsTheSameAdvice() throws IOException {
     byte[] file =
         new Xlsx()
@@ -203,6 +211,8 @@ class ImportAdviceTest {
         .anyMatch(line -> line.contains("for the 1 link to whose target it only adds parameters"));
     assertThat(first.follow("columns").redirects())
         .containsExactly("a http://t/?ref=1", "b http://u/", "c http://w/");
+    assertThat(new Run(first.file, Map.of("columns", first.offer("columns"))).offers("columns"))
+        .isEmpty();
   }
 
   @Test

@@ -65,6 +65,13 @@ class TargetReadingTest {
   }
 
   @Test
+  void anIgnoredColumnWithAnAnchorLeavesTheOtherCampaignUrl() throws IOException {
+    String file = "code,url,A,B\na,http://t/,http://t/?utm_id=1,http://t/?utm_id=2#top\n";
+
+    assertThat(redirects(file.getBytes(UTF_8), "4=ignore")).containsExactly("a http://t/?utm_id=1");
+  }
+
+  @Test
   void anAnchorAloneIsNoCampaign() throws IOException {
     String file = "code,url,Other\na,PAGE,PAGE&utm_id=1\nb,PAGE,PAGE#SECRET\n";
 
@@ -93,7 +100,8 @@ class TargetReadingTest {
     "?key=SECRET&utm_id=1, ''",
     "?utm_id=1;key=SECRET, ''",
     "?utm_id=1#key=SECRET, ''",
-    "?utm_id=1#top&SECRET, ''",
+    "?utm_id=1#key%3DSECRET, ''",
+    "?utm_id=1#SECRET&utm_x=1, ''",
     "?utm_id=1&edit#SECRET, ''",
     "?utm_id=1, ?edit#SECRET",
     "?key=SECRET, ?utm_id=1",

@@ -227,8 +227,11 @@ final class HeaderFinder {
    * @param detected the columns that are known without the user's corrections
    * @param sample the first rows below the header
    */
-  String reason(TableHeader detected, List<TableRow> sample) {
-    TableRow shown = mostLikely();
+  String reason(TableHeader detected, List<TableRow> sample, boolean startsWithNames) {
+    TableRow shown =
+        startsWithNames && !rows.isEmpty() && !rows.getFirst().isBlank()
+            ? rows.getFirst()
+            : mostLikely();
     if (shown == null) {
       return "no header found: the first rows are empty or have more than " + MAX_CELLS + " cells";
     }
@@ -238,12 +241,11 @@ final class HeaderFinder {
     TableOptions stated = options.byNumber(places);
     TableHeader header = stated.corrections().applyTo(detected.layout()).header();
     // The message is stored with the job, and a row of data may have secrets.
-    boolean mayBeLink =
-        hasUrl(shown)
-            || (TableHeader.of(shown.cells(), 0).indexes().isEmpty()
-                && rows.stream().anyMatch(HeaderFinder::hasUrl));
-    boolean isData =
-        UnknownTable.hasTarget(shown) || (mayBeLink && UnknownTable.headerRows(rows) == 0);
+    boolean isData = !startsWithNames && (UnknownTable.hasTarget(shown) || detected.rows() == 0);
+    // Advice without a misspelled entry would lose its field, such as an expiry date.
+    boolean lacksOnlyLinkColumns =
+        chosen.keySet().stream()
+            .allMatch(field -> places.containsKey(field) || TableColumn.VERBATIM.contains(field));
     String found =
         names.stream()
             .limit(MAX_NAMES_SHOWN)
@@ -258,7 +260,9 @@ final class HeaderFinder {
         + (names.size() > MAX_NAMES_SHOWN
             ? " and " + (names.size() - MAX_NAMES_SHOWN) + " more"
             : "")
-        + new MissingColumns(stated, header, sample).ofStop();
+        + (lacksOnlyLinkColumns
+            ? new MissingColumns(stated, header, sample).ofStop()
+            : "; correct the names in -columns");
   }
 
   private String missing(TableHeader header, Map<TableColumn, Integer> places) {

@@ -91,9 +91,11 @@ final class IgnoredColumns {
       if (isUrl && layout.header().hasTargets()) {
         UrlCounts counts = urls.computeIfAbsent(name, _ -> new UrlCounts(index));
         counts.all++;
-        counts.different += value.equals(link.target) ? 0 : 1;
-        counts.withAddedParameters +=
-            UrlColumns.addedParameters(row, index, layout.header().target()).isEmpty() ? 0 : 1;
+        if (!value.equals(link.target)) {
+          counts.different++;
+          counts.withAddedParameters +=
+              UrlColumns.addedParameters(row, index, layout.header().target()).isEmpty() ? 0 : 1;
+        }
       }
       if (!(isUrl || YES.matcher(value).matches())
           || link.hasUrl(value)

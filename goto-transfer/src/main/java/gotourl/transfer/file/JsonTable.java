@@ -89,7 +89,9 @@ final class JsonTable implements Table {
       if (shape.isTooWide()) {
         throw new IOException("the JSON has too many distinct field names to be a list of links");
       }
-      if (!shape.findLinks(options) && (options.columns().isEmpty() || shape.hasText())) {
+      // Numbers would also fit the other lists in a page without links.
+      boolean hasNames = shape.hasText() && NumberedColumns.of(options).isEmpty();
+      if (!shape.findLinks(options) && (options.columns().isEmpty() || hasNames)) {
         var _ = shape.findUnknownLinks();
       }
       rows = new JsonRows(shape, options);

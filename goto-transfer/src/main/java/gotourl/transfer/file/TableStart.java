@@ -141,7 +141,7 @@ final class TableStart {
     boolean isUnknown =
         found.isEmpty() && (chosen.corrections().isEmpty() || !chosen.columns().isEmpty());
     if (isUnknown || !layouts.corrected().header().hasTargets()) {
-      String reason = finder.reason(detected, sample);
+      String reason = finder.reason(detected, sample, table.startsWithNames());
       report.accept(new Row.Unreadable(top.place(), reason, Code.UNKNOWN_COLUMNS.of()));
       return false;
     }

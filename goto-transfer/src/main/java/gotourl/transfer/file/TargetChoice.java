@@ -37,7 +37,7 @@ final class TargetChoice {
 
   /** Captures a fragment that names a place on the page. One with a value may be a secret. */
   private static final Pattern ANCHOR =
-      Pattern.compile("[^#]*+#((?:[^?&#=]*:~:text=)?[^?&#=]*+)(?:[?&#]|$)");
+      Pattern.compile("(?i)[^#]*+#(?![^?]*%3D)((?:[^?&#=]*:~:text=)?[^?&#=]*+)(?:\\?|$)");
 
   private final TableOptions options;
   private final BiConsumer<String, Diagnostic> warnings;
@@ -154,7 +154,11 @@ final class TargetChoice {
     }
     Map<Integer, Set<String>> tagged = new HashMap<>();
     for (int index : candidates) {
-      List<String> added = addedWithoutAnchor(row, index, plain);
+      // A column that cannot be published with its anchor is no rival either.
+      List<String> added =
+          isRuledOut(index)
+              ? UrlColumns.addedParameters(row, index, plain)
+              : addedWithoutAnchor(row, index, plain);
       if (!added.isEmpty() && added.stream().allMatch(IS_CAMPAIGN)) {
         tagged.put(index, Set.copyOf(added.stream().map(UrlParts::decode).toList()));
       }
