@@ -133,7 +133,7 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
     await show(page, section);
   }
   await input(page, 'Template').selectOption('Mail');
-  await input(page, 'Destination URL').fill('https://example.org/all?utm_source=old&utm_term=kept#top');
+  await input(page, 'Destination URL').fill('https://example.org/all?utm_term=kept#top');
   await input(page, 'Domain').selectOption('go.example');
   await input(page, 'Short code').fill('');
   await dialog(page).getByRole('img').waitFor({ state: 'detached' });
@@ -153,7 +153,7 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
   assert.deepEqual(
     [link.longUrl, link.title, link.tags, link.validUntil, link.hasPassword],
     [
-      'https://example.org/all?utm_source=news&utm_term=kept&utm_medium=email#top',
+      'https://example.org/all?utm_term=kept&utm_source=news&utm_medium=email#top',
       'Everything',
       ['one', 'two'],
       '2099-01-31T11:00:00.000Z',

@@ -62,7 +62,7 @@ browserTest('a colleague creates a go link with two fields and Enter', async ({ 
   const user = userOf(page);
   await user.click(button(page.getByRole('main'), 'Create link'));
   await user.type(field(page, 'Destination URL'), 'wiki.example/leave');
-  assert.deepEqual(await labels(page), ['Destination URL', 'Short code', 'Title', 'Tags', 'Note']);
+  assert.deepEqual(await labels(page), ['Destination URL', 'Short code', 'Title', 'Tags']);
   await user.click(field(page, 'Short code'));
   await user.type(field(page, 'Short code'), 'leave');
   await user.press('Enter');
@@ -170,7 +170,7 @@ browserTest('only the UTM section is remembered, and one with a value or an erro
   await dialog(page).getByText('Enter a full URL').waitFor();
   await button(dialog(page), 'Cancel').click();
   await openDialog(page);
-  await eventually(() => labels(page), ['Destination URL', 'Short code', 'Title', 'Tags', 'Note']);
+  await eventually(() => labels(page), ['Destination URL', 'Short code', 'Title', 'Tags']);
 });
 
 browserTest('the fields of every section are saved', async ({ page, server }) => {

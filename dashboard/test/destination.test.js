@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { variantUrls } from '../src/fields/variants.js';
-import { hasUtm, keepUtm, pageOf, replacesUtm, utmOf, withUtm } from '../src/urls/utm-fields.js';
+import { hasUtm, keepUtm, pageOf, suggestsKeeping, utmOf, withUtm } from '../src/urls/utm-fields.js';
 import { partsOf, UTM_NAMES } from '../src/urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../src/urls/variant-labels.js';
 
@@ -30,7 +30,7 @@ test('an edit changes only the bytes that it is about', () => {
         .every((pair) => pairs.includes(pair)),
       url,
     );
-    assert.equal(keepUtm(pageOf(url), moved, url), url);
+    assert.equal(keepUtm(pageOf(url), url), url);
 
     const name = pick(UTM_NAMES);
     const rest = (/** @type {string} */ each) => ({
@@ -49,13 +49,13 @@ test("a URL's own parameters take precedence, and a phone number gets none", () 
   assert.equal(keepUtm('tel:+123', keepUtm('', previous)), 'tel:+123');
 });
 
-test('an entered URL replaces the campaign, unless it only adds parameters on the same site', () => {
-  const replaces = (/** @type {string} */ url) => replacesUtm(url, 'https://a.example/p?utm_source=news&utm_term=t');
-  for (const url of ['https://b.example/', 'https://a.example/p?utm_content=hero', 'A.example/new?utm_content=hero']) {
-    assert.ok(!replaces(url), url);
+test('keeping parameters is preselected, unless a URL has its own campaign or only lacks some', () => {
+  const suggests = (/** @type {string} */ url) => suggestsKeeping(url, 'https://a.example/p?utm_term=t&utm_content=c');
+  for (const url of ['https://b.example/', 'https://a.example/p?utm_content=hero', 'https://www.a.example/p']) {
+    assert.ok(suggests(url), url);
   }
-  for (const url of ['https://b.example/p?utm_content=hero', 'https://a.example/p?utm_content=hero&utm_source=news']) {
-    assert.ok(replaces(url), url);
+  for (const url of ['https://a.example/p', 'https://a.example/p?utm_term=t', 'https://b.example/?utm_medium=m']) {
+    assert.ok(!suggests(url), url);
   }
 });
 

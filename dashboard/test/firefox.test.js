@@ -71,6 +71,7 @@ firefoxTest('a link is found by words, and disabled in its menu', async ({ page,
 firefoxTest('a link is edited, gets a rule, and its QR code is downloaded', async ({ page, server, directory }) => {
   const stored = () => server.call('GET', 'links/docs');
   await page.goto(`${server.url}/-/#/link?code=docs&tab=edit`);
+  await named(page, 'button', 'Advanced').click();
   await named(page, 'textbox', 'Note').fill('For new colleagues');
   await named(page, 'button', 'Save').click();
   await eventually(async () => (await stored()).note, 'For new colleagues');

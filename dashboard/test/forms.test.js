@@ -64,7 +64,7 @@ const FORMS = {
     submit: 'Create link',
     sends: { longUrl: 'https://example.org/new', title: 'New' },
   },
-  'Edit link': { at: 'link?code=edited&tab=edit', input: { Note: 'Typed' }, sends: { note: 'Typed' }, only: true },
+  'Edit link': { at: 'link?code=edited&tab=edit', input: { Title: 'Typed' }, sends: { title: 'Typed' }, only: true },
   'Redirect rules': {
     at: 'link?code=ruled&tab=rules',
     input: { 'redirect to': 'https://b.example/' },
@@ -204,14 +204,14 @@ browserTest('a different user neither sees nor saves the input, and gets no prom
   const { secret } = await server.call('POST', 'secrets', { name: 'Other', scopes: ['admin'] });
   page.on('dialog', (dialog) => assert.fail(dialog.type()));
   await page.goto('/-/#/link?code=ruled&tab=edit');
-  await page.getByLabel('Note').fill('Confidential');
+  await page.getByLabel('Title', { exact: true }).fill('Confidential');
   await signOutOnSubmit(page);
-  await page.getByLabel('Note').press('Control+s');
+  await page.getByLabel('Title', { exact: true }).press('Control+s');
   await page.getByText(MESSAGE).waitFor();
   await signIn(page, secret);
   await button(page, 'Account: Other').waitFor();
-  assert.equal(await page.getByLabel('Note').inputValue(), '');
-  assert.ok(!(await server.call('GET', 'links/ruled')).note);
+  assert.equal(await page.getByLabel('Title', { exact: true }).inputValue(), '');
+  assert.ok(!(await server.call('GET', 'links/ruled')).title);
 });
 
 browserTest('saving a domain and undoing that keep a concurrent change', async ({ page, server }) => {

@@ -242,12 +242,12 @@ browserTest('the UTM builder changes only its own parameters of the target', asy
   await field(page, 'Source').fill('news & more');
   await field(page, 'Medium').fill('email');
   await eventually(
-    () => page.locator('.full-url bdi').textContent(),
+    () => field(page, 'Destination URL').inputValue(),
     'https://example.org/?q=a+b%20c&utm_source=news%20%26%20more&x&utm_medium=email#part',
   );
   await field(page, 'Source').fill('');
   await eventually(
-    () => page.locator('.full-url bdi').textContent(),
+    () => field(page, 'Destination URL').inputValue(),
     'https://example.org/?q=a+b%20c&x&utm_medium=email#part',
   );
 });
@@ -274,7 +274,7 @@ browserTest(
       'link-utm-medium': 'email',
     });
     await eventually(
-      () => page.locator('.full-url bdi').textContent(),
+      () => field(page, 'Destination URL').inputValue(),
       'https://example.org/new?utm_term=kept&utm_source=news&utm_medium=email',
     );
 
@@ -288,7 +288,7 @@ browserTest(
       'new-utm-medium': 'email',
     });
     await eventually(
-      () => page.locator('.full-url bdi').textContent(),
+      () => field(page, 'Destination URL').inputValue(),
       'https://example.org/?utm_term=kept&utm_source=news&utm_medium=email',
     );
   },
@@ -465,6 +465,7 @@ browserTest('"All links" returns to the filtered list', async ({ page, server })
 browserTest('a newer version that changed other fields is merged without a dialog', async ({ page, server }) => {
   await server.add({ shortCode: 'merge', longUrl: 'https://example.org/' });
   await open(page, 'merge');
+  await toggleSection(page, 'Advanced');
   await field(page, 'Note').fill('Mine');
   await server.call('PATCH', 'links/merge', { title: 'Fetched title' });
   await save(page);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
-import { chooseForSelection } from './support/menus.js';
+import { chooseForSelection, toggleSection } from './support/menus.js';
 
 /**
  * @typedef {import('./support/browser.js').Page} Page
@@ -118,6 +118,7 @@ browserTest(
     await signUp(page, server, 'Eve', 'editor');
     await invite(server, 'Grace');
     await page.goto('/-/#/links?new=true&code=plan&url=https://example.org/plan');
+    await toggleSection(page, 'Advanced');
     await page.getByRole('combobox', { name: 'Owner' }).fill('grace@');
     await page.getByRole('option', { name: 'Grace' }).waitFor();
     assert.deepEqual(await axeViolations(page), []);
@@ -136,6 +137,7 @@ browserTest(
     await page.getByTitle('Owner: Grace').waitFor();
 
     await page.goto('/-/#/link?code=plan&tab=edit');
+    await toggleSection(page, 'Advanced');
     await pick(page, 'Owner', 'no owner');
     await button(page, 'Save').click();
     await page.getByText('Changes saved.').waitFor();

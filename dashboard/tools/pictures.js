@@ -33,7 +33,7 @@ const SCREENSHOTS = {
       await page.getByRole('button', { name: 'UTM', exact: true }).click();
       await page.getByRole('combobox', { name: /^Template/ }).selectOption('Newsletter');
       await page.locator('#new-utm-campaign').fill('spring');
-      await page.locator('.full-url').waitFor();
+      await page.getByRole('button', { name: 'Remove all' }).waitFor();
     },
   },
   link: { hash: '#/link?code=winter', height: 840 },

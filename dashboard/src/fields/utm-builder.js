@@ -130,7 +130,7 @@ export function utmBuilder(id, values, change) {
         <datalist id="${id}-${name}-values">${[...new Set(used.flatMap((each) => each[name] ?? []))].map((value) => html`<option value=${value}></option>`)}</datalist>
       </div>`,
     )}
-    ${
+    <div class="utm-actions" ?hidden=${!hasValues}>${
       hasValues && !exact
         ? unlessLimited(
             templateLimit(),
@@ -139,6 +139,6 @@ export function utmBuilder(id, values, change) {
           )
         : nothing
     }
-    ${hasValues ? html`<button type="button" class="quiet" @click=${clear}>${icon('close')}${t.utm.clear}</button>` : nothing}
+    ${hasValues ? html`<button type="button" class="quiet" @click=${clear}>${icon('close')}${t.utm.clear}</button>` : nothing}</div>
   </div>`;
 }

@@ -13,17 +13,18 @@ import { hint } from './field.js';
 /** @typedef {import('./draft.js').Draft} Draft */
 
 export function campaign(/** @type {Draft} */ draft) {
-  const { longUrl } = draft.values;
-  const isUsed = draft.urls.length > 0 && [longUrl, draft.saved.longUrl].some(hasUtm);
   return [
-    utmBuilder(draft.idOf('utm'), utmOf(longUrl), (changes) => draft.setUtm(changes)),
-    isUsed ? (draft.isBatch ? hint(t.editor.utmForAll) : fullUrls(draft)) : nothing,
+    utmBuilder(draft.idOf('utm'), utmOf(draft.values.longUrl), (changes) => draft.setUtm(changes)),
+    draft.isBatch ? (hasUtm(draft.values.longUrl) ? hint(t.editor.utmForAll) : nothing) : fullUrls(draft),
   ];
 }
 
-/** Lists the destinations as they are after saving, and offers to add the parameters that stored ones lack. */
+/** Lists the other destinations as they are after saving, and offers to add the parameters that stored ones lack. */
 function fullUrls(/** @type {Draft} */ draft) {
   const { longUrl, rules, template } = draft.finalUrls();
+  if (draft.urls.length === 0 || ![longUrl, draft.saved.longUrl].some(hasUtm)) {
+    return nothing;
+  }
   const plain = withoutLabels({ longUrl, rules, template });
   const missing = rewriteUrls(plain, (url) => inheritUtm(url, plain.longUrl, []));
   const apply = () => {
@@ -33,7 +34,8 @@ function fullUrls(/** @type {Draft} */ draft) {
   };
   const line = (/** @type {string} */ label, /** @type {string | null} */ url) =>
     url ? html`<p class="full-url"><span class="soft">${label}</span> <bdi>${url}</bdi></p>` : nothing;
-  return html`${line(t.link.fullUrl, longUrl)}
+  // Only the label of an A/B test makes the destination differ from its field.
+  return html`${longUrl === draft.targetOf() ? nothing : line(t.link.fullUrl, longUrl)}
     ${rules.map((rule, index) => line(`${ruleName(rules, index)}:`, rule.longUrl))}
     ${line(`${t.fields.template.label}:`, template)}
     ${Object.keys(missing).length > 0 ? html`<div><button type="button" class="quiet" @click=${apply}>${t.link.applyUtm}</button></div>` : nothing}`;

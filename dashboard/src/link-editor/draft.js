@@ -4,9 +4,9 @@ import { DEFAULT_DOMAIN, findDomain } from '../api/domains.js';
 import { RulesDraft } from '../fields/rules-draft.js';
 import { isList } from '../fields/url-fields.js';
 import { redraw } from '../ui/redraw.js';
-import { inheritUtm, rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
+import { inheritUtm, rewriteUrls, urlAfterEdit, withUtmInList } from '../urls/campaign.js';
 import { findUrls, unwrap } from '../urls/parse.js';
-import { dropUtm, hasUtm, keepUtm, pageOf, replacesUtm, utmNamesOf, withUtm } from '../urls/utm-fields.js';
+import { describeUtm, keepUtm, pageOf, suggestsKeeping, withUtm } from '../urls/utm-fields.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js';
 
@@ -14,7 +14,7 @@ import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js'
  * @typedef {object} FormFields
  * @property {string} newDomain
  * @property {string | null | undefined} password null removes it, and undefined keeps it
- * @property {string} list the destinations of several new links. longUrl then has only their UTM parameters.
+ * @property {string} list the destinations of several new links. longUrl then has the UTM parameters that they get.
  * @property {boolean} labelsVariants
  * @property {string[]} newCodes
  * @property {Record<string, import('../link-page/codes.js').CodeState>} codeStates
@@ -44,14 +44,14 @@ export class Draft {
   /** @type {Record<string, {text: string, value: unknown}>} */
   #typed = {};
 
-  /** The destination whose UTM parameters the typed URL can keep. */
-  #replaced = '';
+  /** The destination before the typed text, whose UTM parameters that text can keep. */
+  #previous = '';
 
-  /** The URL that the user has typed last. */
+  /** The user's choice whether to keep them, which lasts while the checkbox is shown. @type {boolean | undefined} */
+  #keeps;
+
+  /** The URL that the user has typed last. Rules with its UTM values follow later changes to them. */
   #entered = '';
-
-  /** The UTM fields that the user has changed. They replace the values that a URL brings. */
-  #utm = {};
 
   #listed = { list: '', ...findUrls('') };
 
@@ -144,49 +144,62 @@ export class Draft {
 
   /** The text in the destination field. Unsaved text stays as it is typed, so that the user can correct or undo it. */
   get destination() {
-    return this.typed('longUrl') ?? (this.values.list || pageOf(this.values.longUrl));
+    const { list, longUrl } = this.values;
+    return this.typed('longUrl') ?? (list || (pageOf(longUrl) && longUrl));
   }
 
   set destination(text) {
     if (this.typed('longUrl') === undefined) {
-      this.#replaced = this.values.longUrl;
+      [this.#previous, this.#keeps] = [this.values.longUrl, undefined];
     }
     const list = this.isNew && isList(text) ? text : '';
-    this.#entered = list ? '' : unwrap(text.trim());
     this.set('list', list);
-    this.set('longUrl', this.#withFields(this.#entered, this.#replaced), text);
+    this.#entered = list ? '' : unwrap(text.trim());
+    const previous = this.#previous;
+    this.#keeps = this.#lacking.length > 0 ? this.#keeps : undefined;
+    const isSuggested = !text.trim() || this.#enteredUrls.some((url) => suggestsKeeping(url, previous));
+    this.set('longUrl', (this.#keeps ?? isSuggested) ? keepUtm(this.#entered, previous) : this.#entered, text);
   }
 
-  /** Returns the unsaved changes to the UTM fields that a destination still has. */
-  #chosenIn(/** @type {string} */ url) {
-    return Object.fromEntries(
-      Object.entries(this.#utm).filter(
-        ([name, value]) => (value ?? '') === readUtm(url, name) && (value ?? '') !== readUtm(this.saved.longUrl, name),
-      ),
-    );
+  get #enteredUrls() {
+    return this.values.list ? this.listed.urls.map(unwrap) : [this.#entered].filter(Boolean);
   }
 
-  /** Returns an entered URL with the UTM parameters of the form's destination, unless it replaces them. */
-  #withFields(/** @type {string} */ url, /** @type {string} */ current) {
-    const chosen = Object.entries(this.#chosenIn(current)).filter(([, value]) => value);
-    return replacesUtm(url, current)
-      ? withUtm(url, Object.fromEntries(chosen))
-      : keepUtm(url, current, this.saved.longUrl);
+  get #lacking() {
+    const [urls, previous] = [this.#enteredUrls, this.#previous];
+    const lacks = (/** @type {string} */ name) => (/** @type {string} */ url) =>
+      !readUtm(url, name) && readUtm(keepUtm(url, previous), name);
+    return UTM_NAMES.filter((name) => readUtm(previous, name) && urls.some(lacks(name)));
   }
 
-  /** Leaves the UTM parameters of a typed destination to their own fields. */
+  /** The UTM parameters that the form had and the text lacks, such as "utm_source=news". */
+  get lackingUtm() {
+    return this.typed('longUrl') === undefined ? '' : describeUtm(this.#previous, this.#lacking);
+  }
+
+  /** Whether the link gets `lackingUtm`. */
+  get keepsUtm() {
+    return this.values.longUrl !== this.#entered;
+  }
+
+  set keepsUtm(keeps) {
+    const text = this.destination;
+    this.#keeps = keeps;
+    this.destination = text;
+  }
+
+  /** Shows the destination as it is saved. */
   finishDestination() {
     delete this.#typed['longUrl'];
     redraw();
   }
 
-  /** Changes UTM fields. Their parameters leave the typed URL, and its other parameters stay there. */
+  /** Changes UTM parameters in the text. The URLs of a list keep those that they lack. */
   setUtm(/** @type {Partial<import('../urls/utm-fields.js').UtmValues>} */ changes) {
-    Object.assign(this.#utm, changes);
-    const longUrl = withUtm(this.values.longUrl, changes);
-    const text = this.values.list ? '' : dropUtm(unwrap(this.destination.trim()), Object.keys(changes));
-    this.#replaced = dropUtm(longUrl, utmNamesOf(text));
-    this.set('longUrl', longUrl, hasUtm(text) ? text : undefined);
+    const list = withUtmInList(this.values.list, changes);
+    [this.#previous, this.#keeps] = [withUtm(this.values.longUrl, changes), true];
+    this.set('list', list);
+    this.set('longUrl', this.#previous, list || undefined);
   }
 
   /** The URLs in the list, and the text that is skipped. A list can be long, so it is parsed only once. */
@@ -213,7 +226,7 @@ export class Draft {
   /** Returns one of `urls` with the form's UTM parameters. */
   targetOf(url = this.urls[0] ?? '') {
     const { list, longUrl } = this.values;
-    return list ? this.#withFields(unwrap(url), longUrl) : longUrl;
+    return list ? keepUtm(unwrap(url), longUrl) : longUrl;
   }
 
   /** The destination with the UTM values that other URLs inherit. A kept variant's own values are left out. */

@@ -19,12 +19,15 @@ import { initialSections, sections } from './sections.js';
 /** @typedef {import('./draft.js').Draft} Draft */
 
 const MAX_ROWS = 6;
+const ROW_CHARS = 70;
 
 export class LinkForm {
   /** @param {Draft} draft */
   constructor(draft) {
     this.draft = draft;
     this.codeCheck = new CodeCheck(draft);
+    /** A note that the link already has is shown with the basic fields. */
+    this.startsWithNote = !!draft.values.note;
     this.openSections = initialSections(draft);
     this.tagInput = tagField(draft.idOf('tags'));
     this.ownerInput = picker(draft.idOf('owner'), draft.isNew ? ownersOfNewLink : newOwners);
@@ -41,20 +44,23 @@ export class LinkForm {
     this.codeCheck.update();
     return html`<div class="link-editor" id=${draft.idOf('edit')} tabindex="-1">
       <div class="editor-fields">
-        ${destination(draft, rejected)} ${templateOffer(draft)}
+        ${destination(draft, rejected)} ${keptUtm(draft)} ${templateOffer(draft)}
         <div class="field"><label for=${draft.idOf('shortCode')}>${t.fields.shortCode.label}</label>${codes}</div>
         <div class="field-grid">
           ${draft.isBatch ? nothing : input(draft, 'title', draft.isNew ? { placeholder, more: nothing } : {})} ${field(draft, 'tags', tags)}
         </div>
-        <div class="field-grid">${textarea(draft, 'note')} ${usesOwners() ? this.#owner() : nothing}</div>
+        ${this.startsWithNote ? textarea(draft, 'note') : nothing}
         ${sections(this, isLocked)}
       </div>
       ${previews(this)}
     </div>`;
   }
 
-  #owner() {
+  owner() {
     const { draft } = this;
+    if (!usesOwners()) {
+      return nothing;
+    }
     const user = currentUser();
     const control = this.ownerInput(
       draft.typed('owner') ?? (draft.isNew && user?.owner ? user.name : ownerLabel(draft.link)),
@@ -66,9 +72,22 @@ export class LinkForm {
   }
 }
 
+/** Names the parameters that the destination's text lacks, and lets the user decide whether the link gets them. */
+function keptUtm(/** @type {Draft} */ draft) {
+  const { lackingUtm } = draft;
+  return !lackingUtm
+    ? nothing
+    : html`<label class="choice kept-utm">
+      <input type="checkbox" .checked=${live(draft.keepsUtm)} @change=${() => (draft.keepsUtm = !draft.keepsUtm)}>
+      <span>${t.editor.keepUtm} <small class="hint" translate="no">${lackingUtm}</small></span>
+    </label>`;
+}
+
 function destination(/** @type {Draft} */ draft, /** @type {unknown} */ rejected) {
   const { isNew, destination: text } = draft;
   const { skipped } = draft.listed;
+  // Browsers that support field-sizing ignore this estimate.
+  const rows = Math.min(Math.max(linesOf(text).length, Math.ceil(text.length / ROW_CHARS), 2), MAX_ROWS);
   // Enter submits the form, as it does in the other fields. Shift+Enter starts the line of another new link.
   const press = (/** @type {KeyboardEvent} */ event) => {
     if (event.key === 'Enter' && !(event.shiftKey && isNew)) {
@@ -79,7 +98,7 @@ function destination(/** @type {Draft} */ draft, /** @type {unknown} */ rejected
   return field(
     draft,
     'longUrl',
-    html`<textarea id=${draft.idOf('longUrl')} rows=${Math.min(Math.max(linesOf(text).length, 2), MAX_ROWS)} required
+    html`<textarea id=${draft.idOf('longUrl')} rows=${rows} required
       ?autofocus=${isNew} ?data-one-url=${!isNew} inputmode="url" autocapitalize="off" spellcheck="false"
       placeholder="https://example.com/landing-page" .value=${live(text)} aria-describedby="${draft.idOf('longUrl')}-help"
       aria-invalid=${'longUrl' in draft.errors || !!rejected} @keydown=${press}

@@ -1,6 +1,6 @@
 // The QR code and the social preview beside the link form.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { hostName } from '../api/domains.js';
 import { may } from '../api/session.js';
@@ -14,7 +14,7 @@ import { shortLinkOf } from './code-field.js';
 
 export const previews = (/** @type {LinkForm} */ form) => html`<div class="previews">
   <figure><figcaption>${t.qr.title}</figcaption><div class="qr-draft">${qrCode(form)}</div></figure>
-  <figure class="social-preview"><figcaption>${t.editor.sections.social}</figcaption>${socialCard(form)}</figure>
+  ${form.openSections.has('social') ? socialCard(form) : nothing}
 </div>`;
 
 /** Shows the QR code only for a code that the link has or can get. A code that the server generates is not known yet. */
@@ -40,15 +40,11 @@ function socialCard(/** @type {LinkForm} */ { draft }) {
   const isSet = ogTitle || ogDescription || ogImage;
   // Without these fields, apps show the destination's own card.
   const host = hostOf((isSet ? ogImage : draft.urls[0]) ?? '');
-  return html`<div class="mock">
+  return html`<figure class="social-preview"><figcaption>${t.editor.sections.social}</figcaption><div class="mock">
     <div class="picture">${icon('image')}<span>${host ? t.link.social.imageFrom(host) : isSet && t.link.social.noImage}</span></div>
     <div class="words">
       <p class="soft">${hostName(newDomain)}</p>
-      ${
-        isSet
-          ? html`<p><strong>${ogTitle ?? shortLinkOf(draft)}</strong></p><p class="soft">${ogDescription}</p>`
-          : html`<div class="placeholder"></div><div class="placeholder short"></div>`
-      }
+      ${isSet ? html`<p><strong>${ogTitle ?? shortLinkOf(draft)}</strong></p><p class="soft">${ogDescription}</p>` : nothing}
     </div>
-  </div>`;
+  </div></figure>`;
 }

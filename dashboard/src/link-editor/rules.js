@@ -16,6 +16,7 @@ import { isUnfinished } from '../fields/rules-draft.js';
 import { abTestTable } from '../fields/ab-test.js';
 import { variantName } from '../fields/names.js';
 import { firstVariant, isAbTest } from '../fields/variants.js';
+import { addedUtm, describeUtm } from '../urls/utm-fields.js';
 import { checkbox } from './field.js';
 
 /**
@@ -65,11 +66,12 @@ export function rulesEditor(link, results) {
       : nothing;
   const notes = (/** @type {Row | undefined} */ row) => {
     if (!row) {
-      return finalUrlHint(link.targetOf(), final.longUrl);
+      return addedUtmHint(link.targetOf(), final.longUrl);
     }
     const url = row.rule.longUrl;
     const warning = isUnfinished(row) && (link.isNew ? error : unsavedWarning(row));
-    return html`${isTarget(url) ? finalUrlHint(url, final.rules[completeRules.indexOf(row.rule)]?.longUrl) : nothing}
+    const hint = row.isVariant ? addedUtmHint : finalUrlHint;
+    return html`${isTarget(url) ? hint(url, final.rules[completeRules.indexOf(row.rule)]?.longUrl) : nothing}
       <p class="unfinished" role="status">${warning ? (row.isVariant ? t.rules.missing.target : warning) : nothing}</p>`;
   };
   /** @type {import('../fields/ab-test.js').Editor} */
@@ -116,6 +118,14 @@ const finalUrlHint = (/** @type {string} */ url, saved = url) =>
   saved === url
     ? nothing
     : html`<p class="hint saved-url">${withMarkup(t.editor.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
+
+/** Shows only the parameters that a variant gets, so that its row has the URL once. */
+function addedUtmHint(/** @type {string} */ url, saved = url) {
+  const added = addedUtm(url, saved);
+  return added.length > 0
+    ? html`<p class="hint saved-url"><bdi translate="no">+ ${describeUtm(saved, added)}</bdi></p>`
+    : finalUrlHint(url, saved);
+}
 
 /** @param {boolean} hasRules @param {string} fallback */
 const otherwise = (hasRules, fallback) => html`<div class="otherwise">${icon('destination')}

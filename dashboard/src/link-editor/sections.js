@@ -15,25 +15,33 @@ import { rulesEditor } from './rules.js';
 
 /**
  * @typedef {import('./draft.js').Draft} Draft
+ * @typedef {import('./form.js').LinkForm} LinkForm
  * @typedef {keyof typeof t.editor.sections} Name
  *
  * @typedef {object} Section
  * @property {import('../ui/icons.js').IconName} icon
  * @property {import('./field.js').Name[]} fields
- * @property {(draft: Draft) => boolean} [hasValues] by default, whether one of the fields is not empty
- * @property {(draft: Draft) => unknown} render
+ * @property {(draft: Draft, form: LinkForm) => boolean} [hasValues] by default, whether one of the fields is not empty
+ * @property {(draft: Draft, form: LinkForm) => unknown} render
  */
 
 const STORED = 'goto-create-sections';
 
 const STATUSES = /** @type {const} */ ([null, 301, 302, 303, 307, 308]);
 
+const REDIRECT_FIELDS = /** @type {const} */ (['redirectStatus', 'cacheSeconds', 'forwardQuery', 'crawlable']);
+
 /** @type {Record<Name, Section>} */
 const SECTIONS = {
   utm: { icon: 'campaign', fields: [], hasValues: ({ values }) => hasUtm(values.longUrl), render: campaign },
   schedule: { icon: 'clock', fields: ['validSince', 'validUntil', 'maxVisits', 'expiredUrl'], render: schedule },
   access: { icon: 'lock', fields: ['password', 'hasPassword', 'private'], render: access },
-  rules: { icon: 'rules', fields: ['rules'], hasValues: ({ rules }) => rules.rows.length > 0, render: rulesEditor },
+  rules: {
+    icon: 'rules',
+    fields: ['rules'],
+    hasValues: ({ rules }) => rules.rows.length > 0,
+    render: (draft) => rulesEditor(draft),
+  },
   paths: {
     icon: 'path',
     fields: ['extraPath', 'template'],
@@ -52,7 +60,10 @@ const SECTIONS = {
   },
   advanced: {
     icon: 'settings',
-    fields: ['redirectStatus', 'cacheSeconds', 'forwardQuery', 'crawlable'],
+    fields: [...REDIRECT_FIELDS, 'note', 'owner'],
+    // The head of a link's page shows its saved owner.
+    hasValues: ({ values, changes }, { startsWithNote }) =>
+      REDIRECT_FIELDS.some((name) => values[name]) || 'owner' in changes || (!!values.note && !startsWithNote),
     render: advanced,
   },
 };
@@ -61,12 +72,13 @@ const SECTIONS = {
 export const initialSections = (/** @type {Draft} */ { isNew }) =>
   new Set(!isNew || localStorage.getItem(STORED)?.includes('utm') ? ['utm'] : []);
 
-export function sections(/** @type {import('./form.js').LinkForm} */ { draft, openSections: open }, isLocked = false) {
+export function sections(/** @type {LinkForm} */ form, isLocked = false) {
+  const { draft, openSections: open } = form;
   // The rules of a saved link have a tab of their own.
   const names = /** @type {Name[]} */ (Object.keys(SECTIONS)).filter((name) => name !== 'rules' || draft.isNew);
   const needed = names.filter((name) => {
     const { fields, hasValues = () => fields.some((each) => draft.values[each]) } = SECTIONS[name];
-    return hasValues(draft) || fields.some((each) => each in draft.errors);
+    return hasValues(draft, form) || fields.some((each) => each in draft.errors);
   });
   // A section that opens for its values stays open, so that it does not disappear while the user clears a field.
   needed.forEach((name) => open.add(name));
@@ -76,7 +88,7 @@ export function sections(/** @type {import('./form.js').LinkForm} */ { draft, op
       localStorage.setItem(STORED, open.has(name) ? name : '');
     }
     // The next render reopens a section that has values. It then gets the focus like one that was just opened.
-    focusOn(`#${draft.idOf(`section-${name}`)} :is(input, select, .add-rules > button)`);
+    focusOn(`#${draft.idOf(`section-${name}`)} :is(input, select, textarea, .add-rules > button)`);
   };
   const button = (/** @type {Name} */ name) => html`<button type="button" class="quiet" aria-expanded=${open.has(name)}
     title=${needed.includes(name) ? t.editor.staysOpen : nothing} @click=${() => toggle(name)}
@@ -85,7 +97,7 @@ export function sections(/** @type {import('./form.js').LinkForm} */ { draft, op
     /** @type {Name} */ name,
   ) => html`<fieldset class="editor-section" id=${draft.idOf(`section-${name}`)}>
     <legend>${icon(SECTIONS[name].icon)} ${name === 'utm' ? t.editor.utm : t.editor.sections[name]}</legend>
-    <div class="editor-fields">${SECTIONS[name].render(draft)}</div>
+    <div class="editor-fields">${SECTIONS[name].render(draft, form)}</div>
   </fieldset>`;
   const hasHiddenDefault = draft.defaultExtraPath !== 'none' && !open.has('paths');
   return html`<div ?hidden=${isLocked}>
@@ -125,7 +137,7 @@ function access(/** @type {Draft} */ draft) {
   ];
 }
 
-function advanced(/** @type {Draft} */ draft) {
+function advanced(/** @type {Draft} */ draft, /** @type {LinkForm} */ form) {
   const texts = t.link.statuses;
   const status = select(
     draft,
@@ -135,6 +147,7 @@ function advanced(/** @type {Draft} */ draft) {
     (value) => draft.set('redirectStatus', value),
   );
   return html`<div class="field-grid">
+      ${form.startsWithNote ? nothing : textarea(draft, 'note')} ${form.owner()}
       ${field(draft, 'redirectStatus', status)} ${input(draft, 'cacheSeconds', { type: 'number', min: 0, read: Number })}
     </div>
     ${checkbox(draft, 'forwardQuery')} ${checkbox(draft, 'crawlable')}`;

@@ -1,6 +1,6 @@
-// Splits a destination into its page and its UTM fields, and puts them together again.
+// Reads and changes the UTM fields of a destination, and keeps them when the destination changes.
 
-import { isOf, partsOf, readUtm, UTM_NAMES, writeUtm } from './utm.js';
+import { isOf, partsOf, readUtm, UTM_NAMES, withoutUtm, writeUtm } from './utm.js';
 
 /** @typedef {Record<typeof UTM_NAMES[number], string | null>} UtmValues */
 
@@ -9,7 +9,7 @@ const WEB_URL = /^(https?:|[^:/?#]+([/?#]|$)|\/\/|(localhost|[^:/]+\.[^:/]+):\d)
 
 export const isWebUrl = (/** @type {string} */ url) => WEB_URL.test(url);
 
-export const utmNamesOf = (/** @type {string} */ url) => UTM_NAMES.filter((name) => readUtm(url, name));
+const utmNamesOf = (/** @type {string} */ url) => UTM_NAMES.filter((name) => readUtm(url, name));
 
 export const hasUtm = (/** @type {string} */ url) => utmNamesOf(url).length > 0;
 
@@ -24,32 +24,29 @@ export const withUtm = (/** @type {string} */ target, /** @type {Partial<UtmValu
     target,
   );
 
-export const dropUtm = (/** @type {string} */ url, /** @type {readonly string[]} */ names) =>
-  withUtm(url, Object.fromEntries(names.map((name) => [name, null])));
-
 /** Returns a URL without the UTM parameters that appear in fields. Others stay, such as utm_id. */
-export const pageOf = (/** @type {string} */ url) => dropUtm(url, UTM_NAMES);
+export const pageOf = (/** @type {string} */ url) => withUtm(url, utmOf(''));
 
-/** Returns the host of a URL, which may lack its scheme or be incomplete. */
-const siteOf = (/** @type {string} */ url) => /^(?:[^/?#]*\/\/)?([^/?#]*)/.exec(url)?.[1]?.toLowerCase();
+/** Returns the names of the parameters that a URL gets or changes in another form of it. */
+export const addedUtm = (/** @type {string} */ url, /** @type {string} */ result) =>
+  utmNamesOf(result).filter((name) => readUtm(url, name) !== readUtm(result, name));
 
-/**
- * Returns whether an entered URL replaces the previous destination's UTM parameters. It does if it sets a parameter
- * that the destination already has, or any parameter on another site.
- */
-export const replacesUtm = (/** @type {string} */ url, /** @type {string} */ previous) =>
-  utmNamesOf(url).some((name) => readUtm(previous, name) || siteOf(url) !== siteOf(previous));
+/** Lists some parameters of a URL for people, as in "utm_source=news, utm_term=red shoes". */
+export const describeUtm = (/** @type {string} */ url, /** @type {string[]} */ names) =>
+  names.map((name) => `utm_${name}=${readUtm(url, name)}`).join(', ');
 
 /**
- * Returns a URL with those UTM parameters of the previous destination that it lacks, in their original spelling.
- *
- * @param {string} url
- * @param {string} previous
- * @param {string} [saved] is returned as it is if the result has its page and its UTM values
+ * Returns whether keeping the previous destination's parameters is preselected for a URL. It is not if the URL has a
+ * campaign of its own, or if it is the previous destination with some parameters deleted.
  */
-export function keepUtm(url, previous, saved = previous) {
-  if (url === pageOf(saved) && UTM_NAMES.every((name) => readUtm(saved, name) === readUtm(previous, name))) {
-    return saved;
+export const suggestsKeeping = (/** @type {string} */ url, /** @type {string} */ previous) =>
+  !['source', 'medium', 'campaign'].some((name) => readUtm(url, name)) &&
+  (withoutUtm(url) !== withoutUtm(previous) || addedUtm(previous, url).length > 0);
+
+/** Returns a URL with those UTM parameters of the previous destination that it lacks, in their original spelling. */
+export function keepUtm(/** @type {string} */ url, /** @type {string} */ previous) {
+  if (url === pageOf(previous)) {
+    return previous;
   }
   const names = UTM_NAMES.filter((name) => readUtm(previous, name) && !readUtm(url, name));
   // The parameters of a web page would break a URL such as tel:+123.

@@ -28,6 +28,7 @@ export const editor = {
     titleFetched: 'Wird sonst von der Seite übernommen',
     useCode: (code) => `${code} verwenden`,
     utm: 'UTM-Parameter',
+    keepUtm: 'UTM-Parameter behalten',
     utmForAll: 'Diese Parameter werden an jede URL angehängt.',
     time: 'Uhrzeit',
     viewLink: 'Link ansehen',

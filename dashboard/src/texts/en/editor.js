@@ -27,6 +27,7 @@ export const editor = {
     titleFetched: 'Taken from the page if empty',
     useCode: (/** @type {string} */ code) => `Use ${code}`,
     utm: 'UTM parameters',
+    keepUtm: 'Keep the UTM parameters',
     utmForAll: 'These parameters are added to every URL.',
     time: 'Time',
     viewLink: 'View link',

@@ -28,6 +28,7 @@ export const editor = {
     titleFetched: 'Si está vacío, el de la página',
     useCode: (code) => `Usar ${code}`,
     utm: 'Parámetros UTM',
+    keepUtm: 'Conservar los parámetros UTM',
     utmForAll: 'Estos parámetros se añaden a todas las URL.',
     time: 'Hora',
     viewLink: 'Ver enlace',

@@ -29,6 +29,7 @@ export const editor = {
     titleFetched: 'Par défaut, celui de la page',
     useCode: (code) => `Utiliser ${code}`,
     utm: 'Paramètres UTM',
+    keepUtm: 'Conserver les paramètres UTM',
     utmForAll: 'Ces paramètres sont ajoutés à chaque URL.',
     time: 'Heure',
     viewLink: 'Voir le lien',

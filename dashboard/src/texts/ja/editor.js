@@ -28,6 +28,7 @@ export const editor = {
     titleFetched: '空欄の場合はページから取得',
     useCode: (code) => `${code} を使用`,
     utm: 'UTMパラメータ',
+    keepUtm: 'UTMパラメータを保持',
     utmForAll: 'これらのパラメータはすべてのURLに追加されます。',
     time: '時刻',
     viewLink: 'リンクを表示',

@@ -28,6 +28,7 @@ export const editor = {
     titleFetched: '留空则使用网页标题',
     useCode: (code) => `使用 ${code}`,
     utm: 'UTM 参数',
+    keepUtm: '保留 UTM 参数',
     utmForAll: '这些参数将添加到每个网址。',
     time: '时间',
     viewLink: '查看链接',
