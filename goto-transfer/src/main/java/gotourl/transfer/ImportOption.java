@@ -99,10 +99,11 @@ public final class ImportOption {
               "Maps fields to the columns of a table, by name or number. Example: "
                   + "code=Alias,url=Target. Each ignore=NAME names a column that is not read. "
                   + "With prefer=NAME, that column replaces each target to which it adds parameters. "
-                  + "An entry such as 3=title corrects one column, and leaves the others as detected.")
+                  + "An entry such as 3=title corrects one column, and leaves the others as detected. "
+                  + "A column that is mapped to utmSource, utmMedium, utmCampaign, utmTerm or utmContent is added to the target.")
           .withFlag(
               "columns LIST",
-              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, and prefer=NAME uses one that adds parameters to the target");
+              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, utmSource=NAME adds one to the target as utm_source, and prefer=NAME uses one that adds parameters to the target");
 
   public static final OptionSpec DATES =
       OptionSpec.of(

@@ -71,6 +71,8 @@ public record JobReportLine(
               JsonType.FLAG,
               line -> (line.outcome == null && line.diagnostic.code().isAboutFile()) ? true : null)
           .doc("True for a warning about the whole file rather than its row.")
+          .optional("heading", JsonType.FLAG, line -> line.diagnostic.isHeading() ? true : null)
+          .doc("True for an ignored-row warning about a row without a URL, such as a header.")
           .named(
               "JobRow",
               "The outcome of one row or link. If the report reaches its size limit, the last line says how many entries were omitted.");

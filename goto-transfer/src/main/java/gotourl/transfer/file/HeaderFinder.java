@@ -2,6 +2,7 @@ package gotourl.transfer.file;
 
 import gotourl.text.Whitespace;
 import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
@@ -44,9 +45,7 @@ final class HeaderFinder {
     this.rows = rows;
     this.options = options;
     this.numbered = NumberedColumns.of(options);
-    options
-        .columns()
-        .forEach((field, name) -> chosen.put(TableColumn.named(field, false).orElseThrow(), name));
+    options.columns().forEach((field, name) -> chosen.put(TableOptions.field(field), name));
   }
 
   Optional<TableHeader> find() {
@@ -172,10 +171,14 @@ final class HeaderFinder {
 
   private static Row skipped(TableRow row, String reason) {
     String first = row.cells().stream().filter(cell -> !cell.isBlank()).findFirst().orElse("");
+    boolean mayBeLink =
+        hasUrl(row)
+            || UnknownTable.hasTarget(row)
+            || row.cells().stream().anyMatch(IgnoredColumns::isUrl);
     return new Row.Warning(
         row.place(),
         "the row " + QuotedText.of(first) + " was skipped because " + reason,
-        Code.IGNORED_ROW.of(first));
+        new Diagnostic(Code.IGNORED_ROW, List.of(first), !mayBeLink));
   }
 
   /** Builds a header from the columns that the user mapped plus those with known names. */
@@ -191,6 +194,12 @@ final class HeaderFinder {
     if (places.containsKey(TableColumn.CODE)) {
       known.indexes().remove(TableColumn.SHORT_URL);
       known.indexes().remove(TableColumn.CUSTOM_URL);
+    }
+    int source = names.stream().map(ColumnName::normalize).toList().indexOf("source");
+    if (TableColumn.UTM.stream().anyMatch(places::containsKey)
+        && !TableHeader.of(names, rows).indexes().containsKey(TableColumn.CODE)) {
+      // "Source" is not the code beside "Medium" or "Campaign", even if those are mapped.
+      known.indexes().remove(TableColumn.CODE, source);
     }
     known.indexes().putAll(places);
     return known.hasTargets()

@@ -104,6 +104,7 @@ final class MissingColumns {
 
   private boolean isRuledOut(int index) {
     return options.corrections().is(index, ColumnCorrections.IGNORE)
+        || TableColumn.utm(name(index)).isPresent()
         || SampleText.isSecret(name(index), Optional.of(TableColumn.CODE));
   }
 

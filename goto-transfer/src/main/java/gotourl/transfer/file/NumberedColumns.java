@@ -34,9 +34,7 @@ record NumberedColumns(Map<TableColumn, Integer> indexes, int target) {
       if (!NUMBER.matcher(column.getValue()).matches()) {
         return Optional.empty();
       }
-      indexes.put(
-          TableColumn.named(column.getKey(), false).orElseThrow(),
-          Integer.parseInt(column.getValue()) - 1);
+      indexes.put(TableOptions.field(column.getKey()), Integer.parseInt(column.getValue()) - 1);
     }
     return Optional.ofNullable(indexes.get(TableColumn.TARGET))
         .map(target -> new NumberedColumns(indexes, target));

@@ -179,7 +179,7 @@ final class RedirectCells {
    * @param row receives the warning about a status that is not imported
    */
   Optional<Redirect> toRule(String cell, SourceLink link, boolean isRedirectList, TableLink row) {
-    String target = link.target();
+    String target = row.target; // UTM parameters would hide a wildcard at its end.
     boolean isRedirect =
         isRedirectList || hasCloudflareCells || syntax != null || cell.startsWith("/");
     int ruleStatus = link.settings().redirectStatus();

@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.link.document.UtmTemplate;
 import gotourl.link.field.LinkField;
 import gotourl.text.Whitespace;
 import gotourl.transfer.model.Diagnostic;
@@ -11,6 +12,7 @@ import gotourl.transfer.model.SourceValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -378,6 +380,10 @@ final class TableColumn implements Comparable<TableColumn> {
     }
   }
 
+  /** The parameters that are added to the target. They are never detected, only chosen. */
+  static final List<TableColumn> UTM =
+      UtmTemplate.PARAMETERS.stream().map(TableColumn::addUtm).toList();
+
   static final Set<TableColumn> SHORT_URLS = Set.of(SHORT_URL, CUSTOM_URL);
 
   /** The columns in which placeholders such as {@code NULL} or {@code -} are taken literally. */
@@ -453,6 +459,17 @@ final class TableColumn implements Comparable<TableColumn> {
         state + " " + aliases);
   }
 
+  private static TableColumn addUtm(String parameter) {
+    String name = "utm_" + parameter;
+    String[] names = {
+      "utm" + parameter.substring(0, 1).toUpperCase(Locale.ROOT) + parameter.substring(1)
+    };
+    ALL.add(
+        new TableColumn(
+            FileKind.ANY, Necessity.REQUIRED, (cell, link) -> link.utm.put(name, cell), names));
+    return ALL.getLast();
+  }
+
   /** Rejects a link that has redirect rules, because the cell holds only the number of rules. */
   private static void rejectRules(String cell, TableLink link) throws InvalidRowException {
     if (SourceValue.count(cell) > 0) {
@@ -502,6 +519,7 @@ final class TableColumn implements Comparable<TableColumn> {
   boolean holdsText() {
     return VERBATIM.contains(this)
         || FREE_TEXT.contains(this)
+        || UTM.contains(this)
         || this == OWNER
         || this == SECRET_KEY
         || this == MOVED_TO
@@ -545,6 +563,11 @@ final class TableColumn implements Comparable<TableColumn> {
     return BY_NAME.getOrDefault(ColumnName.normalize(name), List.of()).stream()
         .filter(column -> isOurs || !column.isGotoOnly())
         .findFirst();
+  }
+
+  /** Finds the one of the {@link #UTM} columns that has this name. */
+  static Optional<TableColumn> utm(String name) {
+    return UTM.stream().filter(column -> column.rank(name) == 0).findFirst();
   }
 
   /** Returns whether a column with this name is read from other products' files. */

@@ -122,6 +122,7 @@ final class TableLink {
   int counted = UNKNOWN;
   List<String> previousCodes = List.of();
   final RedirectCells redirect = new RedirectCells();
+  final UtmParameters utm = new UtmParameters();
   private LinkSettings settings = LinkSettings.NONE;
   private LinkMetadata metadata = LinkMetadata.EMPTY;
   private SourceAccess access = SourceAccess.UNSTATED;
@@ -313,9 +314,15 @@ final class TableLink {
     return shown.isEmpty() ? "" : "code " + QuotedText.of(shown) + ": ";
   }
 
+  /** Returns the target with the row's UTM parameters. */
+  String taggedTarget() {
+    return utm.addTo(target);
+  }
+
   /** Returns whether a URL only repeats the target or the short URL of the built link. */
   boolean hasUrl(String url) {
     return url.equals(target)
+        || url.equals(taggedTarget())
         || ShortUrlText.of(url).equals(ShortUrlText.of(shortUrl))
         || ShortUrlText.of(url).equals(new ShortUrlText(domain, code));
   }
@@ -350,7 +357,7 @@ final class TableLink {
     String linkDomain = name.equals(DomainKey.DEFAULT_NAME) ? "" : name;
     return new SourceLink(
         code,
-        target,
+        taggedTarget(),
         linkDomain,
         title,
         note,

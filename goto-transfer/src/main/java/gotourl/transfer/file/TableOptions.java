@@ -183,6 +183,7 @@ public record TableOptions(
 
   static TableColumn field(String name) {
     return TableColumn.named(name, false)
+        .or(() -> TableColumn.utm(name))
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "has an unknown field; use one of "

@@ -123,7 +123,7 @@ final class TableRowReader {
               ? link.code
               : "";
       if (link.code.isEmpty() && link.shortUrl.isEmpty() && !(hasCodes && head.hasHeader())) {
-        link.code = TargetCode.of(link.target);
+        link.code = TargetCode.of(link.taggedTarget());
       }
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
       if (isShlink) {
@@ -140,7 +140,7 @@ final class TableRowReader {
         pending.add(new Row.Changed(row.place()));
       }
       if (rule.isPresent()) {
-        pending.add(row.place(), rule.get(), built);
+        pending.add(row.place(), rule.get(), built, link.utm::addTo);
       } else if (hasCodes && !head.isOurs()) {
         pending.add(row.place(), built);
       } else {
@@ -304,7 +304,7 @@ final class TableRowReader {
   }
 
   private static String withoutPlaceholder(TableColumn column, String cell) {
-    if (TableColumn.VERBATIM.contains(column)) {
+    if (TableColumn.VERBATIM.contains(column) || TableColumn.UTM.contains(column)) {
       return cell;
     }
     boolean isText = TableColumn.FREE_TEXT.contains(column);

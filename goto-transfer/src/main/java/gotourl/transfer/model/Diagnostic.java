@@ -9,8 +9,9 @@ import java.util.Locale;
  * message or act on it.
  *
  * @param values the parts of the source that the message refers to, as described for each code
+ * @param isHeading whether the message is about a skipped row that has no URL, and so is no link
  */
-public record Diagnostic(Code code, List<String> values) {
+public record Diagnostic(Code code, List<String> values, boolean isHeading) {
 
   /** The diagnostic of a rare message, which has no code of its own. */
   public static final Diagnostic NONE = Code.NONE.of();
@@ -194,6 +195,8 @@ public record Diagnostic(Code code, List<String> values) {
     POSSIBLE_REDIRECTS_FILE,
     SEVERAL_PLACES,
     AMBIGUOUS_HOURS,
+    /** The values are ignored columns with UTM parameters that a target lacks. */
+    IGNORED_UTM,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
@@ -234,6 +237,7 @@ public record Diagnostic(Code code, List<String> values) {
         case IGNORED_COLUMNS,
             IGNORED_SETTING,
             IGNORED_FLAGS,
+            IGNORED_UTM,
             NEEDS_COUNTRIES,
             NEEDS_CITIES,
             IGNORED_SHEETS,
@@ -284,6 +288,10 @@ public record Diagnostic(Code code, List<String> values) {
         code == Code.POSSIBLE_READING
             ? List.copyOf(values)
             : values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
+  }
+
+  public Diagnostic(Code code, List<String> values) {
+    this(code, values, false);
   }
 
   public int footprint() {

@@ -3,8 +3,10 @@ package gotourl.transfer.redirects;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.url.UrlTemplate;
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.SourceLink;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,32 @@ record LinkRoute(SourceLink link, Origin origin, @Nullable String segments, @Nul
     MATCHED,
     /** No rule gives a usable target for the code alone, but every link needs one. */
     DERIVED
+  }
+
+  /** Returns the route with a change to its target and to each of its templates. */
+  LinkRoute withTargets(UnaryOperator<String> change) throws InvalidRowException {
+    SourceLink changed = link.withTarget(change.apply(link.target()));
+    Optional<UrlTemplate> own = link.settings().template();
+    if (own.isPresent()) {
+      UrlTemplate template = UrlTemplate.of(changed(own.get().text(), change));
+      changed = changed.withSettings(settings -> settings.withTemplate(Optional.of(template)));
+    }
+    return new LinkRoute(
+        changed,
+        origin,
+        segments == null ? null : changed(segments, change),
+        rest == null ? null : changed(rest, change));
+  }
+
+  private static String changed(String template, UnaryOperator<String> change)
+      throws InvalidRowException {
+    String text = change.apply(template);
+    if (!text.equals(template)
+        && text.contains("{")
+        && UrlTemplate.parse(text) instanceof UrlTemplate.Invalid(String why)) {
+      throw Refusals.template(text, why);
+    }
+    return text;
   }
 
   /** Returns one route that does the work of both, or empty if no link can do that. */

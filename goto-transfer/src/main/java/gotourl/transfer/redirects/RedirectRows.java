@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,8 +92,23 @@ public final class RedirectRows {
     add(position, rule, details, precedence);
   }
 
+  /** Adds a rule, and applies a change to the target and the templates that it is converted to. */
+  public void add(
+      RowPosition position, Redirect rule, SourceLink details, UnaryOperator<String> change) {
+    add(position, rule, details, precedence, change);
+  }
+
   /** Adds a rule from a part of the file that has its own precedence. */
   void add(RowPosition position, Redirect rule, SourceLink details, Precedence order) {
+    add(position, rule, details, order, UnaryOperator.identity());
+  }
+
+  private void add(
+      RowPosition position,
+      Redirect rule,
+      SourceLink details,
+      Precedence order,
+      UnaryOperator<String> change) {
     beginRules();
     RouteBuilder builder =
         new RouteBuilder(
@@ -101,7 +117,7 @@ public final class RedirectRows {
             (message, diagnostic) -> warn(position, rule.source(), message, diagnostic));
     LinkRoute route;
     try {
-      route = builder.build(rule);
+      route = builder.build(rule).withTargets(change);
     } catch (InvalidRowException reason) {
       refuse(position, rule.source(), reason);
       return;
