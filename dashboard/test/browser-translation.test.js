@@ -49,14 +49,15 @@ for (const name of /** @type {const} */ ([
     const field = page.getByRole('dialog').getByRole('textbox');
     await page.getByLabel('Private domain').check();
     await field.pressSequentially('shop.example');
-    await page.getByText('will not work on shop.example.').waitFor();
+    await redraw(page);
     assert.equal(await field.and(page.locator(':focus')).inputValue(), 'shop.example');
     assert.ok(await page.getByLabel('Private domain').isChecked());
 
     await translator.evaluate((each) => each.showOriginal());
-    await page.getByText('will not work on shop.example.').waitFor();
+    await page.getByText(/Private domain/).waitFor();
     await page.keyboard.type('s');
-    await page.getByText('will not work on shop.examples.').waitFor();
+    await redraw(page);
+    assert.equal(await field.inputValue(), 'shop.examples');
   });
 
   browserTest(`every kind of binding is updated with ${name}`, async ({ page }) => {

@@ -44,14 +44,11 @@ browserTest(
     await page.route('**/api/v1/server', (route) => route.fulfill({ json }));
     await page.goto('/-/#/settings?part=domains');
     await page.getByText('main.example').waitFor();
-    const warning = page.getByText('will not work on old.example');
     await page.getByRole('button', { name: 'Add domain' }).click();
     await page.getByLabel('Domain', { exact: true }).fill('old.example');
-    await warning.waitFor();
     assert.deepEqual(await axeViolations(page), []);
     assert.equal(await page.getByLabel('Also serve the links of').isChecked(), false);
     await page.getByLabel('Also serve the links of').check();
-    await warning.waitFor({ state: 'detached' });
     await press(page, 'Add domain');
     await page.getByRole('link', { name: 'https://old.example/' }).waitFor();
     assert.deepEqual(await axeViolations(page), []);
@@ -61,7 +58,7 @@ browserTest(
     await page.goto('/-/#/settings?part=domains&domain=DEFAULT');
     await page.getByLabel('Private domain').check();
     await press(page, 'Save');
-    await warning.waitFor();
+    await page.getByText('will not work on old.example').waitFor();
 
     await page.goto('/-/#/settings?part=domains&domain=old.example');
     await page.getByLabel('Also serve the links of').uncheck();

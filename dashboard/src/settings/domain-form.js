@@ -2,15 +2,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
-import {
-  allDomains,
-  DEFAULT_DOMAIN,
-  defaultHost,
-  domainName,
-  findDomain,
-  hostName,
-  isPrivateDomain,
-} from '../api/domains.js';
+import { allDomains, DEFAULT_DOMAIN, defaultHost, findDomain, hostName } from '../api/domains.js';
 import { t } from '../texts.js';
 import { redraw } from '../ui/redraw.js';
 import { toast } from '../ui/toasts.js';
@@ -40,13 +32,9 @@ export const textsOf = (/** @type {FormData} */ data, /** @type {string[]} */ fi
   Object.fromEntries(fields.map((field) => [field, textOf(data, field) || null]));
 
 /** A "www." host starts with the setting of the domain that has served it so far. */
-function defaultLinksBox(/** @type {Form} */ form, /** @type {string} */ name) {
+function defaultLinksBox(/** @type {string} */ name) {
   const parent = name.startsWith('www.') ? findDomain(name.slice(4)) : undefined;
-  const stops = name && !parent && !form.data.has('useDefaultLinks') && !isPrivateDomain('');
-  return checkbox('useDefaultLinks', texts.useDefaultLinks(defaultHost()), {
-    isChecked: !!parent?.useDefaultLinks,
-    hint: stops ? t.settings.domainWarning.text(defaultHost(), domainName(name)) : '',
-  });
+  return checkbox('useDefaultLinks', texts.useDefaultLinks(defaultHost()), { isChecked: !!parent?.useDefaultLinks });
 }
 
 /**
@@ -69,7 +57,7 @@ export function addDomain() {
       <div @input=${enterName}>${form.input('name', texts.name, { placeholder: 'go.example.com', isRequired: true, keyboard: 'url' })}</div>
       ${checkbox('private', texts.private, { hint: texts.privateHint })}
       ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive && !form.data.has('private') })}
-      ${defaultLinksBox(form, name)}`,
+      ${defaultLinksBox(name)}`,
     async send(data) {
       await confirmAdding(name);
       const privacy = data.has('private') && { private: true, noReferrer: true, noIndex: true };
