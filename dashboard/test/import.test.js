@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
+import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -118,6 +119,58 @@ browserTest('a sheet in another language is imported without typing', async ({ p
   await startImport(page);
   await page.getByText('Nowy adres → Destination URL').waitFor();
   assert.equal((await server.call('GET', 'links/biblioteka')).longUrl, 'https://example.org/books');
+});
+
+const warnings = (/** @type {Page} */ page) => page.locator('.notice.warning li').allTextContents();
+
+browserTest('a correct sheet gets one warning, for the URLs that are not imported', async ({ page }) => {
+  await choose(
+    page,
+    'links.csv',
+    'Links 2026\nKürzel,Wohin,Bildadresse\nbild,https://example.org/a,https://example.org/a.png\n',
+  );
+  await column(page, 'Wohin').selectOption('Destination URL');
+  await heading(page, '1 link ready to import').waitFor();
+  const expected = await warnings(page);
+  assert.match(expected.join('\n'), /^The field “Bildadresse” is not imported.*$/);
+  await startImport(page);
+  await heading(page, '1 link imported').waitFor();
+  await page.reload();
+  await eventually(() => warnings(page), expected);
+});
+
+browserTest('a skipped link and a changed rule are warnings beside an ignored column', async ({ page }) => {
+  const url = 'https://example.org/';
+  await choose(page, 'rules.csv', `early,${url}a,\ncode,url,ios\n^/narrow,${url}b,\napp,${url}c,${url}d\n`);
+  await heading(page, '2 links ready to import').waitFor();
+  assert.match((await warnings(page)).join(), /“early” is skipped.*“ios”.*redirect differently than before/);
+});
+
+browserTest('a campaign sheet without codes becomes tagged links', async ({ page }) => {
+  await choose(
+    page,
+    'campaign.csv',
+    'url,utm_source\nhttps://example.org/sale,mail\nhttps://example.org/sale,poster\n',
+  );
+  await page.getByRole('button', { name: 'Generate short codes' }).click();
+  await page.locator('.notice.warning').getByText('“utm_source”').waitFor();
+  await column(page, 'utm_source').selectOption('UTM source');
+  await page.getByRole('row', { name: /sale\?utm_source=poster.*new/ }).waitFor();
+  await page.getByText('Each link gets a new short code.').waitFor();
+  assert.deepEqual(await warnings(page), []);
+  assert.deepEqual(await axeViolations(page), []);
+});
+
+browserTest('a menu has another product’s field only if the file uses it', async ({ page }) => {
+  await choose(page, 'polr.csv', 'code,url,secret_key\npolr,https://example.org/,\n');
+  await column(page, 'secret_key').selectOption('Not imported');
+  await page.getByRole('button', { name: 'Reset columns' }).waitFor();
+  const rare = await column(page, 'secret_key').locator('optgroup[label="More fields"] option').allTextContents();
+  assert.ok(rare.includes('Disabled') && rare.includes('Secret key'), rare.join());
+  assert.deepEqual(
+    rare.filter((name) => /^[a-z]|subdomains/.test(name)),
+    [],
+  );
 });
 
 browserTest(
@@ -342,9 +395,11 @@ browserTest(
     await page.getByRole('row', { name: /known\.example\/faq/ }).waitFor();
     await page.getByText('reach Goto once go.acme.example points to this server').waitFor();
     await page.getByText('Short links on bit.ly keep going to Bitly').waitFor();
-    await page.getByText('will not work on go.acme.example').waitFor();
+    const stops = page.getByText('the default domain’s links stop working there');
+    await stops.waitFor();
+    assert.deepEqual(await warnings(page), []);
     await page.getByLabel('Also serve the links of').check();
-    await page.getByText('will not work on go.acme.example').waitFor({ state: 'detached' });
+    await stops.waitFor({ state: 'detached' });
 
     await page.getByLabel('Import into domain').selectOption('known.example');
     await page.getByText('The links from go.acme.example go into a different domain').waitFor();

@@ -1,22 +1,42 @@
 // Shows how the server reads each column of a file, with a menu that changes it.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { locale } from '../language.js';
 import { selectField } from '../ui/select-field.js';
 import { t } from '../texts.js';
 import { setOption, state } from './importer.js';
 
 /** @typedef {Api.ColumnReading['columns'][number]} Column */
 
-/** Returns the names of the common fields in the order of the menu. The others have their names from the manual. */
-function fieldNames() {
-  const { ignore, shortUrl, customUrl, ...others } = t.transfer.columnFields;
-  const { shortCode, longUrl, title, tags, note, newDomain: domain, validSince, validUntil, maxVisits } = t.fields;
-  const { redirectStatus, forwardQuery, expiredUrl, password, owner } = t.fields;
-  const names = {
-    ...{ ignore, shortCode, shortUrl, customUrl, longUrl, title, tags, note, domain, validSince, validUntil },
-    ...{ maxVisits, redirectStatus, forwardQuery, expiredUrl, password, owner, ...others },
-  };
-  return new Map(Object.entries(names).map(([field, name]) => [field, typeof name === 'string' ? name : name.label]));
+/** The fields at the top of a menu, in their order. */
+const COMMON =
+  `ignore shortCode shortUrl longUrl title tags note domain utmSource utmMedium utmCampaign utmTerm utmContent
+  createdAt validUntil importedVisits`.split(/\s+/);
+
+/** The fields of other products' exports, which a menu has only if the file uses them. */
+const PECULIAR = `hasPassword restricted banned archiveOn pin ttl secretKey targeting statusCode includeSubdomains
+  subpathMatching preservePathSuffix`.split(/\s+/);
+
+const LINK_FIELDS = /** @type {Record<string, {label?: string}>} */ (t.fields);
+
+/** @type {Record<string, string>} */
+const NAMES = { domain: t.fields.newDomain.label, ...t.transfer.columnFields };
+
+const nameOf = (/** @type {string} */ field) => NAMES[field] ?? LINK_FIELDS[field]?.label ?? field;
+
+/** @type {WeakMap<Blob, Set<string>>} the fields that a file has had, so that the user can select them again */
+const usedFields = new WeakMap();
+
+function menuOf(/** @type {Api.ColumnReading} */ reading) {
+  const file = state.content ?? new Blob();
+  const used = new Set([...(usedFields.get(file) ?? []), ...reading.columns.map(({ field }) => field)]);
+  usedFields.set(file, used);
+  const option = (/** @type {string} */ field) => /** @type {const} */ ([field, nameOf(field)]);
+  const rare = reading.fields
+    .filter((field) => field !== 'unused' && !COMMON.includes(field) && (used.has(field) || !PECULIAR.includes(field)))
+    .map(option)
+    .sort(([, one], [, other]) => one.localeCompare(other, locale));
+  return [...COMMON.map(option), /** @type {const} */ ([t.transfer.moreFields, rare])];
 }
 
 function correct(/** @type {Api.ColumnReading} */ reading, /** @type {Column} */ column, /** @type {string} */ field) {
@@ -34,13 +54,12 @@ export function columns(reading, { withMenus }) {
   if (!reading) {
     return nothing;
   }
-  const names = fieldNames();
-  reading.fields.filter((each) => each !== 'unused' && !names.has(each)).forEach((each) => names.set(each, each));
+  const menu = withMenus && menuOf(reading);
   const item = (/** @type {Column} */ column) => {
     const name = column.name || t.transfer.columnNumber(column.position);
     const field = column.field === 'unused' ? 'ignore' : column.field;
     return html`<li class=${field === 'ignore' ? 'unused' : ''}>
-      ${withMenus ? selectField(name, field, [...names], (chosen) => correct(reading, column, chosen)) : html`<div><bdi>${name}</bdi> → ${names.get(field)}</div>`}
+      ${menu ? selectField(name, field, menu, (chosen) => correct(reading, column, chosen)) : html`<div><bdi>${name}</bdi> → ${nameOf(field)}</div>`}
       <small translate="no">${column.sample}</small>
     </li>`;
   };
@@ -48,7 +67,7 @@ export function columns(reading, { withMenus }) {
     <ul>${reading.columns.map(item)}</ul></fieldset>`;
 }
 
-const columnsButton = (/** @type {string} */ label, /** @type {string} */ mapping) =>
+export const columnsButton = (/** @type {string} */ label, /** @type {string} */ mapping) =>
   html`<p><button type="button" class="quiet" @click=${() => setOption('columns', mapping)}>${label}</button></p>`;
 
 /** Renders the choices that no menu has. The keys of a map become a column only on request. */

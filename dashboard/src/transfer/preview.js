@@ -1,13 +1,13 @@
 // The import preview: the result of the dry run, the conflict policy and the button that starts the import.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { defaultHost, domainName } from '../api/domains.js';
-import { listOf, size } from '../ui/format.js';
+import { defaultHost } from '../api/domains.js';
+import { size } from '../ui/format.js';
 import { iconTile } from '../ui/labels.js';
 import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
 import { many, t } from '../texts.js';
-import { columnActions, columns } from './columns.js';
+import { columnActions, columns, columnsButton } from './columns.js';
 import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
 import { changed, changedText, hasLinks } from './jobs.js';
@@ -65,7 +65,11 @@ const head = (/** @type {string} */ title, text = '') => html`<div class="step-h
 </div>`;
 
 /** The codes of the warnings for which the preview has a control instead. */
-const WITH_CONTROLS = ['ambiguous-date', 'possible-reading', 'hides-default-links'];
+const WITH_CONTROLS = ['ambiguous-date', 'possible-reading'];
+
+/** The preview has a checkbox for the default domain's links, which this message only explains. */
+const withDefaultLinksRemark = (/** @type {Api.JobRow} */ row) =>
+  row.code === 'hides-default-links' ? { ...row, remark: true } : row;
 
 const isAmbiguous = (/** @type {Job} */ { code }) => code === 'ambiguous-date' || code === 'ambiguous-columns';
 
@@ -74,7 +78,7 @@ const lacksColumns = (/** @type {Job} */ { code, reading }) =>
 
 /** One template serves all verdicts, so that a column's menu keeps the focus when the verdict changes. */
 function checked(/** @type {Job} */ dryRun) {
-  const { rows } = state.report;
+  const rows = state.report.rows.map(withDefaultLinksRemark);
   const isReady = hasLinks(dryRun) && !isAmbiguous(dryRun);
   return html`${verdict(dryRun)}
     ${seriousWarnings(rows.filter(({ code = '' }) => !WITH_CONTROLS.includes(code)))}
@@ -98,7 +102,10 @@ function verdict(/** @type {Job} */ dryRun) {
     return [head(t.transfer.chooseReading), rows.filter(({ code }) => code === 'possible-reading').map(readingButton)];
   }
   if (lacksColumns(dryRun)) {
-    return html`${head(t.transfer.chooseReading, t.transfer.requiredColumns)}
+    const { columns: read = [], mapping = '' } = dryRun.reading ?? {};
+    const lacksOnlyCodes = !state.options['columns'] && read.some(({ field }) => field === 'longUrl');
+    return html`${head(t.transfer.chooseReading, lacksOnlyCodes ? t.transfer.needsCodes : t.transfer.needsDestinations)}
+      ${lacksOnlyCodes ? columnsButton(t.transfer.generateCodes, mapping) : nothing}
       <details><summary>${t.problems.details}</summary><p class="server-message" lang="en">${dryRun.message}</p></details>`;
   }
   return hasLinks(dryRun) ? found(dryRun) : nothingFound(dryRun);
@@ -109,7 +116,7 @@ const readingButton = (/** @type {Api.JobRow} */ row) => html`<button type="butt
 
 function nothingFound(/** @type {Job} */ dryRun) {
   const isEmpty = dryRun.state === 'done' && dryRun.done === 0;
-  return html`${head(t.transfer.noLinks, isEmpty ? t.transfer.emptyFile : t.transfer.requiredColumns)}
+  return html`${head(t.transfer.noLinks, isEmpty ? t.transfer.emptyFile : t.transfer.needsDestinations)}
     ${dryRun.state === 'done' ? nothing : notice(failureOf(dryRun), requestedOptions().length === 0)}`;
 }
 
@@ -121,13 +128,12 @@ function startLabel() {
 }
 
 function defaultLinksBox() {
-  const hosts = valuesWith(state.report.rows, 'hides-default-links').map(domainName);
+  const hosts = valuesWith(state.report.rows, 'hides-default-links');
   const isOn = state.options['defaultLinks'] === 'on';
   const isChosen = 'defaultLinks' in state.options && (isOn || state.step === 'checking');
   return hosts.length > 0 || (isChosen && valuesWith(state.report.rows, 'domain-added').length > 0)
     ? html`<label class="choice"><input type="checkbox" .checked=${isOn} @change=${() => setOption('defaultLinks', isOn ? '' : 'on')}>
-        <span>${t.settings.domainForm.useDefaultLinks(defaultHost())}
-          <small class="hint">${hosts.length > 0 ? t.settings.domainWarning.text(defaultHost(), listOf(hosts)) : nothing}</small></span></label>`
+        <span>${t.settings.domainForm.useDefaultLinks(defaultHost())}</span></label>`
     : nothing;
 }
 

@@ -1,4 +1,5 @@
-// The warnings of an import. The server marks some as remarks. All others are serious, and are never folded.
+// The messages of an import. Remarks come last and may be folded. All others come first, and look like a warning only
+// if something is wrong.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { readable } from '../ui/format.js';
@@ -17,6 +18,15 @@ const MAX_LISTED = 10;
 /** The codes of the messages that say what happens to the published short links of a host. */
 const HOST_CODES = ['domain-added', 'unknown-host', 'provider-host', 'other-domain', 'lacks-default-links'];
 
+/** The codes of the messages that correct files get too, but that the user must not overlook. */
+const NOTICE_CODES = ['generated-codes', 'provider-host', 'target-column', 'expiry-start-of-day'];
+
+/** The codes of the messages for which the server counts a link as changed, other than for an ignored column. */
+const CHANGE_CODES = `narrowed-rule hidden-rule overridden-rule combined-settings literal-pattern path-before-query
+  slashes-kept changed-status ignored-value`.split(/\s+/);
+
+const isRemark = (/** @type {ReportRow} */ { remark, heading }) => remark || heading;
+
 export const notice = (/** @type {unknown} */ content, isWarning = false) =>
   html`<div class=${isWarning ? 'notice warning' : 'notice'}>${icon(isWarning ? 'warning' : 'info')}<div>${content}</div></div>`;
 
@@ -34,8 +44,10 @@ const list = (/** @type {string[]} */ entries, classes = 'remarks') =>
   html`<ul class=${classes} tabindex=${entries.length > MAX_LISTED ? 0 : nothing}>${entries.map((entry) => html`<li>${entry}</li>`)}</ul>`;
 
 export function seriousWarnings(/** @type {ReportRow[]} */ rows) {
-  const serious = rows.filter(({ outcome, remark }) => !outcome && !remark);
-  return [...new Set(serious.map(({ code }) => code))].map((code) => {
+  const serious = rows.filter((row) => !row.outcome && !isRemark(row));
+  const isNotice = (/** @type {ReportRow} */ { code = '' }) => NOTICE_CODES.includes(code);
+  const notices = serious.filter(isNotice).map(messageOf);
+  const warnings = [...new Set(serious.filter((row) => !isNotice(row)).map(({ code }) => code))].map((code) => {
     const alike = serious.filter((row) => row.code === code);
     if (code !== 'second-code') {
       return notice(list(alike.map(messageOf)), true);
@@ -43,9 +55,13 @@ export function seriousWarnings(/** @type {ReportRow[]} */ rows) {
     const links = alike.map((row) => `${secondLinks(row)} (${positionOf(row)})`);
     return notice(html`${t.transfer.secondCodes}${list(links, 'remarks verbatim')}`, true);
   });
+  return [warnings, notices.length > 0 ? notice(list(notices)) : nothing];
 }
 
-/** Counts the imported links that do not redirect, and names those that redirect differently than in the source. */
+/**
+ * Counts the imported links that do not redirect, and names those that redirect differently than in the source, unless
+ * the warnings about ignored columns have counted them all.
+ */
 export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts }, /** @type {ReportRow[]} */ rows) {
   const codes = rows
     .filter(({ link, outcome = '' }) => link?.changed && ['new', 'same', 'replaced'].includes(outcome))
@@ -54,13 +70,16 @@ export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts
   const named =
     codes.length > 0 ? ` (${codes.join(', ')}${codes.length < (redirects?.changed ?? 0) ? ', …' : ''})` : '';
   const kinds = /** @type {const} */ (['disabled', 'expired', 'scheduled', 'usedUp', 'binned', 'changed']);
+  const isExplained =
+    rows.some(({ code }) => code === 'ignored-setting') && !rows.some(({ code = '' }) => CHANGE_CODES.includes(code));
+  const hasChanges = !!redirects?.changed && !isExplained;
   const entries = kinds.flatMap((each) =>
-    redirects?.[each]
+    redirects?.[each] && (each !== 'changed' || hasChanges)
       ? [many(redirects[each], t.transfer.redirectCounts[each]) + (each === 'changed' ? named : '')]
       : [],
   );
   const others = counts.refused + counts.taken + counts.renamed > 0 ? t.transfer.otherRows : nothing;
-  return entries.length > 0 ? notice(html`${list(entries)}${others}`, true) : nothing;
+  return entries.length > 0 ? notice(html`${list(entries)}${others}`, hasChanges) : nothing;
 }
 
 /**
@@ -73,7 +92,7 @@ export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts
 export function remarks(rows, reading, hasLinks) {
   const named = [
     ...valuesWith(rows, 'ignored-setting'),
-    ...rows.flatMap(({ code, values = [] }) => (code === 'ignored-flags' ? values : [])),
+    ...rows.flatMap(({ code, values = [] }) => (code === 'ignored-flags' || code === 'ignored-utm' ? values : [])),
     ...(reading?.columns ?? []).flatMap(({ name, position, field }) =>
       field === 'unused' ? [name, `${position}`] : [],
     ),
@@ -81,9 +100,11 @@ export function remarks(rows, reading, hasLinks) {
   const isAboutHost = (/** @type {ReportRow} */ { code = '' }) => HOST_CODES.includes(code);
   const hosts = rows.some(isAboutHost)
     ? rows.filter((row) => row.remark && isAboutHost(row)).map(messageOf)
-    : [t.transfer.oldLinks.general];
+    : rows.some(({ code }) => code === 'generated-codes')
+      ? []
+      : [t.transfer.oldLinks.general];
   const others = rows
-    .filter((row) => row.remark && !isAboutHost(row))
+    .filter((row) => isRemark(row) && !isAboutHost(row))
     .map((row) =>
       row.code === 'ignored-columns'
         ? { ...row, values: (row.values ?? []).filter((name) => !named.includes(name)) }
