@@ -2,7 +2,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
-import { allDomains, DEFAULT_DOMAIN, defaultHost, findDomain, hostName } from '../api/domains.js';
+import { allDomains, DEFAULT_DOMAIN, defaultHost, findDomain, hostName, isPrivateDomain } from '../api/domains.js';
 import { t } from '../texts.js';
 import { redraw } from '../ui/redraw.js';
 import { toast } from '../ui/toasts.js';
@@ -34,7 +34,10 @@ export const textsOf = (/** @type {FormData} */ data, /** @type {string[]} */ fi
 /** A "www." host starts with the setting of the domain that has served it so far. */
 function defaultLinksBox(/** @type {string} */ name) {
   const parent = name.startsWith('www.') ? findDomain(name.slice(4)) : undefined;
-  return checkbox('useDefaultLinks', texts.useDefaultLinks(defaultHost()), { isChecked: !!parent?.useDefaultLinks });
+  return checkbox('useDefaultLinks', texts.useDefaultLinks(defaultHost()), {
+    isChecked: !!parent?.useDefaultLinks,
+    hint: parent || isPrivateDomain('') ? '' : texts.useDefaultLinksHint,
+  });
 }
 
 /**

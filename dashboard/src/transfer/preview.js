@@ -67,10 +67,6 @@ const head = (/** @type {string} */ title, text = '') => html`<div class="step-h
 /** The codes of the warnings for which the preview has a control instead. */
 const WITH_CONTROLS = ['ambiguous-date', 'possible-reading'];
 
-/** The preview has a checkbox for the default domain's links, which this message only explains. */
-const withDefaultLinksRemark = (/** @type {Api.JobRow} */ row) =>
-  row.code === 'hides-default-links' ? { ...row, remark: true } : row;
-
 const isAmbiguous = (/** @type {Job} */ { code }) => code === 'ambiguous-date' || code === 'ambiguous-columns';
 
 const lacksColumns = (/** @type {Job} */ { code, reading }) =>
@@ -78,7 +74,7 @@ const lacksColumns = (/** @type {Job} */ { code, reading }) =>
 
 /** One template serves all verdicts, so that a column's menu keeps the focus when the verdict changes. */
 function checked(/** @type {Job} */ dryRun) {
-  const rows = state.report.rows.map(withDefaultLinksRemark);
+  const { rows } = state.report;
   const isReady = hasLinks(dryRun) && !isAmbiguous(dryRun);
   return html`${verdict(dryRun)}
     ${seriousWarnings(rows.filter(({ code = '' }) => !WITH_CONTROLS.includes(code)))}

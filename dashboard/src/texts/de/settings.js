@@ -327,6 +327,7 @@ export const settings = {
       expiredRedirect: 'Weiterleitung für abgelaufene Links',
       expiredStatus: 'Besucher auf abgelaufene Links hinweisen',
       useDefaultLinks: (host) => `Auch die Links von ${host} bereitstellen`,
+      useDefaultLinksHint: 'Wählen Sie dies aus, wenn Sie diese Links bereits mit dieser Domain veröffentlicht haben.',
       ignoreSeparators: 'Binde- und Unterstriche ignorieren',
       private: 'Private Domain',
       privateHint: 'Nur angemeldete Besucher können die Links dieser Domain öffnen.',

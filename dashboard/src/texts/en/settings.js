@@ -318,6 +318,7 @@ export const settings = {
       expiredRedirect: 'Expired link redirect',
       expiredStatus: 'Tell visitors when a link has expired',
       useDefaultLinks: (/** @type {string} */ host) => `Also serve the links of ${host}`,
+      useDefaultLinksHint: 'Select this if you have already published those links with this domain.',
       ignoreSeparators: 'Ignore hyphens and underscores',
       private: 'Private domain',
       privateHint: 'Only signed-in visitors can open the links of this domain.',

@@ -308,6 +308,7 @@ export const settings = {
       expiredRedirect: 'Redirección de enlaces caducados',
       expiredStatus: 'Avisar a los visitantes si un enlace ha caducado',
       useDefaultLinks: (host) => `Servir también los enlaces de ${host}`,
+      useDefaultLinksHint: 'Selecciona esta opción si ya has publicado esos enlaces con este dominio.',
       ignoreSeparators: 'Ignorar guiones y guiones bajos',
       private: 'Dominio privado',
       privateHint: 'Solo los visitantes que hayan iniciado sesión pueden abrir los enlaces de este dominio.',

@@ -310,6 +310,7 @@ export const settings = {
       expiredRedirect: 'Redirection des liens expirés',
       expiredStatus: 'Indiquer aux visiteurs qu’un lien a expiré',
       useDefaultLinks: (host) => `Servir aussi les liens de ${host}`,
+      useDefaultLinksHint: 'Cochez cette case si vous avez déjà publié ces liens avec ce domaine.',
       ignoreSeparators: 'Ignorer les tirets et les tirets bas',
       private: 'Domaine privé',
       privateHint: 'Seuls les visiteurs connectés peuvent ouvrir les liens de ce domaine.',

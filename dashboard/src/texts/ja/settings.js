@@ -301,6 +301,7 @@ export const settings = {
       expiredRedirect: '期限切れリンクのリダイレクト先',
       expiredStatus: 'リンクの期限切れを訪問者に表示',
       useDefaultLinks: (host) => `${host} のリンクも使用`,
+      useDefaultLinksHint: 'それらのリンクをすでにこのドメインで公開している場合に選択してください。',
       ignoreSeparators: 'ハイフンとアンダースコアを無視',
       private: '非公開ドメイン',
       privateHint: 'このドメインのリンクは、ログイン済みの訪問者だけが開けます。',

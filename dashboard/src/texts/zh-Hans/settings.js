@@ -292,6 +292,7 @@ export const settings = {
       expiredRedirect: '过期链接跳转',
       expiredStatus: '链接过期时告知访客',
       useDefaultLinks: (host) => `同时沿用 ${host} 的链接`,
+      useDefaultLinksHint: '如果已使用此域名发布过这些链接，请选中此项。',
       ignoreSeparators: '忽略连字符和下划线',
       private: '私有域名',
       privateHint: '只有已登录的访客才能打开此域名的链接。',
