@@ -192,7 +192,7 @@ export const link = {
       region: { label: 'the region is', end: '' },
       city: { label: 'the city is', end: '' },
       time: { label: 'the day and hour are', end: '' },
-      date: { label: 'the time is', end: '' },
+      date: { label: 'the date is', end: '' },
       query: { label: 'the query string has', end: '' },
       share: { label: 'the visitor is in a random', end: '% of visitors' },
       address: { label: 'the IP address is in', end: '' },

@@ -190,7 +190,7 @@ export const link = {
       region: { label: 'la región es', end: '' },
       city: { label: 'la ciudad es', end: '' },
       time: { label: 'el día y la hora son', end: '' },
-      date: { label: 'la visita se produce', end: '' },
+      date: { label: 'la fecha está en el periodo', end: '' },
       query: { label: 'la URL tiene el parámetro', end: '' },
       share: { label: 'el visitante está en un', end: '% elegido al azar' },
       address: { label: 'la dirección IP está en', end: '' },

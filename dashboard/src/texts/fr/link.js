@@ -193,7 +193,7 @@ export const link = {
       region: { label: 'la région est', end: '' },
       city: { label: 'la ville est', end: '' },
       time: { label: 'le jour et l’heure sont', end: '' },
-      date: { label: 'la visite a lieu', end: '' },
+      date: { label: 'la date est dans la période', end: '' },
       query: { label: 'l’URL a le paramètre', end: '' },
       share: { label: 'le visiteur fait partie des', end: '% tirés au sort' },
       address: { label: 'l’adresse IP est dans', end: '' },

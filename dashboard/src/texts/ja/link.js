@@ -188,7 +188,7 @@ export const link = {
       region: { label: '地域が', end: '' },
       city: { label: '都市が', end: '' },
       time: { label: '曜日と時間帯が', end: '' },
-      date: { label: '日時が', end: '' },
+      date: { label: '日付が', end: '' },
       query: { label: 'クエリに', end: 'を含む' },
       share: { label: 'ランダムに選んだ', end: '%' },
       address: { label: 'IPアドレスが', end: 'の範囲内' },

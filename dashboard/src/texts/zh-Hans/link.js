@@ -178,7 +178,7 @@ export const link = {
       region: { label: '省/州是', end: '' },
       city: { label: '城市是', end: '' },
       time: { label: '星期和时段是', end: '' },
-      date: { label: '时间在', end: '' },
+      date: { label: '日期在', end: '' },
       query: { label: '查询参数包含', end: '' },
       share: { label: '访客属于随机抽取的', end: '%' },
       address: { label: 'IP 地址属于', end: '' },
