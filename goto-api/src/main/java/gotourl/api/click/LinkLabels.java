@@ -45,10 +45,11 @@ record LinkLabels(
    * @param domain empty for the default domain
    * @param shortUrl empty for an orphan visit
    * @param title empty if the link has none, or if it is not shown
+   * @param utm the {@link UtmLabel}, which is a part of the target, so a share must not show it
    */
-  record Label(String value, String domain, String shortUrl, String title) {
+  record Label(String value, String domain, String shortUrl, String title, String utm) {
 
-    static final Label REMOVED = new Label("", "", "", "");
+    static final Label REMOVED = new Label("", "", "", "", "");
   }
 
   /** Reads links concurrently, so that the other methods need not read them one by one. */
@@ -94,12 +95,14 @@ record LinkLabels(
 
   private Label ofCurrentCode(Link visited) {
     Link current = totals.currentLink(visited);
-    return isShown.test(current) ? label(current, current.metadata().title()) : Label.REMOVED;
+    // A previous code stands in for a link that the caller cannot access.
+    String utm = current.isCurrentCode() ? UtmLabel.of(current) : "";
+    return isShown.test(current) ? label(current, current.metadata().title(), utm) : Label.REMOVED;
   }
 
   /** Returns the label with the short code that was visited, which may be a previous code. */
   Label of(long number) {
-    return label(number, visited -> label(visited, ""));
+    return label(number, visited -> label(visited, "", ""));
   }
 
   /** Returns the domain and code for a click export. A visit that matched no link has no code. */
@@ -121,17 +124,18 @@ record LinkLabels(
 
   private Label label(long number, Function<Link, Label> ofLink) {
     return Orphan.of(number)
-        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", ""))
+        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", "", ""))
         .orElseGet(() -> link(number).map(ofLink).orElse(Label.REMOVED));
   }
 
-  private Label label(Link link, String title) {
+  private Label label(Link link, String title, String utm) {
     LinkKey key = link.key();
     return new Label(
         key.code(),
         urls.isInDefaultDomain(key) ? "" : urls.domainName(key),
         urls.shortUrl(key),
-        title);
+        title,
+        utm);
   }
 
   private String orphansDomain(long number) {

@@ -69,6 +69,7 @@ record StatisticsResponse(
       String value,
       @Nullable String shortUrl,
       @Nullable String title,
+      @Nullable String utmLabel,
       @Nullable String domain,
       long clicks) {}
 
@@ -111,6 +112,9 @@ record StatisticsResponse(
           .optional("title", TEXT.nullFor(""), Row::title)
           .doc(
               "The link's title, in the breakdown by link. Null if it has none, or if the API key cannot access the link.")
+          .optional("utmLabel", TEXT, Row::utmLabel)
+          .doc(
+              "The first 128 characters of utm_content, or else of utm_term, in the link's current target, without the suffix of an A/B variant. It is not recorded with clicks, and is omitted in shared statistics and if the API key cannot access the link.")
           .optional("domain", TEXT.nullFor(""), Row::domain)
           .doc("The domain, in the breakdown by link. Null for the default domain.")
           .field("clicks", COUNT, Row::clicks);
@@ -220,13 +224,13 @@ record StatisticsResponse(
   private static JsonObject<View> breakdowns() {
     JsonObject<View> by = new JsonObject<>();
     for (Dimension dimension : Dimension.values()) {
-      by = by.optional(dimension.apiName(), TOP, view -> view.result.top(dimension, view.labels));
+      by = by.optional(dimension.apiName(), TOP, view -> view.result.top(dimension, view));
     }
     return by.optional(
             TagClicks.API_NAME,
             TOP,
             view -> view.result.tags.map(view.result::topValues).orElse(null))
-        .optional(ExpiredVisits.API_NAME, TOP, view -> view.result.topExpiredLinks(view.labels));
+        .optional(ExpiredVisits.API_NAME, TOP, view -> view.result.topExpiredLinks(view));
   }
 
   /** Queries the store for both time ranges. This is CPU-intensive. */
@@ -286,7 +290,7 @@ record StatisticsResponse(
         .toList();
   }
 
-  private @Nullable Top top(Dimension dimension, LinkLabels labels) {
+  private @Nullable Top top(Dimension dimension, View view) {
     Breakdown breakdown = statistics.by().get(dimension);
     if (breakdown == null || !query.by().contains(dimension)) {
       return null;
@@ -295,21 +299,21 @@ record StatisticsResponse(
       // The stored values are links, not rules.
       return topValues(new Breakdown(List.of(new Value("", statistics.clicks())), 0));
     }
-    return dimension == Dimension.LINK ? topLinks(breakdown, labels) : topValues(breakdown);
+    return dimension == Dimension.LINK ? topLinks(breakdown, view) : topValues(breakdown);
   }
 
-  private @Nullable Top topExpiredLinks(LinkLabels labels) {
+  private @Nullable Top topExpiredLinks(View view) {
     Breakdown rules = statistics.by().get(Dimension.RULE);
     return rules == null || !query.byExpiredLink()
         ? null
-        : topLinks(isOfOrphans ? ExpiredVisits.byLink(rules) : new Breakdown(List.of(), 0), labels);
+        : topLinks(isOfOrphans ? ExpiredVisits.byLink(rules) : new Breakdown(List.of(), 0), view);
   }
 
   private Top topValues(Breakdown breakdown) {
     return new Top(
         breakdown.values().stream()
             .limit(query.top())
-            .map(value -> new Row(value.value(), null, null, null, value.clicks()))
+            .map(value -> new Row(value.value(), null, null, null, null, value.clicks()))
             .toList(),
         breakdown);
   }
@@ -318,10 +322,10 @@ record StatisticsResponse(
    * Returns the click count of each link. Clicks on a link's previous short codes count toward that
    * link. All deleted links are combined into one row.
    */
-  private Top topLinks(Breakdown breakdown, LinkLabels labels) {
+  private Top topLinks(Breakdown breakdown, View view) {
     // An exact ranking needs all links, because the last ones can add up to a top row.
     Map<Long, Label> found =
-        labels.ofCurrentCodes(
+        view.labels.ofCurrentCodes(
             breakdown.values().stream().map(value -> Long.valueOf(value.value())).toList(),
             isAggregate ? query.top() : Integer.MAX_VALUE);
     Map<Label, Long> links = new HashMap<>();
@@ -338,17 +342,18 @@ record StatisticsResponse(
                         entry -> entry.getKey(),
                         Comparator.comparing(Label::value).thenComparing(Label::domain)))
             .limit(query.top())
-            .map(entry -> row(entry.getKey(), entry.getValue()))
+            .map(entry -> row(entry.getKey(), entry.getValue(), view.subject != null))
             .toList();
     return new Top(rows, breakdown);
   }
 
-  private static Row row(Label label, long clicks) {
+  private static Row row(Label label, long clicks, boolean isShared) {
     boolean isLink = !label.shortUrl().isEmpty();
     return new Row(
         label.value(),
         isLink ? label.shortUrl() : null,
         isLink ? label.title() : null,
+        isShared || label.utm().isEmpty() ? null : label.utm(),
         label.value().isEmpty() ? null : label.domain(),
         clicks);
   }

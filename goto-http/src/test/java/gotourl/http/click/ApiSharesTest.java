@@ -22,6 +22,7 @@ public class ApiSharesTest {
   private static final String API = "/-/api/v1/";
   private static final String SHARES = API + "shares";
   private static final String STATS = API + "shared-stats?from=2026-12-01&to=2026-12-31";
+  private static final String BY_LINK = API + "stats?from=2026-12-01&to=2026-12-04&by=link";
 
   private final KnownSecrets secrets = new KnownSecrets();
   private final TestServer server = new TestServer(Setup.USUAL, secrets);
@@ -83,6 +84,31 @@ public class ApiSharesTest {
     assertThat(admin.delete(SHARES + "/" + share.field("id")).status()).isEqualTo(204);
     assertThat(statistics(share, "").status()).isEqualTo(404);
     assertThat(admin.get(SHARES).list("shares")).isEmpty();
+  }
+
+  @Test
+  void aLinkRowHasTheUtmLabelOfItsTargetExceptInShares() throws IOException {
+    admin.patch(API + "links/docs", "{\"longUrl\": \"https://example.org/?utm_content=banner\"}");
+
+    assertThat(admin.get(BY_LINK).response().body())
+        .containsOnlyOnce("utmLabel")
+        .contains("\"utmLabel\":\"banner\"");
+    for (String subject : List.of("{'shortCode': 'docs'}", "{'tag': 'shop'}")) {
+      assertThat(statistics(share(admin, subject), "&by=link").response().body())
+          .contains("\"value\":\"docs\"")
+          .doesNotContain("utmLabel", "banner");
+    }
+  }
+
+  @Test
+  void aCallerWhoCannotAccessALinkDoesNotGetItsUtmLabel() throws IOException {
+    ApiClient shop = new ApiClient(server, secrets.ofTags(Set.of("shop"), Scope.READ));
+    admin.patch(API + "links/docs", "{\"longUrl\": \"https://example.org/?utm_content=banner\"}");
+    admin.patch(API + "links/docs", "{\"shortCode\": \"manual\"}");
+    assertThat(shop.get(BY_LINK).response().body()).contains("banner");
+
+    admin.patch(API + "links/manual", "{\"tags\": [\"food\"]}");
+    assertThat(shop.get(BY_LINK).response().body()).contains("clicks").doesNotContain("banner");
   }
 
   @Test
