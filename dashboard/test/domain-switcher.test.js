@@ -35,7 +35,7 @@ browserTest('every route and every link on it keeps the selected domain', async 
     await eventually(() => page.locator('.spinner:visible').count(), 0);
     assert.equal(await selector(page).inputValue(), 'client.example', url);
     const found = await page
-      .locator('a[href^="#/"]')
+      .locator(url.includes('part=tags') ? 'nav a[href^="#/"]' : 'a[href^="#/"]')
       .evaluateAll((all) => all.map((a) => a.getAttribute('href') ?? ''));
     for (const next of found) {
       assert.match(next, /(domain|in)=client\.example/, `on ${url}`);
@@ -46,6 +46,36 @@ browserTest('every route and every link on it keeps the selected domain', async 
   }
   const views = new Set(queue.map((url) => /\w+/.exec(url)?.[0]));
   assert.deepEqual([...views].sort(), ['home', 'link', 'links', 'moving', 'settings', 'statistics']);
+});
+
+browserTest("a tag's count opens a list of that many links, whichever domain is selected", async ({ page, server }) => {
+  const link = { longUrl: 'https://example.org/', tags: ['counted'] };
+  const codes = ['aliased', 'renamed', 'archived', 'trashed'];
+  await server.add(...codes.map((shortCode) => ({ ...link, shortCode })));
+  await server.call('PATCH', 'links/aliased', { aliases: ['alias'] });
+  await server.call('PATCH', 'links/renamed', { shortCode: 'new-name' });
+  await server.call('PATCH', 'links/archived', { archived: true });
+  await server.call('DELETE', 'links/trashed');
+  try {
+    await page.goto('/-/#/settings?part=tags&in=client.example');
+    await page.getByRole('link', { name: '3 links' }).click();
+    await hasCount(page, '3 links');
+    assert.equal(await selector(page).inputValue(), '');
+  } finally {
+    for (const code of ['aliased', 'new-name', 'archived']) {
+      await server.call('DELETE', `links/${code}`);
+    }
+  }
+});
+
+browserTest('the tag filter has counts only if nothing else narrows the list', async ({ page }) => {
+  for (const [query, expected] of Object.entries({ '': '2', 'domain=client.example': '', 'search=ours': '' })) {
+    await page.goto(`/-/#/links?${query}`);
+    await page.getByRole('button', { name: 'Filter', exact: true }).click();
+    await page.locator('#filter-tag').fill('sal');
+    await eventually(() => page.getByRole('option', { name: 'sale' }).locator('small').innerText(), expected);
+    await page.getByRole('heading', { name: 'Links' }).click();
+  }
 });
 
 browserTest('a report, its share and its comparison cover only the selected domain', async ({ page, server }) => {

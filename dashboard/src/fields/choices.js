@@ -54,12 +54,6 @@ export const domainSelect = (id, label, chosen, choose) => html`<select id=${id}
   ${ownDomains().map((name) => html`<option value=${name} .selected=${live(name === chosen)}>${domainLabel(name)}</option>`)}
 </select>`;
 
-/** Returns the other users' API keys, for the author filter. Only administrators can see them. */
-export function otherPeople() {
-  const { secrets = [], revoked = [] } = allApiKeys.value ?? {};
-  return [...secrets, ...revoked].filter(({ number }) => number !== currentUser()?.number);
-}
-
 /** Loads the choices for the filter menu. */
 export function loadChoices() {
   checkForUsers();

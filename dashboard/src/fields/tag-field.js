@@ -41,9 +41,10 @@ async function findTags(search, signal) {
  * Creates a tag input that keeps its typed text and suggestions between renders.
  *
  * @param {string} id the ID of the input element
- * @param {{hasAutofocus?: boolean, isFilter?: boolean}} [how] isFilter: whether the field only selects existing tags
+ * @param {{hasAutofocus?: boolean, isFilter?: boolean, hidesCounts?: () => boolean}} [how] isFilter: whether the field
+ *   only selects existing tags
  */
-export function tagField(id, { hasAutofocus = false, isFilter = false } = {}) {
+export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCounts } = {}) {
   let typed = '';
   /** @type {Tag[]} */
   let offered = [];
@@ -160,7 +161,7 @@ export function tagField(id, { hasAutofocus = false, isFilter = false } = {}) {
 
   const option = (/** @type {Tag} */ { name, links }, /** @type {number} */ index) => html`<li role="option"
     id="${id}-offer-${index}" aria-selected=${index === active} @click=${() => add(name)}
-    >${links === undefined ? t.tags.create(name) : html`${tagLabel(name)} <small>${showsCounts() ? number(links) : nothing}</small>`}</li>`;
+    >${links === undefined ? t.tags.create(name) : html`${tagLabel(name)} <small>${showsCounts() && !hidesCounts?.() ? number(links) : nothing}</small>`}</li>`;
 
   /**
    * @param {string[]} shown

@@ -4,23 +4,26 @@ import { get } from '../api/client.js';
 import { usesOwners } from '../api/ownership.js';
 import { Remote } from '../api/remote.js';
 import { hasFeature, may } from '../api/session.js';
-import { otherPeople } from '../fields/choices.js';
 import { tagField } from '../fields/tag-field.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { picker } from '../owners/picker.js';
-import { among, authors, currentOwners, inOrder } from '../owners/search.js';
-import { change, go, route } from '../route.js';
+import { among, authors, currentOwners, inOrder, otherPeople } from '../owners/search.js';
+import { change, go, route, selectedDomain } from '../route.js';
 import { t } from '../texts.js';
 import { readableHost } from '../urls/international.js';
 import { filterSelect } from './filter-select.js';
 import { pages } from './pages.js';
 import { authorText, ownerText, rememberName } from './people.js';
-import { withTags } from './query.js';
+import { isFiltered, withTags } from './query.js';
 
 const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up']);
 
-const tagInput = tagField('filter-tag', { isFilter: true });
+const tagInput = tagField('filter-tag', {
+  isFilter: true,
+  // The counts cover all links, so they would promise more than a narrowed list has.
+  hidesCounts: () => !!selectedDomain() || isFiltered(route().query),
+});
 
 const anyone = among(() => [{ value: null, name: t.links.anyone, icon: 'filter' }]);
 

@@ -1,8 +1,8 @@
 // The searches behind the pickers for owners and authors.
 
+import { allApiKeys } from '../api/api-keys.js';
 import { get } from '../api/client.js';
 import { unaccented } from '../ui/accents.js';
-import { otherPeople } from '../fields/choices.js';
 import { pages } from '../link-list/pages.js';
 import { groupOf, mayChange, maySearchOwners, ownerIcon, ownerLabel } from '../api/ownership.js';
 import { currentUser, may } from '../api/session.js';
@@ -96,3 +96,9 @@ export const authors = inOrder(
     otherPeople().map(({ number, name }) => ({ value: String(number), name, detail: t.session.apiKey, icon: 'key' })),
   ),
 );
+
+/** Returns the other users' API keys, for the author filter. Only administrators can see them. */
+export function otherPeople() {
+  const { secrets = [], revoked = [] } = allApiKeys.value ?? {};
+  return [...secrets, ...revoked].filter(({ number }) => number !== currentUser()?.number);
+}

@@ -60,7 +60,8 @@ async function remove(/** @type {Tag} */ tag) {
 }
 
 function row(/** @type {Tag} */ tag, /** @type {number} */ index) {
-  const [links, statistics] = [link('links', { tag: tag.name }), link('statistics', { tag: tag.name })];
+  // The count covers all domains, so these links clear the selected one.
+  const [links, statistics] = [link('links', { tag: tag.name }, ''), link('statistics', { tag: tag.name }, '')];
   return item({
     title: tagLabel(tag.name, links),
     actions: html`<a class="button bare soft" href=${links}>${many(tag.links, t.common.links)}</a>
