@@ -11,12 +11,6 @@ export function resolveCode(/** @type {Pick<Link, 'domain'>} */ link, /** @type 
   return { shortCode: reference.slice(colon + 1), domain: name === DEFAULT_DOMAIN ? null : name };
 }
 
-/** Returns the parameters of the page of the link that a reference refers to. */
-export function routeOfCode(/** @type {Link} */ link, /** @type {string} */ reference) {
-  const { shortCode, domain } = resolveCode(link, reference);
-  return { code: shortCode, domain };
-}
-
 /** Formats a reference. A code in another domain is shown with its host, and any other code with the prefix. */
 export function codeLabel(/** @type {Link} */ link, /** @type {string} */ reference, prefix = '') {
   const { shortCode, domain } = resolveCode(link, reference);

@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { repeat } from '../lib/directives/repeat.js';
-import { focusOn, isLeft } from '../ui/focus.js';
+import { focusOn } from '../ui/focus.js';
 import { anyOf } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
@@ -146,3 +146,7 @@ function closeByKey(/** @type {KeyboardEvent} */ event) {
     focusOn(`#${id}`);
   }
 }
+
+/** Returns whether a focusout event moves the focus out of the listener's element. Window switches are ignored. */
+const isLeft = (/** @type {FocusEvent} */ { currentTarget, relatedTarget }) =>
+  !!relatedTarget && !(/** @type {Node} */ (currentTarget).contains(/** @type {Node} */ (relatedTarget)));

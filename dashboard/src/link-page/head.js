@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { BASE_PATH } from '../base-path.js';
 import { link as linkTo } from '../route.js';
-import { codeLabel, otherCodeLabels, routeOfCode } from '../api/code-reference.js';
+import { codeLabel, otherCodeLabels, resolveCode } from '../api/code-reference.js';
 import { currentDestination } from '../api/destination.js';
 import { copy, copyShortUrl } from '../ui/copy.js';
 import { day, listOf, moment, number, readable } from '../ui/format.js';
@@ -207,4 +207,10 @@ export function head(draft) {
     </div>
     ${notice(draft)} ${ownerNotice(link)}
   </div>`;
+}
+
+/** Returns the parameters of the page of the link that a reference refers to. */
+function routeOfCode(/** @type {Link} */ link, /** @type {string} */ reference) {
+  const { shortCode, domain } = resolveCode(link, reference);
+  return { code: shortCode, domain };
 }

@@ -1,7 +1,8 @@
 // The key figures, with their change from the previous period.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { number, percentChange, share } from '../ui/format.js';
+import { number } from '../ui/format.js';
+import { percentChange, share } from './percent.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';

@@ -3,7 +3,7 @@
 
 import { html, nothing, svg } from '../lib/lit-html.js';
 import { guard } from '../lib/directives/guard.js';
-import { share } from '../ui/format.js';
+import { share } from './percent.js';
 import { countryName } from '../ui/names.js';
 import { lazyRemote } from '../api/lazy-remote.js';
 import { change, route } from '../route.js';

@@ -2,7 +2,8 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { openDialog } from '../ui/dialogs.js';
-import { number, share } from '../ui/format.js';
+import { number } from '../ui/format.js';
+import { share } from './percent.js';
 import { icon } from '../ui/icons.js';
 import { failed } from '../ui/states.js';
 import { change } from '../route.js';

@@ -1,7 +1,8 @@
 // The rows of a breakdown. Clicking a row filters all statistics by its value, or opens its link.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { number, share } from '../ui/format.js';
+import { number } from '../ui/format.js';
+import { share } from './percent.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { change, link } from '../route.js';

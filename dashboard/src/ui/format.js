@@ -4,12 +4,6 @@ import { locale, t } from '../texts.js';
 import { number } from '../numbers.js';
 
 const short = new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 });
-const parts = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 });
-const percents = new Intl.NumberFormat(locale, {
-  style: 'percent',
-  maximumFractionDigits: 0,
-  signDisplay: 'exceptZero',
-});
 const days = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 const moments = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
 const either = new Intl.ListFormat(locale, { type: 'disjunction' });
@@ -29,15 +23,6 @@ export { number };
 
 /** Formats 12,345 as 12.3K. */
 export const shortNumber = (/** @type {number} */ value) => (value < 10_000 ? number(value) : short.format(value));
-
-/** Formats a share as a percentage, such as 25%. A share that would round to zero is <1%. */
-export function share(/** @type {number} */ part, /** @type {number} */ all) {
-  const fraction = part / Math.max(all, 1);
-  return fraction > 0 && fraction < 0.005 ? `<${parts.format(0.01)}` : parts.format(fraction);
-}
-
-/** Formats a change in percent with its sign, such as +25%. */
-export const percentChange = (/** @type {number} */ percent) => percents.format(percent / 100);
 
 /** @param {string | number | Date} time */
 export const day = (time) => days.format(new Date(time));
