@@ -62,6 +62,32 @@ browserTest(
   },
 );
 
+browserTest('the list and Top links tell links apart by their utm_content or utm_term', async ({ page, server }) => {
+  const variant = {
+    longUrl: 'https://example.org/?utm_content=side-variant-b',
+    conditions: [{ type: 'share', value: '50' }],
+  };
+  await server.add(
+    { shortCode: 'banner1', longUrl: 'https://example.org/?utm_campaign=fall&utm_term=shoes&utm_content=top' },
+    { shortCode: 'banner2', longUrl: 'https://example.org/?utm_content=side-variant-a', rules: [variant] },
+    { shortCode: 'banner3', longUrl: 'https://example.org/?utm_term=red+shoes' },
+  );
+  for (const code of ['banner1', 'banner2', 'banner3']) {
+    await server.click(code);
+  }
+  await server.clicksCounted();
+  const labels = async () => (await page.locator('.utm-label:visible').allInnerTexts()).sort();
+  for (const view of ['links?search=banner', 'statistics']) {
+    await page.goto(`/-/#/${view}`);
+    await page
+      .locator(view === 'statistics' ? '.link-label' : '.row-name')
+      .first()
+      .waitFor();
+    await eventually(labels, ['red shoes', 'side', 'top']);
+    assert.deepEqual(await axeViolations(page), []);
+  }
+});
+
 browserTest('the row of an expired link shows where its visitors go', async ({ page, server }) => {
   const expiredUrl = 'https://example.org/recording';
   await server.add({ shortCode: 'webinar', longUrl, expiredUrl, validUntil: '2020-01-01T00:00:00Z' });

@@ -15,7 +15,7 @@ import { link as linkTo } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { many, t, withMarkup } from '../texts.js';
-import { readUtm, withoutUtm } from '../urls/utm.js';
+import { readUtm, VARIANT, withoutUtm } from '../urls/utm.js';
 import { restore } from './actions.js';
 import { badges } from './badges.js';
 import { isNew } from './pages.js';
@@ -48,7 +48,7 @@ export const row = (link, index, total, isOutline) => html`<li
   ${may('read') && !isOutline ? checkbox(link, index) : nothing}
   ${isOutline ? nothing : picture(link)}
   ${description(link, isOutline)}
-  <span class="row-badges">${badges(link)}${otherCodes(link)}${isOutline ? nothing : campaign(link)}</span>
+  <span class="row-badges">${badges(link)}${otherCodes(link)}${isOutline ? nothing : [campaign(link), utmLabel(link)]}</span>
   <span class="row-tags">${tags(link.tags)}</span>
   ${isOutline ? nothing : link.state === 'binned' && mayChange(link) ? restoreButton(link) : link.movedTo ? nothing : clicks(link)}
   <time datetime=${link.createdAt} title=${isOutline ? nothing : moment(link.createdAt)}>${day(link.createdAt)}</time>
@@ -61,7 +61,7 @@ const description = (/** @type {Link} */ link, /** @type {boolean} */ isOutline)
     ${isOutline ? nothing : copyButton(link)}
   </span>
   <span class="row-about">${link.title ? html`<bdi class="row-title">${link.title}</bdi>` : nothing}
-    <span class="row-target" translate="no">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? t.links.codeOf(codeLabel(link, link.movedTo, '/')) : readable(withoutUtm(currentDestination(link)))}</bdi></span>
+    <span class="row-target" translate="no">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? t.links.codeOf(codeLabel(link, link.movedTo, '/')) : readable(withoutUtm(currentDestination(link)))}</bdi>${isOutline ? nothing : utmLabel(link)}</span>
   </span>`;
 
 function otherCodes(/** @type {Link} */ link) {
@@ -78,6 +78,16 @@ function campaign(/** @type {Link} */ { longUrl }) {
   return name
     ? html`<a class="row-campaign" href=${href}>${icon('campaign')}<span class="hidden">${t.links.campaign}: </span><bdi>${name}</bdi></a>`
     : nothing;
+}
+
+/**
+ * Renders the UTM value that tells the links of a campaign apart, like utmLabel in the statistics API. It leaves out the
+ * suffix of an A/B variant, because the row covers all variants. A phone shows it after the destination.
+ */
+function utmLabel(/** @type {Link} */ { longUrl, rules }) {
+  const isTest = rules.some((rule) => VARIANT.test(readUtm(rule.longUrl, 'content')));
+  const text = readUtm(longUrl, 'content').replace(isTest ? VARIANT : '', '') || readUtm(longUrl, 'term');
+  return text ? html`<span class="utm-label" translate="no"><bdi>${text}</bdi></span>` : nothing;
 }
 
 /**

@@ -42,13 +42,15 @@ import { readableHost } from '../urls/international.js';
 /** The dimensions that most clicks lack. */
 const SPARSE = ['tag', 'utmCampaign', 'utmSource', 'utmMedium'];
 
-/** Renders a link's title, if it has one, and its short link without the default domain. */
+/** Renders a link's title, if it has one, its short link without the default domain, and any UTM label. */
 export const linkLabel = (
   /** @type {string | null} */ domain,
   /** @type {string} */ code,
   /** @type {string | null} */ title,
+  utmLabel = '',
 ) =>
-  html`<span class="link-label">${title ? html`<bdi class="link-title">${title}</bdi>` : nothing} <span>${shortLink(domain, code)}</span></span>`;
+  html`<span class="link-label">${title ? html`<bdi class="link-title">${title}</bdi>` : nothing} <span
+    class=${utmLabel ? 'with-utm' : nothing}>${shortLink(domain, code)}${utmLabel ? html`<span class="utm-label" translate="no"><bdi>${utmLabel}</bdi></span>` : nothing}</span></span>`;
 
 /**
  * Returns the rows for one value, which is usually a single row.
@@ -112,10 +114,10 @@ export function destinationRows(/** @type {Context} */ context, /** @type {Value
 }
 
 /** @param {Context} context @param {Value} entry */
-function linkDetails({ query, isPublic }, { value: code, domain = null, shortUrl, title = null }) {
+function linkDetails({ query, isPublic }, { value: code, domain = null, shortUrl, title = null, utmLabel }) {
   return {
-    name: [title, shortLinkText(domain, code)].filter(Boolean).join(' · '),
-    label: linkLabel(domain, code, title),
+    name: [title, shortLinkText(domain, code), utmLabel].filter(Boolean).join(' · '),
+    label: linkLabel(domain, code, title, utmLabel),
     shortUrl,
     title,
     ...(!isPublic && { href: link('link', { code, domain, ...following(query) }) }),

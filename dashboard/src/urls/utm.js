@@ -2,6 +2,9 @@
 
 export const UTM_NAMES = /** @type {const} */ (['source', 'medium', 'campaign', 'term', 'content']);
 
+/** The end of the utm_content of a variant in an A/B test. */
+export const VARIANT = /(?:^|-)variant-(([a-z])\2?)$/;
+
 /** Splits a URL into the part before the query, the query parameters and the fragment. */
 export function partsOf(/** @type {string} */ target) {
   const [, start = '', query = '', end = ''] = /^([^?#]*)\??([^#]*)(.*)$/s.exec(target) ?? [];

@@ -3,17 +3,15 @@
 
 import { firstVariant, letterOf, variantUrls } from '../fields/variants.js';
 import { isWebUrl } from './utm-fields.js';
-import { readUtm, writeUtm } from './utm.js';
+import { readUtm, VARIANT, writeUtm } from './utm.js';
 import { unwrap } from './parse.js';
 
 /** @typedef {import('./campaign.js').Destinations} Destinations */
 
-const LABEL = /(?:^|-)variant-(([a-z])\2?)$/;
-
-const letterIn = (url = '') => LABEL.exec(readUtm(url, 'content'))?.[1];
+const letterIn = (url = '') => VARIANT.exec(readUtm(url, 'content'))?.[1];
 
 const unlabelled = (/** @type {string} */ url) =>
-  letterIn(url) ? writeUtm(url, 'content', readUtm(url, 'content').replace(LABEL, '')) : url;
+  letterIn(url) ? writeUtm(url, 'content', readUtm(url, 'content').replace(VARIANT, '')) : url;
 
 /** @type {(link: Destinations, urls: string[]) => Destinations} */
 const withVariants = ({ rules, template }, [longUrl = '', ...others]) => ({
