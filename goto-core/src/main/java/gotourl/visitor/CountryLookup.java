@@ -57,7 +57,7 @@ public interface CountryLookup {
 
   /**
    * Returns a lookup for a visitor whose country is given, and whose place is found on demand. Its
-   * names are read like those of this lookup.
+   * city names have districts if this lookup's names do.
    */
   default CountryLookup given(String country, Function<@Nullable InetAddress, Location> places) {
     return new CountryLookup() {

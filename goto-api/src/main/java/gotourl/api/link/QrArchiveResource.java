@@ -50,7 +50,7 @@ final class QrArchiveResource {
   private final MemoryBudget parsing = new MemoryBudget(QrArchiveInput.MAX_PARSED_BYTES);
   private final QueryPool pool = QueryPool.forQrArchives("goto-qr-zip-");
 
-  /** An admin's archive does not share a thread with those of other callers. */
+  /** Admins have their own threads, so other callers' archives do not slow theirs down. */
   private final QueryPool adminPool = QueryPool.forQrArchives("goto-qr-zip-admin-");
 
   /** Two archives keep their decoded logo between turns. Any others decode it in every turn. */

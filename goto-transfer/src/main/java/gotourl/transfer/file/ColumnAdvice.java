@@ -20,23 +20,21 @@ record ColumnAdvice(TableOptions options, TableHeader head) {
             || options.mentions(head.name(index))
             || options.mentions(Integer.toString(index + 1))
             || options.columns().containsKey(field);
-    return isStated ? byNumber(index, field) : plus(field + "=" + head.reference(index));
+    return isStated
+        ? byNumber(index, field)
+        : new ColumnAdvice(options.with(field, head.reference(index)), head);
   }
 
   /** Gives a column a field or a role, without changing how the others are detected. */
   ColumnAdvice byNumber(int index, String field) {
-    ColumnAdvice advice = this;
+    ColumnCorrections all = options.corrections();
     for (TableColumn column : TableColumn.SHORT_URLS) {
       Integer shortUrl = head.indexes().get(column);
       if (shortUrl != null && field.equals(TableColumn.CODE.label())) {
-        advice = advice.plus((shortUrl + 1) + "=" + ColumnCorrections.UNUSED); // It would win.
+        all = all.with(shortUrl, ColumnCorrections.UNUSED); // It would win over the code.
       }
     }
-    return advice.plus((index + 1) + "=" + field);
-  }
-
-  private ColumnAdvice plus(String entry) {
-    return new ColumnAdvice(TableOptions.ofMapping(options.columnsWith(entry)), head);
+    return new ColumnAdvice(options.with(all.with(index, field)), head);
   }
 
   String mapping() {

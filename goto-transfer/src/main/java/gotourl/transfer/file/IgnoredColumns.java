@@ -9,17 +9,13 @@ import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -51,12 +47,7 @@ final class IgnoredColumns {
   /** The columns that have URLs, by their names. */
   private final Map<String, UrlCounts> urls = new HashMap<>();
 
-  /** The UTM parameter that each column is named after, or an empty string. */
-  private final Map<String, String> parameters = new HashMap<>();
-
-  /** The columns with a UTM parameter that a target lacks. */
-  private final Set<Integer> lostParameters = new TreeSet<>();
-
+  private final IgnoredUtmColumns utm = new IgnoredUtmColumns();
   private final TableOptions options;
   private long rows;
 
@@ -98,12 +89,8 @@ final class IgnoredColumns {
       String name = layout.header().name(index);
       dropped.set(index, dropped.get(index) || !(value.isEmpty() || value.equals(link.target)));
       boolean isUrl = isUrl(value);
-      String parameter = parameters.computeIfAbsent(name, IgnoredColumns::parameter);
-      if (!parameter.isEmpty()
-          && !isUrl
-          && UtmParameters.isValue(value)
-          && UtmParameters.lacks(link.taggedTarget(), parameter)) {
-        lostParameters.add(index);
+      if (!isUrl) {
+        utm.drop(index, name, value, link);
       }
       if (isUrl && layout.header().hasTargets()) {
         UrlCounts counts = urls.computeIfAbsent(name, _ -> new UrlCounts(index));
@@ -127,13 +114,6 @@ final class IgnoredColumns {
     }
     fields.forEach(field -> links.merge(field, 1L, Long::sum));
     return !fields.isEmpty();
-  }
-
-  private static String parameter(String name) {
-    if (TableColumn.utm(name).isPresent()) {
-      return ColumnName.normalize(name).replace("utm", "utm_");
-    }
-    return name.toLowerCase(Locale.ROOT).startsWith("utm_") ? name : "";
   }
 
   void reportNames(TableHeader.Layout layout, RowPosition place, Consumer<Row> warnings) {
@@ -167,35 +147,7 @@ final class IgnoredColumns {
                   .formatted(flags.stream().map(QuotedText::of).collect(joining(", "))),
               new Diagnostic(Code.IGNORED_FLAGS, List.copyOf(flags))));
     }
-    if (!lostParameters.isEmpty()) {
-      List<String> names = lostParameters.stream().map(head::name).toList();
-      warnings.accept(
-          new Row.Warning(
-              place,
-              "the targets lack the UTM parameters in these columns: %s; %s"
-                  .formatted(
-                      names.stream().map(QuotedText::of).collect(joining(", ")), utmRemedy(head)),
-              new Diagnostic(Code.IGNORED_UTM, names)));
-    }
-  }
-
-  /** Says how to add the columns that have a free field, or else how to dismiss the warning. */
-  private String utmRemedy(TableHeader head) {
-    ColumnAdvice add = new ColumnAdvice(options, head);
-    ColumnAdvice ignore = add;
-    Set<TableColumn> taken = new TreeSet<>(head.indexes().keySet());
-    List<String> added = new ArrayList<>();
-    for (int index : lostParameters) {
-      Optional<TableColumn> field = TableColumn.utm(head.name(index));
-      if (field.isPresent() && taken.add(field.get())) {
-        add = add.byName(index, field.get().label());
-        added.add(QuotedText.of(head.name(index)));
-      }
-      ignore = ignore.byName(index, ColumnCorrections.IGNORE);
-    }
-    return added.isEmpty()
-        ? "add them to the URLs in the file, or ignore them with " + ignore.flag()
-        : "to add " + String.join(", ", added) + ", pass " + add.flag();
+    utm.warning(place, options, head).ifPresent(warnings);
   }
 
   /** Says how to use a column that adds parameters to targets. It is empty for any other column. */

@@ -170,7 +170,7 @@ final class JsonRows {
           }
         });
     return options
-        .with(TableColumn.CODE, JsonMaps.KEY)
+        .with(TableColumn.CODE.label(), JsonMaps.KEY)
         .with(new ColumnCorrections(moved))
         .mapping();
   }

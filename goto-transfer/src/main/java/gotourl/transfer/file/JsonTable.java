@@ -58,7 +58,7 @@ final class JsonTable implements Table {
         || shapeAt(json).findLinks(options)) {
       return options;
     }
-    return options.with(TableColumn.TARGET, field.get());
+    return options.with(TableColumn.TARGET.label(), field.get());
   }
 
   private JsonTable(

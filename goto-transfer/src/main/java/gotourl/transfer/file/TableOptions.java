@@ -131,11 +131,18 @@ public record TableOptions(
         .anyMatch(name::equalsIgnoreCase);
   }
 
-  TableOptions with(TableColumn field, String name) {
+  /** Returns these options with one more entry, which gives a named column a field or a role. */
+  TableOptions with(String field, String name) {
     Map<String, String> mapped = new LinkedHashMap<>(columns);
-    mapped.put(field.label(), name);
+    List<String> allIgnored = new ArrayList<>(ignored);
+    List<String> allPreferred = new ArrayList<>(preferred);
+    switch (field) {
+      case ColumnCorrections.IGNORE -> allIgnored.add(name);
+      case ColumnCorrections.PREFER -> allPreferred.add(name);
+      default -> mapped.put(field, name);
+    }
     return new TableOptions(
-        mapped, dates, inactive, expiresAtEndOfDay, ignored, preferred, corrections);
+        mapped, dates, inactive, expiresAtEndOfDay, allIgnored, allPreferred, corrections);
   }
 
   boolean skipsInactive() {
