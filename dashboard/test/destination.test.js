@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { variantUrls } from '../src/fields/variants.js';
-import { hasUtm, keepUtm, pageOf, suggestsKeeping, utmOf, withUtm } from '../src/urls/utm-fields.js';
+import { offerFor, withUtmInList } from '../src/urls/kept-utm.js';
+import { hasUtm, keepUtm, pageOf, utmOf, withUtm } from '../src/urls/utm-fields.js';
 import { partsOf, UTM_NAMES } from '../src/urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../src/urls/variant-labels.js';
 
@@ -50,13 +51,38 @@ test("a URL's own parameters take precedence, and a phone number gets none", () 
 });
 
 test('keeping parameters is preselected, unless a URL has its own campaign or only lacks some', () => {
-  const suggests = (/** @type {string} */ url) => suggestsKeeping(url, 'https://a.example/p?utm_term=t&utm_content=c');
+  const suggests = (/** @type {string} */ url) =>
+    offerFor([url], 'https://a.example/p?utm_term=t&utm_content=c', {}).isPreselected;
   for (const url of ['https://b.example/', 'https://a.example/p?utm_content=hero', 'https://www.a.example/p']) {
     assert.ok(suggests(url), url);
   }
   for (const url of ['https://a.example/p', 'https://a.example/p?utm_term=t', 'https://b.example/?utm_medium=m']) {
     assert.ok(!suggests(url), url);
   }
+});
+
+test('a URL with its own campaign gets only what the user has entered, even in a list', () => {
+  const urls = ['a.example/?utm_source=own', 'b.example/'];
+  const offer = offerFor(urls, '?utm_medium=old&utm_term=typed', { term: 'typed' });
+  assert.deepEqual(urls.map(offer.apply), [
+    'a.example/?utm_source=own&utm_term=typed',
+    'b.example/?utm_medium=old&utm_term=typed',
+  ]);
+  assert.ok(offer.isPreselected && offer.skipsCampaigns);
+  assert.deepEqual(offerFor(urls.slice(0, 1), '?utm_medium=old&utm_term=typed', { term: 'typed' }).names, ['term']);
+});
+
+test('a UTM field changes the URLs of a list, and clearing it removes only the value that it showed', () => {
+  const list = 'Top <a.example/?utm_content=top>,\nb.example/?utm_content=side\nc.example/';
+  assert.equal(
+    withUtmInList(list, '', { content: 'v (2)' }),
+    'Top a.example/?utm_content=v%20(2)\nb.example/?utm_content=v%20(2)\nc.example/',
+  );
+  assert.equal(withUtmInList(list, '', { content: null }), list);
+  assert.equal(
+    withUtmInList(list, '?utm_content=top', { content: null }),
+    'Top a.example/\nb.example/?utm_content=side\nc.example/',
+  );
 });
 
 /** @returns {import('../src/urls/campaign.js').Destinations} */

@@ -114,10 +114,12 @@ browserTest(
     await page.goto('/-/#/links?new=true');
     await destination(page).fill('<https://a.example/?utm_source=own&utm_term=own>,\nhttps://b.example/');
     await toggleSection(page, 'UTM');
+    await field(page, 'Term').fill('typo');
+    await field(page, 'Term').fill('');
     await field(page, 'Source').fill('all');
     await eventually(
       () => destination(page).inputValue(),
-      '<https://a.example/?utm_source=all&utm_term=own>,\nhttps://b.example/',
+      'https://a.example/?utm_source=all&utm_term=own\nhttps://b.example/',
     );
     assert.deepEqual(await create(page, server), [
       'https://a.example/?utm_source=all&utm_term=own',
@@ -148,7 +150,7 @@ browserTest('after random edits, the saved URLs are those that the form shows', 
     async () => append(page, ((await text()).split('\n').at(-1)?.includes('?') ? '&' : '?') + pair()),
     async () => destination(page).fill((await text()).replace(/[?&]utm_\w+=\w+$/, '')),
     () => field(page, pick(['Source', 'Medium', 'Campaign', 'Term', 'Content'])).fill(pick(['', 'typed'])),
-    () => field(page, 'Template').selectOption(pick(['', 'Mail'])),
+    async () => (await text()).includes('\n') || field(page, 'Template').selectOption(pick(['', 'Mail'])),
     async () => (await keepBox(page).count()) > 0 && keepBox(page).click(),
     async () =>
       destination(page)
@@ -170,9 +172,13 @@ browserTest('after random edits, the saved URLs are those that the form shows', 
       await nextFrame(page);
     }
     const isKept = (await keepBox(page).count()) > 0 && (await keepBox(page).isChecked());
-    const kept = isKept ? (await page.locator('.kept-utm small').innerText()).split(', ') : [];
+    const kept = isKept ? (await page.locator('.kept-utm small').first().innerText()).split(', ') : [];
+    const skipsCampaigns = await page.getByText('A URL with its own source').isVisible();
     const shown = (await text()).split('\n').map((line) => {
-      const lacking = kept.filter((each) => !line.includes(each.slice(0, each.indexOf('=') + 1)));
+      const isSkipped = skipsCampaigns && /utm_(source|medium|campaign)=/.test(line);
+      const lacking = kept.filter(
+        (each) => !line.includes(each.slice(0, each.indexOf('=') + 1)) && (!isSkipped || each.endsWith('=typed')),
+      );
       return line + lacking.map((each, index) => (index > 0 || line.includes('?') ? '&' : '?') + each).join('');
     });
     const saved = isNew

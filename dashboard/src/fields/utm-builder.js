@@ -86,8 +86,8 @@ function saveTemplate(/** @type {UtmValues} */ values) {
  *
  * @param {string} id the prefix of the inputs' IDs
  * @param {UtmValues} values
- * @param {(changes: Partial<UtmValues>) => void} change receives only the changed parameters, because `values` is
- *   outdated if another field changed since the last render
+ * @param {(changes: Partial<UtmValues>, isTemplate?: boolean) => void} change receives only the changed parameters,
+ *   because `values` is outdated if another field changed since the last render
  */
 export function utmBuilder(id, values, change) {
   const templates = utmTemplates.value?.templates ?? [];
@@ -102,7 +102,7 @@ export function utmBuilder(id, values, change) {
     const chosen = templates.find((each) => each.name === textOf(event));
     // The values of the previous template go away with it. All others stay, unless the new template sets them.
     const names = UTM_NAMES.filter((name) => chosen?.[name] || current?.[name]);
-    change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])));
+    change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])), true);
   };
   const hasValues = UTM_NAMES.some((name) => values[name]);
   const clear = () => {

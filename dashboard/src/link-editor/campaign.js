@@ -14,8 +14,14 @@ import { hint } from './field.js';
 
 export function campaign(/** @type {Draft} */ draft) {
   return [
-    utmBuilder(draft.idOf('utm'), utmOf(draft.values.longUrl), (changes) => draft.setUtm(changes)),
-    draft.isBatch ? (hasUtm(draft.values.longUrl) ? hint(t.editor.utmForAll) : nothing) : fullUrls(draft),
+    utmBuilder(draft.idOf('utm'), utmOf(draft.values.longUrl), (changes, isTemplate) =>
+      draft.setUtm(changes, isTemplate),
+    ),
+    draft.isBatch
+      ? hasUtm(draft.values.longUrl) && !draft.lackingUtm?.skipsCampaigns
+        ? hint(t.editor.utmForAll)
+        : nothing
+      : fullUrls(draft),
   ];
 }
 

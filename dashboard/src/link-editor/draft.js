@@ -4,9 +4,10 @@ import { DEFAULT_DOMAIN, findDomain } from '../api/domains.js';
 import { RulesDraft } from '../fields/rules-draft.js';
 import { isList } from '../fields/url-fields.js';
 import { redraw } from '../ui/redraw.js';
-import { inheritUtm, rewriteUrls, urlAfterEdit, withUtmInList } from '../urls/campaign.js';
+import { inheritUtm, rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
+import { offerFor, onlyUtm, withUtmInList } from '../urls/kept-utm.js';
 import { findUrls, unwrap } from '../urls/parse.js';
-import { describeUtm, keepUtm, pageOf, suggestsKeeping, withUtm } from '../urls/utm-fields.js';
+import { describeUtm, keepUtm, pageOf, utmOf, withUtm } from '../urls/utm-fields.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js';
 
@@ -14,12 +15,13 @@ import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js'
  * @typedef {object} FormFields
  * @property {string} newDomain
  * @property {string | null | undefined} password null removes it, and undefined keeps it
- * @property {string} list the destinations of several new links. longUrl then has the UTM parameters that they get.
+ * @property {string} list the destinations of several new links. longUrl then has only the values of the UTM fields.
  * @property {boolean} labelsVariants
  * @property {string[]} newCodes
  * @property {Record<string, import('../link-page/codes.js').CodeState>} codeStates
  *
  * @typedef {Api.Link & FormFields} Fields
+ * @typedef {import('../urls/kept-utm.js').Changes} UtmChanges
  */
 
 export const isSame = (/** @type {unknown} */ one, /** @type {unknown} */ other) =>
@@ -46,6 +48,14 @@ export class Draft {
 
   /** The destination before the typed text, whose UTM parameters that text can keep. */
   #previous = '';
+
+  /** What the user has entered in the UTM fields since the last save. @type {UtmChanges} */
+  #chosen = {};
+
+  #offer = offerFor([], '', {});
+
+  /** The list as it was typed, and the later changes to its UTM fields. @type {{text: string, shown: string, changes: UtmChanges} | null} */
+  #listEdit = null;
 
   /** The user's choice whether to keep them, which lasts while the checkbox is shown. @type {boolean | undefined} */
   #keeps;
@@ -153,37 +163,44 @@ export class Draft {
       [this.#previous, this.#keeps] = [this.values.longUrl, undefined];
     }
     const list = this.isNew && isList(text) ? text : '';
-    this.set('list', list);
     this.#entered = list ? '' : unwrap(text.trim());
-    const previous = this.#previous;
-    this.#keeps = this.#lacking.length > 0 ? this.#keeps : undefined;
-    const isSuggested = !text.trim() || this.#enteredUrls.some((url) => suggestsKeeping(url, previous));
-    this.set('longUrl', (this.#keeps ?? isSuggested) ? keepUtm(this.#entered, previous) : this.#entered, text);
+    this.#listEdit = null;
+    this.#setList(list);
+    this.#keeps = this.#offer.names.length > 0 ? this.#keeps : undefined;
+    const { names, apply } = this.#offer;
+    // While the field is empty, the UTM fields hold their values for the next URL.
+    const kept = !text.trim()
+      ? keepUtm('', this.#previous)
+      : list
+        ? onlyUtm(this.#previous, names)
+        : apply(this.#entered);
+    this.set('longUrl', this.keepsUtm || !text.trim() ? kept : this.#entered, text);
   }
 
-  get #enteredUrls() {
-    return this.values.list ? this.listed.urls.map(unwrap) : [this.#entered].filter(Boolean);
+  #setList(/** @type {string} */ list) {
+    this.set('list', list);
+    this.#offer = list
+      ? offerFor(this.listed.urls.map(unwrap), keepUtm('', this.#previous), this.#chosen)
+      : offerFor([this.#entered].filter(Boolean), this.#previous, this.#chosen);
   }
 
-  get #lacking() {
-    const [urls, previous] = [this.#enteredUrls, this.#previous];
-    const lacks = (/** @type {string} */ name) => (/** @type {string} */ url) =>
-      !readUtm(url, name) && readUtm(keepUtm(url, previous), name);
-    return UTM_NAMES.filter((name) => readUtm(previous, name) && urls.some(lacks(name)));
-  }
-
-  /** The UTM parameters that the form had and the text lacks, such as "utm_source=news". */
+  /** Describes the UTM parameters that the form had and the text lacks, or is null if there are none. */
   get lackingUtm() {
-    return this.typed('longUrl') === undefined ? '' : describeUtm(this.#previous, this.#lacking);
+    const { names, skipsCampaigns } = this.#offer;
+    return names.length > 0 && this.typed('longUrl') !== undefined
+      ? { text: describeUtm(this.#previous, names), skipsCampaigns }
+      : null;
   }
 
   /** Whether the link gets `lackingUtm`. */
   get keepsUtm() {
-    return this.values.longUrl !== this.#entered;
+    return this.#keeps ?? this.#offer.isPreselected;
   }
 
   set keepsUtm(keeps) {
     const text = this.destination;
+    // Selecting the checkbox chooses these values, as typing them does.
+    this.#chosen = keeps && !this.#offer.isPreselected ? utmOf(this.#previous) : this.#chosen;
     this.#keeps = keeps;
     this.destination = text;
   }
@@ -191,15 +208,26 @@ export class Draft {
   /** Shows the destination as it is saved. */
   finishDestination() {
     delete this.#typed['longUrl'];
+    this.#chosen = {};
     redraw();
   }
 
-  /** Changes UTM parameters in the text. The URLs of a list keep those that they lack. */
-  setUtm(/** @type {Partial<import('../urls/utm-fields.js').UtmValues>} */ changes) {
-    const list = withUtmInList(this.values.list, changes);
-    [this.#previous, this.#keeps] = [withUtm(this.values.longUrl, changes), true];
-    this.set('list', list);
-    this.set('longUrl', this.#previous, list || undefined);
+  /**
+   * Changes UTM parameters in the text. The URLs of a list keep those that they lack.
+   *
+   * @param {UtmChanges} changes
+   * @param {boolean} [isTemplate] a template gives way to the campaign of a URL that is entered later
+   */
+  setUtm(changes, isTemplate = false) {
+    const { list, longUrl: shown } = this.values;
+    const longUrl = withUtm(shown, changes);
+    this.#chosen = isTemplate && !list ? {} : { ...this.#chosen, ...changes };
+    if (list) {
+      const edit = (this.#listEdit ??= { text: list, shown, changes: {} });
+      [this.#previous, this.#keeps] = [longUrl, true];
+      this.#setList(withUtmInList(edit.text, edit.shown, Object.assign(edit.changes, changes)));
+    }
+    this.set('longUrl', longUrl, this.values.list || undefined);
   }
 
   /** The URLs in the list, and the text that is skipped. A list can be long, so it is parsed only once. */
@@ -226,7 +254,7 @@ export class Draft {
   /** Returns one of `urls` with the form's UTM parameters. */
   targetOf(url = this.urls[0] ?? '') {
     const { list, longUrl } = this.values;
-    return list ? keepUtm(unwrap(url), longUrl) : longUrl;
+    return !list ? longUrl : this.keepsUtm ? this.#offer.apply(unwrap(url)) : unwrap(url);
   }
 
   /** The destination with the UTM values that other URLs inherit. A kept variant's own values are left out. */

@@ -79,7 +79,8 @@ function keptUtm(/** @type {Draft} */ draft) {
     ? nothing
     : html`<label class="choice kept-utm">
       <input type="checkbox" .checked=${live(draft.keepsUtm)} @change=${() => (draft.keepsUtm = !draft.keepsUtm)}>
-      <span>${t.editor.keepUtm} <small class="hint" translate="no">${lackingUtm}</small></span>
+      <span>${t.editor.keepUtm} <small class="hint" translate="no">${lackingUtm.text}</small>
+        ${lackingUtm.skipsCampaigns ? html`<small class="hint">${t.editor.ownCampaigns}</small>` : nothing}</span>
     </label>`;
 }
 

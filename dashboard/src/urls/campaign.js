@@ -1,7 +1,7 @@
 // Applies the UTM parameters of a link's destination to its other web destinations: its rules and its URL template.
 
 import { unwrap } from './parse.js';
-import { hasUtm, isWebUrl, withUtm } from './utm-fields.js';
+import { hasUtm, isWebUrl } from './utm-fields.js';
 import { readUtm, UTM_NAMES, withoutUtm, writeUtm } from './utm.js';
 
 /** @typedef {Pick<Api.Link, 'longUrl' | 'rules' | 'template'>} Destinations */
@@ -25,19 +25,6 @@ export function inheritUtm(url, destination, previous, names = UTM_NAMES) {
     ? outdated.reduce((result, name) => writeUtm(result, name, readUtm(destination, name)), plain)
     : url;
 }
-
-/**
- * Changes the UTM parameters that the URLs in a text already have, and leaves the rest of the text as it is.
- *
- * @param {string} text
- * @param {Partial<import('./utm-fields.js').UtmValues>} changes
- */
-export const withUtmInList = (text, changes) =>
-  text.replace(/\S+/g, (word) => {
-    const url = unwrap(word.replace(/[,;]$/, ''));
-    const own = Object.entries(changes).filter(([name]) => readUtm(url, name));
-    return word.replace(url, () => withUtm(url, Object.fromEntries(own)));
-  });
 
 /** Lists the URLs of the rules and the template, each with a key that survives an edit of the URL. */
 const otherUrls = (/** @type {Destinations} */ { rules, template }) => [

@@ -1,6 +1,6 @@
 // Reads and changes the UTM fields of a destination, and keeps them when the destination changes.
 
-import { isOf, partsOf, readUtm, UTM_NAMES, withoutUtm, writeUtm } from './utm.js';
+import { isOf, partsOf, readUtm, UTM_NAMES, writeUtm } from './utm.js';
 
 /** @typedef {Record<typeof UTM_NAMES[number], string | null>} UtmValues */
 
@@ -34,14 +34,6 @@ export const addedUtm = (/** @type {string} */ url, /** @type {string} */ result
 /** Lists some parameters of a URL for people, as in "utm_source=news, utm_term=red shoes". */
 export const describeUtm = (/** @type {string} */ url, /** @type {string[]} */ names) =>
   names.map((name) => `utm_${name}=${readUtm(url, name)}`).join(', ');
-
-/**
- * Returns whether keeping the previous destination's parameters is preselected for a URL. It is not if the URL has a
- * campaign of its own, or if it is the previous destination with some parameters deleted.
- */
-export const suggestsKeeping = (/** @type {string} */ url, /** @type {string} */ previous) =>
-  !['source', 'medium', 'campaign'].some((name) => readUtm(url, name)) &&
-  (withoutUtm(url) !== withoutUtm(previous) || addedUtm(previous, url).length > 0);
 
 /** Returns a URL with those UTM parameters of the previous destination that it lacks, in their original spelling. */
 export function keepUtm(/** @type {string} */ url, /** @type {string} */ previous) {

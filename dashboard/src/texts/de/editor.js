@@ -29,6 +29,8 @@ export const editor = {
     useCode: (code) => `${code} verwenden`,
     utm: 'UTM-Parameter',
     keepUtm: 'UTM-Parameter behalten',
+    ownCampaigns:
+      'Eine URL mit eigener Quelle, eigenem Medium oder eigener Kampagne erhält nur die Werte, die Sie unter UTM eingeben.',
     utmForAll: 'Diese Parameter werden an jede URL angehängt.',
     time: 'Uhrzeit',
     viewLink: 'Link ansehen',

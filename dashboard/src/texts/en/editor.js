@@ -28,6 +28,7 @@ export const editor = {
     useCode: (/** @type {string} */ code) => `Use ${code}`,
     utm: 'UTM parameters',
     keepUtm: 'Keep the UTM parameters',
+    ownCampaigns: 'A URL with its own source, medium or campaign gets only the values that you enter under UTM.',
     utmForAll: 'These parameters are added to every URL.',
     time: 'Time',
     viewLink: 'View link',

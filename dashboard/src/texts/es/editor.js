@@ -29,6 +29,7 @@ export const editor = {
     useCode: (code) => `Usar ${code}`,
     utm: 'Parámetros UTM',
     keepUtm: 'Conservar los parámetros UTM',
+    ownCampaigns: 'Una URL con su propia fuente, medio o campaña solo recibe los valores que introduzcas en UTM.',
     utmForAll: 'Estos parámetros se añaden a todas las URL.',
     time: 'Hora',
     viewLink: 'Ver enlace',

@@ -30,6 +30,8 @@ export const editor = {
     useCode: (code) => `Utiliser ${code}`,
     utm: 'Paramètres UTM',
     keepUtm: 'Conserver les paramètres UTM',
+    ownCampaigns:
+      'Une URL qui a sa propre source, son propre support ou sa propre campagne ne reçoit que les valeurs saisies sous UTM.',
     utmForAll: 'Ces paramètres sont ajoutés à chaque URL.',
     time: 'Heure',
     viewLink: 'Voir le lien',

@@ -29,6 +29,7 @@ export const editor = {
     useCode: (code) => `${code} を使用`,
     utm: 'UTMパラメータ',
     keepUtm: 'UTMパラメータを保持',
+    ownCampaigns: '独自の参照元、メディア、キャンペーンを持つURLには、UTMで入力した値だけが追加されます。',
     utmForAll: 'これらのパラメータはすべてのURLに追加されます。',
     time: '時刻',
     viewLink: 'リンクを表示',

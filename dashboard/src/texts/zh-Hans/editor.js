@@ -29,6 +29,7 @@ export const editor = {
     useCode: (code) => `使用 ${code}`,
     utm: 'UTM 参数',
     keepUtm: '保留 UTM 参数',
+    ownCampaigns: '自带来源、媒介或广告系列的网址只会获得在 UTM 中输入的值。',
     utmForAll: '这些参数将添加到每个网址。',
     time: '时间',
     viewLink: '查看链接',
