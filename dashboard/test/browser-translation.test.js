@@ -45,19 +45,19 @@ for (const name of /** @type {const} */ ([
     const countAfterRedraw = () => redraw(page).then(() => translator.evaluate(({ count }) => count));
     await eventually(async () => (await countAfterRedraw()) - (await countAfterRedraw()), 0);
 
-    await page.goto('/-/#/settings?part=domains&new=true');
-    const field = page.getByRole('dialog').getByRole('textbox');
-    await page.getByLabel('Private domain').check();
-    await field.pressSequentially('shop.example');
-    await redraw(page);
-    assert.equal(await field.and(page.locator(':focus')).inputValue(), 'shop.example');
-    assert.ok(await page.getByLabel('Private domain').isChecked());
+    await page.goto('/-/#/links?new=true');
+    const field = page.getByRole('dialog').getByLabel('Destination URL');
+    await page.getByRole('button', { name: 'Advanced' }).click();
+    await page.getByLabel('Forward query parameters').check();
+    await field.pressSequentially('a.example b.example');
+    await page.getByText('Create 2 links').waitFor();
+    assert.equal(await field.and(page.locator(':focus')).inputValue(), 'a.example b.example');
+    assert.ok(await page.getByLabel('Forward query parameters').isChecked());
 
     await translator.evaluate((each) => each.showOriginal());
-    await page.getByText(/Private domain/).waitFor();
-    await page.keyboard.type('s');
-    await redraw(page);
-    assert.equal(await field.inputValue(), 'shop.examples');
+    await page.getByText('Create 2 links').waitFor();
+    await page.keyboard.type(' c.example');
+    await page.getByText('Create 3 links').waitFor();
   });
 
   browserTest(`every kind of binding is updated with ${name}`, async ({ page }) => {
