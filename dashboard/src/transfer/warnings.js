@@ -56,7 +56,7 @@ export function seriousWarnings(/** @type {ReportRow[]} */ rows) {
   const warnings = [...new Set(serious.filter((row) => !isNotice(row)).map(({ code }) => code))].map((code) => {
     const alike = serious.filter((row) => row.code === code);
     if (code !== 'second-code') {
-      return notice(list(alike.map(messageOf)), true);
+      return notice(list([...new Set(alike.map(messageOf))]), true);
     }
     const links = alike.map((row) => `${secondLinks(row)} (${positionOf(row)})`);
     return notice(html`${t.transfer.secondCodes}${list(links, 'remarks verbatim')}`, true);

@@ -269,6 +269,16 @@ class ColumnReadingTest {
         .isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"Ziel/URL, true", "htps//a.test/x, false", "https:a.test/x, false"})
+  void aSkippedRowIsAHeadingUnlessItHasAMistypedUrl(String cell, boolean isHeading) {
+    String file = "Promo," + cell + "\nx,https://a.test/\ny,https://b.test/\n";
+    ImportServer server =
+        new ImportServer().load(file.getBytes(UTF_8), ImportServer.columns("1=code,2=url"));
+
+    assertThat(server.hasSkippedHeading()).isEqualTo(isHeading);
+  }
+
   @Test
   void formatsWithFixedFieldsHaveNoReading() {
     assertThat(read("/x https://a.test/ 301\n", "").reading()).isEmpty();

@@ -78,6 +78,10 @@ final class ImportServer {
         .toList();
   }
 
+  boolean hasSkippedHeading() {
+    return reported.stream().anyMatch(row -> row.diagnostic().isHeading());
+  }
+
   List<String> messages() {
     return reported.stream().map(RowReport::toString).toList();
   }

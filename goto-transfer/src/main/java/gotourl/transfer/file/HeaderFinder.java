@@ -36,6 +36,9 @@ final class HeaderFinder {
   private static final Pattern URL =
       Pattern.compile("(?i)https?://.*|[^\\s/]+\\.\\p{L}{2,}(?:[/:?#].*)?", Pattern.DOTALL);
 
+  /** Finds a part of a URL, even of a mistyped one. */
+  private static final Pattern URL_PART = Pattern.compile("//|\\w\\.\\p{L}{2,20}/");
+
   private final List<TableRow> rows;
   private final TableOptions options;
   private final Map<TableColumn, String> chosen = new TreeMap<>();
@@ -174,7 +177,7 @@ final class HeaderFinder {
     boolean mayBeLink =
         hasUrl(row)
             || UnknownTable.hasTarget(row)
-            || row.cells().stream().anyMatch(IgnoredColumns::isUrl);
+            || row.cells().stream().anyMatch(URL_PART.asPredicate());
     return new Row.Warning(
         row.place(),
         "the row " + QuotedText.of(first) + " was skipped because " + reason,
