@@ -258,7 +258,7 @@ browserTest('the UTM parameters apply to all web destinations, unless a rule has
   await page.getByRole('button', { name: 'Add A/B test' }).click();
   const variant = page.getByRole('table', { name: 'A/B test' });
   await variant.getByRole('textbox', { name: 'Variant B' }).fill('https://example.org/b');
-  await variant.getByText('b?utm_source=mail&utm_campaign=old').waitFor();
+  await variant.getByText('+ utm_source=mail, utm_campaign=old').waitFor();
   await save(fixture, 'campaign');
   assert.deepEqual(await targets(), [
     'https://example.org/ios?utm_source=own',

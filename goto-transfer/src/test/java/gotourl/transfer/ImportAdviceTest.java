@@ -222,7 +222,7 @@ class ImportAdviceTest {
         "https://old.test/x/y,https://www.new.test/a,Desk\nhttps://www.old.test/x/z,https://www.new.test/b\n";
 
     for (Run first : List.of(run(map, "3=note"), run(map, "note=opis"), run(pairs, "3=note"))) {
-      assertThat(first.follow("columns").contents().get("a").metadata().note()).isEqualTo("Desk");
+      assertThat(first.follow("columns").content("a").metadata().note()).isEqualTo("Desk");
     }
   }
 
@@ -247,7 +247,7 @@ class ImportAdviceTest {
 
     assertThat(stop.output.getLast())
         .contains("use -columns \"shortUrl=1,url=2\" or -columns \"shortUrl=2,url=1\"");
-    assertThat(stop.follow("from").contents().get("a.php").settings().forwardsQuery()).isTrue();
+    assertThat(stop.follow("from").content("a.php").settings().forwardsQuery()).isTrue();
   }
 
   @ParameterizedTest

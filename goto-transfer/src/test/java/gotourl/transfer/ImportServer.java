@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -96,6 +97,10 @@ final class ImportServer {
     Map<String, LinkContent> contents = new TreeMap<>();
     links().forEach(link -> contents.put(link.key().code(), link.content()));
     return contents;
+  }
+
+  LinkContent content(String code) throws IOException {
+    return Objects.requireNonNull(contents().get(code), code);
   }
 
   /** Returns the links as "DOMAIN/CODE". */

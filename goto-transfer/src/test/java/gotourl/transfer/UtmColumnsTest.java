@@ -120,16 +120,15 @@ class UtmColumnsTest {
 
   @Test
   void aPatternKeepsItsPlaceholders() throws IOException {
-    var links =
+    ImportServer links =
         load(
-                "source,target,Q\n/a/*,http://t/a/*,mail\n/b/:id,http://t/b/:id/c,mail\n",
-                "3=utm_term")
-            .contents();
+            "source,target,Q\n/a/*,http://t/a/*,mail\n/b/:id,http://t/b/:id/c,mail\n",
+            "3=utm_term");
 
-    assertThat(links.get("a").target()).isEqualTo("http://t/a/?utm_term=mail");
-    assertThat(links.get("a").settings().extraPath()).isEqualTo(ExtraPath.APPEND);
-    assertThat(links.get("b").target()).isEqualTo("http://t/b/?utm_term=mail");
-    assertThat(links.get("b").settings().template())
+    assertThat(links.content("a").target()).isEqualTo("http://t/a/?utm_term=mail");
+    assertThat(links.content("a").settings().extraPath()).isEqualTo(ExtraPath.APPEND);
+    assertThat(links.content("b").target()).isEqualTo("http://t/b/?utm_term=mail");
+    assertThat(links.content("b").settings().template())
         .contains(UrlTemplate.of("http://t/b/{1}/c?utm_term=mail"));
   }
 
