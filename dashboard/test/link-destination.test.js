@@ -128,6 +128,17 @@ browserTest(
   },
 );
 
+browserTest('a long list gets the value of a UTM field that submits the form', async ({ page }) => {
+  const urls = Array.from({ length: 101 }, (_, index) => `https://long.example/${index}?utm_source=own`);
+  await page.goto('/-/#/links?new=true');
+  await destination(page).fill(urls.join('\n'));
+  await toggleSection(page, 'UTM');
+  const sent = page.waitForRequest((request) => request.method() === 'POST' && request.url().endsWith('/links'));
+  await page.route('**/api/v1/links', (route) => route.abort());
+  await field(page, 'Source').pressSequentially('all\n');
+  assert.equal((await sent).postDataJSON().longUrl, 'https://long.example/0?utm_source=all');
+});
+
 browserTest('a template can be chosen before the URL', async ({ page, server }) => {
   await page.goto('/-/#/links?new=true');
   await toggleSection(page, 'UTM');

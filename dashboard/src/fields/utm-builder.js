@@ -19,6 +19,7 @@ import { unlessLimited } from '../ui/limits.js';
 /**
  * @typedef {import('../urls/utm-fields.js').UtmValues} UtmValues
  * @typedef {Api.UtmTemplate} UtmTemplate
+ * @typedef {'template' | 'key'} Cause a change by a key is repeated without a cause when the field is finished
  */
 
 export const utmTemplates = new Remote(() => get('utm-templates'));
@@ -86,7 +87,7 @@ function saveTemplate(/** @type {UtmValues} */ values) {
  *
  * @param {string} id the prefix of the inputs' IDs
  * @param {UtmValues} values
- * @param {(changes: Partial<UtmValues>, isTemplate?: boolean) => void} change receives only the changed parameters,
+ * @param {(changes: Partial<UtmValues>, cause?: Cause) => void} change receives only the changed parameters,
  *   because `values` is outdated if another field changed since the last render
  */
 export function utmBuilder(id, values, change) {
@@ -102,7 +103,7 @@ export function utmBuilder(id, values, change) {
     const chosen = templates.find((each) => each.name === textOf(event));
     // The values of the previous template go away with it. All others stay, unless the new template sets them.
     const names = UTM_NAMES.filter((name) => chosen?.[name] || current?.[name]);
-    change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])), true);
+    change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])), 'template');
   };
   const hasValues = UTM_NAMES.some((name) => values[name]);
   const clear = () => {
@@ -125,7 +126,7 @@ export function utmBuilder(id, values, change) {
       (name) => html`<div class="field">
         <label for="${id}-${name}">${t.utm[name]}</label>
         <input id="${id}-${name}" list="${id}-${name}-values" autocomplete="off" autocapitalize="off" placeholder=${t.utm.examples[name]}
-          .value=${live(values[name] ?? '')} @input=${(/** @type {Event} */ event) => change({ [name]: textOf(event) || null })}
+          .value=${live(values[name] ?? '')} @input=${(/** @type {Event} */ event) => change({ [name]: textOf(event) || null }, 'key')}
           @change=${(/** @type {Event} */ event) => change({ [name]: textOf(event).trim() || null })}>
         <datalist id="${id}-${name}-values">${[...new Set(used.flatMap((each) => each[name] ?? []))].map((value) => html`<option value=${value}></option>`)}</datalist>
       </div>`,

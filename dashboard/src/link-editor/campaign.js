@@ -14,9 +14,7 @@ import { hint } from './field.js';
 
 export function campaign(/** @type {Draft} */ draft) {
   return [
-    utmBuilder(draft.idOf('utm'), utmOf(draft.values.longUrl), (changes, isTemplate) =>
-      draft.setUtm(changes, isTemplate),
-    ),
+    utmBuilder(draft.idOf('utm'), utmOf(draft.values.longUrl), (changes, cause) => draft.setUtm(changes, cause)),
     draft.isBatch
       ? hasUtm(draft.values.longUrl) && !draft.lackingUtm?.skipsCampaigns
         ? hint(t.editor.utmForAll)

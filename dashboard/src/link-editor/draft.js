@@ -24,6 +24,9 @@ import { hasLabels, withLabels, withoutLabels } from '../urls/variant-labels.js'
  * @typedef {import('../urls/kept-utm.js').Changes} UtmChanges
  */
 
+/** A longer list changes only when the user leaves a UTM field, because laying out its text would slow down typing. */
+const MAX_LIVE_URLS = 100;
+
 export const isSame = (/** @type {unknown} */ one, /** @type {unknown} */ other) =>
   JSON.stringify(one) === JSON.stringify(other);
 
@@ -216,16 +219,19 @@ export class Draft {
    * Changes UTM parameters in the text. The URLs of a list keep those that they lack.
    *
    * @param {UtmChanges} changes
-   * @param {boolean} [isTemplate] a template gives way to the campaign of a URL that is entered later
+   * @param {import('../fields/utm-builder.js').Cause} [cause] a template gives way to the campaign of a URL that is
+   *   entered later
    */
-  setUtm(changes, isTemplate = false) {
+  setUtm(changes, cause) {
     const { list, longUrl: shown } = this.values;
     const longUrl = withUtm(shown, changes);
-    this.#chosen = isTemplate && !list ? {} : { ...this.#chosen, ...changes };
+    this.#chosen = cause === 'template' && !list ? {} : { ...this.#chosen, ...changes };
     if (list) {
       const edit = (this.#listEdit ??= { text: list, shown, changes: {} });
       [this.#previous, this.#keeps] = [longUrl, true];
-      this.#setList(withUtmInList(edit.text, edit.shown, Object.assign(edit.changes, changes)));
+      Object.assign(edit.changes, changes);
+      const waits = cause === 'key' && this.urls.length > MAX_LIVE_URLS;
+      this.#setList(waits ? list : withUtmInList(edit.text, edit.shown, edit.changes));
     }
     this.set('longUrl', longUrl, this.values.list || undefined);
   }

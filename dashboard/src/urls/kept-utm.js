@@ -14,6 +14,9 @@ import { readUtm, UTM_NAMES, withoutUtm } from './utm.js';
  * @property {(url: string) => string} apply
  */
 
+/** Matches a URL's scheme, the start of its query and its fragment, and its UTM names, each with or without a value. */
+const OUTLINE = /^[^/?#]*:\/*|[?#]|(?<=[?&])utm_\w+(?:=(?=[^&#]))?/gi;
+
 /** Returns a query with only these parameters of a URL. */
 export const onlyUtm = (/** @type {string} */ url, /** @type {string[]} */ names) =>
   withUtm(
@@ -27,12 +30,14 @@ const hasCampaign = (/** @type {string} */ url) => ['source', 'medium', 'campaig
  * Offers the parameters of the previous destination that the URLs lack. The offer is preselected, except for parameters
  * that the user has deleted, and for a URL with its own campaign. That URL still gets the values in `chosen`.
  *
- * @param {string[]} urls
+ * @param {string[]} all
  * @param {string} previous
  * @param {Changes} chosen what the user has entered in the UTM fields
  * @returns {Offer}
  */
-export function offerFor(urls, previous, chosen) {
+export function offerFor(all, previous, chosen) {
+  // A list can be long, but URLs with the same outline all get the same parameters.
+  const urls = [...new Map(all.map((url) => [url.match(OUTLINE)?.join(), url])).values()];
   const [page, values] = [withoutUtm(previous), utmOf(previous)];
   const available = UTM_NAMES.filter((name) => values[name]);
   const entered = onlyUtm(
