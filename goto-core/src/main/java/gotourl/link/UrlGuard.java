@@ -96,12 +96,12 @@ public final class UrlGuard {
     }
     List<Warning> all = new ArrayList<>(warnings);
     List<RuleText> texts = rules.texts();
-    places
-        .cityWarning(texts)
-        .ifPresent(text -> all.add(new Warning("needs-cities", "The link's " + text + ".")));
+    Optional<String> cities = places.cityWarning(texts);
+    cities.ifPresent(text -> all.add(new Warning("needs-cities", "The link's " + text + ".")));
     if (!rules.equals(previousRules)) {
       places
           .countryWarning(texts)
+          .filter(_ -> cities.isEmpty()) // A city database has the countries too.
           .ifPresent(text -> all.add(new Warning("needs-countries", "The link's " + text + ".")));
       RuleWarnings entered = new RuleWarnings(rules, previousRules);
       entered.severalPlaces().ifPresent(text -> all.add(new Warning("several-places", text)));

@@ -115,6 +115,15 @@ class RuleWarningsTest {
     assertThat(warnings(new KnownPlaces(true, () -> false), Rules.NONE, rules(GERMANY))).isEmpty();
   }
 
+  @Test
+  void aLinkThatAlsoNeedsCitiesGetsOnlyThatWarning() {
+    Rules both = rules(GERMANY, new ConditionText("city", null, "Munich"));
+
+    assertThat(warnings(KnownPlaces.NONE, Rules.NONE, both))
+        .extracting(Warning::code)
+        .containsExactly("needs-cities");
+  }
+
   private static List<Warning> warnings(Rules before, Rules after) {
     return warnings(KnownPlaces.ALL, before, after);
   }
