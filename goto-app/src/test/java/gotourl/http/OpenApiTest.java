@@ -615,6 +615,12 @@ class OpenApiTest {
       if (table.status() == 200) {
         client.get(table.header("Location") + "/report");
       }
+      String sheet = "Kod,Cel\na,https://example.org/\n";
+      var guessed =
+          client.send("POST", "/-/api/v1/import?dryRun=true&columns=1=code,2=url", sheet, type);
+      if (guessed.status() == 200) {
+        client.get(guessed.header("Location") + "/report");
+      }
     }
   }
 
