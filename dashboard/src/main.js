@@ -19,7 +19,6 @@ import {
   currentInterruption,
   may,
   onInterruption,
-  refreshFeatures,
   resume,
   sessionFailure,
   signOut,
@@ -263,7 +262,6 @@ onStale(() => {
   if (isLocked) {
     void checkSession();
   } else if (currentUser() || isPublic()) {
-    void refreshFeatures();
     refreshDomains();
     currentView()?.refresh();
   }

@@ -111,6 +111,33 @@ browserTest('a feature says if it is waiting or has a problem', async ({ page, s
     () => row(page, '').locator('.badge').allInnerTexts(),
     ['Off', 'Needs attention', 'Waiting', 'Waiting', 'Partly on'],
   );
+  const replicaOffers = page.getByRole('button', { name: 'Set up: Automatic backups' });
+  assert.equal(await replicaOffers.count(), notInCluster('a cluster has no replica') ? 0 : 1);
+});
+
+browserTest('the steps keep a typed port, and never have an invalid domain', async ({ page }) => {
+  await page.goto('/-/#/settings?part=server');
+  await page.getByRole('button', { name: 'Set up: Domain' }).click();
+  const dialog = page.getByRole('dialog');
+  const host = async () => /-host (\S+)/.exec((await dialog.locator('pre').allTextContents()).join(' '))?.[1];
+  const domain = dialog.getByLabel('Domain', { exact: true });
+  await dialog.getByLabel('A reverse proxy is in front').check();
+  await domain.fill('https://Links.example:8443/');
+  await eventually(host, 'https://links.example:8443');
+  for (const text of ['my links.example', 'ada@links.example', 'links.example:70000', 'links..example']) {
+    await domain.fill(text);
+    await eventually(host, 'https://go.example.com');
+    await dialog.getByText('Enter a domain such as').waitFor();
+  }
+});
+
+browserTest('results from a database that was loaded after the page get its link', async ({ page }) => {
+  const session = await (await page.request.get('/-/api/v1/session')).json();
+  const features = { ...session.features, geoipDatabase: false, geoipAttribution: false };
+  await page.route('**/api/v1/session', (route) => route.fulfill({ json: { ...session, features } }), { times: 1 });
+  await page.reload();
+  await page.getByRole('link', { name: 'Statistics', exact: true }).click();
+  await attribution(page).waitFor();
 });
 
 browserTest('a city database needs only one more setting, in any of the three forms', async ({ page }) => {
@@ -184,6 +211,23 @@ test('a name without a certificate gets port 80, and keeps the base path and the
       `add | /etc/goto/environment | GOTO_HOST=http://${domain}/s`,
     ]);
   }
+});
+
+test('a typed port is the one on which visitors find the server', () => {
+  const lines = (/** @type {object} */ choices, server = serverWith()) =>
+    steps(server, { features: ['domain'], domain: 'go.example', ...choices }).join('\n');
+  assert.match(lines({ port: '8443' }), /-host https:\/\/go.example:8443 \| -https :8443/);
+  assert.match(lines({ port: '8443', installation: 'compose' }), /"80:80" \| +- "8443:8443"/);
+  assert.match(lines({ port: '3000' }), /-host https:\/\/go.example \| -https :443/, 'HTTP already has that port');
+  assert.equal(lines({ domain: 'go', port: '8080' }), 'add | command | -host http://go:8080 | -http :8080');
+  assert.equal(
+    lines({ domain: 'go', port: '3000' }, serverWith(['-http', 'http', ':3000'])),
+    'add | command | -host http://go:3000',
+  );
+  assert.equal(
+    lines({ port: '443' }, serverWith(['-https', 'https', ':8443'])),
+    'add | command | -host https://go.example',
+  );
 });
 
 test('a server with its own certificate is not offered Let’s Encrypt', () => {

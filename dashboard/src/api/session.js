@@ -93,9 +93,9 @@ export const isInCluster = () => !!signedIn?.cluster;
 
 export const hasFeature = (/** @type {Feature} */ name) => !!signedIn?.features?.[name];
 
-/** Reloads the features, which change with a restart and after a download. The view's own requests report a failure. */
+/** Reloads the features, which change with a restart and after a download. */
 export async function refreshFeatures() {
-  const user = signedIn && (await get('session').catch(() => null));
+  const user = signedIn && (await get('session'));
   if (signedIn && user?.features) {
     signedIn.features = user.features;
     redraw();

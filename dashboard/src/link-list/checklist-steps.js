@@ -31,6 +31,7 @@ export async function loadSteps(/** @type {boolean} */ hasAccount, /** @type {()
   const [server, { jobs }] = await Promise.all([get('server'), get('jobs')]);
   const found = {
     hasAccount,
+    // HTTPS is not required, because a name such as go cannot have it.
     hasHost: !isLoopback(new URL(server.baseUrl).hostname),
     // A preview and a restore are import jobs too.
     hasImport: jobs.some(

@@ -8,6 +8,8 @@ const IPV4 = /^[\d.]+$/;
 
 const texts = t.settings.dns;
 
+export const isIpAddress = (/** @type {string} */ host) => IPV4.test(host) || host.startsWith('[');
+
 /** Returns the host of a typed name or a pasted URL in ASCII. An invalid one is left for the server to reject. */
 export function hostIn(/** @type {string} */ text) {
   const host = text.replace(/^https?:\/\//i, '').replace(/\.?(\/.*)?$/, '');

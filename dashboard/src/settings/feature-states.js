@@ -52,8 +52,12 @@ const checked = (health, checks) =>
 
 export const stateOf = (/** @type {Api.Server} */ server, /** @type {Feature} */ feature) => STATES[feature](server);
 
-export const canTurnOn = (/** @type {Api.Server} */ server, /** @type {Feature} */ feature) =>
-  ['off', 'partly'].includes(stateOf(server, feature));
+/** A server whose backups or standby are failing is still offered a replica. */
+export function canTurnOn(/** @type {Api.Server} */ server, /** @type {Feature} */ feature) {
+  const state = stateOf(server, feature);
+  const lacksReplica = feature === 'backups' && !isInCluster() && !valueOf(server, 'replica');
+  return state === 'off' || state === 'partly' || (state === 'attention' && lacksReplica);
+}
 
 /** Says what a feature that is off would do, and which requests Goto would make for it. */
 export function offerOf(/** @type {Api.Server} */ server, /** @type {Feature} */ feature) {

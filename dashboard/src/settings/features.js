@@ -23,22 +23,22 @@ function backupAdviceButton(/** @type {boolean} */ isDismissed) {
 }
 
 function row(/** @type {Api.Server} */ server, /** @type {Feature} */ feature) {
-  const [name, state, isOff] = [texts.names[feature], stateOf(server, feature), canTurnOn(server, feature)];
+  const [name, state, isOffered] = [texts.names[feature], stateOf(server, feature), canTurnOn(server, feature)];
   /** @type {Partial<Record<typeof state, string>>} */
   const notes = {
     waiting: texts.notDownloaded,
     attention: texts.seeHealth,
     external: isInCluster() ? t.settings.backup.ofCluster : texts.dismissed,
   };
-  const hasAdvice = feature === 'backups' && !isInCluster() && (isOff || state === 'external');
+  const hasAdvice = feature === 'backups' && !isInCluster() && (state === 'off' || state === 'external');
   const tone = state === 'on' ? 'good' : state === 'attention' ? 'warning' : '';
   return item({
     title: html`<strong>${name}</strong>
       <span class="badge ${tone}">${tone ? icon(state === 'on' ? 'check' : 'warning') : nothing}${texts.states[state]}</span>`,
-    details: html`${isOff ? facts(offerOf(server, feature), feature === 'countries' && texts.otherCountrySources) : facts(notes[state])}
-      ${hasAdvice ? backupAdviceButton(!isOff) : nothing}`,
+    details: html`${facts(notes[state] ?? (isOffered && offerOf(server, feature)), isOffered && feature === 'countries' && texts.otherCountrySources)}
+      ${hasAdvice ? backupAdviceButton(state === 'external') : nothing}`,
     actions:
-      isOff &&
+      isOffered &&
       html`<button type="button" class="quiet" aria-label=${t.common.labelled(texts.setUp, name)}
         @click=${() => showFeatureSetup(feature)}>${texts.setUp}</button>`,
   });

@@ -5,6 +5,7 @@ import { link } from '../route.js';
 import { moment, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { hasFeature, refreshFeatures } from '../api/session.js';
+import { Remote } from '../api/remote.js';
 import { technicalDetails } from '../ui/states.js';
 import { t } from '../texts.js';
 import { followJobs, leaveJobs, refreshJobs } from '../transfer/jobs.js';
@@ -21,6 +22,8 @@ import { readableUrl } from '../urls/international.js';
 
 /** @type {Record<string, string>} */
 const SUBJECTS = t.settings.server.subjects;
+
+const features = new Remote(refreshFeatures);
 
 const { translation } = t.settings.server;
 
@@ -97,10 +100,11 @@ export const serverPart = {
   scope: 'admin',
   // A finished backup changes the server's status.
   show() {
-    void refreshFeatures();
+    features.refresh();
     followJobs(() => serverInfo.refresh());
   },
   refresh() {
+    features.refresh();
     serverInfo.refresh();
     void refreshJobs();
   },

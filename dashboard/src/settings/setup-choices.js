@@ -8,6 +8,7 @@
  * @property {Feature[]} features
  * @property {Installation} installation
  * @property {string} domain in ASCII, without a port
+ * @property {string} [port] the one that was typed after the domain, if any
  * @property {string} email
  * @property {boolean} hasProxy
  * @property {string} proxyAddress
@@ -46,7 +47,8 @@ export function guessInstallation(/** @type {Pick<Server, 'settings'>} */ server
   return directory === '/data' ? 'compose' : directory.startsWith('/var/lib/goto') ? 'service' : 'command';
 }
 
-const hasPort80 = (/** @type {string} */ addresses) => /:80(,|$)/.test(addresses);
+const hasPort = (/** @type {string} */ addresses, /** @type {string} */ port) =>
+  addresses.split(',').some((address) => address.endsWith(`:${port}`));
 
 export function seemsProxied(/** @type {Server} */ server) {
   const { page } = server;
@@ -59,7 +61,7 @@ export function seemsProxied(/** @type {Server} */ server) {
     return true;
   }
   // Docker can publish port 3000 as port 80 without a proxy.
-  const isForwarded = !page.port && !hasPort80(http) && guessInstallation(server) !== 'compose';
+  const isForwarded = !page.port && !hasPort(http, '80') && guessInstallation(server) !== 'compose';
   return (
     !valueOf(server, 'https') && (isForwarded || page.protocol === 'https:' || server.baseUrl.startsWith('https:'))
   );
@@ -90,10 +92,23 @@ export const usesComposeSubnet = (/** @type {Server} */ server, /** @type {Choic
   choices.installation === 'compose' &&
   /^(127\..*|::1|localhost)?$/.test(choices.proxyAddress);
 
-/** Returns the port on which visitors find the server's own certificate. Docker can publish it as another one. */
-function httpsPort(/** @type {Server} */ server, /** @type {Choices} */ { installation }) {
-  const listening = installation === 'compose' ? '' : /:(\d+)(,|$)/.exec(valueOf(server, 'https'))?.[1];
-  return (server.page.protocol === 'https:' ? server.page.port : listening) ?? '';
+/** Returns the port on which visitors find the server. @param {Server} server @param {Choices} choices */
+export function publicPort(server, choices) {
+  const { port = '', installation } = choices;
+  switch (accessOf(server, choices)) {
+    case 'acme':
+      // A pasted URL can have the port that stays in use for plain HTTP.
+      return port && !hasPort(`${given(server, 'http')?.value ?? ':3000'},:80`, port) ? port : '443';
+    case 'plain':
+      return port || '80';
+    case 'proxy':
+      return port;
+    default: {
+      // Docker can publish the port as another one.
+      const listening = installation === 'compose' ? '' : /:(\d+)(,|$)/.exec(valueOf(server, 'https'))?.[1];
+      return port || (server.page.protocol === 'https:' ? server.page.port : listening) || '443';
+    }
+  }
 }
 
 /** @param {Server} server @param {Choices} choices */
@@ -103,29 +118,32 @@ export function newBaseUrl(server, choices) {
     access === 'ownCertificate' ||
     canHaveCertificate(choices.domain) ||
     (access === 'proxy' && server.page.protocol === 'https:');
-  const port = access === 'ownCertificate' ? httpsPort(server, choices) : '';
-  const path = new URL(server.baseUrl).pathname.replace(/\/$/, '');
-  return `${isSecure ? 'https' : 'http'}://${choices.domain}${port && port !== '443' ? `:${port}` : ''}${path}`;
+  const { origin } = new URL(`${isSecure ? 'https' : 'http'}://${choices.domain}:${publicPort(server, choices)}`);
+  return origin + new URL(server.baseUrl).pathname.replace(/\/$/, '');
 }
 
 /** @param {Server} server @param {Choices} choices @returns {Wanted} */
 function domainSettings(server, choices) {
   const host = newBaseUrl(server, choices);
+  const access = accessOf(server, choices);
+  const port = publicPort(server, choices);
+  const httpPort = access === 'plain' ? port : '80';
   // A container's health check and commands use port 3000.
   const current = given(server, 'http')?.value ?? (choices.installation === 'compose' ? ':3000' : '');
-  const http = current.replace(/(?<=^|,)(127[.\d]+|localhost|\[::1\]):80(?=,|$)/, ':80');
-  const isPort80Open = hasPort80(http) || !!valueOf(server, 'https-redirect');
-  switch (accessOf(server, choices)) {
+  const onLoopback = new RegExp(String.raw`(?<=^|,)(127[.\d]+|localhost|\[::1\]):${httpPort}(?=,|$)`);
+  const http = current.replace(onLoopback, `:${httpPort}`);
+  const isOpen = hasPort(http, httpPort) || (httpPort === '80' && !!valueOf(server, 'https-redirect'));
+  switch (access) {
     case 'acme':
       return {
         host,
-        https: ':443',
+        https: `:${port}`,
         acme: choices.email || 'EMAIL',
         ...(http && { http }),
-        ...(http && !isPort80Open && !valueOf(server, 'acme-http') && { 'https-redirect': ':80' }),
+        ...(http && !isOpen && !valueOf(server, 'acme-http') && { 'https-redirect': ':80' }),
       };
     case 'plain':
-      return isPort80Open ? { host, ...(http && { http }) } : { host, http: http ? `${http},:80` : ':80' };
+      return isOpen ? { host, ...(http && { http }) } : { host, http: `${http && `${http},`}:${port}` };
     default:
       return { host };
   }

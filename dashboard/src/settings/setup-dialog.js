@@ -10,7 +10,7 @@ import { redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { isLoopback } from '../urls/parse.js';
-import { dnsStep, hostIn } from './dns-record.js';
+import { dnsStep, hostIn, isIpAddress } from './dns-record.js';
 import { canTurnOn, offerOf } from './feature-states.js';
 import {
   accessOf,
@@ -18,6 +18,7 @@ import {
   guessInstallation,
   needsProxyAddress,
   newBaseUrl,
+  publicPort,
   seemsProxied,
   valueOf,
 } from './setup-choices.js';
@@ -43,8 +44,21 @@ const EXAMPLES = {
   directory: '/mnt/backup/goto',
 };
 
-/** The text that these fields accept. The steps keep their placeholder for any other. */
-const PATTERNS = { email: /^([^@\s]+@[^@\s]+\.[^@\s]+)?$/, bucket: /^((s3:\/\/)?[\w.-]+(\/[^?#]*)?)?$/ };
+/** Splits a typed name or a pasted URL into its domain and its port. Returns null if either is invalid. */
+function parseDomain(/** @type {string} */ text) {
+  const [, name, port] = /^(.*?)(?::(\d+)(?:\/.*)?)?$/s.exec(text) ?? [];
+  const domain = hostIn(name);
+  const isValid =
+    /^([\w-]+(\.[\w-]+)*|\[[\da-f:.]+\])$/i.test(domain) && URL.canParse(`http://${domain}:${port ?? ''}`);
+  return isValid ? { domain, port } : null;
+}
+
+/** Checks the text of a field. The steps keep their placeholder while it is invalid. */
+const CHECKS = {
+  domain: (/** @type {string} */ text) => !!parseDomain(text),
+  email: (/** @type {string} */ text) => /^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(text),
+  bucket: (/** @type {string} */ text) => /^(s3:\/\/)?[\w.-]+(\/[^?#]*)?$/.test(text),
+};
 
 /** What the user has entered, which is still there if they open the dialog again. @type {Partial<Choices>} */
 const entered = {};
@@ -97,9 +111,9 @@ class Setup {
     const { domain, directory, email, bucket } = this.#input;
     return {
       ...this.#input,
-      domain: hostIn(domain.replace(/:\d+(\/.*)?$/, '')) || EXAMPLES.domain,
-      email: PATTERNS.email.test(email) ? email : '',
-      bucket: PATTERNS.bucket.test(bucket) ? bucket : '',
+      ...(parseDomain(domain) ?? { domain: EXAMPLES.domain }),
+      email: CHECKS.email(email) ? email : '',
+      bucket: CHECKS.bucket(bucket) ? bucket : '',
       directory: directory || EXAMPLES.directory,
     };
   }
@@ -145,8 +159,8 @@ class Setup {
       <input type="checkbox" .checked=${hasProxy} @change=${() => this.#set({ hasProxy: !hasProxy })}>${texts.hasProxy}</label>`;
     return html`${this.#field('domain')} ${access === 'ownCertificate' ? nothing : proxy}
       ${access === 'acme' ? this.#field('email') : nothing}
-      <div>${/^[\d.]+$|^\[/.test(domain) ? nothing : dnsStep(domain, new URL(this.#server.baseUrl).hostname)}
-        <p class="hint">${texts.access[access]}</p></div>`;
+      <div>${isIpAddress(domain) ? nothing : dnsStep(domain, new URL(this.#server.baseUrl).hostname)}
+        <p class="hint">${access === 'acme' ? texts.openPorts(publicPort(this.#server, this.#choices)) : texts.access[access]}</p></div>`;
   }
 
   #backupFields() {
@@ -158,14 +172,15 @@ class Setup {
 
   #field(/** @type {TextField} */ name) {
     const { label, hint } = { hint: '', ...texts.fields[name] };
-    const error =
-      (name === 'email' || name === 'bucket') && !PATTERNS[name].test(this.#input[name]) && texts.invalid[name];
+    const text = this.#input[name];
+    const isChecked = name === 'domain' || name === 'email' || name === 'bucket';
+    const error = isChecked && text && !CHECKS[name](text) && texts.invalid[name];
     const isOptional = name === 'proxyAddress' && this.#input.installation === 'compose';
     const type = (/** @type {Event} */ { target }) =>
       this.#set({ [name]: /** @type {HTMLInputElement} */ (target).value.trim() });
     return html`<div class="field">
       <label for="setup-${name}">${label}</label>
-      <input id="setup-${name}" value=${this.#input[name]} placeholder=${isOptional ? nothing : EXAMPLES[name]} autocapitalize="none" spellcheck="false"
+      <input id="setup-${name}" value=${text} placeholder=${isOptional ? nothing : EXAMPLES[name]} autocapitalize="none" spellcheck="false"
         aria-describedby="setup-${name}-hint" aria-invalid=${!!error} @input=${type}>
       <p class="hint" id="setup-${name}-hint">${error || (isOptional ? texts.proxyInCompose : hint) || nothing}</p>
     </div>`;

@@ -5,6 +5,7 @@ import {
   COMPOSE_SUBNET,
   CONTAINER_REPLICA,
   given,
+  publicPort,
   SERVICE_BACKUPS,
   usesComposeSubnet,
   wantedSettings,
@@ -156,7 +157,8 @@ function diskSteps({ installation, directory }) {
 
 /** @param {Server} server @param {Choices} choices @returns {Step[]} */
 function portSteps(server, choices) {
-  const ports = { acme: [80, 443], plain: [80], proxy: [], ownCertificate: [] }[accessOf(server, choices)];
+  const own = publicPort(server, choices);
+  const ports = { acme: ['80', own], plain: [own], proxy: [], ownCertificate: [] }[accessOf(server, choices)];
   return [
     { action: 'overwrite', place: inCompose('ports'), lines: ports.map((port) => `${INDENT}- "${port}:${port}"`) },
   ];

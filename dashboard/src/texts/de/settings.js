@@ -499,8 +499,8 @@ export const settings = {
       setUp: 'Einrichten',
       dialogTitle: 'Funktionen einrichten',
       hasProxy: 'Vor diesem Server steht ein Reverse-Proxy',
+      openPorts: (https) => `Die Ports 80 und ${https} müssen aus dem Internet erreichbar sein.`,
       access: {
-        acme: 'Die Ports 80 und 443 müssen aus dem Internet erreichbar sein.',
         proxy: 'Tragen Sie die Domain und ihr Zertifikat in Ihrem Proxy ein.',
         ownCertificate: 'Das Zertifikat des Servers muss diese Domain abdecken.',
         plain: 'Für diesen Namen gibt es kein Zertifikat, daher verwendet er HTTP ohne Verschlüsselung.',
@@ -533,6 +533,7 @@ export const settings = {
         },
       },
       invalid: {
+        domain: 'Geben Sie eine Domain wie go.example.com ein.',
         email: 'Geben Sie eine E-Mail-Adresse wie name@example.com ein.',
         bucket: 'Geben Sie nur den Namen des Buckets ein. Die URL des Dienstes gehört unter Endpunkt.',
       },

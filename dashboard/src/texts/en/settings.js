@@ -489,8 +489,8 @@ export const settings = {
       setUp: 'Set up',
       dialogTitle: 'Set up features',
       hasProxy: 'A reverse proxy is in front of this server',
+      openPorts: (/** @type {string} */ https) => `The internet must be able to reach ports 80 and ${https}.`,
       access: {
-        acme: 'The internet must be able to reach ports 80 and 443.',
         proxy: 'Add the domain and its certificate to your proxy.',
         ownCertificate: 'The server’s certificate must cover this domain.',
         plain: 'This name cannot get a certificate, so it uses plain HTTP.',
@@ -523,6 +523,7 @@ export const settings = {
         },
       },
       invalid: {
+        domain: 'Enter a domain such as go.example.com.',
         email: 'Enter an email address such as you@example.com.',
         bucket: 'Enter only the bucket’s name. The URL of the service belongs under Endpoint.',
       },

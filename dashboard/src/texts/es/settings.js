@@ -477,8 +477,8 @@ export const settings = {
       setUp: 'Configurar',
       dialogTitle: 'Configurar funciones',
       hasProxy: 'Hay un proxy inverso delante de este servidor',
+      openPorts: (https) => `Los puertos 80 y ${https} deben ser accesibles desde internet.`,
       access: {
-        acme: 'Los puertos 80 y 443 deben ser accesibles desde internet.',
         proxy: 'Añade el dominio y su certificado a tu proxy.',
         ownCertificate: 'El certificado del servidor debe cubrir este dominio.',
         plain: 'Este nombre no puede obtener un certificado, así que usa HTTP sin cifrar.',
@@ -511,6 +511,7 @@ export const settings = {
         },
       },
       invalid: {
+        domain: 'Introduce un dominio como go.example.com.',
         email: 'Introduce un correo electrónico como nombre@example.com.',
         bucket: 'Introduce solo el nombre del bucket. La URL del servicio va en Endpoint.',
       },

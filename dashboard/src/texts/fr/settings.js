@@ -481,8 +481,8 @@ export const settings = {
       setUp: 'Configurer',
       dialogTitle: 'Configurer les fonctionnalités',
       hasProxy: 'Un reverse proxy est placé devant ce serveur',
+      openPorts: (https) => `Les ports 80 et ${https} doivent être accessibles depuis Internet.`,
       access: {
-        acme: 'Les ports 80 et 443 doivent être accessibles depuis Internet.',
         proxy: 'Ajoutez le domaine et son certificat à votre proxy.',
         ownCertificate: 'Le certificat du serveur doit couvrir ce domaine.',
         plain: 'Ce nom ne peut pas obtenir de certificat et utilise donc HTTP sans chiffrement.',
@@ -515,6 +515,7 @@ export const settings = {
         },
       },
       invalid: {
+        domain: 'Saisissez un domaine comme go.example.com.',
         email: 'Saisissez une adresse e-mail comme nom@example.com.',
         bucket: 'Saisissez seulement le nom du bucket. L’URL du service va dans Point de terminaison.',
       },

@@ -466,8 +466,8 @@ export const settings = {
       setUp: '設定',
       dialogTitle: '機能を設定',
       hasProxy: 'このサーバーの前にリバースプロキシがあります',
+      openPorts: (https) => `ポート80と${https}にインターネットから到達できる必要があります。`,
       access: {
-        acme: 'ポート80と443にインターネットから到達できる必要があります。',
         proxy: 'ドメインとその証明書をプロキシに追加してください。',
         ownCertificate: 'サーバーの証明書がこのドメインに対応している必要があります。',
         plain: 'この名前には証明書を発行できないため、暗号化なしのHTTPを使用します。',
@@ -500,6 +500,7 @@ export const settings = {
         },
       },
       invalid: {
+        domain: 'go.example.com のようなドメインを入力してください。',
         email: 'name@example.com のようなメールアドレスを入力してください。',
         bucket: 'バケット名だけを入力してください。サービスのURLはエンドポイントに入力します。',
       },

@@ -451,8 +451,8 @@ export const settings = {
       setUp: '设置',
       dialogTitle: '设置功能',
       hasProxy: '此服务器前面有反向代理',
+      openPorts: (https) => `必须能从互联网访问 80 和 ${https} 端口。`,
       access: {
-        acme: '必须能从互联网访问 80 和 443 端口。',
         proxy: '请将域名及其证书添加到您的代理。',
         ownCertificate: '服务器的证书必须包含此域名。',
         plain: '此名称无法获得证书，因此使用未加密的 HTTP。',
@@ -485,6 +485,7 @@ export const settings = {
         },
       },
       invalid: {
+        domain: '请输入域名，例如 go.example.com。',
         email: '请输入电子邮件地址，例如 name@example.com。',
         bucket: '请只输入存储桶名称。服务的网址应填在“端点”中。',
       },

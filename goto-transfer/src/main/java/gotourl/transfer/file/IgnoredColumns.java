@@ -101,7 +101,9 @@ final class IgnoredColumns {
               UrlColumns.addedParameters(row, index, layout.header().target()).isEmpty() ? 0 : 1;
         }
       }
-      if (!isUrlOrTrue(value) || link.hasUrl(value) || DESCRIPTIVE.matcher(name).find()) {
+      if (!(isUrl || YES.matcher(value).matches())
+          || link.hasUrl(value)
+          || DESCRIPTIVE.matcher(name).find()) {
         continue;
       }
       if (!isUrl && !REDIRECT_FLAG.matcher(name).find()) {
