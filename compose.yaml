@@ -71,9 +71,3 @@ services:
 
 volumes:
   data:
-
-# Countries, page titles and link checks are off, because they need requests to other sites. Settings > Server in the
-# dashboard shows the lines for this server. These go into "environment":
-#
-#   GOTO_GEOIP_URL: dbip-country
-#   GOTO_OUTBOUND: "on"
