@@ -2,6 +2,7 @@ package gotourl.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.store.embedded.StoreBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public final class CopyStatusFiles {
    * because no server runs there.
    */
   public synchronized void write(CopyStatus note) {
-    if (gotourl.store.embedded.StoreBackup.timeOf(data).isPresent()) {
+    if (StoreBackup.timeOf(data).isPresent()) {
       return;
     }
     try {

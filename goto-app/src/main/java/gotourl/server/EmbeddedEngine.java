@@ -11,6 +11,8 @@ import gotourl.console.Terminal;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;
+import gotourl.journal.CopyTime;
+import gotourl.journal.FileDisk;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.TrustedClock;
 import gotourl.json.Timestamp;
@@ -29,6 +31,8 @@ import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
 import gotourl.webhook.WebhookStore;
 import gotourl.webhook.Webhooks;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,7 +118,16 @@ record EmbeddedEngine(
   @Override
   public boolean tryBeginServing(Configuration configuration, ApiKeyService secrets)
       throws CommandException {
-    return replica.isEmpty() || replica.get().tryStart(configuration, secrets, links);
+    if (replica.isPresent() && !replica.get().tryStart(configuration, secrets, links)) {
+      return false;
+    }
+    try (FileDisk disk = FileDisk.openExisting(directory)) {
+      CopyTime.markInService(disk);
+    } catch (IOException e) {
+      System.getLogger("gotourl.store")
+          .log(Level.WARNING, "cannot mark the restored directory as in service: " + e);
+    }
+    return true;
   }
 
   @Override

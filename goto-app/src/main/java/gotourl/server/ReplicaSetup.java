@@ -168,7 +168,7 @@ public final class ReplicaSetup implements AutoCloseable {
     List<String> notes = new ArrayList<>();
     notes.add(
         "changes after "
-            + StoreBackup.timeOf(data).map(Timestamp::of).orElse("its last upload")
+            + StoreBackup.journalTimeOf(data).map(Timestamp::of).orElse("its last upload")
             + " are not in it, so repeat any that were made, above all revocations");
     long webhooks = links.documents().withPrefix(DocumentStore.WEBHOOK_PREFIX).size();
     if (webhooks > 0) {

@@ -255,7 +255,7 @@ public final class ReplicaStart {
     if (!isBehind) {
       return Contents.DIVERGED;
     }
-    return isNew && StoreBackup.timeOf(data).isPresent()
+    return isNew && StoreBackup.journalTimeOf(data).isPresent()
         ? Contents.OLDER_BACKUP
         : Contents.REPLICA_AHEAD;
   }
@@ -343,7 +343,7 @@ public final class ReplicaStart {
   }
 
   private Phase nextPhase() {
-    return action == Action.RESTORE || StoreBackup.timeOf(data).isPresent()
+    return action == Action.RESTORE || StoreBackup.journalTimeOf(data).isPresent()
         ? Phase.RESTORED
         : Phase.WRITING;
   }

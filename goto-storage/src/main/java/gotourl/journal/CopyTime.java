@@ -14,14 +14,29 @@ public final class CopyTime {
 
   static final String FILE = "backup-time";
 
+  /** The file that a server adds to a backup, because its clicks do not change the journal. */
+  public static final String IN_SERVICE = "in-service";
+
   private CopyTime() {}
 
   static void write(Disk copy, Instant time) throws IOException {
     DiskFiles.write(copy, FILE, time.truncatedTo(ChronoUnit.MILLIS) + "\n");
   }
 
-  /** Returns the backup time, or empty if it is unknown or this is not an unmodified backup. */
+  /** Returns the backup time, or empty if it is unknown or this is not an unused backup. */
   public static Optional<Instant> read(Disk disk) throws IOException {
+    return disk.list().contains(IN_SERVICE) ? Optional.empty() : ofJournal(disk);
+  }
+
+  /** Records that a server runs on the directory, if it is an unused backup. */
+  public static void markInService(Disk disk) throws IOException {
+    if (read(disk).isPresent()) {
+      DiskFiles.write(disk, IN_SERVICE, "");
+    }
+  }
+
+  /** Returns the backup time for as long as no change has been saved in the journal. */
+  public static Optional<Instant> ofJournal(Disk disk) throws IOException {
     String text = DiskFiles.read(disk, FILE);
     if (text == null || !isCopy(disk)) {
       return Optional.empty();

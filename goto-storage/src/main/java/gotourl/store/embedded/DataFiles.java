@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.journal.BackupFile;
+import gotourl.journal.CopyTime;
 import gotourl.journal.FileMirror;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.StoreFiles;
@@ -21,7 +22,9 @@ public final class DataFiles {
 
   /** The files that describe a journal, and must be deleted when its segments are replaced. */
   public static final List<String> OUTDATED_BY_RESTORE =
-      Stream.concat(CheckpointFile.NAMES.stream(), Stream.of(RetentionSweep.FILE)).toList();
+      Stream.concat(
+              CheckpointFile.NAMES.stream(), Stream.of(RetentionSweep.FILE, CopyTime.IN_SERVICE))
+          .toList();
 
   private DataFiles() {}
 

@@ -104,10 +104,21 @@ public record StoreBackup(long bytes, int segments, Instant time) {
     }
   }
 
+  /**
+   * Works like {@link #timeOf}, but also for a server that has saved no change since its restore.
+   */
+  public static Optional<Instant> journalTimeOf(Path data) {
+    try (FileDisk disk = FileDisk.openExisting(data)) {
+      return CopyTime.ofJournal(disk);
+    } catch (IOException e) {
+      return Optional.empty(); // Opening the store reports the same failure.
+    }
+  }
+
   /** Returns whether a server is known to have run on the backup in this directory. */
   public static boolean isInService(Path copy) {
     try (FileDisk disk = FileDisk.openExisting(copy)) {
-      return CopyDetector.hasStartedInBackup(disk);
+      return disk.list().contains(CopyTime.IN_SERVICE) || CopyDetector.hasStartedInBackup(disk);
     } catch (IOException e) {
       return false; // The backup directory may be unmounted or on another host.
     }
@@ -115,7 +126,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
 
   /**
    * Opens the backup. Any checkpoint left by a server that ran on it is deleted, because it would
-   * not cover the new segments. So is the time of its last sweep.
+   * not cover the new segments. So are the other traces of that server.
    */
   static JournalCopy open(Disk from, Disk to) throws IOException {
     JournalCopy copy = JournalCopy.open(from, RecordCodec.CONTENT, to);
