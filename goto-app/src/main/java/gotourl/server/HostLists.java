@@ -119,9 +119,8 @@ public final class HostLists implements AutoCloseable {
     return "only links to the allowlist's hosts work (%d in total)".formatted(hosts.size());
   }
 
-  HostLists watch() {
+  void watch() {
     files.forEach((name, file) -> file.watch("goto-" + name));
-    return this;
   }
 
   /** Reloads each file that has changed and is no longer being written. */

@@ -48,61 +48,31 @@ public final class ServerAssembly implements AutoCloseable {
   private static final int MAX_STARTS = 3;
 
   private final StorageEngine engine;
-  private final ApiKeyService secrets;
-  private final Shortener shortener;
-  private final VisitorSetup visitorSetup;
-  private final Passwords passwords;
-  private final ServerClicks clicks;
-  private final HttpServer http;
-  private final Certificates certificates;
-  private final HostLists hostLists;
-  private final UserScopesFile userScopes;
-  private final @Nullable SingleSignOn signOn;
-  private final @Nullable AccessLog accessLog;
-  private final @Nullable InetSocketAddress adminAddress;
-  private final CleanupScheduler cleanupScheduler;
-  private final ServerReporter reporter;
-  private final Jobs jobs;
-  private final OutboundSetup outbound;
-  private final Webhooks webhooks;
 
-  private ServerAssembly(
-      StorageEngine engine,
-      ApiKeyService secrets,
-      Shortener shortener,
-      VisitorSetup visitorSetup,
-      Passwords passwords,
-      ServerClicks clicks,
-      HttpServer http,
-      Certificates certificates,
-      HostLists hostLists,
-      UserScopesFile userScopes,
-      @Nullable SingleSignOn signOn,
-      @Nullable AccessLog accessLog,
-      @Nullable InetSocketAddress adminAddress,
-      CleanupScheduler cleanupScheduler,
-      ServerReporter reporter,
-      Jobs jobs,
-      OutboundSetup outbound,
-      Webhooks webhooks) {
+  // tryAssemble sets these fields. If it fails, close skips those that are still null.
+  private Webhooks webhooks;
+  private ApiKeyService secrets;
+  private UserScopesFile userScopes;
+  private @Nullable SingleSignOn signOn;
+  private Passwords passwords;
+  private OutboundSetup outbound;
+  private VisitorSetup visitorSetup;
+  private HostLists hostLists;
+  private Shortener shortener;
+  private ServerClicks clicks;
+  private @Nullable AccessLog accessLog;
+  private Jobs jobs;
+  private Certificates certificates;
+  private ServerReporter reporter;
+  private HttpServer http;
+  private @Nullable InetSocketAddress adminAddress;
+  private CleanupScheduler cleanupScheduler;
+
+  private boolean isServing;
+
+  @SuppressWarnings("NullAway") // start returns only an instance that tryAssemble has completed.
+  private ServerAssembly(StorageEngine engine) {
     this.engine = engine;
-    this.secrets = secrets;
-    this.shortener = shortener;
-    this.visitorSetup = visitorSetup;
-    this.passwords = passwords;
-    this.clicks = clicks;
-    this.http = http;
-    this.certificates = certificates;
-    this.hostLists = hostLists;
-    this.userScopes = userScopes;
-    this.signOn = signOn;
-    this.accessLog = accessLog;
-    this.adminAddress = adminAddress;
-    this.cleanupScheduler = cleanupScheduler;
-    this.reporter = reporter;
-    this.jobs = jobs;
-    this.outbound = outbound;
-    this.webhooks = webhooks;
   }
 
   /**
@@ -119,161 +89,125 @@ public final class ServerAssembly implements AutoCloseable {
       throws CommandException {
     Thread.ofPlatform().daemon().name("goto-prepare").start(HttpServer::prepare);
     for (int attempt = 0; attempt < MAX_STARTS; attempt++) {
+      ServerAssembly server = new ServerAssembly(StorageEngine.openForServer(configuration));
       try {
-        return assemble(configuration, sockets, terminal);
-      } catch (OutdatedException e) {
-        System.getLogger("gotourl.cli")
-            .log(System.Logger.Level.INFO, "the replica has changed during the start");
+        server.isServing = server.tryAssemble(configuration, sockets, terminal);
+      } catch (Throwable t) {
+        try (server) { // A failure to close must not hide the reason.
+          throw t;
+        }
       }
+      if (server.isServing) {
+        return server;
+      }
+      server.close();
+      System.getLogger("gotourl.cli")
+          .log(System.Logger.Level.INFO, "the replica has changed during the start");
     }
     throw new CommandException("another server keeps writing to the replica; stop it first");
   }
 
-  /** Unwinds a start for which {@link StorageEngine#tryBeginServing} has returned false. */
-  private static final class OutdatedException extends Exception {}
-
-  private static ServerAssembly assemble(
+  /** Returns false if {@link StorageEngine#tryBeginServing} does. */
+  private boolean tryAssemble(
       Configuration configuration, InheritedSockets sockets, Terminal terminal)
-      throws CommandException, OutdatedException {
-    StorageEngine engine = StorageEngine.openForServer(configuration);
-    Webhooks webhooks =
+      throws CommandException {
+    webhooks =
         WebhookSetup.of(configuration, engine.links(), engine::webhookStore, engine.trustedClock());
-    OutboundSetup outbound = null;
-    try {
-      AccessServices services = engine.accessServices();
-      services.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
-      services.setPasswordPolicy(configuration.passwordPolicy());
-      engine.start(configuration, services.keys(), terminal);
-      SettingsAudit settingsAudit =
-          new SettingsAudit(engine.audit(), configuration.store().directory());
-      UserScopesFile userScopes =
-          UserScopesFile.open(configuration, services.remoteUsers(), settingsAudit);
-      SingleSignOn signOn = OidcSetup.of(configuration, services);
-      Passwords passwords = new Passwords(new SecureRandom());
-      UrlPolicy policy = new UrlPolicy(configuration.policy());
-      engine.prepare(webhooks);
-      LinkStore links = engine.links();
-      policy.serve(host -> links.domains().current().hasHost(host));
-      outbound = OutboundSetup.of(configuration, engine, policy, webhooks);
-      VisitorSetup visitorSetup =
-          VisitorSetup.of(configuration, engine.shareSalt(), outbound.countries());
-      Redirector redirector = new Redirector(policy, InstantSource.system(), links::visits);
-      RedirectServices redirectServices =
-          new RedirectServices(redirector, visitorSetup.visitors(), passwords);
-      HostLists hostLists = hostLists(configuration, policy);
-      hostLists.addCheckExemptions(
-          configuration.outbound().flatMap(OutboundSettings::exemptHosts),
-          outbound::exemptFromChecks);
-      Shortener shortener =
-          new Shortener(
-              links,
-              webhooks.recordingWrites(),
-              policy,
-              configuration.shortener(),
-              outbound.titles());
-      ServerClicks clicks = null;
-      try {
-        clicks = engine.clicks(configuration, visitorSetup.visitors());
-        AccessLog accessLog = Monitoring.accessLog(configuration.monitoring());
-        Jobs jobs = engine.jobs(configuration.store().directory().resolve("jobs"));
-        jobs.reportTo(webhooks);
-        webhooks.start(clicks::observe);
-        Certificates certificates = engine.certificates(configuration);
-        ServerReporter reporter = new ServerReporter(configuration, engine, clicks, webhooks);
-        HttpServer http =
-            HttpSetup.bind(
-                configuration,
-                sockets,
-                new HttpSetup.Links(
-                    engine, clicks, shortener, policy, redirectServices, outbound, webhooks),
-                services,
-                signOn,
-                jobs,
-                reporter,
-                accessLog,
-                configuration.clicks().isRecorded() ? clicks.rings() : null,
-                certificates.forServer());
-        reporter.include(
-            () -> certificates.report(configuration.base(), http),
-            http::proxyWarning,
-            Stream.of(
-                    hostLists.reloads(),
-                    userScopes.reloads(),
-                    http.reloads(),
-                    outbound.reloads(),
-                    Stream.of(visitorSetup.reloads()),
-                    Stream.ofNullable(accessLog).map(AccessLog::reloads))
-                .flatMap(each -> each)
-                .toList());
-        try {
-          InetSocketAddress admin =
-              Monitoring.serve(
-                  configuration,
-                  engine,
-                  clicks,
-                  http,
-                  certificates,
-                  outbound,
-                  webhooks,
-                  reporter.health(),
-                  accessLog);
-          if (!engine.tryBeginServing(configuration, services.keys())) {
-            throw new OutdatedException();
-          }
-          http.accept();
-          Monitoring.start(accessLog);
-          settingsAudit.compareSettings(configuration.audit().values());
-          CleanupScheduler cleanupScheduler =
-              CleanupScheduler.start(
-                  links,
-                  webhooks.recordingWrites(),
-                  configuration.cleanUp(),
-                  configuration.audit().retention().isZero() && configuration.cluster().isEmpty()
-                      ? null
-                      : engine.audit(),
-                  engine.trustedClock(),
-                  engine::tryAcquireCleanup);
-          certificates.start();
-          outbound.start();
-          reporter.start();
-          return new ServerAssembly(
-              engine,
-              services.keys(),
-              shortener,
-              visitorSetup,
-              passwords,
-              clicks,
-              http,
-              certificates,
-              hostLists.watch(),
-              userScopes.watch(),
-              signOn,
-              accessLog,
-              admin,
-              cleanupScheduler,
-              reporter,
-              jobs,
-              outbound,
-              webhooks);
-        } catch (Throwable t) {
-          http.close();
-          throw t;
-        }
-      } catch (Throwable t) {
-        if (clicks != null) {
-          clicks.close();
-        }
-        shortener.close();
-        throw t;
-      }
-    } catch (Throwable t) {
-      if (outbound != null) {
-        outbound.close();
-      }
-      webhooks.close();
-      engine.close();
-      throw t;
+    AccessServices services = engine.accessServices();
+    secrets = services.keys();
+    services.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
+    services.setPasswordPolicy(configuration.passwordPolicy());
+    engine.start(configuration, secrets, terminal);
+    SettingsAudit settingsAudit =
+        new SettingsAudit(engine.audit(), configuration.store().directory());
+    userScopes = UserScopesFile.open(configuration, services.remoteUsers(), settingsAudit);
+    signOn = OidcSetup.of(configuration, services);
+    passwords = new Passwords(new SecureRandom());
+    UrlPolicy policy = new UrlPolicy(configuration.policy());
+    engine.prepare(webhooks);
+    LinkStore links = engine.links();
+    policy.serve(host -> links.domains().current().hasHost(host));
+    outbound = OutboundSetup.of(configuration, engine, policy, webhooks);
+    visitorSetup = VisitorSetup.of(configuration, engine.shareSalt(), outbound.countries());
+    Redirector redirector = new Redirector(policy, InstantSource.system(), links::visits);
+    RedirectServices redirectServices =
+        new RedirectServices(redirector, visitorSetup.visitors(), passwords);
+    hostLists = hostLists(configuration, policy);
+    hostLists.addCheckExemptions(
+        configuration.outbound().flatMap(OutboundSettings::exemptHosts),
+        outbound::exemptFromChecks);
+    shortener =
+        new Shortener(
+            links,
+            webhooks.recordingWrites(),
+            policy,
+            configuration.shortener(),
+            outbound.titles());
+    clicks = engine.clicks(configuration, visitorSetup.visitors());
+    accessLog = Monitoring.accessLog(configuration.monitoring());
+    jobs = engine.jobs(configuration.store().directory().resolve("jobs"));
+    jobs.reportTo(webhooks);
+    webhooks.start(clicks::observe);
+    certificates = engine.certificates(configuration);
+    reporter = new ServerReporter(configuration, engine, clicks, webhooks);
+    http =
+        HttpSetup.bind(
+            configuration,
+            sockets,
+            new HttpSetup.Links(
+                engine, clicks, shortener, policy, redirectServices, outbound, webhooks),
+            services,
+            signOn,
+            jobs,
+            reporter,
+            accessLog,
+            configuration.clicks().isRecorded() ? clicks.rings() : null,
+            certificates.forServer());
+    reporter.include(
+        () -> certificates.report(configuration.base(), http),
+        http::proxyWarning,
+        Stream.of(
+                hostLists.reloads(),
+                userScopes.reloads(),
+                http.reloads(),
+                outbound.reloads(),
+                Stream.of(visitorSetup.reloads()),
+                Stream.ofNullable(accessLog).map(AccessLog::reloads))
+            .flatMap(each -> each)
+            .toList());
+    adminAddress =
+        Monitoring.serve(
+            configuration,
+            engine,
+            clicks,
+            http,
+            certificates,
+            outbound,
+            webhooks,
+            reporter.health(),
+            accessLog);
+    if (!engine.tryBeginServing(configuration, secrets)) {
+      return false;
     }
+    http.accept();
+    Monitoring.start(accessLog);
+    settingsAudit.compareSettings(configuration.audit().values());
+    cleanupScheduler =
+        CleanupScheduler.start(
+            links,
+            webhooks.recordingWrites(),
+            configuration.cleanUp(),
+            configuration.audit().retention().isZero() && configuration.cluster().isEmpty()
+                ? null
+                : engine.audit(),
+            engine.trustedClock(),
+            engine::tryAcquireCleanup);
+    certificates.start();
+    outbound.start();
+    reporter.start();
+    hostLists.watch();
+    userScopes.watch();
+    return true;
   }
 
   /** Applies the configured blocklist and allowlist to the policy. */
@@ -331,24 +265,26 @@ public final class ServerAssembly implements AutoCloseable {
   /** Completes open requests, saves pending changes, and releases all resources. */
   @Override
   public void close() {
-    try (engine;
-        webhooks;
-        secrets;
-        shortener;
-        passwords;
-        clicks;
-        accessLog;
-        hostLists;
-        userScopes;
-        signOn;
-        outbound;
-        http;
-        certificates;
-        reporter;
-        cleanupScheduler) {
-      jobs.cancelAll();
-      http.drain(DRAIN_TIMEOUT);
-      jobs.endAll();
+    try (StorageEngine _ = engine;
+        Webhooks _ = webhooks;
+        ApiKeyService _ = secrets;
+        Shortener _ = shortener;
+        Passwords _ = passwords;
+        ServerClicks _ = clicks;
+        AccessLog _ = accessLog;
+        HostLists _ = hostLists;
+        UserScopesFile _ = userScopes;
+        SingleSignOn _ = signOn;
+        OutboundSetup _ = outbound;
+        HttpServer _ = http;
+        Certificates _ = certificates;
+        ServerReporter _ = reporter;
+        CleanupScheduler _ = cleanupScheduler) {
+      if (isServing) {
+        jobs.cancelAll();
+        http.drain(DRAIN_TIMEOUT);
+        jobs.endAll();
+      }
     }
   }
 }

@@ -74,9 +74,8 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
     };
   }
 
-  UserScopesFile watch() {
+  void watch() {
     file.ifPresent(watched -> watched.watch("goto-user-scopes"));
-    return this;
   }
 
   Stream<ReloadStatus> reloads() {
