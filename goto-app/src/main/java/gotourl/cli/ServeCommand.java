@@ -18,6 +18,7 @@ import gotourl.server.ReloadOnSignal;
 import gotourl.server.RunningServer;
 import gotourl.server.ServerAssembly;
 import gotourl.server.Watchdog;
+import gotourl.text.Shell;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -132,7 +133,8 @@ final class ServeCommand implements Command {
               "with -add open, anyone can create any number of links; set a limit per client, "
                   + "such as -add-limit 10/h");
     }
-    new CopyStatusFiles(configuration.store().directory(), line -> {})
+    Path data = configuration.store().directory();
+    new CopyStatusFiles(data, line -> {})
         .all().stream()
             .filter(CopyStatus::hasTakenOver)
             .forEach(note -> log().log(Level.WARNING, note.takeover()));
@@ -146,9 +148,10 @@ final class ServeCommand implements Command {
       log()
           .log(
               Level.INFO,
-              "the dashboard is at "
-                  + configuration.base().url()
-                  + "/-/; run \"goto signin\" to get a sign-in link");
+              "the dashboard is at %s/-/; run \"goto signin -file %s\" to get a sign-in link"
+                  .formatted(
+                      configuration.base().url(),
+                      Shell.argument(data.toAbsolutePath().toString())));
     }
     terminal.println("Server listening at " + configuration.host());
     if (isInTerminal) {

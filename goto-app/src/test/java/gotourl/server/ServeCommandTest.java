@@ -66,6 +66,14 @@ class ServeCommandTest {
   }
 
   @Test
+  void theLogHasASignInCommandThatWorksInAnyDirectory() throws Exception {
+    try (GotoProcess server = GotoProcess.serve(dir, "-file", "my data")) {
+      String command = "goto signin -file '" + dir.toRealPath().resolve("my data") + "'";
+      server.err().await(line -> line.contains("run \"" + command + "\""));
+    }
+  }
+
+  @Test
   void aMissingDataDirectoryIsCreatedAndLoggedOnce() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.err().await(line -> line.contains("created the data directory"));
