@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileDisk implements Disk {
 
+  /** The service leaves this file in the mount point of a missing disk, where a mount hides it. */
+  private static final String NOT_MOUNTED = ".goto-not-mounted";
+
   private final Path directory;
   private final FileAttribute<?>[] fileMode;
 
@@ -43,6 +46,7 @@ public final class FileDisk implements Disk {
   /** Opens the directory. If the directory is missing, it is created and its parent is synced. */
   public static FileDisk open(Path directory) throws IOException {
     Path absolute = directory.toAbsolutePath();
+    requireMounted(absolute);
     if (!Files.isDirectory(absolute)) {
       Path parent = absolute.getParent();
       if (parent == null) {
@@ -53,6 +57,16 @@ public final class FileDisk implements Disk {
       syncDirectory(parent);
     }
     return new FileDisk(absolute);
+  }
+
+  private static void requireMounted(Path directory) throws IOException {
+    for (Path each = directory.normalize(); each != null; each = each.getParent()) {
+      if (Files.exists(each.resolve(NOT_MOUNTED))) {
+        throw new IOException(
+            "the disk at %s is not mounted; mount it, or delete %s if you no longer use a disk there"
+                .formatted(each, each.resolve(NOT_MOUNTED)));
+      }
+    }
   }
 
   /**

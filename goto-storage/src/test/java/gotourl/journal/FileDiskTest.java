@@ -10,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,17 @@ class FileDiskTest {
     assertThat(
             PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("file"))))
         .isEqualTo("rw-------");
+  }
+
+  @Test
+  void nothingIsOpenedBelowTheMountPointOfAMissingDisk() throws IOException {
+    Path left = Files.createDirectory(parent.resolve("left"));
+    Files.createFile(parent.resolve(".goto-not-mounted"));
+    for (Path directory : List.of(parent, left, parent.resolve("new/data"))) {
+      assertThatThrownBy(() -> FileDisk.open(directory))
+          .hasMessageStartingWith("the disk at " + parent + " is not mounted");
+    }
+    assertThat(parent.resolve("new")).doesNotExist();
   }
 
   @Test
