@@ -88,6 +88,8 @@
     <tests.factor>1</tests.factor>
     <!-- With three JVMs, two cores stay busy while a test waits for a disk or a socket. -->
     <tests.forks>3</tests.forks>
+    <!-- AssertJ's ByteBuddy and the Cassandra driver use sun.misc.Unsafe. As in the product, Netty does not. -->
+    <tests.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.noUnsafe=true</tests.access>
     <!-- Netty's leak detection level. "paranoid" costs a third of the HTTP tests' run time. -->
     <tests.leaks>simple</tests.leaks>
     <!-- A JUnit tag expression that selects tests. -->
@@ -275,7 +277,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{tests.agent} -Xmx1g -XX:+UseSerialGC ${tests.jit} --enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=${tests.leaks} ${tests.options}</argLine>
+          <argLine>@{tests.agent} -Xmx1g -XX:+UseSerialGC ${tests.jit} ${tests.access} -Dio.netty.leakDetection.level=${tests.leaks} ${tests.options}</argLine>
           <environmentVariables>
             <LC_ALL>${tests.locale}</LC_ALL>
             <LANGUAGE>en</LANGUAGE>

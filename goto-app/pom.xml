@@ -194,10 +194,8 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <!-- Drops Cassandra's protocol documents, and the unused parts of both copies of Netty. -->
+                    <!-- Drops Cassandra's protocol documents. -->
                     <exclude>*_protocol_v*.spec</exclude>
-                    <exclude>%regex[.*/netty/channel/(local|pool|socket/oio)/.*]</exclude>
-                    <exclude>%regex[.*/netty/handler/(codec/serialization|ipfilter|pcap|traffic)/.*]</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -236,15 +234,6 @@
                     <include>META-INF/resources/webjars/swagger-ui/*/swagger-ui-bundle.js</include>
                     <include>META-INF/resources/webjars/swagger-ui/*/swagger-ui-bundle.js.LICENSE.txt</include>
                   </includes>
-                </filter>
-                <filter>
-                  <!-- Drops the protocols that no other class in the jar refers to. -->
-                  <artifact>io.netty:netty-codec-http</artifact>
-                  <excludes>
-                    <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
-                    <exclude>io/netty/handler/codec/rtsp/**</exclude>
-                    <exclude>io/netty/handler/codec/spdy/**</exclude>
-                  </excludes>
                 </filter>
                 <filter>
                   <artifact>org.webjars.npm:lit-html</artifact>
@@ -309,84 +298,10 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Keeps only the minimal blocking client and its pool. OutboundEndToEndTest and the tests of the
-                       commands use them from the jar. -->
-                  <artifact>org.apache.httpcomponents.client5:httpclient5</artifact>
-                  <includes>
-                    <include>META-INF/NOTICE</include>
-                    <include>org/apache/hc/client5/version.properties</include>
-                    <include>org/apache/hc/client5/http/*</include>
-                    <include>org/apache/hc/client5/http/classic/*</include>
-                    <include>org/apache/hc/client5/http/classic/methods/HttpUriRequest*</include>
-                    <include>org/apache/hc/client5/http/config/*</include>
-                    <include>org/apache/hc/client5/http/impl/*</include>
-                    <include>org/apache/hc/client5/http/impl/classic/*</include>
-                    <include>org/apache/hc/client5/http/impl/io/*</include>
-                    <include>org/apache/hc/client5/http/io/*</include>
-                    <include>org/apache/hc/client5/http/protocol/*</include>
-                    <include>org/apache/hc/client5/http/routing/*</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>org.apache.httpcomponents.core5:httpcore5</artifact>
-                  <excludes>
-                    <exclude>org/apache/hc/core5/annotation/**</exclude>
-                    <exclude>org/apache/hc/core5/http/impl/bootstrap/**</exclude>
-                    <exclude>org/apache/hc/core5/http/impl/nio/**</exclude>
-                    <exclude>org/apache/hc/core5/http/impl/routing/**</exclude>
-                    <exclude>org/apache/hc/core5/http/io/support/**</exclude>
-                    <exclude>org/apache/hc/core5/http/nio/**</exclude>
-                    <exclude>org/apache/hc/core5/http/support/**</exclude>
-                    <exclude>org/apache/hc/core5/reactor/**</exclude>
-                    <exclude>org/apache/hc/core5/ssl/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>org.apache.httpcomponents.core5:httpcore5-h2</artifact>
-                  <includes>
-                    <include>org/apache/hc/core5/http2/HttpVersionPolicy*</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <!-- Drops the asynchronous client, and the code for the operations that a replica does not use.
-                       ReplicaKillTest uses the rest from the jar. -->
-                  <artifact>software.amazon.awssdk:s3</artifact>
-                  <excludes>
-                    <exclude>codegen-resources/**</exclude>
-                    <exclude>software/amazon/awssdk/services/s3/*Async*</exclude>
-                    <exclude>software/amazon/awssdk/services/s3/internal/crt/**</exclude>
-                    <exclude>software/amazon/awssdk/services/s3/internal/multipart/**</exclude>
-                    <exclude>software/amazon/awssdk/services/s3/presigner/**</exclude>
-                    <exclude>software/amazon/awssdk/services/s3/waiters/*Async*</exclude>
-                    <exclude>%regex[.*/s3/model/(?!(GetObject|HeadObject|PutObject|DeleteObject|ListObjectsV2|HeadBucket|CreateSession|S3)(Request|Response))\w+(Request|Response)\$.*]</exclude>
-                    <exclude>%regex[.*/s3/transform/(?!(GetObject|HeadObject|PutObject|DeleteObject|ListObjectsV2|HeadBucket|CreateSession)Request).*Marshaller.*]</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <!-- Drops jsoup's sanitizer, its W3C DOM bridge and its adapter for the JDK's HTTP client. -->
-                  <artifact>org.jsoup:jsoup</artifact>
-                  <excludes>
-                    <exclude>META-INF/proguard/**</exclude>
-                    <exclude>META-INF/versions/**</exclude>
-                    <exclude>org/jsoup/helper/W3CDom*</exclude>
-                    <exclude>org/jsoup/safety/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <!-- Drops graph support and the parts of Netty that the driver does not use. -->
+                  <!-- Drops the services, which refer to optional libraries. -->
                   <artifact>org.apache.cassandra:java-driver-core-shaded</artifact>
                   <excludes>
-                    <exclude>com/datastax/dse/driver/internal/core/graph/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/netty/handler/codec/compression/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/netty/util/collection/**</exclude>
                     <exclude>META-INF/services/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>org.apache.cassandra:java-driver-guava-shaded</artifact>
-                  <excludes>
-                    <exclude>com/datastax/oss/driver/shaded/guava/common/eventbus/**</exclude>
-                    <exclude>com/datastax/oss/driver/shaded/guava/thirdparty/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -401,7 +316,7 @@
           <includes>
             <include>${tests.classes}</include>
           </includes>
-          <argLine>@{tests.agent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ${tests.options}</argLine>
+          <argLine>@{tests.agent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${tests.access} ${tests.options}</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <environmentVariables>
             <LC_ALL>${tests.locale}</LC_ALL>
