@@ -7,7 +7,7 @@ test_options=(${COVERAGE:+-Pcoverage} ${SEED:+"-Dgotourl.seed=$SEED"})
 
 lint_scripts() {
   if can_run lint; then
-    git grep -lIzE '^#!.*(bash|/sh)$' | xargs -0 shellcheck -x -P SCRIPTDIR --severity=warning .ci/*.bash
+    git grep -lIzE '^#!.*(bash|/sh)$' | xargs -0 shellcheck -x -P SCRIPTDIR --severity=warning .ci/*.bash .ci/guest/*.bash
     git ls-files -z '*.py' | xargs -0 -r pyflakes3
   fi
   if has_all micromamba; then

@@ -84,6 +84,25 @@ copy_jdk() {
     tar --extract --directory "$1/usr/lib/jvm/${jdk##*/}"
 }
 
+# Builds the packages from target/goto.jar unless they are up to date. Sets $archive and $deb to their files, and $name
+# to the directory that the archive unpacks to.
+build_packages() {
+  local version inputs pattern
+  [ -f target/goto.jar ] || fail "target/goto.jar is missing; build it with ./mvnw package"
+  version=$(packaging/version "$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)")
+  name=goto-$version
+  [[ $version == *-SNAPSHOT* ]] || name=${name%%+*}
+  archive=target/$name.tar.gz
+  inputs=(target/goto.jar goto packaging docs README.md CHANGELOG.md LICENSE pom.xml)
+  pattern="target/goto_${version/-SNAPSHOT/\~SNAPSHOT}_*.deb"
+  # The Debian package is written last, so the archive is complete if the package is newer.
+  if ! deb=$(compgen -G "$pattern") || [ ! -f "$archive" ] ||
+    [ -n "$(find "${inputs[@]}" "$archive" -newer "$deb" -print -quit)" ]; then
+    packaging/build "$version" "$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)</.*|\1|p' pom.xml)"
+    deb=$(compgen -G "$pattern") || fail "there is no Debian package for this architecture"
+  fi
+}
+
 # Usage: copy_sources DIRECTORY
 # Copies the checkout without its history and build output. Modification times are kept to the nanosecond.
 copy_sources() {

@@ -22,6 +22,7 @@ tools=(
   'firefox firefox-esr                         firefox-esr' # runs the dashboard's main flows
   'cluster openjdk-17-jre-headless,iproute2    /usr/lib/jvm/*17*/bin/java' # runs Cassandra
   'image   buildah                             buildah'    # builds the container image
+  'vm      qemu-system-x86                     qemu-system-x86_64' # runs systemd and Docker
 )
 
 # The tests with the tag s3 run against SeaweedFS and MinIO, which are installed from conda-forge.

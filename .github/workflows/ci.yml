@@ -70,7 +70,7 @@ jobs:
       - if: matrix.part == 'quick' || matrix.part == 'integration' || matrix.part == 'storage'
         uses: mamba-org/setup-micromamba@v3
       # The upgrade tests build each earlier release from source.
-      - if: matrix.part == 'storage' || matrix.part == 'cluster' || matrix.part == 'old-releases'
+      - if: matrix.part == 'storage' || matrix.part == 'cluster' || matrix.part == 'old-releases' || matrix.part == 'machine'
         uses: actions/cache@v5
         with:
           path: target/releases
@@ -131,7 +131,7 @@ jobs:
           name: test-reports-real-macos
           path: target/*-reports
 
-  # .ci/run has no Docker engine, and can only build the image on stand-ins for its base images.
+  # .ci/run can only build the image on stand-ins for its base images.
   image:
     runs-on: ubuntu-24.04
     timeout-minutes: 20

@@ -36,12 +36,12 @@ class DockerGuideTest(unittest.TestCase):
         command = ["docker-compose", "-f", "compose.yaml", "-f", "-", "config", "--format", "json"]
         return json.loads(subprocess.check_output(command, input=example, text=True))
 
-    def test_every_example_is_valid_and_changes_the_server(self):
+    def test_every_example_is_valid_and_changes_the_project(self):
         self.assertTrue(self.EXAMPLES)
-        original = load_services("compose.yaml")["goto"]
+        original = self.merge("services: {}")
         for example in self.EXAMPLES:
             with self.subTest(example=example):
-                self.assertNotEqual(self.merge(example)["services"]["goto"], original)
+                self.assertNotEqual(self.merge(example), original)
 
     def test_proxy_example_trusts_its_network_and_replaces_the_public_port(self):
         [project] = [self.merge(example) for example in self.EXAMPLES if "GOTO_TRUST_PROXY" in example]

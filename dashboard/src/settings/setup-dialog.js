@@ -204,7 +204,8 @@ class Setup {
         ${stepsFor(this.#server, choices).map(stepItem)}
         ${isCommand ? html`<li>${texts.restart}${opensPorts ? html`<p class="hint">${texts.lowPorts}</p>` : nothing}</li>` : nothing}
         ${hasDomain ? html`<li class="domain-url">${texts.signInAt} <a href=${url} target="_blank" rel="noopener">${url}</a></li>` : nothing}
-      </ol>`;
+      </ol>
+      ${hasDomain && choices.installation === 'compose' && !choices.hasProxy ? html`<p class="hint">${texts.dockerIpv6}</p>` : nothing}`;
   }
 }
 
