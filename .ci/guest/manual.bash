@@ -38,7 +38,7 @@ follow() {
 
 # Usage: eventually COMMAND...
 eventually() {
-  local deadline=$((SECONDS + 120))
+  local deadline=$((SECONDS + 60))
   until "$@"; do
     ((SECONDS < deadline)) || fail "this did not come true: $*"
     sleep 1

@@ -125,5 +125,5 @@ under_visits() {
 }
 
 has_clicks() {
-  [[ $(api "links/$1") =~ \"clicks\":$2[,}] ]]
+  [[ $(api "stats?code=$1") == *"\"clicks\":$2,"* ]]
 }

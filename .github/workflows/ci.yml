@@ -70,7 +70,7 @@ jobs:
       - if: matrix.part == 'quick' || matrix.part == 'integration' || matrix.part == 'storage'
         uses: mamba-org/setup-micromamba@v3
       # The upgrade tests build each earlier release from source.
-      - if: matrix.part == 'storage' || matrix.part == 'cluster' || matrix.part == 'old-releases' || matrix.part == 'machine'
+      - if: matrix.part == 'storage' || matrix.part == 'cluster' || matrix.part == 'old-releases' || matrix.part == 'machine' || matrix.part == 'docker'
         uses: actions/cache@v5
         with:
           path: target/releases
