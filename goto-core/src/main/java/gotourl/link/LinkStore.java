@@ -676,6 +676,9 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       TOO_MANY_TAGS("the limit on tags has been reached; delete an unused tag"),
       /** A share must follow its link to a longer code, and there is no room for that. */
       DOCUMENTS_FULL("there is no room to update the link's shares; delete an unused share"),
+      /** The rules have a condition that another server of the cluster could not read. */
+      UPGRADING(
+          "a server of an earlier version is running, and cannot read the conditions time, city, region and mainLanguage; upgrade all servers, and run \"goto cluster init\""),
       SUPERSEDED("another server has taken over this one's replica, so make changes there"),
       CLOSED("the server is shutting down");
 
@@ -701,6 +704,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
               TOO_LARGE,
               TOO_MANY_TAGS,
               DOCUMENTS_FULL,
+              UPGRADING,
               SUPERSEDED,
               CLOSED ->
               false;

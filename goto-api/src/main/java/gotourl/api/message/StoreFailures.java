@@ -85,6 +85,7 @@ public final class StoreFailures {
     LinkField refused =
         switch (unsaved.cause()) {
           case TOO_MANY_TAGS -> LinkField.TAGS;
+          case UPGRADING -> LinkField.RULES;
           case TOO_LARGE -> LinkField.EXPIRED_URL;
           default -> null;
         };

@@ -170,6 +170,12 @@ final class CounterTables {
     return heads(scanHeads);
   }
 
+  /** Counts the servers of earlier versions that hold a slot at this time. */
+  int earlierServers(Instant time) {
+    return (int)
+        scan().stream().filter(head -> head.isHeld(time) && !head.isOfThisVersion()).count();
+  }
+
   private List<Head> heads(PreparedQuery query) {
     return session.readPages(query.bind(), rows -> rows.map(CounterTables::head).all());
   }

@@ -182,6 +182,11 @@ final class LinkCounters {
     return servers;
   }
 
+  /** Queries whether a server of an earlier version is running, and can write links. */
+  boolean hasEarlierServers() {
+    return tables.earlierServers(clock.instant()) > 0;
+  }
+
   private List<Head> slots() {
     return isUpgraded.getAsBoolean() ? tables.listed() : tables.scan();
   }

@@ -37,6 +37,8 @@ final class LinkEditor {
       new Unsaved(Unsaved.Cause.DOMAIN, CassandraSession.RETRY_AFTER);
   static final Unsaved TOO_MANY_TAGS =
       new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, CassandraSession.RETRY_AFTER);
+  private static final Unsaved UPGRADING =
+      new Unsaved(Unsaved.Cause.UPGRADING, CassandraSession.RETRY_AFTER);
 
   private final LinkPartition links;
   private final LinkDirectory directory;
@@ -76,6 +78,9 @@ final class LinkEditor {
     if (!domains.acceptsLinks(key.domain())) {
       return NO_DOMAIN;
     }
+    if (isTooNew(content)) {
+      return UPGRADING;
+    }
     if (!options.reuses() && (!tags.hasAll(content) || isProbablyTaken(key, options))) {
       LinkKeyState now = links.readSerial(key);
       if (now.link() != null) {
@@ -92,6 +97,17 @@ final class LinkEditor {
     return options.reuse().isPresent()
         ? reuse.add(key, interned.get(), options.reuse().get(), newLink, creation)
         : creation.create(newLink.get(), UUID.randomUUID(), _ -> true);
+  }
+
+  /** Returns whether a running server of an earlier version could not read this content. */
+  private boolean isTooNew(LinkContent content) {
+    return content.settings().rules().needsSchema8()
+        && !writer.sequences().isCurrent()
+        && writer.counters().hasEarlierServers();
+  }
+
+  private boolean becomesTooNew(Link link, LinkContent next) {
+    return !link.settings().rules().needsSchema8() && isTooNew(next);
   }
 
   private Added create(Link link, AddOptions options, UUID claim, Precondition precondition) {
@@ -156,6 +172,9 @@ final class LinkEditor {
     if (!domains.acceptsLinks(link.key().domain())) {
       return NO_DOMAIN;
     }
+    if (isTooNew(link.content())) {
+      return UPGRADING;
+    }
     Optional<LinkContent> interned = tags.intern(link.content());
     if (interned.isEmpty()) {
       return TOO_MANY_TAGS;
@@ -209,6 +228,9 @@ final class LinkEditor {
         new Missing(),
         Stale::new,
         (state, link) -> {
+          if (becomesTooNew(link, content)) {
+            return UPGRADING;
+          }
           Optional<LinkContent> interned = tags.intern(content);
           if (interned.isEmpty()) {
             return TOO_MANY_TAGS;
@@ -267,6 +289,9 @@ final class LinkEditor {
         version,
         new Missing(),
         Stale::new,
-        (state, link) -> codeChanges.move(state, link, to, content, redirectsOldCode));
+        (state, link) ->
+            becomesTooNew(link, content)
+                ? UPGRADING
+                : codeChanges.move(state, link, to, content, redirectsOldCode));
   }
 }

@@ -64,6 +64,14 @@ public record Rules(List<Rule> rules) {
     return rules.isEmpty();
   }
 
+  /** Returns whether a condition is unknown to releases up to 0.6.0. */
+  public boolean needsSchema8() {
+    return rules.stream()
+        .flatMap(rule -> rule.conditions().stream())
+        .anyMatch(
+            each -> !each.isKnownToAllReleases() && !(each instanceof Condition.PrefersLanguage));
+  }
+
   /**
    * Returns whether a condition is unknown to releases up to 0.2.0. They fall back to an earlier
    * version of a link whose rules they cannot parse, so a store must hide these rules from them and
