@@ -35,6 +35,16 @@ record Buckets(long shardedFrom) {
   }
 
   /**
+   * Returns the buckets that can have numbers below {@code end}, even if they are sharded later.
+   */
+  List<Long> below(long end) {
+    return LongStream.range(
+            -Math.ceilDiv(end, RANGE) * SHARDS, Math.ceilDiv(Math.min(end, shardedFrom), SIZE))
+        .boxed()
+        .toList();
+  }
+
+  /**
    * Returns the slice that contains a number. A slice is a range that can be read with one query
    * per shard.
    *

@@ -1,17 +1,17 @@
 package gotourl.store.cassandra;
 
-import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
+import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.RebuildProgress.Position;
 import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.PartitionScan;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -22,8 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Makes everything that is derived from the table {@code links} agree with it after a restore.
@@ -97,7 +95,7 @@ public final class IndexRebuild {
     if (!counters.held().isEmpty()) {
       pause.of(LinkCounters.LEASE); // A lease from the snapshot is not renewed.
     }
-    int earlier = (int) counters.held().stream().filter(head -> !head.isOfThisVersion()).count();
+    int earlier = counters.tables().earlierServers(clock.instant());
     if (earlier > 0) {
       return new EarlierServers(earlier);
     }
@@ -113,14 +111,14 @@ public final class IndexRebuild {
       }
     }
     long epochStart = sequences.timestamp(0, false);
-    Map<String, Long> counts = scan(resumed.orElse(new Position(null, Map.of())), saved, progress);
+    Map<String, Long> counts =
+        scan(resumed.orElse(new Position(PartitionScan.START, Map.of())), saved, progress);
     boolean needsUpgrade = counts.remove(UNCOUNTED) != null || !sequences.isCurrent();
     numbers.reserveOthers();
     boolean isCounted = counters.tryCorrect(counts, revision);
     // A stalled server could still add a link in the previous epoch. Readers skip stale rows.
     if (isCounted && counters.held().isEmpty()) {
-      deleteRowsBefore(epochStart, "numbers", "bucket");
-      deleteRowsBefore(epochStart, "creation_order", "period", "bucket");
+      deleteRowsBefore(epochStart);
     }
     saved.delete();
     return new Rebuilt(
@@ -129,27 +127,22 @@ public final class IndexRebuild {
 
   /** Indexes the remaining links, and returns the counts of all. */
   private Map<String, Long> scan(Position from, RebuildProgress saved, LongConsumer progress) {
-    SimpleStatement keys =
-        SimpleStatement.newInstance("SELECT DISTINCT domain, code FROM links")
-            .setPageSize(PAGE_LINKS);
+    var keys = new PartitionScan(session, "links", "domain, code", PAGE_LINKS, from.token());
     Map<String, Long> counts = new HashMap<>(from.counts());
-    ByteBuffer next = from.page();
     long unsaved = 0;
-    do {
-      AsyncResultSet page = CassandraSession.await(session.start(keys.setPagingState(next)));
-      StreamSupport.stream(page.currentPage().spliterator(), false)
+    while (!keys.isAtEnd()) {
+      keys.next().stream()
           .gather(Gatherers.mapConcurrent(LinkLists.MAX_READS, this::rebuild))
           .flatMap(Set::stream)
           .forEach(label -> counts.merge(label, 1L, Long::sum));
-      next = page.getExecutionInfo().getPagingState();
       unsaved += PAGE_LINKS;
       // With many tags, saving all counts after each page would cost more than the page.
-      if (next != null && unsaved >= counts.size()) {
-        saved.save(next, counts);
+      if (!keys.isAtEnd() && unsaved >= counts.size()) {
+        saved.save(keys.position(), counts);
         unsaved = 0;
       }
       progress.accept(counts.getOrDefault(Labels.ALL, 0L));
-    } while (next != null);
+    }
     return counts;
   }
 
@@ -174,21 +167,27 @@ public final class IndexRebuild {
     return labels;
   }
 
-  /** Deletes what was written before a timestamp, with one tombstone per partition. */
-  private void deleteRowsBefore(long timestamp, String table, String... key) {
-    PreparedQuery delete =
-        session.prepare(
-            "DELETE FROM %s WHERE %s = ?".formatted(table, String.join(" = ? AND ", key)));
+  /**
+   * Deletes the index rows from before a timestamp, with one tombstone per partition. It does not
+   * scan for the partitions, because any number of tombstones can precede their first rows.
+   */
+  private void deleteRowsBefore(long timestamp) {
+    StatementWindow window = new StatementWindow(session);
+    PreparedQuery numbered = session.prepare("DELETE FROM numbers WHERE bucket = ?");
+    // The index can be newer than the sequence.
+    long end = sequences.readNext(LinkStore.NUMBERS) + Buckets.RANGE;
+    window.run(
+        new Buckets(sequences.shardedFrom()).below(end),
+        bucket -> numbered.bind(bucket).setQueryTimestamp(timestamp - 1));
+
+    PreparedQuery created =
+        session.prepare("DELETE FROM creation_order WHERE period = ? AND bucket = ?");
     session.readPages(
-        SimpleStatement.newInstance("SELECT DISTINCT " + String.join(", ", key) + " FROM " + table),
+        SimpleStatement.newInstance("SELECT period, bucket FROM creation_periods WHERE scope = 0"),
         rows -> {
-          new StatementWindow(session)
-              .run(
-                  rows,
-                  row ->
-                      delete
-                          .bind(Stream.of(key).map(row::getLong).toArray())
-                          .setQueryTimestamp(timestamp - 1));
+          window.run(
+              rows,
+              row -> created.bind(row.getLong(0), row.getLong(1)).setQueryTimestamp(timestamp - 1));
           return true;
         });
   }

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the position of an {@link IndexRebuild}. A snapshot can contain that position without the
@@ -22,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RebuildProgress {
 
-  /** The paging state of the scan, which is null at its start, and the link counts by label. */
-  record Position(@Nullable ByteBuffer page, Map<String, Long> counts) {}
+  /** The position of the scan, and the link counts by label. */
+  record Position(long token, Map<String, Long> counts) {}
 
   private final CassandraSession session;
   private final Set<String> nodes;
@@ -77,20 +76,25 @@ final class RebuildProgress {
         .filter(row -> row.getLong("revision") == revision)
         .filter(row ->
             !Collections.disjoint(nodes, Objects.requireNonNull(row.getSet("nodes", String.class))))
+        .filter(row -> page(row).remaining() == Long.BYTES) // 0.7.0 saved a longer paging state.
         .map(row ->
             new Position(
-                row.getByteBuffer("page"),
+                page(row).getLong(),
                 Objects.requireNonNull(row.getMap("counts", String.class, Long.class))));
   }
 
-  void save(ByteBuffer page, Map<String, Long> counts) {
+  private static ByteBuffer page(Row row) {
+    return Objects.requireNonNull(row.getByteBuffer("page")).duplicate();
+  }
+
+  void save(long token, Map<String, Long> counts) {
     session.run(
         SimpleStatement.newInstance(
             "INSERT INTO rebuild_progress (scope, nodes, revision, page, counts)"
                 + " VALUES (0, ?, ?, ?, ?)",
             nodes,
             revision,
-            page,
+            ByteBuffer.allocate(Long.BYTES).putLong(0, token),
             counts));
   }
 

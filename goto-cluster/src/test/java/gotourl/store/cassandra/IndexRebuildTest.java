@@ -22,6 +22,7 @@ import gotourl.store.cassandra.IndexRebuild.Rebuilt;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.cassandra.session.StatementWindow;
 import gotourl.store.cassandra.session.TestSessions;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.Listings;
@@ -254,6 +255,24 @@ class IndexRebuildTest {
     links.add(saved(store.add(key("c"), TagCounts.tagged("http://c/", "x", "y"))));
     restart();
     assertLinks(WITH_TAG, links.toArray(Link[]::new));
+  }
+
+  @Test
+  void itFinishesAfterMoreDeletionsThanAQueryMayScan() throws Exception {
+    Link kept = saved(store.add(key("kept"), TAGGED));
+    store.close();
+    List<Long> deleted = LongStream.range(1_000, 121_000).boxed().toList();
+    var window = new StatementWindow(session);
+    var dropNumber = session.prepare("DELETE FROM numbers WHERE bucket = ? AND number = ?");
+    window.run(deleted, number -> dropNumber.bind(Buckets.SHARDED.of(number), number));
+    var dropLink =
+        session.prepare("DELETE FROM links WHERE domain = 0 AND code = ? AND number = ?");
+    window.run(deleted, number -> dropLink.bind("gone" + number, number));
+
+    assertThat(rebuild(_ -> {})).isEqualTo(new Rebuilt(1, true, false, List.of()));
+
+    restart();
+    assertLookups(kept);
   }
 
   @Test

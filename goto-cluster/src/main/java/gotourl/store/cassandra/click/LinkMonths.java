@@ -7,6 +7,7 @@ import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.LinkMonth.Slice;
 import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.PartitionScan;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
 import gotourl.store.cassandra.session.TimeToLive;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * CacheHorizon}.
  */
 final class LinkMonths {
+
+  private static final int PAGE_LINKS = 256;
 
   private static final String KEY = " WHERE link = :link AND month = :month";
 
@@ -39,7 +43,6 @@ final class LinkMonths {
   private final ClickRetention retention;
   private final PreparedQuery add;
   private final PreparedQuery read;
-  private final PreparedQuery readLinks;
   private final PreparedQuery remove;
   private final PreparedQuery cacheTotal;
   private final PreparedQuery invalidateTotal;
@@ -55,7 +58,6 @@ final class LinkMonths {
     read =
         session.prepare(
             "SELECT month, clicks, bots, last, y_until FROM click_months WHERE link = ?");
-    readLinks = session.prepare("SELECT DISTINCT link FROM click_months");
     remove = session.prepare("DELETE FROM click_months USING TIMESTAMP :written" + KEY);
     cacheTotal =
         session.prepare(
@@ -85,8 +87,15 @@ final class LinkMonths {
   }
 
   Iterable<Long> allLinks() {
-    return new PartitionRows<>(
-        window.session(), List.of(readLinks.bind()), row -> row.getLong("link"), _ -> Long.BYTES);
+    return () -> {
+      var scan =
+          new PartitionScan(
+              window.session(), "click_months", "link", PAGE_LINKS, PartitionScan.START);
+      return Stream.iterate(scan, each -> !each.isAtEnd(), each -> each)
+          .flatMap(each -> each.next().stream())
+          .map(row -> row.getLong("link"))
+          .iterator();
+    };
   }
 
   /** Returns the slices that may have blocks in a range of intervals, oldest first. */

@@ -7,7 +7,9 @@ import com.datastax.oss.driver.api.core.auth.AuthenticationException;
 import com.datastax.oss.driver.api.core.servererrors.OverloadedException;
 import com.datastax.oss.driver.api.core.servererrors.QueryConsistencyException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
+import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import gotourl.concurrent.Causes;
 import java.security.cert.CertificateException;
 import java.util.List;
@@ -44,6 +46,9 @@ final class DriverFailures {
     for (Throwable cause : causes(failure)) {
       if (cause instanceof UnavailableException || lacksRoles(cause)) {
         return "too few nodes are available";
+      }
+      if (cause instanceof ReadFailureException || cause instanceof WriteFailureException) {
+        return "a node has failed the request, and its log has the reason";
       }
       if (cause instanceof QueryConsistencyException) {
         return "too few nodes responded in time";
