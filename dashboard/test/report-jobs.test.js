@@ -115,6 +115,27 @@ browserTest('a share explains a refusal and marks an estimate, but offers no job
   assert.equal(await button(page, 'Count exactly').count(), 0);
 });
 
+browserTest('a share with only totals has no empty cards, and says what is missing', async ({ page, server }) => {
+  await page.route(/shared-stats/, async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), estimate: 'aggregates', totalsOnly: true } }),
+  );
+  await page.goto((await server.call('POST', 'shares', { tag: 'shop' })).url);
+  await hasReport(page);
+  await page.getByText('are not available for this period').waitFor();
+  assert.deepEqual(await page.locator('.breakdowns h2').allTextContents(), ['Top links']);
+});
+
+browserTest('the share dialog warns of a share that can be too large', async ({ page }) => {
+  await page.route('**/api/v1/shares', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), 'goto-warning': 'share-too-large="…"' } });
+  });
+  await page.goto('/-/#/statistics?utmCampaign=spring');
+  await button(page, 'Share').click();
+  await page.getByRole('dialog').locator('[type=submit]').click();
+  await page.getByRole('dialog').getByText('readers can get an error').waitFor();
+});
+
 browserTest('an exact report catches up with clicks that the live total had first', async ({ page }) => {
   await page.clock.install();
   let clicks = 7;

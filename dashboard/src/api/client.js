@@ -201,11 +201,13 @@ export const warningsOf = (/** @type {Response} */ { headers }) =>
     message,
   }));
 
+export const warningText = (/** @type {Warning} */ { code, message }) => t.common.warnings[code] ?? message;
+
 function showWarnings(/** @type {Warning[]} */ warnings) {
   // The picker of days and hours shows what a time condition means, so its text cannot mislead.
   const shown = warnings.filter(({ code }) => code !== 'ambiguous-hours');
   if (shown.length > 0) {
-    toast(shown.map(({ code, message }) => t.common.warnings[code] ?? message).join(' '));
+    toast(shown.map(warningText).join(' '));
   }
 }
 

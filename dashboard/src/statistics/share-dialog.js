@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
-import { callJson, get, path } from '../api/client.js';
+import { call, callJson, get, path, warningsOf, warningText } from '../api/client.js';
 import { copy } from '../ui/copy.js';
 import { confirm, openDialog } from '../ui/dialogs.js';
 import { allDomains, hostName } from '../api/domains.js';
@@ -119,6 +119,8 @@ function openShareDialog(subject, query) {
   // Toasts appear behind a modal dialog, so the dialog reports results itself.
   let status = '';
   let error = '';
+  /** @type {string[]} */
+  let warnings = [];
   let isBusy = false;
   let isCreating = false;
 
@@ -137,7 +139,7 @@ function openShareDialog(subject, query) {
     if (isBusy) {
       return;
     }
-    [isBusy, status, error] = [true, '', ''];
+    [isBusy, status, error, warnings] = [true, '', '', []];
     try {
       const { message, focus } = await action();
       await shares.load();
@@ -162,7 +164,9 @@ function openShareDialog(subject, query) {
       zone,
     };
     void run(async () => {
-      const { id } = await callJson('POST', 'shares', { body });
+      const response = await call('POST', 'shares', { body, hidesWarnings: true });
+      const { id } = await response.json();
+      warnings = warningsOf(response).map(warningText);
       return { message: words.created, focus: `#copy-share-${CSS.escape(id)}` };
     });
   }
@@ -203,6 +207,7 @@ function openShareDialog(subject, query) {
   function content(/** @type {Share[]} */ all) {
     const isForm = isCreating || all.length === 0;
     return html`${isForm ? form() : html`<ul class="shares">${all.map(item)}</ul>`}
+      ${warnings.map((text) => html`<p class="notice warning" role="alert">${icon('warning')} ${text}</p>`)}
       <p class="error" role="alert">${error}</p>
       <div class="actions">
         <span class="soft" role="status">${status}</span>

@@ -35,6 +35,8 @@ export const common = {
       'needs-countries': 'Regeln nach Land benötigen eine GeoIP-Datenbank.',
       'several-places':
         'Eine Stadt oder Region trifft nur als ganzer Name zu. Fügen Sie für mehrere Orte je eine eigene Regel hinzu.',
+      'share-too-large':
+        'Diese Freigabe umfasst mehr als 1.000 Links, daher können Leser statt des Berichts einen Fehler erhalten. Geben Sie weniger Links frei, oder ein Tag oder eine Kampagne ohne Domain-Beschränkung.',
       'needs-cities': 'Regeln nach Stadt oder Region benötigen eine Städtedatenbank.',
       'hides-default-link': 'Dieser Link verdeckt jetzt einen Link der Standarddomain.',
       'hides-similar-code': 'Dieser Link erhält jetzt Besucher eines Links mit ähnlichem Kurzcode.',

@@ -570,7 +570,8 @@ export const settings = {
       },
       restart:
         'Stoppen Sie den Server und starten Sie ihn im selben Verzeichnis neu. Verwenden Sie diese Einstellungen auch bei jedem späteren Start.',
-      dockerIpv6: 'Hat die Domain einen AAAA-Eintrag, verbirgt Docker die IP-Adressen von IPv6-Besuchern. Abhilfe finden Sie unter „Keep IPv6 addresses“ in docs/run/docker.md.',
+      dockerIpv6:
+        'Hat die Domain einen AAAA-Eintrag, verbirgt Docker die IP-Adressen von IPv6-Besuchern. Abhilfe finden Sie unter „Keep IPv6 addresses“ in docs/run/docker.md.',
       lowPorts: 'Unter Linux brauchen die Ports 80 und 443 root oder CAP_NET_BIND_SERVICE.',
       signInAt: 'Ihre Kurzlinks und das Dashboard ziehen auf die neue Domain um. Melden Sie sich dort an:',
       copy: 'Kopieren',

@@ -559,7 +559,8 @@ export const settings = {
       },
       restart:
         'Stop the server, and start it again from the same directory. Use these settings for every later start too.',
-      dockerIpv6: 'If the domain has an AAAA record, Docker hides the IP addresses of IPv6 visitors. To keep them, see “Keep IPv6 addresses” in docs/run/docker.md.',
+      dockerIpv6:
+        'If the domain has an AAAA record, Docker hides the IP addresses of IPv6 visitors. To keep them, see “Keep IPv6 addresses” in docs/run/docker.md.',
       lowPorts: 'On Linux, ports 80 and 443 need root or CAP_NET_BIND_SERVICE.',
       signInAt: 'Your short links and the dashboard move to the new domain. Sign in there:',
       copy: 'Copy',

@@ -37,6 +37,8 @@ export const common = {
       'needs-countries': 'Las reglas por país necesitan una base de datos GeoIP.',
       'several-places':
         'Una ciudad o región solo coincide como un nombre completo. Para varios lugares, añade una regla para cada uno.',
+      'share-too-large':
+        'Estas estadísticas abarcan más de 1000 enlaces, así que los lectores pueden recibir un error en lugar del informe. Comparte menos enlaces, o una etiqueta o campaña sin límite de dominios.',
       'needs-cities': 'Las reglas por ciudad o región necesitan una base de datos de ciudades.',
       'hides-default-link': 'Este enlace oculta ahora un enlace del dominio predeterminado.',
       'hides-similar-code': 'Este enlace recibe ahora los visitantes de un enlace con un código corto similar.',

@@ -547,7 +547,8 @@ export const settings = {
       },
       restart:
         'Detén el servidor y vuelve a iniciarlo desde el mismo directorio. Usa también estas opciones en cada inicio posterior.',
-      dockerIpv6: 'Si el dominio tiene un registro AAAA, Docker oculta las direcciones IP de los visitantes con IPv6. Para conservarlas, consulta «Keep IPv6 addresses» en docs/run/docker.md.',
+      dockerIpv6:
+        'Si el dominio tiene un registro AAAA, Docker oculta las direcciones IP de los visitantes con IPv6. Para conservarlas, consulta «Keep IPv6 addresses» en docs/run/docker.md.',
       lowPorts: 'En Linux, los puertos 80 y 443 requieren root o CAP_NET_BIND_SERVICE.',
       signInAt: 'Tus enlaces cortos y el panel pasan al nuevo dominio. Inicia sesión allí:',
       copy: 'Copiar',

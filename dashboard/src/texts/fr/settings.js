@@ -551,7 +551,8 @@ export const settings = {
       },
       restart:
         'Arrêtez le serveur, puis redémarrez-le depuis le même répertoire. Utilisez aussi ces paramètres à chaque démarrage ultérieur.',
-      dockerIpv6: 'Si le domaine a un enregistrement AAAA, Docker masque les adresses IP des visiteurs en IPv6. Pour les conserver, consultez « Keep IPv6 addresses » dans docs/run/docker.md.',
+      dockerIpv6:
+        'Si le domaine a un enregistrement AAAA, Docker masque les adresses IP des visiteurs en IPv6. Pour les conserver, consultez « Keep IPv6 addresses » dans docs/run/docker.md.',
       lowPorts: 'Sous Linux, les ports 80 et 443 nécessitent root ou CAP_NET_BIND_SERVICE.',
       signInAt: 'Vos liens courts et le tableau de bord passent sur le nouveau domaine. Connectez-vous ici :',
       copy: 'Copier',

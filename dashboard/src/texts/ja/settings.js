@@ -535,7 +535,8 @@ export const settings = {
         variables: 'サーバーの環境変数',
       },
       restart: 'サーバーを停止し、同じディレクトリから再度起動してください。以降の起動でも毎回この設定を使用します。',
-      dockerIpv6: 'ドメインにAAAAレコードがある場合、DockerはIPv6の訪問者のIPアドレスを隠します。保持するには、docs/run/docker.md の「Keep IPv6 addresses」を参照してください。',
+      dockerIpv6:
+        'ドメインにAAAAレコードがある場合、DockerはIPv6の訪問者のIPアドレスを隠します。保持するには、docs/run/docker.md の「Keep IPv6 addresses」を参照してください。',
       lowPorts: 'Linuxでは、ポート80と443にrootまたはCAP_NET_BIND_SERVICEが必要です。',
       signInAt: '短縮リンクとダッシュボードは新しいドメインに移ります。こちらでログインしてください：',
       copy: 'コピー',

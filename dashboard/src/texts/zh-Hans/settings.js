@@ -520,7 +520,8 @@ export const settings = {
         variables: '服务器的环境变量',
       },
       restart: '停止服务器，然后从同一目录重新启动。以后每次启动也要使用这些设置。',
-      dockerIpv6: '如果域名有 AAAA 记录，Docker 会隐藏 IPv6 访客的 IP 地址。如需保留，请参阅 docs/run/docker.md 中的“Keep IPv6 addresses”。',
+      dockerIpv6:
+        '如果域名有 AAAA 记录，Docker 会隐藏 IPv6 访客的 IP 地址。如需保留，请参阅 docs/run/docker.md 中的“Keep IPv6 addresses”。',
       lowPorts: '在 Linux 上，80 和 443 端口需要 root 或 CAP_NET_BIND_SERVICE。',
       signInAt: '您的短链接和控制台将迁移到新域名。请在此登录：',
       copy: '复制',

@@ -50,6 +50,7 @@ final class ClusterClickSetup {
                 details::of,
                 new LinkGroups(links, links::groupsOf, System::nanoTime)::of,
                 links::groups,
+                () -> links.upgrade().completedAt(),
                 new ReadLimits(Integer.getInteger(REPORT_LINKS, ClickStore.MAX_CLUSTER_LINKS)),
                 clock));
     links.purgeClicksIn(clicks, ClusterClicks.pendingPurges(configuration.store().directory()));

@@ -213,6 +213,32 @@ class ClusterGrowthTest {
     }
   }
 
+  @Test
+  void aSmallReportReadsEachLinkOnceUnlessItHasTooManyClicks() throws Exception {
+    try (AssembledServer server = start(CassandraKeyspaces.empty(false))) {
+      costs.watch(server.session());
+      String link = "{'shortCode':'c%d','longUrl':'https://example.org/','tags':['%s']}\n";
+      upload(server, "links", lines(81, i -> link.formatted(i, i < 80 ? "sale" : "other")));
+      upload(server, "import", lines(4_000, i -> click(i % 80, i / 80)));
+      upload(server, "import", lines(2_000, i -> click(80, i)));
+      String path = "stats?tag=sale&by=link,browser";
+      var _ = costs.take();
+      assertThat(server.api("GET", path, "").text())
+          .contains("\"clicks\":4000,")
+          .doesNotContain("\"estimate\"");
+      long statements = costs.take().statements();
+      System.out.println(path + ": " + statements + " statements");
+      assertThat(statements).isLessThanOrEqualTo(650);
+
+      assertThat(server.api("PATCH", "links/c80", "{'tags':['sale']}").status()).isEqualTo(200);
+      assertThat(server.api("GET", path, "").json()).containsEntry("estimate", "aggregates");
+    }
+  }
+
+  private static String lines(int count, IntFunction<String> line) {
+    return IntStream.range(0, count).mapToObj(i -> line.apply(i).strip() + "\n").collect(joining());
+  }
+
   private AssembledServer start(ClusterAddress address) throws Exception {
     String nodes = String.join(",", address.contacts());
     return new AssembledServer(

@@ -8,6 +8,7 @@ import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.support.CassandraKeyspaces;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -86,10 +88,12 @@ class ClusterReportsTest {
         compareReports(history, limited, range);
       }
       compareShares(history);
+      history.togglePrivate(steps == 0 ? 7 : 9);
+      compareShares(history);
     }
 
     assertThat(failures).withFailMessage(() -> String.join("\n", failures)).isEmpty();
-    assertThat(outcomes).containsKeys("equal", "aggregates", "refused", "job");
+    assertThat(outcomes).containsKeys("equal", "aggregates", "refused", "job", "totals only");
   }
 
   @Test
@@ -108,6 +112,22 @@ class ClusterReportsTest {
           .containsEntry("estimate", "aggregates")
           .containsEntry("clicks", servers.getFirst().api("GET", path, "").json().get("clicks"));
     }
+  }
+
+  @Test
+  void anUpgradedKeyspaceSharesNoEarlierClickOfAPrivateLink() throws IOException {
+    ReportHistory history = new ReportHistory(1, servers);
+    // This is what the upgrade from 0.6.0 leaves behind. All clicks are older.
+    AssembledServer cluster = servers.getLast();
+    cluster.session().cql().execute("UPDATE schema_version SET z_indexed_until = 60 WHERE id = 0");
+    cluster.session().cql().execute("UPDATE sequences SET z_current = true WHERE scope = 0");
+    history.togglePrivate(7);
+
+    Reply share = cluster.api("POST", "shares", "{'tag':'big'}");
+    String token = "Share-Token: " + share.require("token=([^\"]+)");
+    assertThat(share.text()).contains("share-too-large=");
+    assertThat(cluster.api("GET", "shared-stats?" + ranges.getFirst(), token, "").status())
+        .isEqualTo(501);
   }
 
   private void compareReports(ReportHistory history, Caller caller, String range)
@@ -156,9 +176,33 @@ class ClusterReportsTest {
       }
       Caller reader = new Caller("share " + subject.getKey(), headers, state -> !state.isPrivate());
       for (String range : ranges) {
-        compare(
-            history, reader, "shared-stats?top=999&by=link,source&" + range, subject.getValue());
+        String path = "shared-stats?top=999&by=link,source&" + range;
+        compare(history, reader, path, subject.getValue());
+        checkShare(history, reader, path, subject.getValue());
       }
+    }
+  }
+
+  /** Checks that a share answers, and that mere totals have no click on a private link. */
+  private void checkShare(
+      ReportHistory history, Caller reader, String path, Predicate<State> selects)
+      throws IOException {
+    Reply reply = get(1, reader, path);
+    if (reply.status() != 200) {
+      failures.add("REFUSED: " + reader.name + " " + path);
+    } else if (reply.json().containsKey("totalsOnly")) {
+      outcomes.merge("totals only", 1, Integer::sum);
+      Optional<String> campaign = reply.find("\"utmCampaign\":\"(\\w+)");
+      long whilePublic =
+          history.countClicks(
+              Instant.parse(String.valueOf(reply.json().get("from"))),
+              Instant.parse(String.valueOf(reply.json().get("to"))),
+              selects.and(reader.sees),
+              name -> campaign.map(name::equals).orElse(true));
+      assertThat(Long.parseLong(String.valueOf(reply.json().get("clicks"))))
+          .as(reader.name + " " + path)
+          .isBetween(1L, whilePublic);
+      assertThat(reply.text()).doesNotContainPattern(SOURCE);
     }
   }
 

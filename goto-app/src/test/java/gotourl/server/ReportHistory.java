@@ -34,6 +34,10 @@ final class ReportHistory {
   /** A state of a link. A tag has a number that stays the same when it is renamed. */
   record State(String domain, Set<Integer> tags, boolean isPrivate) {}
 
+  /** A click of a person, with the states of its link. An import may use a cached, earlier one. */
+  private record Clicked(List<State> states, Instant time, String campaign) {}
+
+  private final List<Clicked> clicked = new ArrayList<>();
   private final Random random;
   private final List<AssembledServer> servers;
   private final Instant today = Instant.now().truncatedTo(ChronoUnit.DAYS);
@@ -63,6 +67,14 @@ final class ReportHistory {
     return states.get(link).stream().anyMatch(test);
   }
 
+  /** Counts the clicks in a range that links got in a matching state, even if deleted since. */
+  long countClicks(Instant from, Instant until, Predicate<State> test, Predicate<String> campaign) {
+    return clicked.stream()
+        .filter(click -> !click.time.isBefore(from) && click.time.isBefore(until))
+        .filter(click -> click.states.stream().anyMatch(test) && campaign.test(click.campaign))
+        .count();
+  }
+
   /** Returns the numbers of the existing tags by name. */
   Map<String, Integer> tags() {
     return tags;
@@ -86,10 +98,7 @@ final class ReportHistory {
         send("PATCH", path, "{'newDomain':'" + domain + "'}");
         states.get(link).add(new State(domain, was.tags, was.isPrivate));
       }
-      case 6 -> {
-        send("PATCH", path, "{'private':" + !was.isPrivate + "}");
-        states.get(link).add(new State(was.domain, was.tags, !was.isPrivate));
-      }
+      case 6 -> togglePrivate(link);
       case 7 -> {
         awaitUpload();
         send("DELETE", "clicks?code=c" + link + "&domain=" + was.domain, "");
@@ -97,6 +106,12 @@ final class ReportHistory {
       case 8 -> delete(link, pick(List.of("bin", "release", "purge")));
       default -> importAndUndo();
     }
+  }
+
+  void togglePrivate(int link) throws IOException {
+    State was = states.get(link).getLast();
+    send("PATCH", "links/c" + link + "?domain=" + was.domain, "{'private':" + !was.isPrivate + "}");
+    states.get(link).add(new State(was.domain, was.tags, !was.isPrivate));
   }
 
   /** Deletes a link in one of the ways of a bulk change. */
@@ -136,6 +151,7 @@ final class ReportHistory {
             .isBetween(301, 308);
       }
       visited.add(link);
+      clicked.add(new Clicked(List.of(state), Instant.now(), ""));
     }
   }
 
@@ -184,16 +200,22 @@ final class ReportHistory {
     for (int i = 0; i < count; i++) {
       int link = pick(links);
       int days = 1 + random.nextInt(10) + (link < 12 && random.nextBoolean() ? 100 : 0);
+      Instant time = today.minus(Duration.ofDays(days)).plusSeconds(++clicks * 7_919L % 86_400);
+      boolean isBot = random.nextInt(10) == 0;
+      String campaign = CAMPAIGNS.get(link < 6 ? 1 : 0);
+      if (!isBot) {
+        clicked.add(new Clicked(List.copyOf(states.get(link)), time, campaign));
+      }
       rows.append(
           ("{%s,'time':'%s','bot':%s,'browser':'firefox','system':'linux','device':'desktop',"
                   + "'country':'%s','utmSource':'from-%d','utmCampaign':'%s','visitor':%d}\n")
               .formatted(
                   name(link),
-                  today.minus(Duration.ofDays(days)).plusSeconds(++clicks * 7_919L % 86_400),
-                  random.nextInt(10) == 0,
+                  time,
+                  isBot,
                   pick(List.of("DE", "FR")),
                   link,
-                  CAMPAIGNS.get(link < 6 ? 1 : 0),
+                  campaign,
                   1 + random.nextInt(20)));
     }
     return rows.toString();

@@ -81,6 +81,14 @@ public interface ClickStore {
     return hasGroups() && !(links instanceof LinkNumbers);
   }
 
+  /**
+   * Returns the time since which clicks on private links go to the {@linkplain
+   * Aggregates#privatePart private part} of aggregates. May block.
+   */
+  default Instant privatePartsSince() {
+    return Instant.MIN;
+  }
+
   /** Returns how much a request may read if the store {@link #hasGroups}. */
   default ReadLimits limits() {
     return ReadLimits.DEFAULT;

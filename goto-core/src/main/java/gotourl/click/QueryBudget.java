@@ -1,7 +1,9 @@
 package gotourl.click;
 
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
@@ -10,15 +12,37 @@ import java.util.function.IntConsumer;
  * @param bytes the amount of heap that the query may use
  * @param isCancelled whether the caller has stopped waiting for the result
  * @param progress is told how many more links a cluster has read, and may pause the query
+ * @param maxClicks the most clicks that a cluster may read for the statistics of listed links
  */
-public record QueryBudget(long bytes, BooleanSupplier isCancelled, IntConsumer progress) {
+public record QueryBudget(
+    long bytes, BooleanSupplier isCancelled, IntConsumer progress, long maxClicks) {
+
+  public static final long ANY_CLICKS = Long.MAX_VALUE;
 
   /** A budget that suits the default heap size and never cancels the query. */
   public static final QueryBudget DEFAULT = new QueryBudget(8 << 20, () -> false);
 
   public QueryBudget(long bytes, BooleanSupplier isCancelled) {
-    this(bytes, isCancelled, _ -> {});
+    this(bytes, isCancelled, _ -> {}, ANY_CLICKS);
   }
+
+  /** Runs a query, and returns empty if it has more than this number of clicks to read. */
+  public <T> Optional<T> tryWithin(long clicks, Function<QueryBudget, T> query) {
+    try {
+      return Optional.of(query.apply(new QueryBudget(bytes, isCancelled, progress, clicks)));
+    } catch (TooManyClicksException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Aborts a query of {@link #tryWithin} that has read too many clicks. */
+  public void checkClicks(long read) {
+    if (read > maxClicks) {
+      throw new TooManyClicksException();
+    }
+  }
+
+  private static final class TooManyClicksException extends RuntimeException {}
 
   /** Reports progress, which is 0 within a link, and aborts the query if it has been cancelled. */
   public void advance(int links) {

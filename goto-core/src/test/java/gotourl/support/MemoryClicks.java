@@ -61,6 +61,7 @@ public final class MemoryClicks implements ClickStore {
   private final boolean isShared;
   private volatile boolean full;
   private volatile boolean isIncomplete;
+  private volatile Instant privatePartsSince = Instant.MIN;
   private volatile Consumer<QueryBudget> beforeQuery = _ -> {};
 
   public MemoryClicks() {
@@ -80,6 +81,15 @@ public final class MemoryClicks implements ClickStore {
   @Override
   public boolean hasGroups() {
     return isShared;
+  }
+
+  @Override
+  public Instant privatePartsSince() {
+    return privatePartsSince;
+  }
+
+  public void keepPrivatePartsSince(Instant time) {
+    privatePartsSince = time;
   }
 
   /** Makes the aggregate of a group include all clicks on a link. */
@@ -196,6 +206,9 @@ public final class MemoryClicks implements ClickStore {
     ClickFilter filter = withoutGroup(query.filter());
     Periods periods = query.periods();
     List<Click> counted = within(periods, filter);
+    if (isShared) {
+      budget.checkClicks(within(periods, ClickFilter.of(filter.links())).size());
+    }
     long[] clicksOf = new long[periods.count()];
     long[] visitorsOf = new long[periods.count()];
     counted.forEach(click -> clicksOf[periods.of(click.time().getEpochSecond())]++);

@@ -4,6 +4,7 @@ import static gotourl.access.Scope.READ;
 import static gotourl.access.Scope.WRITE;
 import static gotourl.api.openapi.Operation.ResponseHeader.CONTENT_DISPOSITION;
 import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
+import static gotourl.api.openapi.Operation.ResponseHeader.WARNING;
 
 import gotourl.api.endpoint.ApiRoute;
 import gotourl.api.endpoint.ApiRoute.Guard;
@@ -49,9 +50,9 @@ public final class ClickApi {
     this.clicks = new ClicksResource(totals, urls, queries);
     this.reports = new ReportJobsResource(clicks, totals.clicks(), jobs, queries);
     SharePasswords sharePasswords = new SharePasswords(passwords);
-    this.shares = new SharesResource(shared, sharePasswords, urls);
     this.sharedStatistics =
         new SharedStatisticsResource(shared, sharePasswords, shareReaders, clicks, urls, geoip);
+    this.shares = new SharesResource(shared, sharePasswords, urls, sharedStatistics);
   }
 
   public static final class Routes extends RouteGroup<ClickApi> {
@@ -215,7 +216,7 @@ public final class ClickApi {
           .needs(WRITE)
           .guard(CAN_READ)
           .body(Content.json("NewShare"))
-          .returns(201, "Share")
+          .returns(201, "Share", WARNING)
           .problems(Problem.NO_ROOM, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN, Problem.BUSY)
           .audit(
               AuditAction.SHARE_CREATED,

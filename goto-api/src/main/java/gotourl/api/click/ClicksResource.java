@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -164,16 +165,40 @@ final class ClicksResource {
       throws ApiException {
     boolean isShare = subject != null;
     var chooser = new SourceChooser(scope, options.inBothRanges(filter), shares, queries);
-    SourceChooser.Source source = chooser.forStatistics(options.byTag());
-    boolean isLarge = !isShare && chooser.isLarge();
-    byte[] json =
-        queries.query(
-            scope.call(),
-            budget ->
-                StatisticsResponse.compute(
-                        clicks, scope.tags(), filter.on(source.links()), options, isShare, budget)
-                    .json(scope.labels(), subject, isLarge, source.estimate()));
-    return ApiResponse.json(200, json).uncached();
+    boolean isLarge = !isShare && chooser.links().isLarge();
+    BiFunction<Source, QueryBudget, byte[]> report =
+        (source, budget) ->
+            StatisticsResponse.compute(
+                    clicks, scope.tags(), filter.on(source.links()), options, isShare, budget)
+                .json(scope.labels(), subject, isLarge, source);
+    Optional<Source> cheap = chooser.cheapLinks(options.byTag()).map(Source::exact);
+    Optional<byte[]> json = Optional.empty();
+    if (cheap.isPresent()) {
+      json =
+          queries.query(
+              scope.call(),
+              budget ->
+                  budget.tryWithin(
+                      clicks.limits().cheapClicks(),
+                      limited -> report.apply(cheap.get(), limited)));
+    }
+    if (json.isEmpty()) {
+      Source source = chooser.forStatistics(options.byTag());
+      json = Optional.of(queries.query(scope.call(), budget -> report.apply(source, budget)));
+    }
+    return ApiResponse.json(200, json.orElseThrow()).uncached();
+  }
+
+  /** Returns whether a cluster can refuse the reports of a share for some time ranges. */
+  boolean mayRefuse(
+      ApiRequest call, CallerAccess reader, Selection choice, Shares shares, ClickFilter filter)
+      throws ApiException {
+    try (Reservation memory = queries.reservation(call)) {
+      var scope =
+          new ClickScope(call, reader, choice, totals, labels(reader, shares::isShown), memory);
+      return new SourceChooser(scope, filter.between(Instant.EPOCH, Instant.now()), shares, queries)
+          .mayRefuseShare();
+    }
   }
 
   /** Returns a page of clicks, or the headers of a file for a HEAD request. */
@@ -319,7 +344,7 @@ final class ClicksResource {
     ClickQuery query = read(call, faults);
     Selection choice = choice(query, call, faults);
     faults.throwIfAny();
-    SourceChooser.Source source = chooser(call, choice, ClickFilter.ALL, memory).forLiveTotals();
+    Source source = chooser(call, choice, ClickFilter.ALL, memory).forLiveTotals();
     Links chosen = source.links();
     // Run a count first, so that an unsupported query fails before the response begins.
     var _ = clicks.count(chosen);

@@ -44,7 +44,8 @@ final class ReportJob implements Jobs.Work {
     listener.accept(progress());
     // A scan fills at most two thirds of its budget, and a server runs one report at a time.
     long bytes = Runtime.getRuntime().maxMemory() / 8;
-    return new QueryBudget(bytes, () -> isCancelled, links -> advance(links, listener));
+    return new QueryBudget(
+        bytes, () -> isCancelled, links -> advance(links, listener), QueryBudget.ANY_CLICKS);
   }
 
   void beginReading(long links) {

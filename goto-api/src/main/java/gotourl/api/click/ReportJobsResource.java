@@ -52,7 +52,7 @@ record ReportJobsResource(
                 "statistics",
                 StatisticsResponse.compute(
                         clicks, scope.tags(), filter.on(links), options, false, budget)
-                    .json(scope.labels(), null, false, null));
+                    .json(scope.labels(), null, false, Source.exact(links)));
     return new Report("statistics", request.choice(), options.inBothRanges(filter), result);
   }
 
@@ -122,7 +122,7 @@ record ReportJobsResource(
     try (Reservation memory = queries.reservation(call)) {
       ClickScope scope = requests.scope(call, report.choice, memory);
       SourceChooser chooser = new SourceChooser(scope, report.filter, null, queries);
-      QueryBudget budget = work.begin(chooser.countedLinks(), lines::send);
+      QueryBudget budget = work.begin(chooser.links().countedLinks(), lines::send);
       Links links = chooser.forJob(budget);
       call.whenGivenUp(job::cancel);
       work.beginReading(links instanceof LinkNumbers numbers ? numbers.size() : 0);

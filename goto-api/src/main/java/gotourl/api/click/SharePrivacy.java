@@ -1,12 +1,15 @@
 package gotourl.api.click;
 
 import gotourl.api.message.ApiException;
+import gotourl.click.Click;
 import gotourl.click.ClickStore;
+import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.document.Shares;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -42,11 +45,37 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
       return false;
     }
     ClickStore clicks = scope.totals().clicks();
+    return privateLinksPass(
+        links -> clicks.countWithin(links, days) <= privatePart.clicksOf(links));
+  }
+
+  /**
+   * Returns whether a private link may have clicks on these days from before the aggregates had a
+   * private part. Nothing tells whether it was public then.
+   */
+  boolean hasClicksBefore(Instant since, Periods days) throws ApiException {
+    ClickStore clicks = scope.totals().clicks();
+    long until = Math.ceilDiv(Math.min(since.getEpochSecond(), days.until()), Click.QUARTER_HOUR);
+    Periods before =
+        Periods.one(
+            Instant.ofEpochSecond(days.from()),
+            Instant.ofEpochSecond(Math.min(days.until(), until * Click.QUARTER_HOUR)));
+    Predicate<Link> isOlder = link -> shares.isPrivate(link) && link.created().isBefore(since);
+    Predicate<LinkNumbers> hasNone =
+        links -> {
+          LinkNumbers older = scope.retain(links, isOlder);
+          // The aggregates keep deleted clicks, whose times are unknown.
+          return clicks.countWithin(older, before) == 0
+              && clicks.countWithin(older, days) >= named.clicksOf(older);
+        };
+    return !hasNone.test(named.numbers()) || !privateLinksPass(hasNone);
+  }
+
+  /** Tests the selected links that are private. It fails if they are too many to find. */
+  private boolean privateLinksPass(Predicate<LinkNumbers> test) throws ApiException {
+    int limit = scope.totals().clicks().limits().links();
     for (var isPrivate : List.of(new LinkFilter.MarkedPrivate(), scope.domains(true))) {
-      if (scope
-          .upTo(clicks.limits().links(), scope.filter().and(LinkFilter.of(isPrivate)))
-          .filter(links -> clicks.countWithin(links, days) <= privatePart.clicksOf(links))
-          .isEmpty()) {
+      if (scope.upTo(limit, scope.filter().and(LinkFilter.of(isPrivate))).filter(test).isEmpty()) {
         return false;
       }
     }

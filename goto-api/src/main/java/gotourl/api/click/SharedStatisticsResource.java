@@ -13,6 +13,7 @@ import gotourl.api.message.RequestField.Spec;
 import gotourl.click.ClickFilter;
 import gotourl.click.Dimension;
 import gotourl.json.JsonType;
+import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
@@ -112,6 +113,20 @@ final class SharedStatisticsResource {
     } finally {
       queries.release();
     }
+  }
+
+  /** Returns what the creator of a new share needs to know about its reports. */
+  List<Warning> warnings(RoutedCall call, Share share) throws ApiException {
+    if (!shares.isActive(share)) {
+      return List.of();
+    }
+    Shared shared = select(share, ClickFilter.ALL);
+    return clicks.mayRefuse(call, readers.apply(share), shared.clicks, shares, shared.filter)
+        ? List.of(
+            new Warning(
+                "share-too-large",
+                "This share has more than 1,000 links, so readers can get an error instead of a report. Share fewer links, or a tag or campaign without a domain limit."))
+        : List.of();
   }
 
   /** The clicks to count, and their description. */

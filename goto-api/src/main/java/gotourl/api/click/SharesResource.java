@@ -28,6 +28,7 @@ import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
+import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.Link;
 import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
@@ -68,8 +69,11 @@ final class SharesResource {
   private final Shares shares;
   private final ShortUrls urls;
   private final SharePasswords passwords;
+  private final SharedStatisticsResource reports;
 
-  SharesResource(Shares shares, SharePasswords passwords, ShortUrls urls) {
+  SharesResource(
+      Shares shares, SharePasswords passwords, ShortUrls urls, SharedStatisticsResource reports) {
+    this.reports = reports;
     this.passwords = passwords;
     this.shares = shares;
     this.urls = urls;
@@ -188,11 +192,14 @@ final class SharesResource {
               + MAX_PER_SUBJECT
               + " shares of a link, tag, campaign or domain. Revoke one first.");
     }
+    List<Warning> warnings = reports.warnings(call, share);
     StoreFailures.requireDone(shares.save(share, access.allowance()));
     return ApiResponse.json(
-        201,
-        Json.SHARE,
-        view(call.access(), share).orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())));
+            201,
+            Json.SHARE,
+            view(call.access(), share)
+                .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())))
+        .withWarnings(warnings);
   }
 
   private void requireShareable(CallerAccess access, Share.OfLink shared, Set<String> domains)

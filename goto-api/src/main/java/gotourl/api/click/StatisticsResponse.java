@@ -61,7 +61,7 @@ record StatisticsResponse(
       LinkLabels labels,
       @Nullable Subject subject,
       boolean isLarge,
-      @Nullable Estimate estimate) {}
+      Source source) {}
 
   private record Period(ZonedDateTime start, Statistics.Count count) {}
 
@@ -189,8 +189,11 @@ record StatisticsResponse(
           .optional("comparison", COMPARISON, view -> view.result.comparison)
           .doc(
               "The totals that the dashboard and goto stats compare: both whole ranges if this one has ended, or else the same as trend. Servers up to 0.6.0 omit it.")
-          .optional("estimate", TEXT.from(Estimate::apiName), View::estimate)
+          .optional("estimate", TEXT.from(Estimate::apiName), view -> view.source.estimate())
           .doc(Estimate.DESCRIPTION)
+          .optional("totalsOnly", FLAG, view -> view.source.isTotalsOnly() ? true : null)
+          .doc(
+              "True if a cluster's share lists no values except its public links, because it also counts clicks that private links got while they were public.")
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -277,9 +280,8 @@ record StatisticsResponse(
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
-  byte[] json(
-      LinkLabels labels, @Nullable Subject subject, boolean isLarge, @Nullable Estimate estimate) {
-    return RESPONSE.toBytes(new View(this, labels, subject, isLarge, estimate));
+  byte[] json(LinkLabels labels, @Nullable Subject subject, boolean isLarge, Source source) {
+    return RESPONSE.toBytes(new View(this, labels, subject, isLarge, source));
   }
 
   private boolean isIncomplete() {
@@ -298,6 +300,9 @@ record StatisticsResponse(
     Breakdown breakdown = statistics.by().get(dimension);
     if (breakdown == null || !query.by().contains(dimension)) {
       return null;
+    }
+    if (view.source.isTotalsOnly() && dimension != Dimension.LINK) {
+      return topValues(new Breakdown(List.of(), statistics.clicks(), true));
     }
     if (dimension == Dimension.RULE && isOfOrphans && statistics.clicks() > 0) {
       // The stored values are links, not rules.
@@ -336,6 +341,9 @@ record StatisticsResponse(
     for (Value value : breakdown.values()) {
       Optional.ofNullable(found.get(Long.valueOf(value.value())))
           .ifPresent(label -> links.merge(label, value.clicks(), Long::sum));
+    }
+    if (view.source.isTotalsOnly()) {
+      links.remove(Label.REMOVED); // It would have the clicks of the private links.
     }
     List<Row> rows =
         links.entrySet().stream()

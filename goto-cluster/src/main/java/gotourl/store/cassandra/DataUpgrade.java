@@ -1,6 +1,7 @@
 package gotourl.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.link.LinkFilter;
 import gotourl.link.ListRequest.Order;
 import gotourl.store.cassandra.CandidateSelector.Slice;
@@ -8,7 +9,9 @@ import gotourl.store.cassandra.LinkDirectory.Entry;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Gatherers;
 
@@ -104,6 +107,23 @@ public final class DataUpgrade {
     return new Completed(links);
   }
 
+  /**
+   * Queries when all servers knew that the upgrade was complete. That is {@link Instant#MIN} if the
+   * keyspace had no links to upgrade, and {@link Instant#MAX} if the upgrade is unfinished.
+   */
+  public Instant completedAt() {
+    if (!sequences.isCurrent()) {
+      return Instant.MAX;
+    }
+    Row saved = session.run(readPosition.bind()).one();
+    if (saved == null || saved.isNull("z_indexed_until")) {
+      return Instant.MIN;
+    }
+    String query = "SELECT WRITETIME(z_current) FROM sequences WHERE scope = 0 LIMIT 1";
+    Row mark = Objects.requireNonNull(session.run(SimpleStatement.newInstance(query)).one());
+    return Instant.EPOCH.plus(mark.getLong(0), ChronoUnit.MICROS).plus(LinkCounters.LEASE);
+  }
+
   /** Discards the progress, because these servers may change links that were already indexed. */
   private Postponed postpone(int servers) {
     session.run(savePosition.bind(0L));
@@ -113,11 +133,7 @@ public final class DataUpgrade {
   /** Counts the servers of earlier versions that hold a counter slot. */
   private int earlierServers() {
     // A server whose lease has only just lapsed may be about to renew it.
-    Instant now = Instant.now().minus(LinkCounters.LEASE.multipliedBy(2));
-    return (int)
-        counters.scan().stream()
-            .filter(head -> head.isHeld(now) && !head.isOfThisVersion())
-            .count();
+    return counters.earlierServers(Instant.now().minus(LinkCounters.LEASE.multipliedBy(2)));
   }
 
   private long indexLinks(LongConsumer progress) {

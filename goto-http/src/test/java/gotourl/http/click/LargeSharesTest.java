@@ -118,7 +118,7 @@ class LargeSharesTest {
     listed.set(0);
     return accounts
         .withHeader("Share-Token: " + String.valueOf(share.field("url")).replaceAll(".*=", ""))
-        .get("shared-stats?from=2026-12-01&to=2026-12-31&by=link");
+        .get("shared-stats?from=2026-12-01&to=2026-12-31&by=link,utmCampaign");
   }
 
   @Test
@@ -175,9 +175,58 @@ class LargeSharesTest {
 
     click(link, LinkGroup.ofTag("sale"));
 
-    assertThat(view(SALE).status()).isEqualTo(501);
+    assertThat(ok(view(SALE)).field("totalsOnly")).isEqualTo(true);
     assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
+    assertThat(ok(view("'utmCampaign': 'fall'")).field("totalsOnly")).isEqualTo(true);
+  }
+
+  @Test
+  void aShareWithClicksOfALinkThatBecamePrivateHasOnlyTotalsAndPublicLinks() throws IOException {
+    addLinks();
+    ok(admin.patch("links/link2744", "{'private': true}"));
+
+    Reply reply = ok(view(SALE));
+
+    assertThat(reply.field("clicks")).isEqualTo((long) LINKS);
+    assertThat(reply.field("estimate")).isEqualTo("aggregates");
+    assertThat(reply.response().body())
+        .contains("link2745", "\"utmCampaign\":{\"values\":[],\"others\":" + LINKS)
+        .doesNotContain("link2744", "fall", "\"value\":\"\"");
+  }
+
+  @Test
+  void clicksFromBeforePrivateOnesWereKeptApartAreNeverShared() throws IOException {
+    addLinks();
+    ok(admin.patch("links/link2744", "{'private': true}"));
+    server.clicks().keepPrivatePartsSince(Instant.MAX);
+
+    assertThat(view(SALE).status()).isEqualTo(501);
+    assertThat(warningFor(SALE)).contains("share-too-large=");
+  }
+
+  @Test
+  void aCampaignThatMayLackItsOwnAggregatesHasNoTotals() throws IOException {
+    addLinks();
+    ok(admin.patch("links/link2744", "{'private': true}"));
+    server.clicks().markIncomplete();
+
     assertThat(view("'utmCampaign': 'fall'").status()).isEqualTo(501);
+  }
+
+  @Test
+  void theCreatorOfALargeShareWithoutAggregatesIsWarned() throws IOException {
+    String inDomain = SALE + ", 'domains': ['DEFAULT']";
+    addTagged("'shortCode': 'first'");
+    assertThat(warningFor(inDomain)).isEmpty();
+    addLinks();
+
+    assertThat(warningFor(inDomain)).contains("share-too-large=");
+    assertThat(warningFor(SALE)).isEmpty();
+  }
+
+  private String warningFor(String fields) throws IOException {
+    return String.join(
+        "", ok(admin.post("shares", "{" + fields + "}")).response().all("Goto-Warning"));
   }
 
   @Test

@@ -76,6 +76,7 @@ public final class ClusterClicks implements ServerClicks {
       Function<RecordedClick, Click> details,
       Function<LinkNumbers, Map<Long, List<LinkGroup>>> groups,
       Function<RecordedGroups, List<LinkGroup>> recorded,
+      Supplier<Instant> privatePartsSince,
       ReadLimits limits,
       InstantSource clock) {
 
@@ -85,7 +86,8 @@ public final class ClusterClicks implements ServerClicks {
         Function<RecordedClick, Click> details,
         Function<LinkNumbers, Map<Long, List<LinkGroup>>> groups,
         InstantSource clock) {
-      this(fullDays, details, groups, Options::refuse, ReadLimits.DEFAULT, clock);
+      this(
+          fullDays, details, groups, Options::refuse, () -> Instant.MAX, ReadLimits.DEFAULT, clock);
     }
 
     private static List<LinkGroup> refuse(RecordedGroups click) {
@@ -235,6 +237,11 @@ public final class ClusterClicks implements ServerClicks {
     }
     throw new UnsupportedQueryException(
         "Individual clicks cannot be " + action + " across many links." + ONE_LINK);
+  }
+
+  @Override
+  public Instant privatePartsSince() {
+    return options.privatePartsSince.get();
   }
 
   @Override

@@ -61,6 +61,7 @@ final class ClusterStatisticsScan {
 
   private boolean isFirstPass = true;
   private long selectedClicks;
+  private long readClicks;
 
   private ClusterStatisticsScan(
       List<StatisticsQuery> queries,
@@ -143,7 +144,10 @@ final class ClusterStatisticsScan {
 
   private void read(LinkNumbers links) {
     long first = nextDay(0);
-    long open = filter.selectsByDetails() ? 0 : Math.min(days.length(), store.firstUncachedDay());
+    // Finding out which days have summaries would cost more than reading a limited number of
+    // clicks.
+    boolean readsAll = filter.selectsByDetails() || budget.maxClicks() != QueryBudget.ANY_CLICKS;
+    long open = readsAll ? 0 : Math.min(days.length(), store.firstUncachedDay());
     Map<Long, NavigableMap<Long, Long>> clicks = new HashMap<>();
     if (first < open) {
       store.forEachQuarter(
@@ -250,6 +254,8 @@ final class ClusterStatisticsScan {
       if (!isNeeded(day)) {
         return nextDay(day);
       }
+      readClicks += isFirstPass ? block.count().total() : 0;
+      budget.checkClicks(readClicks);
       if (clicked.size() == 1) {
         visitors.advanceTo(day);
       }

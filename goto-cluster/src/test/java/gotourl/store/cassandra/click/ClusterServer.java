@@ -64,6 +64,7 @@ public final class ClusterServer {
                 entry -> recorded.get((int) entry.millis()),
                 this::groups,
                 ClusterServer::recordedGroups,
+                () -> Instant.MIN,
                 ReadLimits.DEFAULT,
                 clock));
     ring = clicks.rings().newRing();

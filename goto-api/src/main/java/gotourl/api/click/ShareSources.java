@@ -1,0 +1,87 @@
+package gotourl.api.click;
+
+import static gotourl.api.click.Source.firstOf;
+
+import gotourl.api.message.ApiException;
+import gotourl.click.Aggregates;
+import gotourl.click.ClickFilter;
+import gotourl.link.document.Shares;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Chooses the source of a share that has aggregates. Their public part has the clicks that links
+ * got while they were public, which is not the same as the clicks of the links that are public now.
+ */
+record ShareSources(
+    ClickScope scope, Shares shares, ClickFilter filter, ReportLinks links, Aggregates whole) {
+
+  Optional<Source> choose() throws ApiException {
+    return firstOf(this::withBreakdowns, this::totalsOnly);
+  }
+
+  /** Leaves out the private part, unless all its links have become public. */
+  private Optional<Source> withBreakdowns() throws ApiException {
+    NamedLinks oncePrivate = links.named(ClickFilter.of(whole.privatePart()));
+    if (links.retain(oncePrivate.numbers()).size() == 0) {
+      return ifPublic(whole.publicPart(), oncePrivate);
+    }
+    if (areAllSelected(oncePrivate)) {
+      return ifPublic(whole, oncePrivate);
+    }
+    SharePrivacy privacy = new SharePrivacy(scope, shares, oncePrivate);
+    return firstOf(
+        links::ifFew,
+        links::clickedWhileSelected,
+        () -> privacy.hasOnlyPublicLinks() ? ifPublic(whole, oncePrivate) : Optional.empty(),
+        () -> ifPublic(whole.publicPart(), oncePrivate));
+  }
+
+  /**
+   * Returns the aggregates or their links, without the values of a link that is private now. A
+   * large share may count links that went to the trash.
+   */
+  private Optional<Source> ifPublic(Aggregates part, NamedLinks oncePrivate) throws ApiException {
+    Optional<Source> sums = Optional.of(Source.aggregated(part));
+    NamedLinks named = named(part);
+    if (!part.isOfTag() && areAllSelected(named)) {
+      return sums;
+    }
+    // Tags are often added after the clicks, so the links that a tag names are a last resort.
+    boolean triesNamed = !part.isOfTag() && (named.isComplete() || filter.campaign().isPresent());
+    SharePrivacy privacy = new SharePrivacy(scope, shares, named);
+    return firstOf(
+        () ->
+            triesNamed ? firstOf(links::ifAllNamed, links::clickedWhileSelected) : Optional.empty(),
+        () ->
+            (links.isLarge() ? privacy.isEvident() : privacy.hidesNoLink())
+                ? sums
+                : Optional.empty(),
+        links::ifFew,
+        links::clickedWhileSelected,
+        () -> privacy.holdsByCount(oncePrivate, links.days()) ? sums : Optional.empty());
+  }
+
+  /** Returns the public part's totals, unless it may have clicks from while a link was private. */
+  Optional<Source> totalsOnly() throws ApiException {
+    Aggregates part = whole.publicPart();
+    // The aggregates of all links fill in for those that a campaign lacks, with their private
+    // clicks.
+    if (filter.campaign().isPresent() && named(part).mayLackClicks()) {
+      return Optional.empty();
+    }
+    Instant since = scope.totals().clicks().privatePartsSince();
+    boolean isMixed =
+        links.days().from() < since.getEpochSecond()
+            && new SharePrivacy(scope, shares, named(part)).hasClicksBefore(since, links.days());
+    return isMixed ? Optional.empty() : Optional.of(Source.totalsOf(part));
+  }
+
+  private NamedLinks named(Aggregates part) throws ApiException {
+    return links.named(ClickFilter.of(part).with(filter.values()));
+  }
+
+  private boolean areAllSelected(NamedLinks named) {
+    return named.hasAllClicks() && links.retain(named.numbers()).equals(named.numbers());
+  }
+}
