@@ -81,16 +81,7 @@ class ClusterSnapshotTest {
     }
     restore(nodes, address);
 
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-    String url =
-        "cassandra://%s/%s?timeout=60s"
-            .formatted(String.join(",", address.contacts()), address.keyspace());
-    int exitCode =
-        Main.run(new Terminal(out, out), Map.of(), "cluster", "restored", "-json", "-store", url);
-
-    assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("\"rebuildComplete\":true");
-    assertThat(exitCode).isZero();
+    assertThat(run(address, "cluster", "restored", "-json")).contains("\"rebuildComplete\":true");
     try (CassandraStore store = TestStores.open(address)) {
       List<Link> links =
           session.cql().execute("SELECT DISTINCT domain, code FROM links").all().stream()
@@ -120,15 +111,39 @@ class ClusterSnapshotTest {
     change.toCompletableFuture().join();
   }
 
-  private void restore(CassandraNodes nodes, ClusterAddress address) throws IOException {
+  private static String run(ClusterAddress address, String... words) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+    String url =
+        "cassandra://%s/%s?timeout=60s"
+            .formatted(String.join(",", address.contacts()), address.keyspace());
+    int exitCode = Main.run(new Terminal(out, out), Map.of("GOTO_STORE", url), words);
+    assertThat(exitCode).as(bytes.toString(StandardCharsets.UTF_8)).isZero();
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  private static String table(Path directory) {
+    return directory.getFileName().toString().replaceFirst("-.*", "");
+  }
+
+  private void restore(CassandraNodes nodes, ClusterAddress address) throws Exception {
+    try (var session = CassandraSession.openForSchemaChanges(address, address.keyspace())) {
+      session.define(
+          list(nodes.data(1).resolve(address.keyspace())).stream()
+              .map(directory -> "DROP TABLE IF EXISTS " + table(directory))
+              .toList());
+    }
+    run(address, "cluster", "init");
+    list(nodes.data(1).resolve(address.keyspace())).stream()
+        .map(ClusterSnapshotTest::table)
+        .distinct()
+        .forEach(table -> CassandraKeyspaces.run(address, "TRUNCATE " + table));
     for (int node = 1; node <= nodes.addresses().size(); node++) {
       for (Path directory : list(nodes.data(node).resolve(address.keyspace()))) {
-        String table = directory.getFileName().toString().replaceFirst("-.*", "");
+        String table = table(directory);
         Path files = directory.resolve("snapshots").resolve(snapshot);
-        if (node == 1) {
-          CassandraKeyspaces.run(address, "TRUNCATE " + table);
-        }
-        if (list(files).stream().anyMatch(file -> file.toString().endsWith("-Data.db"))) {
+        if (Files.isDirectory(files)
+            && list(files).stream().anyMatch(file -> file.toString().endsWith("-Data.db"))) {
           nodes.nodetool(
               node, "import", "--copy-data", address.keyspace(), table, files.toString());
         }
