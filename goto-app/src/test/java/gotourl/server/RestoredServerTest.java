@@ -52,6 +52,15 @@ class RestoredServerTest {
     assertThat(StoreBackup.timeOf(data)).isPresent();
   }
 
+  @Test
+  void itsMarkEndsWhenAnEarlierVersionUpdatesTheBackup() throws Exception {
+    new CliTestServer(restored).close();
+    Instant later = LONG_AGO.plusSeconds(60);
+    Files.writeString(restored.resolve("data/backup-time"), later + "\n");
+
+    assertThat(StoreBackup.timeOf(restored.resolve("data"))).contains(later);
+  }
+
   private static void backUp(Path server, Path target) {
     Map<String, String> environment = Map.of("GOTO_FILE", server.resolve("data").toString());
     CliTestServer.run("", environment, "backup", target.toString()).line();

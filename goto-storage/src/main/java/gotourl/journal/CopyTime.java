@@ -25,14 +25,20 @@ public final class CopyTime {
 
   /** Returns the backup time, or empty if it is unknown or this is not an unused backup. */
   public static Optional<Instant> read(Disk disk) throws IOException {
-    return disk.list().contains(IN_SERVICE) ? Optional.empty() : ofJournal(disk);
+    return isInService(disk) ? Optional.empty() : ofJournal(disk);
   }
 
   /** Records that a server runs on the directory, if it is an unused backup. */
   public static void markInService(Disk disk) throws IOException {
     if (read(disk).isPresent()) {
-      DiskFiles.write(disk, IN_SERVICE, "");
+      DiskFiles.write(disk, IN_SERVICE, String.valueOf(DiskFiles.read(disk, FILE)));
     }
+  }
+
+  /** The mark repeats the time, because earlier versions update a backup without deleting it. */
+  public static boolean isInService(Disk disk) throws IOException {
+    String mark = DiskFiles.read(disk, IN_SERVICE);
+    return mark != null && mark.equals(DiskFiles.read(disk, FILE));
   }
 
   /** Returns the backup time for as long as no change has been saved in the journal. */

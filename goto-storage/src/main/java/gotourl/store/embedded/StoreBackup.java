@@ -118,7 +118,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
   /** Returns whether a server is known to have run on the backup in this directory. */
   public static boolean isInService(Path copy) {
     try (FileDisk disk = FileDisk.openExisting(copy)) {
-      return disk.list().contains(CopyTime.IN_SERVICE) || CopyDetector.hasStartedInBackup(disk);
+      return CopyTime.isInService(disk) || CopyDetector.hasStartedInBackup(disk);
     } catch (IOException e) {
       return false; // The backup directory may be unmounted or on another host.
     }
