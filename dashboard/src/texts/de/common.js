@@ -36,8 +36,9 @@ export const common = {
       'several-places':
         'Eine Stadt oder Region trifft nur als ganzer Name zu. Fügen Sie für mehrere Orte je eine eigene Regel hinzu.',
       'share-too-large':
-        'Diese Freigabe umfasst mehr als 1.000 Links, daher können Leser statt des Berichts einen Fehler erhalten. Geben Sie weniger Links frei, oder ein Tag oder eine Kampagne ohne Domain-Beschränkung.',
-      'needs-cities': 'Regeln nach Stadt oder Region benötigen eine Städtedatenbank.',
+        'Diese Freigabe umfasst mehr als 1.000 Links, daher können Leser statt des Berichts einen Fehler erhalten. Teilen Sie weniger Links, um das zu vermeiden.',
+      'share-unchecked':
+        'Der Server konnte nicht prüfen, ob er diese Statistik liefern kann. Öffnen Sie die URL, um das zu prüfen.',
       'hides-default-link': 'Dieser Link verdeckt jetzt einen Link der Standarddomain.',
       'hides-similar-code': 'Dieser Link erhält jetzt Besucher eines Links mit ähnlichem Kurzcode.',
       'spellings-unchecked':

@@ -35,8 +35,8 @@ export const common = {
       'several-places':
         'A city or region matches only as one whole name. For several places, add a separate rule for each.',
       'share-too-large':
-        'This share has more than 1,000 links, so readers can get an error instead of a report. Share fewer links, or a tag or campaign without a domain limit.',
-      'needs-cities': 'Rules by city or region need a city database.',
+        'This share has more than 1,000 links, so readers can get an error instead of a report. To avoid that, share fewer links.',
+      'share-unchecked': 'The server could not check whether it can answer this share. Open the share to check it.',
       'hides-default-link': 'This link now hides a link of the default domain.',
       'hides-similar-code': 'This link now gets visitors of a link with a similar short code.',
       'spellings-unchecked':

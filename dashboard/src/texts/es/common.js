@@ -38,8 +38,9 @@ export const common = {
       'several-places':
         'Una ciudad o región solo coincide como un nombre completo. Para varios lugares, añade una regla para cada uno.',
       'share-too-large':
-        'Estas estadísticas abarcan más de 1000 enlaces, así que los lectores pueden recibir un error en lugar del informe. Comparte menos enlaces, o una etiqueta o campaña sin límite de dominios.',
-      'needs-cities': 'Las reglas por ciudad o región necesitan una base de datos de ciudades.',
+        'Estas estadísticas abarcan más de 1000 enlaces, así que los lectores pueden recibir un error en lugar del informe. Para evitarlo, comparte menos enlaces.',
+      'share-unchecked':
+        'El servidor no ha podido comprobar si puede mostrar estas estadísticas. Abre la URL para comprobarlo.',
       'hides-default-link': 'Este enlace oculta ahora un enlace del dominio predeterminado.',
       'hides-similar-code': 'Este enlace recibe ahora los visitantes de un enlace con un código corto similar.',
       'spellings-unchecked':

@@ -38,8 +38,8 @@ export const common = {
       'several-places':
         'Une ville ou une région ne correspond que par son nom entier. Pour plusieurs lieux, ajoutez une règle par lieu.',
       'share-too-large':
-        'Ce partage couvre plus de 1 000 liens. Les lecteurs peuvent donc recevoir une erreur au lieu du rapport. Partagez moins de liens, ou un tag ou une campagne sans limite de domaine.',
-      'needs-cities': 'Les règles par ville ou région nécessitent une base de données de villes.',
+        'Ce partage couvre plus de 1 000 liens. Les lecteurs peuvent donc recevoir une erreur au lieu du rapport. Pour l’éviter, partagez moins de liens.',
+      'share-unchecked': 'Le serveur n’a pas pu vérifier s’il peut afficher ce partage. Ouvrez l’URL pour le vérifier.',
       'hides-default-link': 'Ce lien masque désormais un lien du domaine par défaut.',
       'hides-similar-code': 'Ce lien reçoit désormais les visiteurs d’un lien au code court similaire.',
       'spellings-unchecked':

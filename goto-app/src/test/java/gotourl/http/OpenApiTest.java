@@ -57,6 +57,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -486,6 +487,16 @@ class OpenApiTest {
     }
   }
 
+  private static void clickManyLinksAndAPrivateOne(TestServer shared, ApiClient all)
+      throws IOException {
+    long first = shared.store().nextNumber();
+    all.post("{\"longUrl\":\"https://example.org/\",\"private\":true}");
+    var campaign = new Click.Campaign("", "", "x");
+    LongStream.concat(LongStream.of(first), LongStream.range(first, first + 1_100))
+        .forEach(
+            link -> shared.clicks().add(Click.at(link, Instant.now()).campaign(campaign).build()));
+  }
+
   /**
    * Sends requests to a server that behaves like a cluster, to cover the documented responses that
    * only a cluster gives.
@@ -524,6 +535,8 @@ class OpenApiTest {
           all.send("POST", "/-/api/v1/shares", locked, "Content-Type: application/json")
               .field("url");
       String token = "Share-Token: " + String.valueOf(url).replaceAll(".*=", "");
+      clickManyLinksAndAPrivateOne(shared, all);
+      all.get("/-/api/v1/shared-stats", token, "Share-Password: right");
       shared
           .clicks()
           .beforeQuery(_ -> {

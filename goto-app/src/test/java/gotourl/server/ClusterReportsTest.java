@@ -122,6 +122,8 @@ class ClusterReportsTest {
     cluster.session().cql().execute("UPDATE schema_version SET z_indexed_until = 60 WHERE id = 0");
     cluster.session().cql().execute("UPDATE sequences SET z_current = true WHERE scope = 0");
     history.togglePrivate(7);
+    // The aggregates still have its clicks, but no longer name it.
+    assertThat(cluster.api("DELETE", "clicks?code=c7", "").status()).isLessThan(300);
 
     Reply share = cluster.api("POST", "shares", "{'tag':'big'}");
     String token = "Share-Token: " + share.require("token=([^\"]+)");

@@ -678,7 +678,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       DOCUMENTS_FULL("there is no room to update the link's shares; delete an unused share"),
       /** The rules have a condition that another server of the cluster could not read. */
       UPGRADING(
-          "a server of an earlier version is running, and cannot read the conditions time, city, region and mainLanguage; upgrade all servers, and run \"goto cluster init\""),
+          "a server of an earlier version is running, and cannot read the conditions time, city, region and mainLanguage; upgrade all servers, run \"goto cluster init\", and try again"),
       SUPERSEDED("another server has taken over this one's replica, so make changes there"),
       CLOSED("the server is shutting down");
 

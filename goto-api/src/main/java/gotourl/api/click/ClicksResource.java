@@ -193,11 +193,14 @@ final class ClicksResource {
   boolean mayRefuse(
       ApiRequest call, CallerAccess reader, Selection choice, Shares shares, ClickFilter filter)
       throws ApiException {
+    if (!clicks.hasGroups() || choice.code().isPresent()) {
+      return false;
+    }
     try (Reservation memory = queries.reservation(call)) {
       var scope =
           new ClickScope(call, reader, choice, totals, labels(reader, shares::isShown), memory);
       return new SourceChooser(scope, filter.between(Instant.EPOCH, Instant.now()), shares, queries)
-          .mayRefuseShare();
+          .mayRefuse(shares);
     }
   }
 

@@ -1,7 +1,6 @@
 package gotourl.api.click;
 
 import gotourl.api.message.ApiException;
-import gotourl.click.Click;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -49,25 +48,10 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
         links -> clicks.countWithin(links, days) <= privatePart.clicksOf(links));
   }
 
-  /**
-   * Returns whether a private link may have clicks on these days from before the aggregates had a
-   * private part. Nothing tells whether it was public then.
-   */
-  boolean hasClicksBefore(Instant since, Periods days) throws ApiException {
-    ClickStore clicks = scope.totals().clicks();
-    long until = Math.ceilDiv(Math.min(since.getEpochSecond(), days.until()), Click.QUARTER_HOUR);
-    Periods before =
-        Periods.one(
-            Instant.ofEpochSecond(days.from()),
-            Instant.ofEpochSecond(Math.min(days.until(), until * Click.QUARTER_HOUR)));
-    Predicate<Link> isOlder = link -> shares.isPrivate(link) && link.created().isBefore(since);
-    Predicate<LinkNumbers> hasNone =
-        links -> {
-          LinkNumbers older = scope.retain(links, isOlder);
-          // The aggregates keep deleted clicks, whose times are unknown.
-          return clicks.countWithin(older, before) == 0
-              && clicks.countWithin(older, days) >= named.clicksOf(older);
-        };
+  /** Returns whether the aggregates can have clicks of a private link from before this time. */
+  boolean hasPrivateLinkFromBefore(Instant time) throws ApiException {
+    Predicate<Link> isOlder = link -> shares.isPrivate(link) && link.created().isBefore(time);
+    Predicate<LinkNumbers> hasNone = links -> scope.retain(links, isOlder).size() == 0;
     return !hasNone.test(named.numbers()) || !privateLinksPass(hasNone);
   }
 

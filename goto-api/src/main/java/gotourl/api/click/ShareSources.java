@@ -1,13 +1,17 @@
 package gotourl.api.click;
 
 import static gotourl.api.click.Source.firstOf;
+import static java.time.temporal.ChronoUnit.HOURS;
 
 import gotourl.api.message.ApiException;
 import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter;
+import gotourl.click.Periods;
+import gotourl.click.StatisticsQuery;
 import gotourl.link.document.Shares;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Chooses the source of a share that has aggregates. Their public part has the clicks that links
@@ -71,14 +75,32 @@ record ShareSources(
       return Optional.empty();
     }
     Instant since = scope.totals().clicks().privatePartsSince();
+    // Nothing tells whether a link was public when it got clicks before that time. Its own clicks
+    // cannot rule those out, because the aggregates keep deleted ones.
     boolean isMixed =
-        links.days().from() < since.getEpochSecond()
-            && new SharePrivacy(scope, shares, named(part)).hasClicksBefore(since, links.days());
+        hasClicksBefore(since, part)
+            && new SharePrivacy(scope, shares, named(part)).hasPrivateLinkFromBefore(since);
     return isMixed ? Optional.empty() : Optional.of(Source.totalsOf(part));
   }
 
+  private boolean hasClicksBefore(Instant time, Aggregates part) {
+    Instant from = Instant.ofEpochSecond(links.days().from());
+    Instant until = Instant.ofEpochSecond(links.days().until());
+    if (!from.isBefore(time)) {
+      return false;
+    }
+    // Aggregates count whole hours.
+    Instant end = time.isBefore(until) ? time.truncatedTo(HOURS).plus(1, HOURS) : until;
+    var query = new StatisticsQuery(clicksOf(part), Periods.one(from, end), Set.of(), 1);
+    return scope.totals().clicks().statistics(query).clicks() > 0;
+  }
+
+  private ClickFilter clicksOf(Aggregates part) {
+    return ClickFilter.of(part).with(filter.values());
+  }
+
   private NamedLinks named(Aggregates part) throws ApiException {
-    return links.named(ClickFilter.of(part).with(filter.values()));
+    return links.named(clicksOf(part));
   }
 
   private boolean areAllSelected(NamedLinks named) {

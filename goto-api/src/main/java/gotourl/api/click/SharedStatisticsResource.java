@@ -17,6 +17,7 @@ import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
+import gotourl.link.UnreachableException;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.visitor.CountryLookup;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
@@ -62,6 +64,16 @@ final class SharedStatisticsResource {
 
   /** The limit on anonymous queries, which leaves most of the query pool to signed-in users. */
   private static final int MAX_QUERIES = 8;
+
+  private static final Warning TOO_LARGE =
+      new Warning(
+          "share-too-large",
+          "This share has more than 1,000 links, so readers can get an error instead of a report. To avoid that, share fewer links.");
+
+  private static final Warning UNCHECKED =
+      new Warning(
+          "share-unchecked",
+          "The server could not check whether it can answer this share. Open the share to check it.");
 
   private final Shares shares;
   private final SharePasswords passwords;
@@ -116,17 +128,15 @@ final class SharedStatisticsResource {
   }
 
   /** Returns what the creator of a new share needs to know about its reports. */
-  List<Warning> warnings(RoutedCall call, Share share) throws ApiException {
-    if (!shares.isActive(share)) {
-      return List.of();
+  List<Warning> warnings(RoutedCall call, Share share) {
+    try {
+      Shared shared = select(share, ClickFilter.ALL);
+      return clicks.mayRefuse(call, readers.apply(share), shared.clicks, shares, shared.filter)
+          ? List.of(TOO_LARGE)
+          : List.of();
+    } catch (ApiException | UnreachableException | CompletionException _) {
+      return List.of(UNCHECKED);
     }
-    Shared shared = select(share, ClickFilter.ALL);
-    return clicks.mayRefuse(call, readers.apply(share), shared.clicks, shares, shared.filter)
-        ? List.of(
-            new Warning(
-                "share-too-large",
-                "This share has more than 1,000 links, so readers can get an error instead of a report. Share fewer links, or a tag or campaign without a domain limit."))
-        : List.of();
   }
 
   /** The clicks to count, and their description. */

@@ -28,7 +28,6 @@ import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
-import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.Link;
 import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
@@ -192,14 +191,13 @@ final class SharesResource {
               + MAX_PER_SUBJECT
               + " shares of a link, tag, campaign or domain. Revoke one first.");
     }
-    List<Warning> warnings = reports.warnings(call, share);
     StoreFailures.requireDone(shares.save(share, access.allowance()));
     return ApiResponse.json(
             201,
             Json.SHARE,
             view(call.access(), share)
                 .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())))
-        .withWarnings(warnings);
+        .withWarnings(reports.warnings(call, share));
   }
 
   private void requireShareable(CallerAccess access, Share.OfLink shared, Set<String> domains)

@@ -103,13 +103,13 @@ final class SourceChooser {
   }
 
   /** Returns whether a share has so many links that some of its reports can be refused. */
-  boolean mayRefuseShare() throws ApiException {
-    if (shares == null || !clicks.hasGroups() || scope.choice().code().isPresent()) {
+  boolean mayRefuse(Shares shared) throws ApiException {
+    Optional<Links> sums = aggregates(false);
+    if (sums.isPresent() && share(shared, sums.get()).totalsOnly().isPresent()) {
       return false;
     }
-    Optional<Links> sums = aggregates(false);
-    return (sums.isEmpty() || share(shares, sums.get()).totalsOnly().isEmpty())
-        && links.ifFewSelected().isEmpty();
+    // Only its clicks tell which links a campaign has.
+    return (filter.campaign().isPresent() ? links.ifFew() : links.ifFewSelected()).isEmpty();
   }
 
   private ShareSources share(Shares shared, Links sums) {

@@ -17,9 +17,11 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.link.UnreachableException;
 import gotourl.support.MemoryStore;
 import gotourl.support.TagCounts;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -222,6 +224,23 @@ class LargeSharesTest {
 
     assertThat(warningFor(inDomain)).contains("share-too-large=");
     assertThat(warningFor(SALE)).isEmpty();
+  }
+
+  @Test
+  void aSmallCampaignInALargeDomainNeedsNoWarning() throws IOException {
+    addLinks();
+    assertThat(warningFor("'utmCampaign': 'small', 'domains': ['DEFAULT']")).isEmpty();
+  }
+
+  @Test
+  void aShareIsCreatedEvenIfItCannotBeChecked() throws IOException {
+    addLinks();
+    server
+        .clicks()
+        .beforeQuery(_ -> {
+          throw new UnreachableException("down", Duration.ZERO);
+        });
+    assertThat(warningFor("'utmCampaign': 'fall'")).contains("share-unchecked=");
   }
 
   private String warningFor(String fields) throws IOException {
