@@ -109,7 +109,9 @@ final class SourceChooser {
       return false;
     }
     // Only its clicks tell which links a campaign has.
-    return (filter.campaign().isPresent() ? links.ifFew() : links.ifFewSelected()).isEmpty();
+    return filter.campaign().isPresent()
+        ? links.ifFew().isEmpty()
+        : links.isLarge() || links.ifFewSelected().isEmpty();
   }
 
   private ShareSources share(Shares shared, Links sums) {
