@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the recipe in docs/run/fallback.md with a real nginx. */
+/** Runs the fallback recipe in docs/reference/recipes.md with a real nginx. */
 @Tag("process")
 @Tag("nginx")
 class FallbackRecipeTest {
@@ -60,8 +60,10 @@ class FallbackRecipeTest {
 
   /** Returns a block of the page, with this test's paths and addresses. */
   private String block(String language) throws IOException {
-    String page = Files.readString(Path.of("docs/run/fallback.md"));
-    int start = page.indexOf('\n', page.indexOf("```" + language));
+    String page = Files.readString(Path.of("docs/reference/recipes.md"));
+    int section = page.indexOf("## Keep redirecting if the machine is lost\n");
+    assertThat(section).isPositive();
+    int start = page.indexOf('\n', page.indexOf("```" + language, section));
     return page.substring(start, page.indexOf("```", start))
         .replace("s3://bucket/goto", dir.resolve("replica").toString())
         .replace("/etc/nginx/conf.d", dir.toString())

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the JSON results that docs/use/command-line.md lists for commands on a data directory. */
+/** Checks the JSON results that docs/reference/scripts.md lists for data directory commands. */
 class JsonResultsTest {
 
   private static final String ROWS =

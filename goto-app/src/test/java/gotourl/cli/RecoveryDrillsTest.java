@@ -130,7 +130,7 @@ class RecoveryDrillsTest {
             kill -KILL "$(cat "$DRILL/goto-standby.pid")"
             goto add https://example.com/late -code late -file /var/lib/goto
             """
-            + steps("Fail over")
+            + steps("Fail over to a standby")
             + """
             is first https://example.com/first /var/lib/goto-copies/standby
             is late https://example.com/late /var/lib/goto-copies/standby
@@ -143,7 +143,6 @@ class RecoveryDrillsTest {
   private static String steps(String heading) throws IOException {
     String page =
         Files.readString(PAGES.resolve("backup.md"))
-            + Files.readString(PAGES.resolve("standby.md"))
             + Files.readString(PAGES.resolve("recovery.md"));
     int begin = page.indexOf("# " + heading + "\n");
     assertThat(begin).as(heading).isPositive();

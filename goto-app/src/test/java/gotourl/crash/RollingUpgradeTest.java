@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Fills a keyspace through two servers that run an earlier release, and then upgrades both servers
- * under load as {@code docs/start/upgrade.md} describes.
+ * under load as {@code docs/cluster/operate.md} describes.
  */
 @Tag("process")
 @Tag("cluster")

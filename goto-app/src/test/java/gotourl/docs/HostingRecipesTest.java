@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the recipes for hosting services and for a base path in docs/run. */
+/** Runs the recipes for hosting services and for a base path in the manual. */
 @Tag("process")
 @Tag("slow")
 class HostingRecipesTest {
 
-  private static final Path PAGES = Path.of("docs", "run");
+  private static final Path PAGES = Path.of("docs");
 
   @TempDir private Path directory;
 
@@ -37,7 +37,7 @@ class HostingRecipesTest {
     int port = freePort();
     List<String> env = new ArrayList<>(List.of("env", "PORT=" + port));
     env.addAll(
-        block("platforms.md", "Hosting services", "properties")
+        block("run/platforms.md", "Hosting services", "properties")
             .replace("=SECRET", "=" + secret)
             .lines()
             .toList());
@@ -92,11 +92,12 @@ class HostingRecipesTest {
    */
   private static String basePathExample(String language) throws IOException {
     if (!language.equals("nginx")) {
-      return block("base-path.md", "Share a host with a website", language);
+      return block("reference/proxies.md", "Share a host with a website", language);
     }
     String location = "location ^~ /s/";
-    assertThat(Files.readString(PAGES.resolve("base-path.md"))).contains("`" + location + "`");
-    return block("proxies.md", "nginx", language)
+    assertThat(Files.readString(PAGES.resolve("reference/proxies.md")))
+        .contains("`" + location + "`");
+    return block("run/proxies.md", "nginx", language)
         .replace("location /", "location / { return 200 \"Your website\"; }\n" + location);
   }
 

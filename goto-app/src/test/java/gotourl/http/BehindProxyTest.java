@@ -27,12 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs each proxy configuration in docs/run/proxies.md with the real proxy. */
+/** Runs each proxy configuration in the manual with the real proxy. */
 @Tag("process")
 @Tag("proxies")
 class BehindProxyTest {
 
-  private static final Path DOC = Path.of("docs", "run", "proxies.md");
+  private static final Path GUIDE = Path.of("docs", "run", "proxies.md");
+  private static final Path REFERENCE = Path.of("docs", "reference", "proxies.md");
   private static final String HEADING = "\n## Configure the proxy\n";
   private static final Path SCRIPT = Path.of("goto-app/src/test/python/behind_proxy.py");
   private static final Pattern BLOCK = Pattern.compile("```([a-z]+)\n(.*?)```", Pattern.DOTALL);
@@ -64,7 +65,7 @@ class BehindProxyTest {
   }
 
   static List<Example> examples() throws IOException {
-    String section = section();
+    String section = recipes();
     List<Example> examples = new ArrayList<>();
     Matcher block = BLOCK.matcher(section);
     while (block.find()) {
@@ -82,8 +83,12 @@ class BehindProxyTest {
     return examples;
   }
 
-  private static String section() throws IOException {
-    String page = Files.readString(DOC);
+  private static String recipes() throws IOException {
+    return section(GUIDE) + section(REFERENCE);
+  }
+
+  private static String section(Path file) throws IOException {
+    String page = Files.readString(file);
     int begin = page.indexOf(HEADING);
     assertThat(begin).isPositive();
     int end = page.indexOf("\n## ", begin + HEADING.length());
@@ -174,7 +179,7 @@ class BehindProxyTest {
   /** A request that a proxy sends while Goto closes the connection could fail with status 502. */
   @Test
   void proxiesCloseIdleConnectionsBeforeGotoDoes() throws IOException {
-    assertThat(IDLE_SECONDS.matcher(section()).results().map(idle -> Long.valueOf(idle.group(1))))
+    assertThat(IDLE_SECONDS.matcher(recipes()).results().map(idle -> Long.valueOf(idle.group(1))))
         .as("Caddy, nginx, Apache (twice), Varnish and Traefik")
         .hasSize(6)
         .allMatch(seconds -> seconds < ConnectionLimits.STANDARD.idle().toSeconds());

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values that a link had in the source of its last import. An update applies the values that
  * have changed in the source since then, and keeps the edits made in Goto, as {@code
- * docs/use/import.md} describes.
+ * docs/reference/import-formats.md} describes.
  *
  * @param code the code of the link's row in the source
  * @param createdAt the creation time of that row, if the source states it

@@ -43,7 +43,7 @@ class RouteAuditTest {
   @Test
   void everyActionIsInTheManualAndHasASentenceInTheDashboard() throws IOException {
     List<String> actions = Stream.of(AuditAction.values()).map(AuditAction::label).toList();
-    assertThat(Files.readString(Path.of("docs/team/audit-log.md")))
+    assertThat(Files.readString(Path.of("docs/reference/events.md")))
         .contains(actions.stream().map(action -> "`" + action + "`").toList());
     assertThat(Files.readString(Path.of("dashboard/src/texts/en/audit.js")))
         .contains(actions.stream().map(action -> "'" + action + "':").toList());

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the SQL examples in docs/use/sql.md. */
+/** Runs the SQL examples in docs/reference/sql.md. */
 @Tag("readers")
 class SqlDocTest {
 
@@ -147,7 +147,7 @@ class SqlDocTest {
   /** Runs each example, and returns its rows as a set. */
   private List<Set<List<Object>>> answers() throws IOException {
     List<Set<List<Object>>> answers = new ArrayList<>();
-    Matcher examples = STATEMENTS.matcher(Files.readString(Path.of("docs/use/sql.md")));
+    Matcher examples = STATEMENTS.matcher(Files.readString(Path.of("docs/reference/sql.md")));
     while (examples.find()) {
       List<List<Object>> rows = List.of();
       for (String statement : examples.group(1).strip().split(";", -1)) {

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Upgrades a {@link ReleasedKeyspace}, as {@code docs/start/upgrade.md} describes it. */
+/** Upgrades a {@link ReleasedKeyspace}, as {@code docs/cluster/operate.md} describes. */
 @Tag("process")
 @Tag("cluster")
 @Tag("long")

@@ -170,7 +170,7 @@ class ApiDocTest {
 
   @Test
   void everyProblemTypeIsListedWithItsStatus() throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("docs/use/api.md"));
+    List<String> lines = Files.readAllLines(Path.of("docs/reference/scripts.md"));
     assertThat(Problem.values())
         .filteredOn(problem -> {
           String type = problem.type().replace("urn:goto:problem:", "");
