@@ -43,6 +43,7 @@ class BundledRuntimeTest {
   private static final Set<String> OPTIONAL_MODULES =
       Set.of(
           "java.desktop", // JavaBeans support in Jackson and Typesafe Config
+          "java.security.jgss", // Kerberos in the full client of Apache HttpClient
           "java.sql", // JDBC types in Jackson and Gson
           "jdk.jfr"); // Netty's Flight Recorder events
 
