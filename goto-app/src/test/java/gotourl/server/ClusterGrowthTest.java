@@ -217,8 +217,11 @@ class ClusterGrowthTest {
   void aSmallReportReadsEachLinkOnceUnlessItHasTooManyClicks() throws Exception {
     try (AssembledServer server = start(CassandraKeyspaces.empty(false))) {
       costs.watch(server.session());
-      String link = "{'shortCode':'c%d','longUrl':'https://example.org/','tags':['%s']}\n";
-      upload(server, "links", lines(81, i -> link.formatted(i, i < 80 ? "sale" : "other")));
+      IntFunction<String> link =
+          i ->
+              "{'shortCode':'c%d','longUrl':'https://example.org/','tags':['%s']}"
+                  .formatted(i, i < 80 ? "sale" : "other");
+      upload(server, "links", lines(81, link));
       upload(server, "import", lines(4_000, i -> click(i % 80, i / 80)));
       upload(server, "import", lines(2_000, i -> click(80, i)));
       String path = "stats?tag=sale&by=link,browser";
@@ -236,7 +239,7 @@ class ClusterGrowthTest {
   }
 
   private static String lines(int count, IntFunction<String> line) {
-    return IntStream.range(0, count).mapToObj(i -> line.apply(i).strip() + "\n").collect(joining());
+    return IntStream.range(0, count).mapToObj(i -> line.apply(i) + "\n").collect(joining());
   }
 
   private AssembledServer start(ClusterAddress address) throws Exception {
