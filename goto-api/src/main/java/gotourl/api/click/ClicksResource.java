@@ -166,12 +166,12 @@ final class ClicksResource {
     boolean isShare = subject != null;
     var chooser = new SourceChooser(scope, options.inBothRanges(filter), shares, queries);
     boolean isLarge = !isShare && chooser.links().isLarge();
-    BiFunction<Source, QueryBudget, byte[]> report =
+    BiFunction<ReportSource, QueryBudget, byte[]> report =
         (source, budget) ->
             StatisticsResponse.compute(
                     clicks, scope.tags(), filter.on(source.links()), options, isShare, budget)
                 .json(scope.labels(), subject, isLarge, source);
-    Optional<Source> cheap = chooser.cheapLinks(options.byTag()).map(Source::exact);
+    Optional<ReportSource> cheap = chooser.cheapLinks(options.byTag()).map(ReportSource::exact);
     Optional<byte[]> json = Optional.empty();
     if (cheap.isPresent()) {
       json =
@@ -183,7 +183,7 @@ final class ClicksResource {
                       limited -> report.apply(cheap.get(), limited)));
     }
     if (json.isEmpty()) {
-      Source source = chooser.forStatistics(options.byTag());
+      ReportSource source = chooser.forStatistics(options.byTag());
       json = Optional.of(queries.query(scope.call(), budget -> report.apply(source, budget)));
     }
     return ApiResponse.json(200, json.orElseThrow()).uncached();
@@ -347,7 +347,7 @@ final class ClicksResource {
     ClickQuery query = read(call, faults);
     Selection choice = choice(query, call, faults);
     faults.throwIfAny();
-    Source source = chooser(call, choice, ClickFilter.ALL, memory).forLiveTotals();
+    ReportSource source = chooser(call, choice, ClickFilter.ALL, memory).forLiveTotals();
     Links chosen = source.links();
     // Run a count first, so that an unsupported query fails before the response begins.
     var _ = clicks.count(chosen);

@@ -52,7 +52,7 @@ record ReportJobsResource(
                 "statistics",
                 StatisticsResponse.compute(
                         clicks, scope.tags(), filter.on(links), options, false, budget)
-                    .json(scope.labels(), null, false, Source.exact(links)));
+                    .json(scope.labels(), null, false, ReportSource.exact(links)));
     return new Report("statistics", request.choice(), options.inBothRanges(filter), result);
   }
 

@@ -1,6 +1,6 @@
 package gotourl.api.click;
 
-import static gotourl.api.click.Source.firstOf;
+import static gotourl.api.click.ReportSource.firstOf;
 
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
@@ -138,11 +138,11 @@ final class ReportLinks {
    * Returns the links if few are selected or few were clicked. A search finds no permanently
    * deleted links, so it comes last if those are selected.
    */
-  Optional<Source> ifFew() throws ApiException {
+  Optional<ReportSource> ifFew() throws ApiException {
     if (areTooMany) {
       return Optional.empty();
     }
-    Optional<Source> source =
+    Optional<ReportSource> source =
         isEverything()
             ? firstOf(this::ifFewClicked, this::ifFewSelected)
             : firstOf(this::ifFewSelected, this::ifFewClicked);
@@ -150,15 +150,17 @@ final class ReportLinks {
     return source;
   }
 
-  Optional<Source> ifFewSelected() throws ApiException {
+  Optional<ReportSource> ifFewSelected() throws ApiException {
     return scope
         .upTo(limits.links(), selected)
         .map(links ->
-            isEverything() ? Source.estimated(links, Estimate.DELETED_LINKS) : Source.exact(links));
+            isEverything()
+                ? ReportSource.estimated(links, Estimate.DELETED_LINKS)
+                : ReportSource.exact(links));
   }
 
   /** Finds the selected links among all that can have a matching click, if those are few. */
-  private Optional<Source> ifFewClicked() throws ApiException {
+  private Optional<ReportSource> ifFewClicked() throws ApiException {
     return firstOf(
         this::ifAllNamed,
         () ->
@@ -166,13 +168,13 @@ final class ReportLinks {
   }
 
   /** Finds the selected links among the clicked ones, if the aggregates name all of those. */
-  Optional<Source> ifAllNamed() throws ApiException {
+  Optional<ReportSource> ifAllNamed() throws ApiException {
     Optional<LinkNumbers> links = ofCampaign();
     return read(links.isPresent() ? links : complete(ClickFilter.ALL));
   }
 
   /** Misses a link that was not clicked while it had the selected tag or domain. */
-  Optional<Source> clickedWhileSelected() throws ApiException {
+  Optional<ReportSource> clickedWhileSelected() throws ApiException {
     Optional<Links> sums =
         scope
             .choice()
@@ -182,16 +184,16 @@ final class ReportLinks {
     return sums.isEmpty()
         ? Optional.empty()
         : read(complete(ClickFilter.of(sums.get())))
-            .map(source -> Source.estimated(source.links(), Estimate.ADDED_LINKS));
+            .map(source -> ReportSource.estimated(source.links(), Estimate.ADDED_LINKS));
   }
 
   /** Reads the selected ones of some links, unless their clicks call for a job. */
-  private Optional<Source> read(Optional<LinkNumbers> candidates) {
+  private Optional<ReportSource> read(Optional<LinkNumbers> candidates) {
     boolean hasNoLimit = isShare || (isEverything() && !isLarge());
     return candidates
         .map(this::retain)
         .filter(links -> hasNoLimit || !hasTooManyClicks(links))
-        .map(Source::exact);
+        .map(ReportSource::exact);
   }
 
   /** Keeps the links that are selected now. */

@@ -1,6 +1,6 @@
 package gotourl.api.click;
 
-import static gotourl.api.click.Source.firstOf;
+import static gotourl.api.click.ReportSource.firstOf;
 import static java.time.temporal.ChronoUnit.HOURS;
 
 import gotourl.api.message.ApiException;
@@ -20,12 +20,12 @@ import java.util.Set;
 record ShareSources(
     ClickScope scope, Shares shares, ClickFilter filter, ReportLinks links, Aggregates whole) {
 
-  Optional<Source> choose() throws ApiException {
+  Optional<ReportSource> choose() throws ApiException {
     return firstOf(this::withBreakdowns, this::totalsOnly);
   }
 
   /** Leaves out the private part, unless all its links have become public. */
-  private Optional<Source> withBreakdowns() throws ApiException {
+  private Optional<ReportSource> withBreakdowns() throws ApiException {
     NamedLinks oncePrivate = links.named(ClickFilter.of(whole.privatePart()));
     if (links.retain(oncePrivate.numbers()).size() == 0) {
       return ifPublic(whole.publicPart(), oncePrivate);
@@ -45,8 +45,9 @@ record ShareSources(
    * Returns the aggregates or their links, without the values of a link that is private now. A
    * large share may count links that went to the trash.
    */
-  private Optional<Source> ifPublic(Aggregates part, NamedLinks oncePrivate) throws ApiException {
-    Optional<Source> sums = Optional.of(Source.aggregated(part));
+  private Optional<ReportSource> ifPublic(Aggregates part, NamedLinks oncePrivate)
+      throws ApiException {
+    Optional<ReportSource> sums = Optional.of(ReportSource.aggregated(part));
     NamedLinks named = named(part);
     if (!part.isOfTag() && areAllSelected(named)) {
       return sums;
@@ -67,7 +68,7 @@ record ShareSources(
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */
-  Optional<Source> totalsOnly() throws ApiException {
+  Optional<ReportSource> totalsOnly() throws ApiException {
     Aggregates part = whole.publicPart();
     // The aggregates of all links fill in for those that a campaign lacks, with their private
     // clicks.
@@ -80,7 +81,7 @@ record ShareSources(
     boolean isMixed =
         hasClicksBefore(since, part)
             && new SharePrivacy(scope, shares, named(part)).hasPrivateLinkFromBefore(since);
-    return isMixed ? Optional.empty() : Optional.of(Source.totalsOf(part));
+    return isMixed ? Optional.empty() : Optional.of(ReportSource.totalsOf(part));
   }
 
   private boolean hasClicksBefore(Instant time, Aggregates part) {

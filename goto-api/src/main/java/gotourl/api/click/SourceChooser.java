@@ -1,6 +1,6 @@
 package gotourl.api.click;
 
-import static gotourl.api.click.Source.firstOf;
+import static gotourl.api.click.ReportSource.firstOf;
 
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
@@ -68,7 +68,7 @@ final class SourceChooser {
     return sums.isEmpty() ? Optional.empty() : links.ifCheap(sums.get());
   }
 
-  Source forStatistics(boolean byTag) throws ApiException {
+  ReportSource forStatistics(boolean byTag) throws ApiException {
     Optional<Links> sums = aggregates(byTag);
     if (sums.isEmpty()) {
       return require(
@@ -76,7 +76,10 @@ final class SourceChooser {
     }
     return require(
         () -> isOfSeveralDomains(sums.get()) ? links.ifFewSelected() : Optional.empty(),
-        () -> shares == null ? sums.map(Source::aggregated) : share(shares, sums.get()).choose());
+        () ->
+            shares == null
+                ? sums.map(ReportSource::aggregated)
+                : share(shares, sums.get()).choose());
   }
 
   /** Chooses the links of the click log or of a download, which aggregates cannot provide. */
@@ -85,12 +88,12 @@ final class SourceChooser {
   }
 
   /** Includes links without clicks, because a live stream has to notice a link's first click. */
-  Source forLiveTotals() throws ApiException {
+  ReportSource forLiveTotals() throws ApiException {
     Optional<Links> link = scope.withoutSearch();
     if (link.isPresent() || !clicks.hasGroups()) {
-      return Source.exact(link.isPresent() ? link.get() : links.search(false));
+      return ReportSource.exact(link.isPresent() ? link.get() : links.search(false));
     }
-    Optional<Source> sums = aggregates(false).map(Source::aggregated);
+    Optional<ReportSource> sums = aggregates(false).map(ReportSource::aggregated);
     return sums.filter(source -> isOfSeveralDomains(source.links())).isPresent()
         ? require(links::ifFewSelected, () -> sums)
         : require(() -> sums, links::ifFewSelected);
@@ -98,7 +101,7 @@ final class SourceChooser {
 
   /** Finds the selected links, however many there are. */
   Links forJob(QueryBudget budget) throws ApiException {
-    Optional<Source> known = direct(true);
+    Optional<ReportSource> known = direct(true);
     return known.isPresent() ? known.get().links() : links.all(budget);
   }
 
@@ -120,16 +123,18 @@ final class SourceChooser {
   }
 
   /** Answers whatever does not depend on the number of links in a cluster. */
-  private Optional<Source> direct(boolean needsDetails) throws ApiException {
+  private Optional<ReportSource> direct(boolean needsDetails) throws ApiException {
     Optional<Links> known = scope.withoutSearch();
     if (known.filter(clicks::isAggregate).isPresent()) {
       int[] domains = scope.access().clicks().orphanDomains().toArray();
       return Optional.of(
-          needsDetails ? Source.exact(Orphan.ofDomains(domains)) : Source.aggregated(known.get()));
+          needsDetails
+              ? ReportSource.exact(Orphan.ofDomains(domains))
+              : ReportSource.aggregated(known.get()));
     }
     return known.isPresent() || clicks.hasGroups()
-        ? known.map(Source::exact)
-        : Optional.of(Source.exact(links.search(true)));
+        ? known.map(ReportSource::exact)
+        : Optional.of(ReportSource.exact(links.search(true)));
   }
 
   /** Returns a cluster's aggregates for a set of links, if they match the filter too. */
@@ -152,7 +157,7 @@ final class SourceChooser {
     return sums instanceof Aggregates some && some.publicPart().groups().size() > 1;
   }
 
-  private Source require(Source.Attempt... attempts) throws ApiException {
+  private ReportSource require(ReportSource.Attempt... attempts) throws ApiException {
     return firstOf(attempts)
         .orElseThrow(() ->
             new UnsupportedQueryException(

@@ -61,7 +61,7 @@ record StatisticsResponse(
       LinkLabels labels,
       @Nullable Subject subject,
       boolean isLarge,
-      Source source) {}
+      ReportSource source) {}
 
   private record Period(ZonedDateTime start, Statistics.Count count) {}
 
@@ -280,7 +280,7 @@ record StatisticsResponse(
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
-  byte[] json(LinkLabels labels, @Nullable Subject subject, boolean isLarge, Source source) {
+  byte[] json(LinkLabels labels, @Nullable Subject subject, boolean isLarge, ReportSource source) {
     return RESPONSE.toBytes(new View(this, labels, subject, isLarge, source));
   }
 

@@ -12,32 +12,32 @@ import org.jspecify.annotations.Nullable;
  * @param estimate null if they are exactly the selected ones
  * @param isTotalsOnly whether a share must show no values but its public links
  */
-record Source(Links links, @Nullable Estimate estimate, boolean isTotalsOnly) {
+record ReportSource(Links links, @Nullable Estimate estimate, boolean isTotalsOnly) {
 
   /** Tries to get a source, and returns empty if that does not apply or exceeds a limit. */
   interface Attempt {
-    Optional<Source> run() throws ApiException;
+    Optional<ReportSource> run() throws ApiException;
   }
 
-  static Source exact(Links links) {
-    return new Source(links, null, false);
+  static ReportSource exact(Links links) {
+    return new ReportSource(links, null, false);
   }
 
-  static Source estimated(Links links, Estimate estimate) {
-    return new Source(links, estimate, false);
+  static ReportSource estimated(Links links, Estimate estimate) {
+    return new ReportSource(links, estimate, false);
   }
 
-  static Source aggregated(Links links) {
+  static ReportSource aggregated(Links links) {
     return estimated(links, Estimate.AGGREGATES);
   }
 
-  static Source totalsOf(Aggregates aggregates) {
-    return new Source(aggregates, Estimate.AGGREGATES, true);
+  static ReportSource totalsOf(Aggregates aggregates) {
+    return new ReportSource(aggregates, Estimate.AGGREGATES, true);
   }
 
-  static Optional<Source> firstOf(Attempt... attempts) throws ApiException {
+  static Optional<ReportSource> firstOf(Attempt... attempts) throws ApiException {
     for (Attempt attempt : attempts) {
-      Optional<Source> source = attempt.run();
+      Optional<ReportSource> source = attempt.run();
       if (source.isPresent()) {
         return source;
       }
