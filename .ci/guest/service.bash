@@ -69,10 +69,13 @@ has_refused_disk() {
   [[ $(journalctl --unit goto --cursor "$1") == *"the disk at $copies is not mounted"* ]]
 }
 
-# Checks that a stopped server does not start without the disk, and starts by itself once it is back.
+is_stopped() {
+  [[ $(systemctl is-active goto) =~ inactive|failed ]]
+}
+
+# Checks that the server does not start without the lost disk, and starts by itself once it is back.
 check_server_waits_for_disk() {
   local cursor
-  lose_disk
   cursor=$(journalctl --lines 0 --show-cursor | sed -n 's/^-- cursor: //p')
   if systemctl start goto; then fail 'the server started without its disk'; fi
   eventually has_refused_disk "$cursor"
