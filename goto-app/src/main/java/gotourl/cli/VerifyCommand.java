@@ -222,7 +222,7 @@ final class VerifyCommand implements Command {
       List<String> findings)
       throws CommandException {
     Path directory = source.path();
-    String copied = StoreBackup.timeOf(directory).map(Timestamp::of).orElse("");
+    String copied = StoreBackup.journalTimeOf(directory).map(Timestamp::of).orElse("");
     try {
       Consumer<String> sink = findingSink(results, findings);
       AtomicLong splits = new AtomicLong();

@@ -53,6 +53,14 @@ class RestoredServerTest {
   }
 
   @Test
+  void verifyStillShowsTheTimeOfItsLinks() throws Exception {
+    new CliTestServer(restored).close();
+
+    assertThat(CliTestServer.run("", Map.of(), "verify", restored.resolve("data").toString()).out())
+        .anyMatch(line -> line.contains("backup as of 2020-01-01"));
+  }
+
+  @Test
   void itsMarkEndsWhenAnEarlierVersionUpdatesTheBackup() throws Exception {
     new CliTestServer(restored).close();
     Instant later = LONG_AGO.plusSeconds(60);

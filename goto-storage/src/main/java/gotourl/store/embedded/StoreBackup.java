@@ -97,21 +97,23 @@ public record StoreBackup(long bytes, int segments, Instant time) {
 
   /** Returns the time of the backup in this directory, or empty if it has none. */
   public static Optional<Instant> timeOf(Path copy) {
-    try (FileDisk disk = FileDisk.openExisting(copy)) {
-      return CopyTime.read(disk);
-    } catch (IOException e) {
-      return Optional.empty(); // The caller will see the same failure when it reads the backup.
-    }
+    return readTime(copy, CopyTime::read);
   }
 
-  /**
-   * Works like {@link #timeOf}, but also for a server that has saved no change since its restore.
-   */
+  /** Returns that time even if a server has run there, until it has saved a change. */
   public static Optional<Instant> journalTimeOf(Path data) {
-    try (FileDisk disk = FileDisk.openExisting(data)) {
-      return CopyTime.ofJournal(disk);
+    return readTime(data, CopyTime::ofJournal);
+  }
+
+  private interface TimeReader {
+    Optional<Instant> read(Disk disk) throws IOException;
+  }
+
+  private static Optional<Instant> readTime(Path directory, TimeReader reader) {
+    try (FileDisk disk = FileDisk.openExisting(directory)) {
+      return reader.read(disk);
     } catch (IOException e) {
-      return Optional.empty(); // Opening the store reports the same failure.
+      return Optional.empty(); // The caller will see the same failure when it reads the backup.
     }
   }
 
