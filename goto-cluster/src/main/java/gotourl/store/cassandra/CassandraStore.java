@@ -106,7 +106,6 @@ public final class CassandraStore implements LinkStore {
   private final IdempotencyKeys retries;
   private final SpellingIndex spellings;
   private final ReuseTable reusable;
-  private final LinkReuse reuse;
   private final Refresher refresher;
   private final ClusterMonitor monitor;
   private final KeyspaceIdentity identity;
@@ -160,7 +159,7 @@ public final class CassandraStore implements LinkStore {
         new CandidateSelector(directory, numbers, tags, search, sequences, searchWindow);
     lists = new LinkLists(links, directory, selector, visits, calls);
     hintedLists = new HintedLists(hints, directory, lists::read);
-    reuse = new LinkReuse(session, reusable, links, lists::find);
+    LinkReuse reuse = new LinkReuse(session, reusable, links, lists::find);
     deletedCodes = new DeletedCodes(session, links);
     editor =
         new LinkEditor(
@@ -507,11 +506,7 @@ public final class CassandraStore implements LinkStore {
   @Override
   public CompletionStage<Optional<Link>> findReusable(
       int domain, LinkContent content, ReuseRule rule) {
-    return readIfLoaded(() ->
-        Optional.of(content)
-            .filter(tags::hasAll)
-            .flatMap(tags::intern)
-            .flatMap(numbered -> reuse.find(domain, numbered, rule)));
+    return readIfLoaded(() -> editor.findReusable(domain, content, rule));
   }
 
   @Override

@@ -3,6 +3,7 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.Cursor;
@@ -10,6 +11,7 @@ import gotourl.link.Link;
 import gotourl.link.ListRequest.Order;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.session.StatementWindow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +95,22 @@ final class CreationIndex {
 
   void deleteAsync(Link link, long timestamp) {
     CleanUp.start(session, () -> bind(delete, link, timestamp));
+  }
+
+  /** Deletes the rows from before a timestamp, with one tombstone per partition. */
+  void deleteRowsBefore(long timestamp) {
+    PreparedQuery clear =
+        session.prepare("DELETE FROM creation_order WHERE period = ? AND bucket = ?");
+    session.readPages(
+        SimpleStatement.newInstance("SELECT period, bucket FROM creation_periods WHERE scope = 0"),
+        rows -> {
+          new StatementWindow(session)
+              .run(
+                  rows,
+                  row ->
+                      clear.bind(row.getLong(0), row.getLong(1)).setQueryTimestamp(timestamp - 1));
+          return true;
+        });
   }
 
   /** Reads the next batch with blocking queries. Returns empty at the end of the index. */

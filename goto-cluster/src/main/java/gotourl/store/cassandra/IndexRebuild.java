@@ -1,7 +1,6 @@
 package gotourl.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
@@ -172,23 +171,13 @@ public final class IndexRebuild {
    * scan for the partitions, because any number of tombstones can precede their first rows.
    */
   private void deleteRowsBefore(long timestamp) {
-    StatementWindow window = new StatementWindow(session);
     PreparedQuery numbered = session.prepare("DELETE FROM numbers WHERE bucket = ?");
     // The index can be newer than the sequence.
     long end = sequences.readNext(LinkStore.NUMBERS) + Buckets.RANGE;
-    window.run(
-        new Buckets(sequences.shardedFrom()).below(end),
-        bucket -> numbered.bind(bucket).setQueryTimestamp(timestamp - 1));
-
-    PreparedQuery created =
-        session.prepare("DELETE FROM creation_order WHERE period = ? AND bucket = ?");
-    session.readPages(
-        SimpleStatement.newInstance("SELECT period, bucket FROM creation_periods WHERE scope = 0"),
-        rows -> {
-          window.run(
-              rows,
-              row -> created.bind(row.getLong(0), row.getLong(1)).setQueryTimestamp(timestamp - 1));
-          return true;
-        });
+    new StatementWindow(session)
+        .run(
+            new Buckets(sequences.shardedFrom()).below(end),
+            bucket -> numbered.bind(bucket).setQueryTimestamp(timestamp - 1));
+    writer.directory().creations().deleteRowsBefore(timestamp);
   }
 }

@@ -21,6 +21,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ReuseRule;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.VersionWriter.Precondition;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -78,14 +79,19 @@ final class LinkEditor {
     if (!domains.acceptsLinks(key.domain())) {
       return NO_DOMAIN;
     }
-    if (isTooNew(content)) {
-      return UPGRADING;
-    }
-    if (!options.reuses() && (!tags.hasAll(content) || isProbablyTaken(key, options))) {
+    boolean isTooNew = isTooNew(content);
+    if (!options.reuses() && (isTooNew || !tags.hasAll(content) || isProbablyTaken(key, options))) {
       LinkKeyState now = links.readSerial(key);
       if (now.link() != null) {
         return new Taken(now.link());
       }
+    }
+    if (isTooNew) {
+      return options
+          .reuse()
+          .flatMap(rule -> findReusable(key.domain(), content, rule))
+          .<Added>map(Existing::new)
+          .orElse(UPGRADING);
     }
     Optional<LinkContent> interned = tags.intern(content);
     if (interned.isEmpty()) {
@@ -99,6 +105,14 @@ final class LinkEditor {
         : creation.create(newLink.get(), UUID.randomUUID(), _ -> true);
   }
 
+  /** Finds the link that a request would reuse, without creating its tags. */
+  Optional<Link> findReusable(int domain, LinkContent content, ReuseRule rule) {
+    return Optional.of(content)
+        .filter(tags::hasAll)
+        .flatMap(tags::intern)
+        .flatMap(numbered -> reuse.find(domain, numbered, rule));
+  }
+
   /** Returns whether a running server of an earlier version could not read this content. */
   private boolean isTooNew(LinkContent content) {
     return content.settings().rules().needsSchema8()
@@ -107,7 +121,11 @@ final class LinkEditor {
   }
 
   private boolean becomesTooNew(Link link, LinkContent next) {
-    return !link.settings().rules().needsSchema8() && isTooNew(next);
+    return !hasNewCondition(link) && isTooNew(next);
+  }
+
+  private static boolean hasNewCondition(@Nullable Link link) {
+    return link != null && link.settings().rules().needsSchema8();
   }
 
   private Added create(Link link, AddOptions options, UUID claim, Precondition precondition) {
@@ -172,7 +190,7 @@ final class LinkEditor {
     if (!domains.acceptsLinks(link.key().domain())) {
       return NO_DOMAIN;
     }
-    if (isTooNew(link.content())) {
+    if (isTooNew(link.content()) && !hasNewCondition(links.readSerial(link.key()).link())) {
       return UPGRADING;
     }
     Optional<LinkContent> interned = tags.intern(link.content());

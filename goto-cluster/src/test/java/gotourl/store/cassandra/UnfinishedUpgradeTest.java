@@ -3,9 +3,13 @@ package gotourl.store.cassandra;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule;
@@ -18,6 +22,7 @@ import gotourl.support.CassandraKeyspaces;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +35,7 @@ import org.junit.jupiter.api.Test;
 class UnfinishedUpgradeTest {
 
   private static final LinkContent BY_CITY = withRule("city", null, "Munich");
+  private static final AddOptions REUSING = new AddOptions(Optional.empty(), true);
 
   private final ClusterAddress address = CassandraKeyspaces.empty(false);
   private final CounterTables counters = new CounterTables(TestSessions.open(address));
@@ -90,6 +96,18 @@ class UnfinishedUpgradeTest {
 
     lease(CounterTables.RELEASED);
     assertSaved(store.add(key("new"), BY_CITY));
+  }
+
+  @Test
+  void aRepeatedRequestFindsItsLink() {
+    assertSaved(store.add(key("a"), BY_CITY));
+    Link link = store.find(key("a")).toCompletableFuture().join().orElseThrow();
+    lease(Instant.now().plusSeconds(600));
+
+    assertThat(store.add(key("a"), BY_CITY).toCompletableFuture().join()).isInstanceOf(Taken.class);
+    assertThat(store.add(key("b"), BY_CITY, REUSING).toCompletableFuture().join())
+        .isEqualTo(new Existing(link));
+    assertRefused(store.add(key("b"), withRule("city", null, "Berlin"), REUSING));
   }
 
   @Test

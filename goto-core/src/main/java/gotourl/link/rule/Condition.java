@@ -198,8 +198,14 @@ public sealed interface Condition {
     };
   }
 
-  /** Returns whether releases up to 0.2.0 can read this condition. */
-  default boolean isKnownToAllReleases() {
+  /** The groups of releases that can read a condition. */
+  enum Readers {
+    ALL,
+    AFTER_0_2,
+    AFTER_0_6
+  }
+
+  default Readers readers() {
     return switch (this) {
       case OnDevice _,
           InBrowser _,
@@ -209,8 +215,9 @@ public sealed interface Condition {
           WithParameter _,
           Between _,
           OfShare _ ->
-          true;
-      case PrefersLanguage _, InMainLanguage _, InCity _, InRegion _, During _ -> false;
+          Readers.ALL;
+      case PrefersLanguage _ -> Readers.AFTER_0_2;
+      case InMainLanguage _, InCity _, InRegion _, During _ -> Readers.AFTER_0_6;
     };
   }
 

@@ -68,8 +68,7 @@ public record Rules(List<Rule> rules) {
   public boolean needsSchema8() {
     return rules.stream()
         .flatMap(rule -> rule.conditions().stream())
-        .anyMatch(
-            each -> !each.isKnownToAllReleases() && !(each instanceof Condition.PrefersLanguage));
+        .anyMatch(each -> each.readers() == Condition.Readers.AFTER_0_6);
   }
 
   /**
@@ -80,7 +79,7 @@ public record Rules(List<Rule> rules) {
   public boolean mustBeWithheld() {
     for (Rule rule : rules) {
       for (Condition condition : rule.conditions()) {
-        if (!condition.isKnownToAllReleases()) {
+        if (condition.readers() != Condition.Readers.ALL) {
           return true;
         }
       }

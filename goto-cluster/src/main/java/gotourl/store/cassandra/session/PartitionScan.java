@@ -9,8 +9,8 @@ import java.util.List;
  * Reads the keys of a table's partitions in the order of their tokens, with blocking queries.
  *
  * <p>Deleted partitions do not fill a page, so one page can meet more tombstones than a node
- * allows. The scan then limits its queries to narrower ranges of tokens. These are those of the
- * Murmur3 partitioner, which the schema's indexes require.
+ * allows. The scan then limits its queries to narrower ranges of tokens. It assumes the Murmur3
+ * partitioner, which the schema's indexes require.
  */
 public final class PartitionScan {
 
