@@ -146,14 +146,14 @@ final class ClicksResource {
       StatisticsResponse.Subject subject)
       throws ApiException {
     try (Reservation memory = queries.reservation(call)) {
-      LinkLabels labels = labels(reader, shares::isShown);
-      return statistics(
-          new ClickScope(call, reader, choice, totals, labels, memory),
-          filter,
-          options,
-          shares,
-          subject);
+      ClickScope scope = shareScope(call, reader, choice, shares, memory);
+      return statistics(scope, filter, options, shares, subject);
     }
+  }
+
+  private ClickScope shareScope(
+      ApiRequest call, CallerAccess reader, Selection choice, Shares shares, Reservation memory) {
+    return new ClickScope(call, reader, choice, totals, labels(reader, shares::isShown), memory);
   }
 
   private ApiResponse statistics(
@@ -197,10 +197,9 @@ final class ClicksResource {
       return false;
     }
     try (Reservation memory = queries.reservation(call)) {
-      var scope =
-          new ClickScope(call, reader, choice, totals, labels(reader, shares::isShown), memory);
+      ClickScope scope = shareScope(call, reader, choice, shares, memory);
       return new SourceChooser(scope, filter.between(Instant.EPOCH, Instant.now()), shares, queries)
-          .mayRefuse(shares);
+          .mayRefuse();
     }
   }
 

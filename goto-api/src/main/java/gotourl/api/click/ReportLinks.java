@@ -14,6 +14,7 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.ReadLimits;
+import gotourl.click.StatisticsQuery;
 import gotourl.link.LinkFilter;
 import java.util.HashMap;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class ReportLinks {
   }
 
   /** Returns whether all links are selected, which includes the permanently deleted ones. */
-  boolean isEverything() {
+  private boolean isEverything() {
     return selected.isEmpty() && scope.access().clicks().ofAllLinks().isPresent();
   }
 
@@ -228,6 +229,11 @@ final class ReportLinks {
       named.put(sums, links);
     }
     return links;
+  }
+
+  long countClicks(ClickFilter sums, Periods range) throws ApiException {
+    var query = new StatisticsQuery(sums, range, Set.of(), 1);
+    return queries.query(scope.call(), budget -> clicks.statistics(query, budget)).clicks();
   }
 
   private boolean hasTooManyClicks(LinkNumbers links) {

@@ -7,11 +7,9 @@ import gotourl.api.message.ApiException;
 import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter;
 import gotourl.click.Periods;
-import gotourl.click.StatisticsQuery;
 import gotourl.link.document.Shares;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Chooses the source of a share that has aggregates. Their public part has the clicks that links
@@ -84,7 +82,7 @@ record ShareSources(
     return isMixed ? Optional.empty() : Optional.of(ReportSource.totalsOf(part));
   }
 
-  private boolean hasClicksBefore(Instant time, Aggregates part) {
+  private boolean hasClicksBefore(Instant time, Aggregates part) throws ApiException {
     Instant from = Instant.ofEpochSecond(links.days().from());
     Instant until = Instant.ofEpochSecond(links.days().until());
     if (!from.isBefore(time)) {
@@ -92,8 +90,7 @@ record ShareSources(
     }
     // Aggregates count whole hours.
     Instant end = time.isBefore(until) ? time.truncatedTo(HOURS).plus(1, HOURS) : until;
-    var query = new StatisticsQuery(clicksOf(part), Periods.one(from, end), Set.of(), 1);
-    return scope.totals().clicks().statistics(query).clicks() > 0;
+    return links.countClicks(clicksOf(part), Periods.one(from, end)) > 0;
   }
 
   private ClickFilter clicksOf(Aggregates part) {

@@ -1,6 +1,7 @@
 package gotourl.api.click;
 
 import static gotourl.api.click.ReportSource.firstOf;
+import static java.util.Objects.requireNonNull;
 
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
@@ -76,10 +77,7 @@ final class SourceChooser {
     }
     return require(
         () -> isOfSeveralDomains(sums.get()) ? links.ifFewSelected() : Optional.empty(),
-        () ->
-            shares == null
-                ? sums.map(ReportSource::aggregated)
-                : share(shares, sums.get()).choose());
+        () -> shares == null ? sums.map(ReportSource::aggregated) : share(sums.get()).choose());
   }
 
   /** Chooses the links of the click log or of a download, which aggregates cannot provide. */
@@ -106,9 +104,9 @@ final class SourceChooser {
   }
 
   /** Returns whether a share has so many links that some of its reports can be refused. */
-  boolean mayRefuse(Shares shared) throws ApiException {
+  boolean mayRefuse() throws ApiException {
     Optional<Links> sums = aggregates(false);
-    if (sums.isPresent() && share(shared, sums.get()).totalsOnly().isPresent()) {
+    if (sums.isPresent() && share(sums.get()).totalsOnly().isPresent()) {
       return false;
     }
     // Only its clicks tell which links a campaign has.
@@ -117,9 +115,10 @@ final class SourceChooser {
         : links.isLarge() || links.ifFewSelected().isEmpty();
   }
 
-  private ShareSources share(Shares shared, Links sums) {
+  private ShareSources share(Links sums) {
     // A share of all links has domains, so it never selects the aggregates of all links.
-    return new ShareSources(scope, shared, filter, links, (Aggregates) links.ownAggregates(sums));
+    return new ShareSources(
+        scope, requireNonNull(shares), filter, links, (Aggregates) links.ownAggregates(sums));
   }
 
   /** Answers whatever does not depend on the number of links in a cluster. */

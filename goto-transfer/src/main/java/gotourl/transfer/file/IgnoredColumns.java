@@ -68,7 +68,11 @@ final class IgnoredColumns {
   }
 
   static boolean isUrlOrTrue(String value) {
-    return isUrl(value) || YES.matcher(value).matches();
+    return isUrl(value) || isTrue(value);
+  }
+
+  private static boolean isTrue(String value) {
+    return YES.matcher(value).matches();
   }
 
   static boolean isUrl(String value) {
@@ -101,9 +105,7 @@ final class IgnoredColumns {
               UrlColumns.addedParameters(row, index, layout.header().target()).isEmpty() ? 0 : 1;
         }
       }
-      if (!(isUrl || YES.matcher(value).matches())
-          || link.hasUrl(value)
-          || DESCRIPTIVE.matcher(name).find()) {
+      if (!(isUrl || isTrue(value)) || link.hasUrl(value) || DESCRIPTIVE.matcher(name).find()) {
         continue;
       }
       if (!isUrl && !REDIRECT_FLAG.matcher(name).find()) {
