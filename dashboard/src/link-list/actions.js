@@ -3,7 +3,9 @@
 import { confirm } from '../ui/dialogs.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
-import { may } from '../api/session.js';
+import { hasFeature, may } from '../api/session.js';
+import { lazy } from '../lazy.js';
+import { changeLimit } from '../ui/limits.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { changeLinks, restoreLinks, sendEach } from './changes.js';
@@ -102,6 +104,20 @@ export async function deletePermanently(/** @type {Link[]} */ links) {
     }
   }
 }
+
+/** @param {Api.Link} link @returns {import('../ui/menu.js').MenuItem | false} */
+export const resetClicksItem = (link) =>
+  hasFeature('clicks') &&
+  !link.movedTo && {
+    label: t.links.resetClicks,
+    icon: 'undo',
+    isDestructive: true,
+    run: () =>
+      lazy(() => import('../statistics/reset-clicks.js'))
+        .then(({ resetClicks }) => resetClicks(link))
+        .catch(toastError),
+    limit: changeLimit(link),
+  };
 
 /** Lists the links that could not be updated, grouped by error. */
 export function failures() {

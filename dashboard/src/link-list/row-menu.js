@@ -4,7 +4,7 @@ import { keyed } from '../lib/directives/keyed.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
-import { deletePermanently, restore, trash } from './actions.js';
+import { deletePermanently, resetClicksItem, restore, trash } from './actions.js';
 import { withEdits } from './bulk.js';
 import { duplicate } from '../create-dialog/open.js';
 import { keyOf } from './pages.js';
@@ -52,6 +52,7 @@ function items(/** @type {Link} */ link) {
       run: () => withEdits((edits) => edits.setArchived([link], !link.archived)),
       limit,
     },
+    resetClicksItem(link),
     { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => trash([link]), limit },
   ];
 }

@@ -9,6 +9,7 @@ import { copy, copyShortUrl } from '../ui/copy.js';
 import { day, listOf, moment, number, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { initial, siteIcon, tagLabel } from '../ui/labels.js';
+import { resetClicksItem } from '../link-list/actions.js';
 import { takesPath } from '../link-list/badges.js';
 import { lastListUrl } from '../link-list/query.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
@@ -116,6 +117,7 @@ function actionMenu(/** @type {Draft} */ draft) {
       },
     isLive && !!dismissedFailure && { label: t.link.broken.show, icon: 'broken', run: handler(showMark, draft), limit },
     isLive && SEPARATOR,
+    isLive && resetClicksItem(draft.link),
     isLive && { label: t.common.delete, icon: 'bin', isDestructive: true, run: handler(trash, draft), limit },
   ]);
 }

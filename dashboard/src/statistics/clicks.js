@@ -47,6 +47,11 @@ let revealed = PAGE;
 
 export const cancelClickLog = () => job.cancel();
 
+/** Makes the next query load the log again, even if it is unchanged. */
+export function forgetClickLog() {
+  selection = {};
+}
+
 /** @param {Api.ClickPage} [newer] the clicks to continue from @returns {import('./job.js').Task} */
 const readInJob = (newer) => async (requests) => {
   const page = await requests.page({ ...selection, limit: JOB_PAGE, cursor: newer?.next });

@@ -13,7 +13,8 @@ import { getInZone } from '../api/zone.js';
 import { countedLine, estimateLine, reasonOf } from './accuracy.js';
 import { countDates, estimateOfDates, whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
-import { cancelClickLog, chooseClicks, clickLog } from './clicks.js';
+import { cancelClickLog, chooseClicks, clickLog, forgetClickLog } from './clicks.js';
+import { forgetResults } from './job-results.js';
 import { comparisonUrl } from './compared.js';
 import { downloadItems } from './downloads.js';
 import { incompleteNotice, totalFigure } from './figures.js';
@@ -286,6 +287,17 @@ export const statisticsPanel = {
   refresh() {
     link?.refresh();
     report.refresh();
+  },
+
+  /** Discards all loaded results, because some of their clicks were deleted. */
+  forgetClicks() {
+    forgetResults();
+    forgetClickLog();
+    if (isShown) {
+      start(choice);
+      query = new URLSearchParams(requested);
+      load();
+    }
   },
 
   /**

@@ -65,6 +65,7 @@ export const links = {
     deleteCodesTitle: (count) => `${many(count, ['Kurzcode', 'Kurzcodes'])} endgültig löschen?`,
     deletedCodes: (count) => `${many(count, ['Kurzcode', 'Kurzcodes'])} endgültig gelöscht.`,
     deletedUser: 'Gelöschter Benutzer',
+    resetClicks: 'Klicks zurücksetzen',
     deletePermanently: 'Endgültig löschen',
     deleteText: 'Das kann nicht rückgängig gemacht werden. Die Kurzcodes werden für andere Links frei.',
     deleteTitle: (count) => `${many(count, ['Link', 'Links'])} endgültig löschen?`,

@@ -159,6 +159,13 @@ export const statistics = {
     older: 'Mehr laden',
     bot: 'Bot',
     from: (page) => `von ${page}`,
+    reset: {
+      title: (link) => `Klicks von ${link} zurücksetzen?`,
+      text: 'Alle Klicks dieses Links werden endgültig gelöscht, auch die auf seine Aliase und früheren Kurzcodes. Der Link funktioniert weiter.',
+      keepsImported: 'Die importierte Klickzahl bleibt erhalten.',
+      keepsVisits: 'Bisherige Besuche zählen weiter zum Besuchslimit.',
+      done: (link) => `Die Klicks von ${link} wurden zurückgesetzt.`,
+    },
     deleteVisitor: 'Klicks dieses Besuchers an diesem Tag löschen',
     deleteVisitorTitle: (day) => `Klicks dieses Besuchers vom ${day} löschen?`,
     deleteVisitorText:

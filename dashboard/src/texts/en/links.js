@@ -66,6 +66,7 @@ export const links = {
       `Permanently delete ${many(count, ['short code', 'short codes'])}?`,
     deletedCodes: (/** @type {number} */ count) => `${many(count, ['short code', 'short codes'])} permanently deleted.`,
     deletedUser: 'Deleted user',
+    resetClicks: 'Reset clicks',
     deletePermanently: 'Delete permanently',
     deleteText: 'This cannot be undone. The short codes become available for other links.',
     deleteTitle: (/** @type {number} */ count) => `Permanently delete ${many(count, ['link', 'links'])}?`,

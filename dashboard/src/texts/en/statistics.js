@@ -168,6 +168,13 @@ export const statistics = {
     older: 'Load more',
     bot: 'Bot',
     from: (/** @type {string} */ page) => `from ${page}`,
+    reset: {
+      title: (/** @type {string} */ link) => `Reset the clicks of ${link}?`,
+      text: 'This permanently deletes all clicks of this link, including those on its aliases and previous codes. The link keeps working.',
+      keepsImported: 'Its imported click total stays.',
+      keepsVisits: 'Earlier visits still count toward its visit limit.',
+      done: (/** @type {string} */ link) => `The clicks of ${link} were reset.`,
+    },
     deleteVisitor: 'Delete this visitor’s clicks on this day',
     deleteVisitorTitle: (/** @type {string} */ day) => `Delete this visitor’s clicks on ${day}?`,
     deleteVisitorText: 'This deletes the visitor’s clicks on all links for that day (UTC). It cannot be undone.',

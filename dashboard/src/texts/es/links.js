@@ -69,6 +69,7 @@ export const links = {
     deleteCodesTitle: (n) => `¿Eliminar definitivamente ${count(n, 'código corto', 'códigos cortos')}?`,
     deletedCodes: (n) => `${count(n, 'código corto eliminado', 'códigos cortos eliminados')} definitivamente.`,
     deletedUser: 'Usuario eliminado',
+    resetClicks: 'Restablecer clics',
     deletePermanently: 'Eliminar definitivamente',
     deleteText: 'Esta acción no se puede deshacer. Los códigos cortos quedarán disponibles para otros enlaces.',
     deleteTitle: (n) => `¿Eliminar definitivamente ${linkCount(n)}?`,

@@ -154,6 +154,13 @@ export const statistics = {
     older: 'Cargar más',
     bot: 'Bot',
     from: (page) => `desde ${page}`,
+    reset: {
+      title: (link) => `¿Restablecer los clics de ${link}?`,
+      text: 'Se eliminarán definitivamente todos los clics de este enlace, incluidos los de sus alias y códigos anteriores. El enlace seguirá funcionando.',
+      keepsImported: 'Se conserva el total de clics importados.',
+      keepsVisits: 'Las visitas anteriores siguen contando para el límite de visitas.',
+      done: (link) => `Se restablecieron los clics de ${link}.`,
+    },
     deleteVisitor: 'Eliminar los clics de este visitante en este día',
     deleteVisitorTitle: (day) => `¿Eliminar los clics de este visitante del ${day}?`,
     deleteVisitorText:

@@ -67,6 +67,7 @@ export const links = {
     deleteCodesTitle: (n) => `Supprimer définitivement ${count(n, 'code court', 'codes courts')} ?`,
     deletedCodes: (n) => `${count(n, 'code court supprimé', 'codes courts supprimés')} définitivement.`,
     deletedUser: 'Utilisateur supprimé',
+    resetClicks: 'Réinitialiser les clics',
     deletePermanently: 'Supprimer définitivement',
     deleteText: 'Cette action est irréversible. Les codes courts deviennent disponibles pour d’autres liens.',
     deleteTitle: (n) => `Supprimer définitivement ${linkCount(n)} ?`,

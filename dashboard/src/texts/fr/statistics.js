@@ -154,6 +154,13 @@ export const statistics = {
     older: 'Afficher plus',
     bot: 'Robot',
     from: (page) => `depuis ${page}`,
+    reset: {
+      title: (link) => `Réinitialiser les clics de ${link} ?`,
+      text: 'Tous les clics de ce lien seront définitivement supprimés, y compris ceux de ses alias et de ses anciens codes. Le lien continuera de fonctionner.',
+      keepsImported: 'Le total des clics importés est conservé.',
+      keepsVisits: 'Les visites passées comptent toujours dans la limite de visites.',
+      done: (link) => `Les clics de ${link} ont été réinitialisés.`,
+    },
     deleteVisitor: 'Supprimer les clics de ce visiteur ce jour-là',
     deleteVisitorTitle: (day) => `Supprimer les clics de ce visiteur du ${day} ?`,
     deleteVisitorText:

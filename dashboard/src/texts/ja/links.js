@@ -64,6 +64,7 @@ export const links = {
     deleteCodesTitle: (n) => `${number(n)}件の短縮コードを完全に削除しますか？`,
     deletedCodes: (n) => `${number(n)}件の短縮コードを完全に削除しました。`,
     deletedUser: '削除されたユーザー',
+    resetClicks: 'クリックをリセット',
     deletePermanently: '完全に削除',
     deleteText: 'この操作は元に戻せません。短縮コードは他のリンクで使用できるようになります。',
     deleteTitle: (n) => `${number(n)}件のリンクを完全に削除しますか？`,

@@ -152,6 +152,13 @@ export const statistics = {
     older: 'さらに表示',
     bot: 'ボット',
     from: (page) => `参照元：${page}`,
+    reset: {
+      title: (link) => `${link} のクリックをリセットしますか？`,
+      text: 'エイリアスと以前のコードの分も含め、このリンクのすべてのクリックを完全に削除します。リンクは引き続き使用できます。',
+      keepsImported: 'インポートしたクリック数は残ります。',
+      keepsVisits: 'これまでのアクセスは引き続きアクセス上限に数えられます。',
+      done: (link) => `${link} のクリックをリセットしました。`,
+    },
     deleteVisitor: 'この訪問者のこの日のクリックを削除',
     deleteVisitorTitle: (day) => `この訪問者の${day}のクリックを削除しますか？`,
     deleteVisitorText:

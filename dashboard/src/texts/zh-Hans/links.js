@@ -62,6 +62,7 @@ export const links = {
     deleteCodesTitle: (n) => `要永久删除 ${number(n)} 个短码吗？`,
     deletedCodes: (n) => `已永久删除 ${number(n)} 个短码。`,
     deletedUser: '已删除的用户',
+    resetClicks: '重置点击',
     deletePermanently: '永久删除',
     deleteText: '此操作无法撤销。这些短码将可供其他链接使用。',
     deleteTitle: (n) => `要永久删除 ${number(n)} 个链接吗？`,

@@ -147,6 +147,13 @@ export const statistics = {
     older: '加载更多',
     bot: '机器人',
     from: (page) => `来自 ${page}`,
+    reset: {
+      title: (link) => `要重置 ${link} 的点击吗？`,
+      text: '这将永久删除此链接的所有点击，包括其别名和旧短码的点击。链接仍可正常使用。',
+      keepsImported: '导入的点击次数会保留。',
+      keepsVisits: '此前的访问仍计入访问次数上限。',
+      done: (link) => `已重置 ${link} 的点击。`,
+    },
     deleteVisitor: '删除此访客当天的点击',
     deleteVisitorTitle: (day) => `要删除此访客在 ${day} 的点击吗？`,
     deleteVisitorText: '这将删除该访客当天（UTC）在所有链接上的点击，且无法撤销。',

@@ -50,7 +50,8 @@ final class JobsCommand extends RemoteCommand {
   public CommandInfo info() {
     return clientInfo(
         "jobs [ID]",
-        "Shows, cancels and undoes imports, exports, backups and replacements.",
+        "Shows, cancels and undoes jobs, such as imports.",
+        "Exports, backups and replacements are jobs too.",
         "Without ID, lists running and recent jobs, newest first, including large reports.",
         "-undo moves the links that an import created to the trash, and restores "
             + "the links that an import or a replacement changed.",

@@ -43,6 +43,7 @@ public final class Main {
           new GetCommand(),
           new ListCommand(),
           new StatsCommand(),
+          new ResetClicksCommand(),
           new EditCommand(),
           new ReplaceCommand(),
           new RemoveCommand(),

@@ -156,7 +156,7 @@ class CompletionCommandTest {
     assertThat(script.lines())
         .allMatch(line ->
             line.matches(
-                "complete -c goto (-f|-n (\\w+|'[\\w ]+') -(a ([\\w-]+|'[\\w -]+')|o [\\w-]+ -l"
+                "complete -c goto (-f|-n (\\w+|'[\\w -]+') -(a ([\\w-]+|'[\\w -]+')|o [\\w-]+ -l"
                     + " [\\w-]+( -x( -a '[\\w. -]+')?| -r -F)?) -d"
                     + " '([^'\\\\]|\\\\['\\\\])+')"));
     for (Command command : Main.COMMANDS) {

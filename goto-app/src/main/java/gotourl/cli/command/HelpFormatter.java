@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class HelpFormatter {
 
   private static final int WIDTH = 80;
-  private static final int SUMMARY_COLUMN = 14;
+  private static final int SUMMARY_COLUMN = 16;
   private static final int DESCRIPTION_COLUMN = 26;
 
   /** The headings of the general help, with the names of their commands. */
@@ -20,7 +20,7 @@ final class HelpFormatter {
       List.of(
           Map.entry(
               "Links",
-              "add get list stats edit replace dismiss rm history restore qr tags utm shares login logout"),
+              "add get list stats reset-clicks edit replace dismiss rm history restore qr tags utm shares login logout"),
           Map.entry("Server", "serve signin users secrets domains webhooks audit jobs cluster"),
           Map.entry("Data", "import compare export backup verify purge dump"),
           Map.entry("Other", "completion"));

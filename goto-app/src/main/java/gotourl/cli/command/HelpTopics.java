@@ -29,6 +29,7 @@ final class HelpTopics {
           "purge docs",
           "qr docs -png docs.png",
           "replace host old.example new.example -dry-run",
+          "reset-clicks docs",
           "restore docs",
           "rm docs",
           "secrets new ci -scopes create,read",

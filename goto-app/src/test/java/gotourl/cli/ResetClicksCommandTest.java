@@ -1,0 +1,72 @@
+package gotourl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.cli.CliTestServer.Output;
+import gotourl.console.ExitCode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ResetClicksCommandTest {
+
+  private CliTestServer server;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    server = new CliTestServer(directory);
+    server.createDomain("shop.example");
+    server.run("add", "https://example.org/", "-code=docs", "-aliases=help").line();
+    server.run("add", "https://example.org/", "-code=docs", "-domain=shop.example").line();
+    assertThat(server.visitStatus("docs")).isEqualTo(302);
+    assertThat(server.visitStatus("help")).isEqualTo(302);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    server.close();
+  }
+
+  private void assertClicks(int count) {
+    assertThat(server.run("get", "docs", "-json").line()).contains("\"total\":" + count);
+  }
+
+  private Output resetWith(String scope) {
+    String key = server.run("secrets", "new", scope, "-scopes=" + scope).out().getFirst();
+    return server.runAs(key, "reset-clicks", "docs");
+  }
+
+  @Test
+  void deletesTheClicksOfALinkAndItsAliases() throws Exception {
+    assertThat(server.run("reset-clicks", "docs").line()).startsWith("deleted 2 clicks of docs");
+
+    assertClicks(0);
+    assertThat(server.visitStatus("docs")).isEqualTo(302);
+    assertClicks(1);
+  }
+
+  @Test
+  void leavesTheSameCodeInAnotherDomainAlone() {
+    assertThat(server.run("reset-clicks", "shop.example/docs", "-json").line())
+        .isEqualTo("{\"shortCode\":\"docs\",\"deleted\":0}");
+    assertClicks(2);
+  }
+
+  @Test
+  void needsTheScopeWriteAndShowsTheNumberOnlyToReaders() {
+    assertThat(resetWith("read").code()).isEqualTo(ExitCode.FAILED);
+    assertClicks(2);
+
+    assertThat(resetWith("write").line()).startsWith("deleted the clicks of docs");
+    assertClicks(0);
+  }
+
+  @Test
+  void anUnknownLinkIsAnError() {
+    Output output = server.run("reset-clicks", "none");
+    assertThat(output.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(output.err()).singleElement().asString().contains("no such link");
+  }
+}
