@@ -10,6 +10,7 @@ import gotourl.text.Plural;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto reset-clicks LINK}: deletes all clicks of a link. */
@@ -21,15 +22,16 @@ final class ResetClicksCommand extends RemoteCommand {
         "reset-clicks LINK",
         "Permanently deletes all clicks of a link.",
         GetCommand.LINK,
-        "This includes the clicks on its aliases and previous codes, and an alias stands for its"
-            + " link. The link keeps working. An imported click total stays, and so do the visits"
-            + " that have counted toward a visit limit.");
+        "The clicks on the link's aliases and previous codes are deleted too, but LINK must be its"
+            + " current short code. An imported click total stays, and so do the visits that have"
+            + " counted toward a visit limit.");
   }
 
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     LinkPath link = LinkResolver.resolve(api, input.first());
+    requireCurrentCode(api, link);
     Map<String, List<String>> query = new LinkedHashMap<>();
     query.put("code", List.of(link.code()));
     link.domain().ifPresent(host -> query.put("domain", List.of(host)));
@@ -37,6 +39,7 @@ final class ResetClicksCommand extends RemoteCommand {
 
     Map<String, @Nullable Object> result = new LinkedHashMap<>();
     result.put("shortCode", link.code());
+    result.put("domain", link.domain().orElse(null));
     String clicks = "the clicks";
     // An API key without the scope "read" does not get the number.
     if (!reply.isEmpty()) {
@@ -44,6 +47,18 @@ final class ResetClicksCommand extends RemoteCommand {
       result.put("deleted", deleted);
       clicks = Plural.of(deleted, "click");
     }
-    results.print(result, "deleted " + clicks + " of " + link.code() + api.locationSuffix());
+    String name = link.domain().map(host -> host + "/").orElse("") + link.code();
+    results.print(result, "deleted " + clicks + " of " + name + api.locationSuffix());
+  }
+
+  /** For a previous code, the API would delete only the clicks from before the link's renaming. */
+  private static void requireCurrentCode(ApiClient api, LinkPath link) throws CommandException {
+    Optional<HttpReply> found = api.find(link.path(), 403, 404);
+    String current = found.isEmpty() ? "" : JsonTree.text(found.get().object(), "movedTo");
+    if (!current.isEmpty()) {
+      throw new CommandException(
+          "%s is an alias or a previous code of %s; reset the clicks of that link instead"
+              .formatted(link.code(), current));
+    }
   }
 }

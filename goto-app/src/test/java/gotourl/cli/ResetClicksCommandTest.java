@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.ExitCode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class ResetClicksCommandTest {
   @Test
   void leavesTheSameCodeInAnotherDomainAlone() {
     assertThat(server.run("reset-clicks", "shop.example/docs", "-json").line())
-        .isEqualTo("{\"shortCode\":\"docs\",\"deleted\":0}");
+        .isEqualTo("{\"shortCode\":\"docs\",\"domain\":\"shop.example\",\"deleted\":0}");
     assertClicks(2);
   }
 
@@ -61,6 +62,18 @@ class ResetClicksCommandTest {
 
     assertThat(resetWith("write").line()).startsWith("deleted the clicks of docs");
     assertClicks(0);
+  }
+
+  @Test
+  void anAliasOrAPreviousCodeIsRefused() {
+    server.run("edit", "docs", "-code=manual");
+
+    for (String code : List.of("help", "docs")) {
+      Output output = server.run("reset-clicks", code);
+      assertThat(output.code()).isEqualTo(ExitCode.FAILED);
+      assertThat(output.err()).singleElement().asString().contains("previous code of manual");
+    }
+    assertThat(server.run("reset-clicks", "manual").line()).startsWith("deleted 2 clicks");
   }
 
   @Test
