@@ -132,6 +132,25 @@ class ClusterReportsTest {
         .isEqualTo(501);
   }
 
+  @Test
+  void aResetDoesNotBringBackTheSourcesOfALinkThatBecamePrivate() throws IOException {
+    ReportHistory history = new ReportHistory(1, servers);
+    AssembledServer cluster = servers.getLast();
+    Reply share = cluster.api("POST", "shares", "{'tag':'big'}");
+    String token = "Share-Token: " + share.require("token=([^\"]+)");
+    String path = "shared-stats?top=999&by=source&" + ranges.getFirst();
+
+    // This link has always been private, so the share never had its clicks.
+    assertThat(cluster.api("DELETE", "clicks?code=c21", "").status()).isEqualTo(200);
+    assertThat(cluster.api("GET", path, token, "").json()).doesNotContainKey("totalsOnly");
+
+    history.togglePrivate(7);
+    assertThat(cluster.api("DELETE", "clicks?code=c7", "").status()).isEqualTo(200);
+    Reply reply = cluster.api("GET", path, token, "");
+    assertThat(reply.json()).containsKey("totalsOnly");
+    assertThat(reply.text()).doesNotContainPattern(SOURCE);
+  }
+
   private void compareReports(ReportHistory history, Caller caller, String range)
       throws IOException {
     Map<String, Predicate<State>> selections = new TreeMap<>();

@@ -223,6 +223,19 @@ public interface ClickStore {
    */
   long purge(ClickFilter filter) throws IOException;
 
+  /** Works like {@link #purge} for all clicks of links that continue to exist. */
+  default long reset(LinkNumbers links) throws IOException {
+    return purge(ClickFilter.of(links));
+  }
+
+  /**
+   * Returns whether the {@linkplain Aggregates#publicPart public part} of aggregates may still
+   * count clicks in this range that a {@link #reset} has deleted from one of these links.
+   */
+  default boolean countsResetClicks(LinkNumbers links, Periods range) {
+    return false;
+  }
+
   /** Starts an import of clicks recorded by another server. */
   Import beginImport();
 

@@ -298,18 +298,21 @@ final class ClicksResource {
               ? List.of(
                   visitor.get().filter(Links.All.ALL), visitor.get().filter(Links.Orphans.ORPHANS))
               : List.of(ClickFilter.of(scope(call, choice, memory).withoutSearch().orElseThrow()));
-      deleted = queries.run(call, () -> purge(filters));
+      deleted = queries.run(call, () -> purge(filters, choice.code().isPresent()));
     }
     return access.mayRead()
         ? ApiResponse.json(200, Json.DELETED, deleted)
         : ApiResponse.empty(204).uncached();
   }
 
-  private long purge(List<ClickFilter> filters) throws ApiException {
+  private long purge(List<ClickFilter> filters, boolean isOfLink) throws ApiException {
     long deleted = 0;
     try {
       for (ClickFilter filter : filters) {
-        deleted += clicks.purge(filter);
+        deleted +=
+            isOfLink && filter.links() instanceof LinkNumbers link
+                ? clicks.reset(link)
+                : clicks.purge(filter);
       }
     } catch (IOException e) {
       throw new ApiException(

@@ -44,8 +44,9 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
       return false;
     }
     ClickStore clicks = scope.totals().clicks();
-    return privateLinksPass(
-        links -> clicks.countWithin(links, days) <= privatePart.clicksOf(links));
+    return privateLinksPass(links ->
+        clicks.countWithin(links, days) <= privatePart.clicksOf(links)
+            && !clicks.countsResetClicks(links, days));
   }
 
   /** Returns whether the aggregates can have clicks of a private link from before this time. */

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
 import java.util.Collection;
@@ -98,6 +99,16 @@ final class CassandraSums implements SumStore {
   @Override
   public void erase(Collection<ClickDeletion> deletions) {
     log.add(deletions);
+  }
+
+  @Override
+  public void recordResets(Collection<ClickDeletion> deletions) {
+    log.recordResets(deletions);
+  }
+
+  @Override
+  public Set<Long> resetDays(LinkNumbers links) {
+    return log.resetDays(links);
   }
 
   @Override

@@ -2,6 +2,7 @@ package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
+import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.SumStore.Deletions;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -25,7 +26,8 @@ import java.util.Set;
  * every server applies them to the aggregates that it reads. Thread-safe.
  *
  * <p>Each {@link #PERIOD} has its own partition, so a bulk deletion cannot grow one without limit.
- * The partition {@link #DIRECTORY} lists the periods and holds the revision.
+ * The partition {@link #DIRECTORY} lists the periods and holds the revision. A link whose clicks
+ * were reset also has a partition of its own, which is neither listed nor cleaned up.
  */
 final class DeletionLog {
 
@@ -130,6 +132,32 @@ final class DeletionLog {
                 each.pages(),
                 each.hasMorePages()));
     advanceRevision();
+  }
+
+  void recordResets(Collection<ClickDeletion> deletions) {
+    new StatementWindow(session)
+        .run(
+            deletions,
+            each ->
+                insert.bind(
+                    resetsOf(each.link()), each.time(), each.link(), each.days(), Set.of(), false));
+  }
+
+  Set<Long> resetDays(LinkNumbers links) {
+    Set<Long> days = new HashSet<>();
+    new StatementWindow(session)
+        .run(
+            links.stream().boxed().toList(),
+            link -> read.bind(resetsOf(link)),
+            (_, rows) ->
+                rows.forEach(
+                    row -> days.addAll(Objects.requireNonNull(row.getSet("days", Long.class)))));
+    return days;
+  }
+
+  /** Returns the key of a link's partition, which precedes all periods. */
+  private static Instant resetsOf(long link) {
+    return DIRECTORY.minusMillis(link + 1);
   }
 
   /** Removes an entry and all earlier ones. Its own period stays listed, as it may have more. */

@@ -1,7 +1,9 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.LinkNumbers;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -60,6 +62,12 @@ public interface SumStore {
    * has. Their clicks still count in all other figures.
    */
   void erase(Collection<ClickDeletion> deletions);
+
+  /** Permanently records the days of these deletions. */
+  void recordResets(Collection<ClickDeletion> deletions);
+
+  /** Returns the recorded UTC epoch days of these links. */
+  Set<Long> resetDays(LinkNumbers links);
 
   /**
    * The recent deletions, which a writer must apply to the clicks that it adds.

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -279,6 +280,7 @@ public final class MemoryBlocks implements BlockStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
+    private final Set<ClickDeletion> resets = ConcurrentHashMap.newKeySet();
     private volatile Deletions deletions = new Deletions(0, Map.of());
 
     @Override
@@ -302,6 +304,20 @@ public final class MemoryBlocks implements BlockStore {
       Map<Long, ClickDeletion> byLink = new HashMap<>(deletions.byLink());
       more.forEach(each -> byLink.merge(each.link(), each, ClickDeletion::plus));
       deletions = new Deletions(deletions.revision() + 1, byLink);
+    }
+
+    @Override
+    public void recordResets(Collection<ClickDeletion> more) {
+      resets.addAll(more);
+    }
+
+    @Override
+    public Set<Long> resetDays(LinkNumbers links) {
+      Set<Long> days = new HashSet<>();
+      resets.stream()
+          .filter(each -> links.has(each.link()))
+          .forEach(each -> days.addAll(each.days()));
+      return days;
     }
 
     @Override
