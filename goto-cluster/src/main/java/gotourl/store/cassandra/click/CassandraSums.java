@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -102,8 +103,8 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void recordResets(Collection<ClickDeletion> deletions) {
-    log.recordResets(deletions);
+  public void recordReset(long link, Instant time, Set<Long> days) {
+    log.recordReset(link, time, days);
   }
 
   @Override

@@ -2,7 +2,6 @@ package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 
-import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
@@ -10,7 +9,6 @@ import gotourl.click.ClickRings;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.LinkCounter;
 import gotourl.click.ClickStore.UnsupportedQueryException;
-import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
@@ -39,13 +37,10 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -105,6 +100,7 @@ public final class ClusterClicks implements ServerClicks {
   private final Options options;
   private final ClusterClickReader reader;
   private final ClickUploads uploads;
+  private final LinkResets resets;
 
   private ClusterClicks(ClickJournals journals, BlockStore blocks, SumStore sums, Options options) {
     this.blocks = new RetainedBlocks(blocks, this::areDetailsExpired);
@@ -112,6 +108,7 @@ public final class ClusterClicks implements ServerClicks {
     this.options = options;
     this.reader = new ClusterClickReader(this.blocks, journals.temporary());
     this.uploads = new ClickUploads(journals, blocks, sums, options);
+    this.resets = new LinkResets(blocks, sums);
   }
 
   /**
@@ -384,58 +381,34 @@ public final class ClusterClicks implements ServerClicks {
               + "other filter."
               + ONE_LINK);
     }
-    return delete(numbers, _ -> false);
+    long deleted = countAll(numbers);
+    delete(numbers);
+    return deleted;
   }
 
   @Override
   public long reset(LinkNumbers links) {
-    return delete(links, count -> count > 0 && count > countInPrivateParts(links));
-  }
-
-  /**
-   * Deletes all clicks of some links.
-   *
-   * @param isRecorded tells from their number whether {@link #countsResetClicks} must know of them
-   */
-  private long delete(LinkNumbers links, LongPredicate isRecorded) {
-    long deleted = totals(links).values().stream().mapToLong(total -> total.count().total()).sum();
-    boolean needsRecord = isRecorded.test(deleted);
-    Instant time = blocks.beginDeletion();
-    List<ClickDeletion> deletions = new DeletedClicks(blocks.stored()).of(links, time);
-    if (needsRecord) {
-      sums.recordResets(deletions);
-    }
-    sums.erase(deletions);
-    blocks.delete(links, time);
+    long deleted = countAll(links);
+    Map<Long, List<LinkGroup>> groups = options.groups.apply(links);
+    Instant now = options.clock.instant();
+    links.stream().forEach(link -> resets.prepare(link, groups.getOrDefault(link, List.of()), now));
+    delete(links);
     return deleted;
   }
 
-  /** Counts the clicks that the private aggregates of their domains attribute to private links. */
-  private long countInPrivateParts(LinkNumbers links) {
-    List<LinkGroup> parts =
-        options.groups.apply(links).values().stream()
-            .flatMap(List::stream)
-            .filter(group -> group.isPrivate() && !group.isTag())
-            .distinct()
-            .toList();
-    if (parts.isEmpty()) {
-      return 0;
-    }
-    Periods ever = Periods.one(Instant.EPOCH, options.clock.instant()).wholeDays();
-    var query =
-        new StatisticsQuery(
-            ClickFilter.of(new Aggregates(parts)), ever, Set.of(Dimension.LINK), MAX_CLUSTER_LINKS);
-    return Objects.requireNonNull(statistics(query).by().get(Dimension.LINK)).values().stream()
-        .filter(link -> links.has(Long.parseLong(link.value())))
-        .mapToLong(Statistics.Value::clicks)
-        .sum();
+  private long countAll(LinkNumbers links) {
+    return totals(links).values().stream().mapToLong(total -> total.count().total()).sum();
+  }
+
+  private void delete(LinkNumbers links) {
+    Instant time = blocks.beginDeletion();
+    sums.erase(new DeletedClicks(blocks.stored()).of(links, time));
+    blocks.delete(links, time);
   }
 
   @Override
   public boolean countsResetClicks(LinkNumbers links, Periods range) {
-    long first = ClickTimes.day(range.start(0));
-    long last = ClickTimes.day(Instant.ofEpochSecond(range.until() - 1));
-    return sums.resetDays(links).stream().anyMatch(day -> day >= first && day <= last);
+    return resets.hasDayWithin(links, range);
   }
 
   @Override

@@ -231,6 +231,11 @@ public final class DaySum {
     return table(Dimension.UTM_CAMPAIGN).clicks(List.of(name));
   }
 
+  /** Returns the clicks of a link. The number can be too low if it is a rarely clicked one. */
+  long clicksOfLink(long link) {
+    return table(Dimension.LINK).clicks(List.of(Long.toString(link))).total();
+  }
+
   /** Returns whether rare campaigns have been dropped, so that {@link #ofCampaign} may be low. */
   boolean lacksCampaigns() {
     return table(Dimension.UTM_CAMPAIGN).total() < clicks.total();

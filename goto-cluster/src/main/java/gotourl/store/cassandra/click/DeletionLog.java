@@ -134,13 +134,8 @@ final class DeletionLog {
     advanceRevision();
   }
 
-  void recordResets(Collection<ClickDeletion> deletions) {
-    new StatementWindow(session)
-        .run(
-            deletions,
-            each ->
-                insert.bind(
-                    resetsOf(each.link()), each.time(), each.link(), each.days(), Set.of(), false));
+  void recordReset(long link, Instant time, Set<Long> days) {
+    session.run(insert.bind(resetsOf(link), time, link, days, Set.of(), false));
   }
 
   Set<Long> resetDays(LinkNumbers links) {

@@ -1,6 +1,7 @@
 package gotourl.store.cassandra.click;
 
 import gotourl.click.LinkNumbers;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -63,8 +64,8 @@ public interface SumStore {
    */
   void erase(Collection<ClickDeletion> deletions);
 
-  /** Permanently records the days of these deletions. */
-  void recordResets(Collection<ClickDeletion> deletions);
+  /** Permanently records UTC epoch days of a link, for {@link LinkResets}. */
+  void recordReset(long link, Instant time, Set<Long> days);
 
   /** Returns the recorded UTC epoch days of these links. */
   Set<Long> resetDays(LinkNumbers links);

@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A server that uploads its clicks only when the test says so. Links with an even number are in
@@ -38,6 +40,7 @@ public final class ClusterServer {
   private final InstantSource clock;
   private final List<Click> recorded = new ArrayList<>();
   private final List<Long> lookedUp = new ArrayList<>();
+  private final Set<Long> privateLinks = new HashSet<>();
 
   @SuppressWarnings("NullAway.Init") // Set by start().
   private ClusterClicks clicks;
@@ -85,9 +88,21 @@ public final class ClusterServer {
           if (link % 3 == 0) {
             own.add(LinkGroup.ofTag("news"));
           }
+          if (privateLinks.contains(link)) {
+            own.replaceAll(LinkGroup::privatePart);
+          }
           groups.put(link, own);
         });
     return groups;
+  }
+
+  /** Changes the groups that are looked up for a link. */
+  void setPrivate(long link, boolean isPrivate) {
+    if (isPrivate) {
+      privateLinks.add(link);
+    } else {
+      privateLinks.remove(link);
+    }
   }
 
   public ClusterClicks clicks() {

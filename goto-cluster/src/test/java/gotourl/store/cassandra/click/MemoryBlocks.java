@@ -273,6 +273,7 @@ public final class MemoryBlocks implements BlockStore {
 
   @Override
   public void delete(LinkNumbers links, Instant time) {
+    step();
     links.stream().forEach(link -> deletions.put(link, time));
   }
 
@@ -280,7 +281,7 @@ public final class MemoryBlocks implements BlockStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
-    private final Set<ClickDeletion> resets = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Set<Long>> resets = new ConcurrentHashMap<>();
     private volatile Deletions deletions = new Deletions(0, Map.of());
 
     @Override
@@ -307,16 +308,14 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void recordResets(Collection<ClickDeletion> more) {
-      resets.addAll(more);
+    public void recordReset(long link, Instant time, Set<Long> days) {
+      resets.computeIfAbsent(link, _ -> ConcurrentHashMap.newKeySet()).addAll(days);
     }
 
     @Override
     public Set<Long> resetDays(LinkNumbers links) {
       Set<Long> days = new HashSet<>();
-      resets.stream()
-          .filter(each -> links.has(each.link()))
-          .forEach(each -> days.addAll(each.days()));
+      links.stream().forEach(link -> days.addAll(resets.getOrDefault(link, Set.of())));
       return days;
     }
 
