@@ -18,7 +18,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -138,7 +139,7 @@ class ClusterGrowthTest {
 
   @TempDir private Path directory;
   private final RequestCosts costs = new RequestCosts();
-  private final Instant today = Instant.now().truncatedTo(ChronoUnit.DAYS);
+  private final Instant lastClickedDay = lastOfFourEndedDays();
   private final Map<String, String> shareTokens = new HashMap<>();
 
   @AfterEach
@@ -285,9 +286,16 @@ class ClusterGrowthTest {
     }
   }
 
+  /** They are in one month, which then has too many blocks at both sizes to read them all. */
+  private static Instant lastOfFourEndedDays() {
+    LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(2);
+    LocalDate last = day.getDayOfMonth() < 4 ? day.minusDays(day.getDayOfMonth()) : day;
+    return last.atStartOfDay(ZoneOffset.UTC).toInstant();
+  }
+
   /** Returns a click on one of the same four ended days at both sizes. */
   private String click(int link, int index) {
-    Instant time = today.minus(Duration.ofDays(2 + index % 4)).plusSeconds(17L * index);
+    Instant time = lastClickedDay.minus(Duration.ofDays(index % 4)).plusSeconds(17L * index);
     return ("{'time':'%s','shortCode':'c%d','bot':false,'browser':'firefox','system':'linux',"
             + "'device':'desktop','utmCampaign':'spring','visitor':%d}")
         .formatted(time, link, index + 1);
