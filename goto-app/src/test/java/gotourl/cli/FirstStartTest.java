@@ -35,7 +35,8 @@ class FirstStartTest {
     String value;
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.err().await(line -> line.contains("cli: a new admin secret is in " + file()));
-      server.err().await(line -> line.contains("/-/; run \"goto signin\""));
+      String signIn = "/-/; run \"goto signin -file " + file().getParent() + "\"";
+      server.err().await(line -> line.contains(signIn));
       value = Files.readString(file()).strip();
       assertThat(ApiKey.parse(value)).isPresent();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
