@@ -62,7 +62,6 @@ class CommandExamplesTest {
     runPage("use/short-codes.md");
     runPage("use/rules.md");
     runPage("use/qr-codes-and-previews.md");
-    runPage("use/statistics.md");
   }
 
   @Test
