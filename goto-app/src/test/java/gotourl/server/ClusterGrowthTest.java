@@ -281,9 +281,14 @@ class ClusterGrowthTest {
     cql.execute("TRUNCATE click_months");
     months.forEach(
         row -> cql.execute("INSERT INTO click_months JSON ? DEFAULT UNSET", row.getString(0)));
-    for (String path : List.of("links/c0", "links?order=clicks", "stats?code=c0&by=browser")) {
-      assertThat(server.api("GET", path, "").status()).as(path).isEqualTo(200);
+    // Which of the equally clicked links are ranked can change, so all totals are cached.
+    for (String cursor = ""; cursor != null; ) {
+      Reply page = server.api("GET", "links?limit=1000" + cursor, "");
+      assertThat(page.status()).isEqualTo(200);
+      Object next = page.json().get("next");
+      cursor = next == null ? null : "&cursor=" + next;
     }
+    assertThat(server.api("GET", "stats?code=c0&by=browser", "").status()).isEqualTo(200);
   }
 
   /** They are in one month, which then has too many blocks at both sizes to read them all. */
