@@ -139,7 +139,7 @@ class ClusterGrowthTest {
 
   @TempDir private Path directory;
   private final RequestCosts costs = new RequestCosts();
-  private final Instant lastClickedDay = lastOfFourEndedDays();
+  private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
   private final Map<String, String> shareTokens = new HashMap<>();
 
   @AfterEach
@@ -281,26 +281,21 @@ class ClusterGrowthTest {
     cql.execute("TRUNCATE click_months");
     months.forEach(
         row -> cql.execute("INSERT INTO click_months JSON ? DEFAULT UNSET", row.getString(0)));
-    // Which of the equally clicked links are ranked can change, so all totals are cached.
-    for (String cursor = ""; cursor != null; ) {
-      Reply page = server.api("GET", "links?limit=1000" + cursor, "");
-      assertThat(page.status()).isEqualTo(200);
-      Object next = page.json().get("next");
-      cursor = next == null ? null : "&cursor=" + next;
+    for (String path : List.of("links/c0", "links?order=clicks", "stats?code=c0&by=browser")) {
+      assertThat(server.api("GET", path, "").status()).as(path).isEqualTo(200);
     }
-    assertThat(server.api("GET", "stats?code=c0&by=browser", "").status()).isEqualTo(200);
-  }
-
-  /** They are in one month, which then has too many blocks at both sizes to read them all. */
-  private static Instant lastOfFourEndedDays() {
-    LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(2);
-    LocalDate last = day.getDayOfMonth() < 4 ? day.minusDays(day.getDayOfMonth()) : day;
-    return last.atStartOfDay(ZoneOffset.UTC).toInstant();
   }
 
   /** Returns a click on one of the same four ended days at both sizes. */
   private String click(int link, int index) {
-    Instant time = lastClickedDay.minus(Duration.ofDays(index % 4)).plusSeconds(17L * index);
+    LocalDate last = today.minusDays(2);
+    // A month with few blocks is read whole, so the busy link's days must be in one month. The
+    // other links stay within the last week, which a ranking reads apart from earlier days.
+    if (link == 0 && last.getDayOfMonth() < 4) {
+      last = last.minusDays(last.getDayOfMonth());
+    }
+    Instant day = last.minusDays(index % 4).atStartOfDay(ZoneOffset.UTC).toInstant();
+    Instant time = day.plusSeconds(17L * index);
     return ("{'time':'%s','shortCode':'c%d','bot':false,'browser':'firefox','system':'linux',"
             + "'device':'desktop','utmCampaign':'spring','visitor':%d}")
         .formatted(time, link, index + 1);
