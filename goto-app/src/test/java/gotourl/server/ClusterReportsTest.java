@@ -151,6 +151,28 @@ class ClusterReportsTest {
     assertThat(reply.text()).doesNotContainPattern(SOURCE);
   }
 
+  @Test
+  void aResetDoesNotAffectTheShareOfATagThatNeverHadTheClicks() throws IOException {
+    ReportHistory history = new ReportHistory(1, servers);
+    AssembledServer cluster = servers.getLast();
+    Reply share = cluster.api("POST", "shares", "{'tag':'big'}");
+    String token = "Share-Token: " + share.require("token=([^\"]+)");
+    String path = "shared-stats?by=source&" + ranges.getFirst();
+    // The aggregates now have clicks without a link, so only the reset's record can decide.
+    history.delete(7, "purge");
+    cluster.create("late", "");
+    String click = "{'shortCode':'late','time':'%sT12:00:00Z'}\n".formatted(today.minusDays(2));
+    assertThat(cluster.api("POST", "import", ReportHistory.ROWS, click).status()).isEqualTo(200);
+    assertThat(cluster.api("PATCH", "links/late", "{'tags':['big'],'private':true}").status())
+        .isEqualTo(200);
+
+    assertThat(cluster.api("DELETE", "clicks?code=late", "").text()).contains(":1}");
+
+    assertThat(cluster.api("GET", path, token, "").json())
+        .containsEntry("estimate", "aggregates")
+        .doesNotContainKey("totalsOnly");
+  }
+
   private void compareReports(ReportHistory history, Caller caller, String range)
       throws IOException {
     Map<String, Predicate<State>> selections = new TreeMap<>();

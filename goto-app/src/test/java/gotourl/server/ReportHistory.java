@@ -28,8 +28,7 @@ final class ReportHistory {
   static final List<String> TAGS = List.of("big", "mid", "tiny", "spare");
   static final List<String> CAMPAIGNS = List.of("fall", "rare");
   private static final int LINKS = 60;
-  private static final String ROWS =
-      "Content-Type: application/x-ndjson\r\n" + AssembledServer.AS_ADMIN;
+  static final String ROWS = "Content-Type: application/x-ndjson\r\n" + AssembledServer.AS_ADMIN;
 
   /** A state of a link. A tag has a number that stays the same when it is renamed. */
   record State(String domain, Set<Integer> tags, boolean isPrivate) {}

@@ -223,16 +223,22 @@ public interface ClickStore {
    */
   long purge(ClickFilter filter) throws IOException;
 
-  /** Works like {@link #purge} for all clicks of links that continue to exist. */
-  default long reset(LinkNumbers links) throws IOException {
+  /**
+   * Works like {@link #purge} for all clicks of a link that continues to exist.
+   *
+   * @param links the numbers of the link's codes
+   * @param joined the link's domain and tags, each with a time since which the link has been in it.
+   *     Only a store that {@link #hasGroups} needs them
+   */
+  default long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) throws IOException {
     return purge(ClickFilter.of(links));
   }
 
   /**
-   * Returns whether the {@linkplain Aggregates#publicPart public part} of aggregates may still
+   * Returns whether the {@linkplain Aggregates#publicPart public part} of aggregates is known to
    * count clicks in this range that a {@link #reset} has deleted from one of these links.
    */
-  default boolean countsResetClicks(LinkNumbers links, Periods range) {
+  default boolean countsResetClicks(Aggregates part, LinkNumbers links, Periods range) {
     return false;
   }
 

@@ -20,6 +20,7 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -298,20 +300,36 @@ final class ClicksResource {
               ? List.of(
                   visitor.get().filter(Links.All.ALL), visitor.get().filter(Links.Orphans.ORPHANS))
               : List.of(ClickFilter.of(scope(call, choice, memory).withoutSearch().orElseThrow()));
-      deleted = queries.run(call, () -> purge(filters, choice.code().isPresent()));
+      Link link =
+          choice.code().isPresent()
+              ? access.link(new LinkName(choice.code().get(), choice.domain()))
+              : null;
+      deleted = queries.run(call, () -> purge(filters, link));
     }
     return access.mayRead()
         ? ApiResponse.json(200, Json.DELETED, deleted)
         : ApiResponse.empty(204).uncached();
   }
 
-  private long purge(List<ClickFilter> filters, boolean isOfLink) throws ApiException {
+  private Map<LinkGroup, Instant> joinedGroups(Link code) throws ApiException {
+    if (!clicks.hasGroups()) {
+      return Map.of();
+    }
+    return switch (totals.links().history(totals.currentLink(code).key()).join()) {
+      case LinkStore.Unlisted why -> throw new ApiException(StoreFailures.of(why));
+      case LinkStore.Page page ->
+          page.links().isEmpty() ? Map.of() : totals.joinedGroups(page.links());
+    };
+  }
+
+  /** Deletes the selected clicks. If they are those of one link, that is {@code link}. */
+  private long purge(List<ClickFilter> filters, @Nullable Link link) throws ApiException {
     long deleted = 0;
     try {
       for (ClickFilter filter : filters) {
         deleted +=
-            isOfLink && filter.links() instanceof LinkNumbers link
-                ? clicks.reset(link)
+            link != null && filter.links() instanceof LinkNumbers codes
+                ? clicks.reset(codes, joinedGroups(link))
                 : clicks.purge(filter);
       }
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package gotourl.api.click;
 
 import gotourl.api.message.ApiException;
+import gotourl.click.Aggregates;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -39,14 +40,14 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
   }
 
   /** Returns whether all clicks of the selected private links, if any, are in the private part. */
-  boolean holdsByCount(NamedLinks privatePart, Periods days) throws ApiException {
+  boolean holdsByCount(Aggregates part, NamedLinks privatePart, Periods days) throws ApiException {
     if (!namesNoPrivateLink()) {
       return false;
     }
     ClickStore clicks = scope.totals().clicks();
     return privateLinksPass(links ->
         clicks.countWithin(links, days) <= privatePart.clicksOf(links)
-            && !clicks.countsResetClicks(links, days));
+            && !clicks.countsResetClicks(part, links, days));
   }
 
   /** Returns whether the aggregates can have clicks of a private link from before this time. */

@@ -62,7 +62,7 @@ record ShareSources(
                 : Optional.empty(),
         links::ifFew,
         links::clickedWhileSelected,
-        () -> privacy.holdsByCount(oncePrivate, links.days()) ? sums : Optional.empty());
+        () -> privacy.holdsByCount(part, oncePrivate, links.days()) ? sums : Optional.empty());
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */

@@ -15,10 +15,12 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -45,7 +47,38 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
 
   /** Returns a cluster's aggregates of a tag. */
   public Aggregates aggregates(TagName tag) {
-    return Aggregates.of(LinkGroup.ofTag(links.tags().aggregateKey(tag)));
+    return Aggregates.of(group(tag));
+  }
+
+  private LinkGroup group(TagName tag) {
+    return LinkGroup.ofTag(links.tags().aggregateKey(tag));
+  }
+
+  /**
+   * Returns a link's domain and tags, each with the time since which its history shows it there.
+   * The first version counts from the epoch, because imported clicks can be older than their link.
+   *
+   * @param history the stored versions, newest first
+   */
+  public Map<LinkGroup, Instant> joinedGroups(List<Link> history) {
+    Map<LinkGroup, Instant> joined = new HashMap<>();
+    Set<LinkGroup> unchanged = groups(history.getFirst());
+    int expected = history.getFirst().version();
+    for (Link version : history) {
+      if (version.version() != expected--) {
+        break;
+      }
+      unchanged.retainAll(groups(version));
+      Instant time = version.version() == 1 ? Instant.EPOCH : version.changed();
+      unchanged.forEach(group -> joined.put(group, time));
+    }
+    return joined;
+  }
+
+  private Set<LinkGroup> groups(Link link) {
+    Set<LinkGroup> groups = new HashSet<>(Set.of(LinkGroup.ofDomain(link.key().domain())));
+    link.metadata().tags().names().forEach(tag -> groups.add(group(tag)));
+    return groups;
   }
 
   public LinkWithCodes withCodes(Link link) {

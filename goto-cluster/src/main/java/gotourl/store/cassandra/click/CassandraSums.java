@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
@@ -103,13 +104,13 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void recordReset(long link, Instant time, Set<Long> days) {
-    log.recordReset(link, time, days);
+  public void recordReset(long link, LinkGroup group, Instant time, Set<Long> days) {
+    log.recordReset(link, group, time, days);
   }
 
   @Override
-  public Set<Long> resetDays(LinkNumbers links) {
-    return log.resetDays(links);
+  public Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups) {
+    return log.resetDays(links, groups);
   }
 
   @Override

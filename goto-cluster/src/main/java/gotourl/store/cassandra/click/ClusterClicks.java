@@ -2,6 +2,7 @@ package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 
+import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
@@ -21,6 +22,7 @@ import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.journal.Disk;
 import gotourl.metrics.Metrics;
+import gotourl.store.cassandra.click.DeletedClicks.Observer;
 import gotourl.store.clicks.MonthFileId;
 import gotourl.store.clicks.ParquetExport;
 import gotourl.store.clicks.ServerClicks;
@@ -34,6 +36,7 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +103,6 @@ public final class ClusterClicks implements ServerClicks {
   private final Options options;
   private final ClusterClickReader reader;
   private final ClickUploads uploads;
-  private final LinkResets resets;
 
   private ClusterClicks(ClickJournals journals, BlockStore blocks, SumStore sums, Options options) {
     this.blocks = new RetainedBlocks(blocks, this::areDetailsExpired);
@@ -108,7 +110,6 @@ public final class ClusterClicks implements ServerClicks {
     this.options = options;
     this.reader = new ClusterClickReader(this.blocks, journals.temporary());
     this.uploads = new ClickUploads(journals, blocks, sums, options);
-    this.resets = new LinkResets(blocks, sums);
   }
 
   /**
@@ -199,9 +200,7 @@ public final class ClusterClicks implements ServerClicks {
   @Override
   public Count count(Links links) {
     if (links instanceof LinkNumbers) {
-      LinkNumbers numbers =
-          requireFewLinks(links, "Too many links are selected to count their clicks.");
-      return totals(numbers).values().stream().map(Total::count).reduce(Count.NONE, Count::plus);
+      return countAll(requireFewLinks(links, "Too many links are selected to count their clicks."));
     }
     Count count = Count.NONE;
     for (LinkGroup group : SumQueries.groups(ClickFilter.of(links))) {
@@ -210,6 +209,10 @@ public final class ClusterClicks implements ServerClicks {
       }
     }
     return count;
+  }
+
+  private Count countAll(LinkNumbers links) {
+    return totals(links).values().stream().map(Total::count).reduce(Count.NONE, Count::plus);
   }
 
   @Override
@@ -381,34 +384,37 @@ public final class ClusterClicks implements ServerClicks {
               + "other filter."
               + ONE_LINK);
     }
-    long deleted = countAll(numbers);
-    delete(numbers);
-    return deleted;
+    return delete(
+        numbers, time -> new DeletedClicks(blocks.stored(), Observer.NONE).of(numbers, time));
   }
 
   @Override
-  public long reset(LinkNumbers links) {
-    long deleted = countAll(links);
-    Map<Long, List<LinkGroup>> groups = options.groups.apply(links);
-    Instant now = options.clock.instant();
-    links.stream().forEach(link -> resets.prepare(link, groups.getOrDefault(link, List.of()), now));
-    delete(links);
-    return deleted;
+  public long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) {
+    return delete(
+        links, time -> links.stream().mapToObj(link -> recordReset(link, joined, time)).toList());
   }
 
-  private long countAll(LinkNumbers links) {
-    return totals(links).values().stream().mapToLong(total -> total.count().total()).sum();
+  private ClickDeletion recordReset(long link, Map<LinkGroup, Instant> joined, Instant time) {
+    LinkReset reset = new LinkReset(sums, link, joined);
+    ClickDeletion deletion =
+        new DeletedClicks(blocks.stored(), reset).of(LinkNumbers.of(link), time).getFirst();
+    reset.recordDays(time);
+    return deletion;
   }
 
-  private void delete(LinkNumbers links) {
+  private long delete(LinkNumbers links, Function<Instant, List<ClickDeletion>> describe) {
+    long deleted = countAll(links).total();
     Instant time = blocks.beginDeletion();
-    sums.erase(new DeletedClicks(blocks.stored()).of(links, time));
+    sums.erase(describe.apply(time));
     blocks.delete(links, time);
+    return deleted;
   }
 
   @Override
-  public boolean countsResetClicks(LinkNumbers links, Periods range) {
-    return resets.hasDayWithin(links, range);
+  public boolean countsResetClicks(Aggregates part, LinkNumbers links, Periods range) {
+    BitSet days = ClickTimes.days(range, lastDay());
+    return sums.resetDays(links, part.groups()).stream()
+        .anyMatch(day -> days.get(Math.toIntExact(day)));
   }
 
   @Override

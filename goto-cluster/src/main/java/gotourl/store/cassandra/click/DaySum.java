@@ -236,6 +236,11 @@ public final class DaySum {
     return table(Dimension.LINK).clicks(List.of(Long.toString(link))).total();
   }
 
+  /** Returns the clicks of the links that were dropped as rare, or erased. */
+  long clicksWithoutLink() {
+    return clicks.total() - table(Dimension.LINK).total();
+  }
+
   /** Returns whether rare campaigns have been dropped, so that {@link #ofCampaign} may be low. */
   boolean lacksCampaigns() {
     return table(Dimension.UTM_CAMPAIGN).total() < clicks.total();

@@ -3,7 +3,7 @@ package gotourl.store.cassandra.click;
 import gotourl.click.Click;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.BlockStore.Block;
-import java.time.Duration;
+import gotourl.store.cassandra.click.BlockStore.Quarter;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +13,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes the clicks that are about to be deleted from a cluster, based on their blocks. */
-record DeletedClicks(BlockStore store) {
+record DeletedClicks(BlockStore store, Observer observer) {
+
+  /** Receives what is read about the clicks, so that it need not be read again. */
+  interface Observer {
+
+    Observer NONE = new Observer() {};
+
+    default void onQuarter(Quarter quarter) {}
+
+    /** Receives a link's oldest clicks, as far as the limits on reading them allow. */
+    default void onClick(Click click) {}
+  }
 
   /** The number of distinct pages and paths that are recorded per link. */
   private static final int MAX_PAGES = 256;
@@ -23,17 +34,17 @@ record DeletedClicks(BlockStore store) {
 
   private static final int MAX_BYTES = 4 << 20;
 
-  private static final long DAY = Duration.ofDays(1).toSeconds();
-
   List<ClickDeletion> of(LinkNumbers links, Instant now) {
     Map<Long, Set<Long>> days = new HashMap<>();
     store.forEachQuarter(
         links,
         0,
         Integer.MAX_VALUE,
-        each ->
-            days.computeIfAbsent(each.link(), _ -> new HashSet<>())
-                .add(each.quarter() * Click.QUARTER_HOUR / DAY));
+        each -> {
+          days.computeIfAbsent(each.link(), _ -> new HashSet<>())
+              .add(ClickTimes.day(each.quarter()));
+          observer.onQuarter(each);
+        });
     return links.stream()
         .mapToObj(link -> of(link, now, days.getOrDefault(link, Set.of())))
         .toList();
@@ -41,8 +52,8 @@ record DeletedClicks(BlockStore store) {
 
   private ClickDeletion of(long link, Instant now, Set<Long> clickedDays) {
     Set<Long> days = new HashSet<>(clickedDays);
-    days.add(now.minus(ClickDeletion.MAX_BACKLOG).getEpochSecond() / DAY);
-    days.add(now.getEpochSecond() / DAY);
+    days.add(ClickTimes.day(now.minus(ClickDeletion.MAX_BACKLOG)));
+    days.add(ClickTimes.day(now));
     Set<Integer> pages = new HashSet<>();
     boolean isComplete = clickedDays.isEmpty() || tryCollectPages(link, pages);
     return new ClickDeletion(link, now, days, isComplete ? pages : Set.of(), !isComplete);
@@ -55,10 +66,12 @@ record DeletedClicks(BlockStore store) {
     for (Block block : store.blocks(link, 0, Integer.MAX_VALUE, false)) {
       LinkBlock.read(
           block,
-          click ->
-              Stream.of(click.referrerPage(), click.path())
-                  .filter(page -> !page.isEmpty())
-                  .forEach(page -> pages.add(page.hashCode())));
+          click -> {
+            Stream.of(click.referrerPage(), click.path())
+                .filter(page -> !page.isEmpty())
+                .forEach(page -> pages.add(page.hashCode()));
+            observer.onClick(click);
+          });
       blocks++;
       bytes += block.bytes();
       if (pages.size() > MAX_PAGES || blocks > MAX_BLOCKS || bytes > MAX_BYTES) {

@@ -1,7 +1,10 @@
 package gotourl.store.cassandra.click;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.SumStore.Deletions;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -20,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * The deletions of clicks that {@link SumCleanup} has yet to apply to all aggregates. Until then,
@@ -134,20 +139,29 @@ final class DeletionLog {
     advanceRevision();
   }
 
-  void recordReset(long link, Instant time, Set<Long> days) {
-    session.run(insert.bind(resetsOf(link), time, link, days, Set.of(), false));
+  void recordReset(long link, LinkGroup group, Instant time, Set<Long> days) {
+    session.run(insert.bind(resetsOf(link), time, hash(group), days, Set.of(), false));
   }
 
-  Set<Long> resetDays(LinkNumbers links) {
+  Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups) {
+    Set<Long> hashes = groups.stream().map(DeletionLog::hash).collect(Collectors.toSet());
     Set<Long> days = new HashSet<>();
     new StatementWindow(session)
         .run(
             links.stream().boxed().toList(),
             link -> read.bind(resetsOf(link)),
             (_, rows) ->
-                rows.forEach(
-                    row -> days.addAll(Objects.requireNonNull(row.getSet("days", Long.class)))));
+                rows.forEach(row -> {
+                  if (hashes.contains(row.getLong("link"))) {
+                    days.addAll(Objects.requireNonNull(row.getSet("days", Long.class)));
+                  }
+                }));
     return days;
+  }
+
+  /** Returns what identifies a group in the column {@code link} of a link's own partition. */
+  private static long hash(LinkGroup group) {
+    return UUID.nameUUIDFromBytes(group.label().getBytes(UTF_8)).getLeastSignificantBits();
   }
 
   /** Returns the key of a link's partition, which precedes all periods. */

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import java.time.Instant;
 import java.util.Collection;
@@ -64,11 +65,11 @@ public interface SumStore {
    */
   void erase(Collection<ClickDeletion> deletions);
 
-  /** Permanently records UTC epoch days of a link, for {@link LinkResets}. */
-  void recordReset(long link, Instant time, Set<Long> days);
+  /** Permanently records the UTC epoch days that a {@link LinkReset} has found in a group. */
+  void recordReset(long link, LinkGroup group, Instant time, Set<Long> days);
 
-  /** Returns the recorded UTC epoch days of these links. */
-  Set<Long> resetDays(LinkNumbers links);
+  /** Returns the recorded UTC epoch days of these links in any of these groups. */
+  Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups);
 
   /**
    * The recent deletions, which a writer must apply to the clicks that it adds.

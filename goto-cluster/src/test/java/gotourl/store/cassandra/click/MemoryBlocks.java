@@ -5,6 +5,7 @@ import static java.util.Comparator.comparingLong;
 import gotourl.click.Click;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Total;
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.UnreachableException;
 import java.time.Duration;
@@ -277,11 +278,13 @@ public final class MemoryBlocks implements BlockStore {
     links.stream().forEach(link -> deletions.put(link, time));
   }
 
+  private record LinkInGroup(long link, LinkGroup group) {}
+
   private final class Sums implements SumStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
-    private final Map<Long, Set<Long>> resets = new ConcurrentHashMap<>();
+    private final Map<LinkInGroup, Set<Long>> resets = new ConcurrentHashMap<>();
     private volatile Deletions deletions = new Deletions(0, Map.of());
 
     @Override
@@ -308,14 +311,20 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void recordReset(long link, Instant time, Set<Long> days) {
-      resets.computeIfAbsent(link, _ -> ConcurrentHashMap.newKeySet()).addAll(days);
+    public void recordReset(long link, LinkGroup group, Instant time, Set<Long> days) {
+      resets
+          .computeIfAbsent(new LinkInGroup(link, group), _ -> ConcurrentHashMap.newKeySet())
+          .addAll(days);
     }
 
     @Override
-    public Set<Long> resetDays(LinkNumbers links) {
+    public Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups) {
       Set<Long> days = new HashSet<>();
-      links.stream().forEach(link -> days.addAll(resets.getOrDefault(link, Set.of())));
+      resets.forEach((key, recorded) -> {
+        if (links.has(key.link) && groups.contains(key.group)) {
+          days.addAll(recorded);
+        }
+      });
       return days;
     }
 

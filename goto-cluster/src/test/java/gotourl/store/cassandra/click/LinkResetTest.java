@@ -1,0 +1,164 @@
+package gotourl.store.cassandra.click;
+
+import static java.time.temporal.ChronoUnit.DAYS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gotourl.click.Aggregates;
+import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests on which days public aggregates are known to count a link's clicks after their reset. */
+class LinkResetTest {
+
+  private static final InstantSource CLOCK = InstantSource.fixed(ClusterServer.NOW);
+  private static final LinkGroup DOMAIN = LinkGroup.ofDomain(2);
+  private static final LinkGroup NEWS = LinkGroup.ofTag("news");
+
+  /** This link is in {@link #DOMAIN} and {@link #NEWS}. */
+  private static final long LINK = 6;
+
+  private final MemoryBlocks blocks = new MemoryBlocks(ClusterServer.FULL_DAYS, CLOCK);
+  private final ClusterServer server = new ClusterServer(0, blocks, blocks.sums(), CLOCK);
+  private final Map<LinkGroup, Instant> joined =
+      new HashMap<>(Map.of(DOMAIN, Instant.EPOCH, NEWS, Instant.EPOCH));
+
+  private String campaign = "";
+
+  @Test
+  void onlyDaysWithAClickFromWhileTheLinkWasPublicCount() throws IOException {
+    click(9, LINK);
+    click(7, LINK);
+    server.setPrivate(LINK, true);
+    click(7, LINK);
+    click(5, LINK);
+    server.setPrivate(LINK, false);
+    click(2, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(5);
+
+    assertThat(countedDaysAgo(DOMAIN, LINK)).containsExactly(2, 7, 9);
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(2, 7, 9);
+    assertThat(countedDaysAgo(LinkGroup.ofTag("added later"), LINK)).isEmpty();
+  }
+
+  @Test
+  void aLinkCountsAlthoughOthersHaveTakenItsPlaceInTheAggregate() throws IOException {
+    clickManyOthers(5, 600, false);
+    click(5, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+  }
+
+  @Test
+  void aLinkWithoutHistoryCountsWhereTheAggregateNamesIt() throws IOException {
+    click(5, LINK);
+    joined.put(NEWS, ClusterServer.NOW);
+
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+  }
+
+  @Test
+  void clicksFromBeforeALinkGotATagDoNotCountForThatTag() throws IOException {
+    long untagged = 2;
+    clickManyOthers(5, 600, false);
+    click(5, untagged);
+    joined.put(NEWS, ClusterServer.NOW.minus(4, DAYS));
+
+    assertThat(reset(untagged)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(NEWS, untagged)).isEmpty();
+    assertThat(countedDaysAgo(DOMAIN, untagged)).containsExactly(5);
+  }
+
+  @Test
+  void privateClicksDoNotCountIfThePrivateAggregateHasTooManyLinksToNameThem() throws IOException {
+    clickManyOthers(5, 600, false);
+    clickManyOthers(5, 6_000, true);
+    server.setPrivate(LINK, true);
+    click(5, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(DOMAIN, LINK)).isEmpty();
+    assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
+  }
+
+  @Test
+  void aCampaignCountsOnlyTheDaysOfItsOwnClicks() throws IOException {
+    campaign = "fall";
+    clickManyOthers(7, 600, false);
+    clickManyOthers(5, 600, false);
+    click(7, LINK);
+    campaign = "spring";
+    click(5, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(2);
+
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign("fall"), LINK)).containsExactly(7);
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign("spring"), LINK)).containsExactly(5);
+  }
+
+  @Test
+  void repeatingAnInterruptedResetGivesTheSameDays() throws IOException {
+    click(9, LINK);
+    server.setPrivate(LINK, true);
+    click(5, LINK);
+    blocks.failAfter(0);
+    assertThatThrownBy(() -> reset(LINK)).hasMessageContaining("the cluster is away");
+    blocks.failAfter(Long.MAX_VALUE);
+
+    assertThat(reset(LINK)).isEqualTo(2);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(9);
+  }
+
+  /** Clicks more links of the domain and tag than an aggregate names, and each of them twice. */
+  private void clickManyOthers(int daysAgo, long first, boolean arePrivate) throws IOException {
+    long[] links = LongStream.range(0, 300).map(i -> first + 6 * i).toArray();
+    LongStream.of(links).forEach(link -> server.setPrivate(link, arePrivate));
+    click(daysAgo, links);
+    click(daysAgo, links);
+  }
+
+  private void click(int daysAgo, long... links) throws IOException {
+    Instant time = ClusterServer.NOW.minus(daysAgo, DAYS);
+    for (long link : links) {
+      server.record(Click.at(link, time).campaign(new Campaign("", "", campaign)).build());
+    }
+    server.clicks().share();
+  }
+
+  private long reset(long link) {
+    return server.clicks().reset(LinkNumbers.of(link), joined);
+  }
+
+  private List<Integer> countedDaysAgo(LinkGroup group, long link) {
+    Aggregates part = Aggregates.of(group).publicPart();
+    return IntStream.rangeClosed(0, 10)
+        .filter(ago -> server.clicks().countsResetClicks(part, LinkNumbers.of(link), day(ago)))
+        .boxed()
+        .toList();
+  }
+
+  private static Periods day(int daysAgo) {
+    Instant start = ClusterServer.NOW.truncatedTo(DAYS).minus(daysAgo, DAYS);
+    return Periods.one(start, start.plus(1, DAYS));
+  }
+}
