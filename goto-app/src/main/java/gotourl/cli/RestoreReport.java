@@ -33,14 +33,15 @@ final class RestoreReport {
             take(
                 JsonTree.text(row, "outcome"),
                 JsonTree.text(row, "code"),
-                JsonTree.text(row, "words")));
+                // The line is one of a temporary file, which the user never sees.
+                JsonTree.text(row, "words").replaceFirst("^line [0-9]+: ", "")));
   }
 
   /** Reports one row, given the words of its {@link Outcome} and its {@link Diagnostic.Code}. */
   void take(String outcome, String code, String message) {
     if (code.equals(Diagnostic.Code.MORE_PUBLIC.word())) {
       // This describes a change, but unlike the others it is never left out.
-      results.forRows().println("warning: " + message.replaceFirst("^line [0-9]+: ", ""));
+      results.forRows().println("warning: " + message);
     } else if (outcome.equals(Outcome.NEW.word())) {
       row("created: ", message);
     } else if (outcome.equals(Outcome.REPLACED.word())) {
