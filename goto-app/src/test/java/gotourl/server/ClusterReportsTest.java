@@ -149,6 +149,12 @@ class ClusterReportsTest {
     Reply reply = cluster.api("GET", path, token, "");
     assertThat(reply.json()).containsKey("totalsOnly");
     assertThat(reply.text()).doesNotContainPattern(SOURCE);
+
+    // The preceding range has the link's clicks, but no breakdowns.
+    String later = "shared-stats?by=source&from=%s&to=%s".formatted(today, today.plusDays(10));
+    assertThat(cluster.api("GET", later, token, "").json())
+        .containsKey("by")
+        .doesNotContainKey("totalsOnly");
   }
 
   @Test

@@ -227,8 +227,9 @@ public interface ClickStore {
    * Works like {@link #purge} for all clicks of a link that continues to exist.
    *
    * @param links the numbers of the link's codes
-   * @param joined the link's domain and tags, each with a time since which the link has been in it.
-   *     Only a store that {@link #hasGroups} needs them
+   * @param joined the domains and tags that the link has had, each with a time since which it has
+   *     been there without a break, or {@link Instant#MAX}. Only a store that {@link #hasGroups}
+   *     needs them
    */
   default long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) throws IOException {
     return purge(ClickFilter.of(links));
@@ -236,7 +237,7 @@ public interface ClickStore {
 
   /**
    * Returns whether the {@linkplain Aggregates#publicPart public part} of aggregates is known to
-   * count clicks in this range that a {@link #reset} has deleted from one of these links.
+   * count clicks of people in this range that a {@link #reset} has deleted from one of these links.
    */
   default boolean countsResetClicks(Aggregates part, LinkNumbers links, Periods range) {
     return false;

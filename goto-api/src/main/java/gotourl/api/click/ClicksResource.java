@@ -185,7 +185,7 @@ final class ClicksResource {
                       limited -> report.apply(cheap.get(), limited)));
     }
     if (json.isEmpty()) {
-      ReportSource source = chooser.forStatistics(options.byTag());
+      ReportSource source = chooser.forStatistics(options.byTag(), options.periods());
       json = Optional.of(queries.query(scope.call(), budget -> report.apply(source, budget)));
     }
     return ApiResponse.json(200, json.orElseThrow()).uncached();

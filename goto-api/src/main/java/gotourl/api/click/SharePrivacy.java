@@ -39,15 +39,20 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
     return named.hasAllClicks() && scope.retain(named.numbers(), isPublic).equals(named.numbers());
   }
 
-  /** Returns whether all clicks of the selected private links, if any, are in the private part. */
-  boolean holdsByCount(Aggregates part, NamedLinks privatePart, Periods days) throws ApiException {
+  /**
+   * Returns whether all clicks of the selected private links, if any, are in the private part.
+   *
+   * @param shown the time range of the breakdowns
+   */
+  boolean holdsByCount(Aggregates part, NamedLinks privatePart, Periods days, Periods shown)
+      throws ApiException {
     if (!namesNoPrivateLink()) {
       return false;
     }
     ClickStore clicks = scope.totals().clicks();
     return privateLinksPass(links ->
         clicks.countWithin(links, days) <= privatePart.clicksOf(links)
-            && !clicks.countsResetClicks(part, links, days));
+            && !clicks.countsResetClicks(part, links, shown));
   }
 
   /** Returns whether the aggregates can have clicks of a private link from before this time. */

@@ -18,32 +18,33 @@ import java.util.Optional;
 record ShareSources(
     ClickScope scope, Shares shares, ClickFilter filter, ReportLinks links, Aggregates whole) {
 
-  Optional<ReportSource> choose() throws ApiException {
-    return firstOf(this::withBreakdowns, this::totalsOnly);
+  /** Chooses the source of a report whose breakdowns cover this time range. */
+  Optional<ReportSource> choose(Periods shown) throws ApiException {
+    return firstOf(() -> withBreakdowns(shown), this::totalsOnly);
   }
 
   /** Leaves out the private part, unless all its links have become public. */
-  private Optional<ReportSource> withBreakdowns() throws ApiException {
+  private Optional<ReportSource> withBreakdowns(Periods shown) throws ApiException {
     NamedLinks oncePrivate = links.named(ClickFilter.of(whole.privatePart()));
     if (links.retain(oncePrivate.numbers()).size() == 0) {
-      return ifPublic(whole.publicPart(), oncePrivate);
+      return ifPublic(whole.publicPart(), oncePrivate, shown);
     }
     if (areAllSelected(oncePrivate)) {
-      return ifPublic(whole, oncePrivate);
+      return ifPublic(whole, oncePrivate, shown);
     }
     SharePrivacy privacy = new SharePrivacy(scope, shares, oncePrivate);
     return firstOf(
         links::ifFew,
         links::clickedWhileSelected,
-        () -> privacy.hasOnlyPublicLinks() ? ifPublic(whole, oncePrivate) : Optional.empty(),
-        () -> ifPublic(whole.publicPart(), oncePrivate));
+        () -> privacy.hasOnlyPublicLinks() ? ifPublic(whole, oncePrivate, shown) : Optional.empty(),
+        () -> ifPublic(whole.publicPart(), oncePrivate, shown));
   }
 
   /**
    * Returns the aggregates or their links, without the values of a link that is private now. A
    * large share may count links that went to the trash.
    */
-  private Optional<ReportSource> ifPublic(Aggregates part, NamedLinks oncePrivate)
+  private Optional<ReportSource> ifPublic(Aggregates part, NamedLinks oncePrivate, Periods shown)
       throws ApiException {
     Optional<ReportSource> sums = Optional.of(ReportSource.aggregated(part));
     NamedLinks named = named(part);
@@ -62,7 +63,8 @@ record ShareSources(
                 : Optional.empty(),
         links::ifFew,
         links::clickedWhileSelected,
-        () -> privacy.holdsByCount(part, oncePrivate, links.days()) ? sums : Optional.empty());
+        () ->
+            privacy.holdsByCount(part, oncePrivate, links.days(), shown) ? sums : Optional.empty());
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */

@@ -12,6 +12,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
+import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.ReadLimits;
 import gotourl.link.document.Shares;
@@ -69,7 +70,7 @@ final class SourceChooser {
     return sums.isEmpty() ? Optional.empty() : links.ifCheap(sums.get());
   }
 
-  ReportSource forStatistics(boolean byTag) throws ApiException {
+  ReportSource forStatistics(boolean byTag, Periods shown) throws ApiException {
     Optional<Links> sums = aggregates(byTag);
     if (sums.isEmpty()) {
       return require(
@@ -77,7 +78,8 @@ final class SourceChooser {
     }
     return require(
         () -> isOfSeveralDomains(sums.get()) ? links.ifFewSelected() : Optional.empty(),
-        () -> shares == null ? sums.map(ReportSource::aggregated) : share(sums.get()).choose());
+        () ->
+            shares == null ? sums.map(ReportSource::aggregated) : share(sums.get()).choose(shown));
   }
 
   /** Chooses the links of the click log or of a download, which aggregates cannot provide. */

@@ -55,13 +55,14 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
   }
 
   /**
-   * Returns a link's domain and tags, each with the time since which its history shows it there.
-   * The first version counts from the epoch, because imported clicks can be older than their link.
+   * Returns the domains and tags in a link's history, as {@link ClickStore#reset} needs them. The
+   * first version counts from the epoch, because imported clicks can be older than their link.
    *
    * @param history the stored versions, newest first
    */
   public Map<LinkGroup, Instant> joinedGroups(List<Link> history) {
     Map<LinkGroup, Instant> joined = new HashMap<>();
+    history.forEach(version -> groups(version).forEach(group -> joined.put(group, Instant.MAX)));
     Set<LinkGroup> unchanged = groups(history.getFirst());
     int expected = history.getFirst().version();
     for (Link version : history) {

@@ -104,13 +104,13 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void recordReset(long link, LinkGroup group, Instant time, Set<Long> days) {
-    log.recordReset(link, group, time, days);
+  public void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours) {
+    log.recordReset(link, group, time, hours);
   }
 
   @Override
-  public Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups) {
-    return log.resetDays(links, groups);
+  public Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups) {
+    return log.resetHours(links, groups);
   }
 
   @Override

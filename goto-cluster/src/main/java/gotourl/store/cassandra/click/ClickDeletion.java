@@ -48,6 +48,11 @@ record ClickDeletion(
     return hasMorePages || pages.contains(page.hashCode());
   }
 
+  ClickDeletion postponedTo(Instant later) {
+    return new ClickDeletion(
+        link, later, union(days, Set.of(ClickTimes.day(later))), pages, hasMorePages);
+  }
+
   /** Combines two deletions of the same link's clicks. */
   ClickDeletion plus(ClickDeletion other) {
     return new ClickDeletion(

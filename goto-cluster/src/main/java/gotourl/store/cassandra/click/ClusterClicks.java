@@ -31,12 +31,12 @@ import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -390,15 +390,17 @@ public final class ClusterClicks implements ServerClicks {
 
   @Override
   public long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) {
-    return delete(
-        links, time -> links.stream().mapToObj(link -> recordReset(link, joined, time)).toList());
+    // This comes first, because a long deletion could take the link's next clicks with it.
+    List<ClickDeletion> found = links.stream().mapToObj(link -> recordReset(link, joined)).toList();
+    return delete(links, time -> found.stream().map(each -> each.postponedTo(time)).toList());
   }
 
-  private ClickDeletion recordReset(long link, Map<LinkGroup, Instant> joined, Instant time) {
+  private ClickDeletion recordReset(long link, Map<LinkGroup, Instant> joined) {
+    Instant now = options.clock.instant();
     LinkReset reset = new LinkReset(sums, link, joined);
     ClickDeletion deletion =
-        new DeletedClicks(blocks.stored(), reset).of(LinkNumbers.of(link), time).getFirst();
-    reset.recordDays(time);
+        new DeletedClicks(blocks.stored(), reset).of(LinkNumbers.of(link), now).getFirst();
+    reset.recordHours(now);
     return deletion;
   }
 
@@ -412,9 +414,9 @@ public final class ClusterClicks implements ServerClicks {
 
   @Override
   public boolean countsResetClicks(Aggregates part, LinkNumbers links, Periods range) {
-    BitSet days = ClickTimes.days(range, lastDay());
-    return sums.resetDays(links, part.groups()).stream()
-        .anyMatch(day -> days.get(Math.toIntExact(day)));
+    // A report counts each hour in the period in which it starts.
+    return sums.resetHours(links, part.groups()).stream()
+        .anyMatch(hour -> range.of(Duration.ofHours(hour).toSeconds()) >= 0);
   }
 
   @Override

@@ -232,13 +232,15 @@ public final class DaySum {
   }
 
   /** Returns the clicks of a link. The number can be too low if it is a rarely clicked one. */
-  long clicksOfLink(long link) {
-    return table(Dimension.LINK).clicks(List.of(Long.toString(link))).total();
+  HourCounts ofLink(long link) {
+    return table(Dimension.LINK).clicks(List.of(Long.toString(link)));
   }
 
   /** Returns the clicks of the links that were dropped as rare, or erased. */
-  long clicksWithoutLink() {
-    return clicks.total() - table(Dimension.LINK).total();
+  HourCounts withoutLink() {
+    HourCounts named = new HourCounts();
+    table(Dimension.LINK).forEach((_, hourly) -> named.add(hourly));
+    return clicks.minus(named);
   }
 
   /** Returns whether rare campaigns have been dropped, so that {@link #ofCampaign} may be low. */

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.click;
 
+import static gotourl.store.cassandra.click.HourCounts.HOURS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.datastax.oss.driver.api.core.cql.ResultSet;
@@ -25,6 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The deletions of clicks that {@link SumCleanup} has yet to apply to all aggregates. Until then,
@@ -139,11 +142,18 @@ final class DeletionLog {
     advanceRevision();
   }
 
-  void recordReset(long link, LinkGroup group, Instant time, Set<Long> days) {
-    session.run(insert.bind(resetsOf(link), time, hash(group), days, Set.of(), false));
+  /** Stores a number for each day: the day, followed by one bit for each of its hours. */
+  void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours) {
+    Map<Long, Long> days = new HashMap<>();
+    for (long hour : hours) {
+      long day = hour / HOURS;
+      days.merge(day, (day << HOURS) | (1L << (hour % HOURS)), (one, other) -> one | other);
+    }
+    session.run(
+        insert.bind(resetsOf(link), time, hash(group), Set.copyOf(days.values()), Set.of(), false));
   }
 
-  Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups) {
+  Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups) {
     Set<Long> hashes = groups.stream().map(DeletionLog::hash).collect(Collectors.toSet());
     Set<Long> days = new HashSet<>();
     new StatementWindow(session)
@@ -156,7 +166,13 @@ final class DeletionLog {
                     days.addAll(Objects.requireNonNull(row.getSet("days", Long.class)));
                   }
                 }));
-    return days;
+    return days.stream().flatMap(DeletionLog::hoursOf).collect(Collectors.toSet());
+  }
+
+  private static Stream<Long> hoursOf(long day) {
+    return IntStream.range(0, HOURS)
+        .filter(hour -> (day & (1L << hour)) != 0)
+        .mapToObj(hour -> (day >> HOURS) * HOURS + hour);
   }
 
   /** Returns what identifies a group in the column {@code link} of a link's own partition. */

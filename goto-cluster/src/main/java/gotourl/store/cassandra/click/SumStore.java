@@ -65,11 +65,11 @@ public interface SumStore {
    */
   void erase(Collection<ClickDeletion> deletions);
 
-  /** Permanently records the UTC epoch days that a {@link LinkReset} has found in a group. */
-  void recordReset(long link, LinkGroup group, Instant time, Set<Long> days);
+  /** Permanently records the epoch hours that a {@link LinkReset} has found in a group. */
+  void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours);
 
-  /** Returns the recorded UTC epoch days of these links in any of these groups. */
-  Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups);
+  /** Returns the recorded epoch hours of these links in any of these groups. */
+  Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups);
 
   /**
    * The recent deletions, which a writer must apply to the clicks that it adds.

@@ -1,6 +1,7 @@
 package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
+import static java.time.temporal.ChronoUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,13 +66,14 @@ class LinkResetTest {
   }
 
   @Test
-  void aLinkWithoutHistoryCountsWhereTheAggregateNamesIt() throws IOException {
+  void aLinkThatHasLeftATagCountsWhereTheAggregateNamesIt() throws IOException {
+    click(40, LINK);
     click(5, LINK);
-    joined.put(NEWS, ClusterServer.NOW);
+    joined.put(NEWS, Instant.MAX);
 
-    assertThat(reset(LINK)).isEqualTo(1);
+    assertThat(reset(LINK)).isEqualTo(2);
 
-    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5, 40);
   }
 
   @Test
@@ -116,6 +118,21 @@ class LinkResetTest {
   }
 
   @Test
+  void onlyTheHoursWithAPersonsClickCount() throws IOException {
+    Instant hour = ClusterServer.NOW.minus(5, HOURS);
+    server.record(Click.withoutDetails(LINK, hour.plusSeconds(1_800)));
+    server.record(Click.at(LINK, hour.plus(1, HOURS)).isBot(true).build());
+    server.clicks().share();
+
+    assertThat(reset(LINK)).isEqualTo(2);
+
+    assertThat(isCounted(NEWS, LINK, Periods.one(hour, hour.plus(1, HOURS)))).isTrue();
+    assertThat(isCounted(NEWS, LINK, Periods.one(Instant.EPOCH, hour))).isFalse();
+    assertThat(isCounted(NEWS, LINK, Periods.one(hour.plus(1, HOURS), ClusterServer.NOW)))
+        .isFalse();
+  }
+
+  @Test
   void repeatingAnInterruptedResetGivesTheSameDays() throws IOException {
     click(9, LINK);
     server.setPrivate(LINK, true);
@@ -150,11 +167,15 @@ class LinkResetTest {
   }
 
   private List<Integer> countedDaysAgo(LinkGroup group, long link) {
-    Aggregates part = Aggregates.of(group).publicPart();
-    return IntStream.rangeClosed(0, 10)
-        .filter(ago -> server.clicks().countsResetClicks(part, LinkNumbers.of(link), day(ago)))
+    return IntStream.rangeClosed(0, 50)
+        .filter(ago -> isCounted(group, link, day(ago)))
         .boxed()
         .toList();
+  }
+
+  private boolean isCounted(LinkGroup group, long link, Periods range) {
+    Aggregates part = Aggregates.of(group).publicPart();
+    return server.clicks().countsResetClicks(part, LinkNumbers.of(link), range);
   }
 
   private static Periods day(int daysAgo) {

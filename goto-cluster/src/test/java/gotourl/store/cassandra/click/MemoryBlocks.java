@@ -311,21 +311,21 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void recordReset(long link, LinkGroup group, Instant time, Set<Long> days) {
+    public void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours) {
       resets
           .computeIfAbsent(new LinkInGroup(link, group), _ -> ConcurrentHashMap.newKeySet())
-          .addAll(days);
+          .addAll(hours);
     }
 
     @Override
-    public Set<Long> resetDays(LinkNumbers links, Collection<LinkGroup> groups) {
-      Set<Long> days = new HashSet<>();
+    public Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups) {
+      Set<Long> hours = new HashSet<>();
       resets.forEach((key, recorded) -> {
         if (links.has(key.link) && groups.contains(key.group)) {
-          days.addAll(recorded);
+          hours.addAll(recorded);
         }
       });
-      return days;
+      return hours;
     }
 
     @Override
