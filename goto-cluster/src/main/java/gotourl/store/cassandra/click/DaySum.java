@@ -89,6 +89,12 @@ public final class DaySum {
   /** The number of sampled visitors that take as much memory as one dimension value. */
   private static final int VISITORS_PER_VALUE = 6;
 
+  /**
+   * The key in {@link #clickedSinceDeletion} that marks an aggregate whose rare links were dropped
+   * before others were erased. It is no link's number, and earlier versions preserve it.
+   */
+  private static final long DROPPED_LINKS = Long.MIN_VALUE;
+
   private final HourCounts clicks = new HourCounts();
   private final HourCounts firstOnLink = new HourCounts();
   private final HourCounts firstToday = new HourCounts();
@@ -193,7 +199,12 @@ public final class DaySum {
         page ->
             !page.getFirst().isEmpty()
                 && possible.stream().anyMatch(each -> each.mayInclude(page.getFirst()));
+    boolean wasFull =
+        !namesAllLinks && (links.size() >= FrequentValues.MAX_VALUES || links.wasPruned());
     boolean isChanged = links.removeIf(link -> isDeleted.test(Long.parseLong(link.getFirst())));
+    if (isChanged && wasFull) {
+      clickedSinceDeletion.put(DROPPED_LINKS, 0L);
+    }
     for (Dimension dimension : EXPIRING) {
       isChanged |= table(dimension).removeLinks(isDeleted, mayBeDeleted);
     }
@@ -281,8 +292,10 @@ public final class DaySum {
   /** Returns whether rare values may have been dropped. Otherwise only purged ones are missing. */
   boolean hasDroppedValues(Dimension dimension) {
     FrequentValues table = dimension.isDerived() ? origins : table(dimension);
+    boolean isMarked =
+        dimension == Dimension.LINK && clickedSinceDeletion.containsKey(DROPPED_LINKS);
     return table.total() < clicks.total()
-        && (table.size() >= ClickStore.FEW_CLUSTER_VALUES || table.wasPruned());
+        && (isMarked || table.size() >= ClickStore.FEW_CLUSTER_VALUES || table.wasPruned());
   }
 
   public boolean areDetailsExpired() {

@@ -53,7 +53,7 @@ class DaySumTest {
   }
 
   @Test
-  void droppedLinksAreStillKnownAfterMostOthersWerePurged() {
+  void droppedLinksAreStillKnownAfterAllOthersWerePurged() {
     for (int links : List.of(FrequentValues.MAX_VALUES, FrequentValues.MAX_VALUES + 1)) {
       DaySum sum = new DaySum();
       Map<Long, ClickDeletion> purged = new HashMap<>();
@@ -62,11 +62,10 @@ class DaySumTest {
         purged.put(
             link, new ClickDeletion(link, Instant.ofEpochSecond(1), Set.of(0L), Set.of(), false));
       }
-      purged.remove(0L);
       DaySum stored = reloaded(sum);
 
       assertThat(stored.erase(0, purged)).isTrue();
-      assertThat(stored.hasDroppedValues(Dimension.LINK))
+      assertThat(reloaded(stored).hasDroppedValues(Dimension.LINK))
           .isEqualTo(links > FrequentValues.MAX_VALUES);
     }
   }
