@@ -121,7 +121,7 @@ final class LinkReset implements DeletedClicks.Observer {
     if (group.isCampaign()) {
       hours.removeIf(hour ->
           !clicksInGroup.containsKey(hour)
-              && examined.getOrDefault(hour, 0L) >= clicksByHour.get(hour));
+              && examined.getOrDefault(hour, 0L) >= clicksByHour.getOrDefault(hour, 0L));
     }
     Map<Long, Counted> inPrivate = read(group.privatePart(), hours);
     Set<Long> notAllPrivate = new HashSet<>();
