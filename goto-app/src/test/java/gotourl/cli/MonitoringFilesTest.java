@@ -8,6 +8,7 @@ import gotourl.support.GotoProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -78,7 +79,9 @@ class MonitoringFilesTest {
 
   private static void succeeds(String... command) throws Exception {
     try (GotoProcess process = GotoProcess.of(new ProcessBuilder(command))) {
-      assertThat(process.exitCode()).as("%s%s", process.out().all(), process.err().all()).isZero();
+      // promtool takes ten seconds of CPU time, and shares two cores with other long tests.
+      int code = process.exitCode(Duration.ofMinutes(5));
+      assertThat(code).as("%s%s", process.out().all(), process.err().all()).isZero();
       assertThat(process.err().all()).noneMatch(line -> line.startsWith("error:"));
     }
   }
