@@ -304,32 +304,32 @@ final class ClicksResource {
           choice.code().isPresent()
               ? access.link(new LinkName(choice.code().get(), choice.domain()))
               : null;
-      deleted = queries.run(call, () -> purge(filters, link));
+      deleted = queries.run(call, () -> purge(filters, access, link));
     }
     return access.mayRead()
         ? ApiResponse.json(200, Json.DELETED, deleted)
         : ApiResponse.empty(204).uncached();
   }
 
-  private Map<LinkGroup, Instant> joinedGroups(Link code) throws ApiException {
+  private Map<LinkGroup, Instant> joinedGroups(CallerAccess access, Link code) throws ApiException {
     if (!clicks.hasGroups()) {
       return Map.of();
     }
-    return switch (totals.links().history(totals.currentLink(code).key()).join()) {
+    return switch (access.links().history(access.links().linkOf(code).key()).join()) {
       case LinkStore.Unlisted why -> throw new ApiException(StoreFailures.of(why));
-      case LinkStore.Page page ->
-          page.links().isEmpty() ? Map.of() : totals.joinedGroups(page.links());
+      case LinkStore.Page page -> totals.joinedGroups(page.links());
     };
   }
 
   /** Deletes the selected clicks. If they are those of one link, that is {@code link}. */
-  private long purge(List<ClickFilter> filters, @Nullable Link link) throws ApiException {
+  private long purge(List<ClickFilter> filters, CallerAccess access, @Nullable Link link)
+      throws ApiException {
     long deleted = 0;
     try {
       for (ClickFilter filter : filters) {
         deleted +=
             link != null && filter.links() instanceof LinkNumbers codes
-                ? clicks.reset(codes, joinedGroups(link))
+                ? clicks.reset(codes, joinedGroups(access, link))
                 : clicks.purge(filter);
       }
     } catch (IOException e) {

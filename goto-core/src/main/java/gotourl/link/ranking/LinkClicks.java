@@ -61,6 +61,10 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
    * @param history the stored versions, newest first
    */
   public Map<LinkGroup, Instant> joinedGroups(List<Link> history) {
+    // A previous code does not show the groups of its clicks, which are those of its link.
+    if (history.isEmpty() || !history.getFirst().isCurrentCode()) {
+      return Map.of();
+    }
     Map<LinkGroup, Instant> joined = new HashMap<>();
     history.forEach(version -> groups(version).forEach(group -> joined.put(group, Instant.MAX)));
     Set<LinkGroup> unchanged = groups(history.getFirst());
