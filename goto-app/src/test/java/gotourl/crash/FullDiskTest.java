@@ -56,7 +56,8 @@ class FullDiskTest {
 
   @AfterEach
   void unmount() throws Exception {
-    run("umount", disk().toString());
+    // The verify command runs in this JVM, where click files stay mapped until they are collected.
+    run("umount", "--lazy", disk().toString());
   }
 
   @Test
