@@ -135,6 +135,14 @@ public interface ClickStore {
    */
   Statistics statistics(StatisticsQuery query, QueryBudget budget);
 
+  /**
+   * Answers a query that breaks aggregates down by link, and collects their other clicks in the
+   * same pass.
+   */
+  default Statistics statistics(StatisticsQuery query, UnnamedClicks unnamed, QueryBudget budget) {
+    return statistics(query, budget);
+  }
+
   default Statistics statistics(StatisticsQuery query) {
     return statistics(query, QueryBudget.DEFAULT);
   }
@@ -227,20 +235,22 @@ public interface ClickStore {
    * Works like {@link #purge} for all clicks of a link that continues to exist.
    *
    * @param links the numbers of the link's codes
-   * @param joined the domains and tags that the link has had, each with a time since which it has
-   *     been there without a break, or {@link Instant#MAX}. Only a store that {@link #hasGroups}
-   *     needs them
+   * @param joined the link's domain and tags, each with a time since which it has been there
+   *     without a break. Only a store that {@link #hasGroups} needs them
    */
   default long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) throws IOException {
     return purge(ClickFilter.of(links));
   }
 
   /**
-   * Returns whether the {@linkplain Aggregates#publicPart public part} of aggregates is known to
-   * count clicks of people in this range that a {@link #reset} has deleted from one of these links.
+   * Returns how many clicks of people the {@linkplain Aggregates#publicPart public part} of some
+   * aggregates is known to have in a range, although a {@link #reset} has deleted them from these
+   * links. Clicks without such evidence are left out, so that a share never loses its breakdowns
+   * because of clicks that it does not have.
    */
-  default boolean countsResetClicks(Aggregates part, LinkNumbers links, Periods range) {
-    return false;
+  default long countPublicResetClicks(
+      LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
+    return 0;
   }
 
   /** Starts an import of clicks recorded by another server. */

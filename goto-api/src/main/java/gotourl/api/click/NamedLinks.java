@@ -10,21 +10,28 @@ import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
 import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
+import gotourl.click.UnnamedClicks;
 import java.util.Objects;
 import java.util.Set;
 
-/** The links that a cluster's aggregates name in a time range: at most 256 for each day. */
-record NamedLinks(Breakdown links, int limit, boolean mayLackClicks) {
+/**
+ * The links that a cluster's aggregates name in a time range: at most 256 for each day.
+ *
+ * @param unnamed the aggregates' other clicks
+ */
+record NamedLinks(Breakdown links, int limit, boolean mayLackClicks, UnnamedClicks unnamed) {
 
   static NamedLinks read(ClickStore clicks, ClickFilter filter, Periods range, QueryBudget budget) {
     int limit = clicks.limits().links();
+    UnnamedClicks unnamed = new UnnamedClicks();
     Statistics statistics =
         clicks.statistics(
-            new StatisticsQuery(filter, range, Set.of(Dimension.LINK), limit), budget);
+            new StatisticsQuery(filter, range, Set.of(Dimension.LINK), limit), unnamed, budget);
     return new NamedLinks(
         Objects.requireNonNull(statistics.by().get(Dimension.LINK)),
         limit,
-        statistics.isIncomplete());
+        statistics.isIncomplete(),
+        unnamed);
   }
 
   LinkNumbers numbers() {

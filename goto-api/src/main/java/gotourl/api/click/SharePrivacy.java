@@ -1,7 +1,6 @@
 package gotourl.api.click;
 
 import gotourl.api.message.ApiException;
-import gotourl.click.Aggregates;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -44,15 +43,16 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
    *
    * @param shown the time range of the breakdowns
    */
-  boolean holdsByCount(Aggregates part, NamedLinks privatePart, Periods days, Periods shown)
-      throws ApiException {
+  boolean holdsByCount(NamedLinks privatePart, Periods days, Periods shown) throws ApiException {
     if (!namesNoPrivateLink()) {
       return false;
     }
     ClickStore clicks = scope.totals().clicks();
-    return privateLinksPass(links ->
-        clicks.countWithin(links, days) <= privatePart.clicksOf(links)
-            && !clicks.countsResetClicks(part, links, shown));
+    return privateLinksPass(links -> {
+      long reset =
+          clicks.countPublicResetClicks(links, shown, named.unnamed(), privatePart.unnamed());
+      return clicks.countWithin(links, days) + reset <= privatePart.clicksOf(links);
+    });
   }
 
   /** Returns whether the aggregates can have clicks of a private link from before this time. */

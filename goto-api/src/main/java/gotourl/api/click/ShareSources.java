@@ -63,8 +63,7 @@ record ShareSources(
                 : Optional.empty(),
         links::ifFew,
         links::clickedWhileSelected,
-        () ->
-            privacy.holdsByCount(part, oncePrivate, links.days(), shown) ? sums : Optional.empty());
+        () -> privacy.holdsByCount(oncePrivate, links.days(), shown) ? sums : Optional.empty());
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */

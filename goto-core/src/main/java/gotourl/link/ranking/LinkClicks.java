@@ -55,7 +55,7 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
   }
 
   /**
-   * Returns the domains and tags in a link's history, as {@link ClickStore#reset} needs them. The
+   * Returns when a link joined its domain and tags, as {@link ClickStore#reset} needs them. The
    * first version counts from the epoch, because imported clicks can be older than their link.
    *
    * @param history the stored versions, newest first
@@ -66,7 +66,6 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
       return Map.of();
     }
     Map<LinkGroup, Instant> joined = new HashMap<>();
-    history.forEach(version -> groups(version).forEach(group -> joined.put(group, Instant.MAX)));
     Set<LinkGroup> unchanged = groups(history.getFirst());
     int expected = history.getFirst().version();
     for (Link version : history) {

@@ -45,8 +45,6 @@ class LinkClicksTest {
                 Instant.EPOCH,
                 LinkGroup.ofTag("always"),
                 Instant.EPOCH,
-                LinkGroup.ofTag("removed"),
-                Instant.MAX,
                 LinkGroup.ofTag("again"),
                 saved(3)));
   }

@@ -28,7 +28,7 @@ public final class CassandraClicks {
     this.uploaders = new Uploaders(rows, retention.clock(), oldest);
     this.splits = new MonthSplits(session, retention.clock());
     this.blocks = new CassandraBlocks(session, retention, log, splits, uploaders::oldest);
-    this.sums = new CassandraSums(rows, directory, log);
+    this.sums = new CassandraSums(rows, directory, log, new ResetLog(session));
     this.salts =
         new CassandraSalts(session, retention.clock(), () -> oldest.get() != OldestServer.SCHEMA_1);
     this.cleanup = new SumCleanup(rows, directory, log, retention.trusted());

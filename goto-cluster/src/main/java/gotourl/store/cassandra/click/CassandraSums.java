@@ -1,6 +1,5 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,14 +28,16 @@ final class CassandraSums implements SumStore {
   private final SumRows rows;
   private final SumDirectory directory;
   private final DeletionLog log;
+  private final ResetLog resets;
 
   /** Whether each journal is finished. Only the server that has a journal can change that. */
   private final Map<UUID, Boolean> finished = new ConcurrentHashMap<>();
 
-  CassandraSums(SumRows rows, SumDirectory directory, DeletionLog log) {
+  CassandraSums(SumRows rows, SumDirectory directory, DeletionLog log, ResetLog resets) {
     this.rows = rows;
     this.directory = directory;
     this.log = log;
+    this.resets = resets;
   }
 
   @Override
@@ -104,13 +106,13 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours) {
-    log.recordReset(link, group, time, hours);
+  public void recordReset(Collection<ResetClicks> clicks, Instant time) {
+    resets.add(clicks, time);
   }
 
   @Override
-  public Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups) {
-    return log.resetHours(links, groups);
+  public void forEachReset(LinkNumbers links, Consumer<ResetClicks> action) {
+    resets.forEach(links, action);
   }
 
   @Override

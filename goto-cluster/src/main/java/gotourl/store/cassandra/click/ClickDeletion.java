@@ -20,9 +20,16 @@ import java.util.Set;
  * @param pages the hash codes of the clicks' referrer pages and paths. They are needed for
  *     aggregates of earlier versions, which do not say which links a page belongs to
  * @param hasMorePages whether {@code pages} is incomplete
+ * @param isReset whether the link continues to exist. The aggregates then keep the hours of its
+ *     clicks, because shares must avoid those if it becomes private
  */
 record ClickDeletion(
-    long link, Instant time, Set<Long> days, Set<Integer> pages, boolean hasMorePages) {
+    long link,
+    Instant time,
+    Set<Long> days,
+    Set<Integer> pages,
+    boolean hasMorePages,
+    boolean isReset) {
 
   /** How long before or after a deletion its clicks may still be waiting for their upload. */
   static final Duration MAX_BACKLOG = Duration.ofHours(1);
@@ -48,11 +55,6 @@ record ClickDeletion(
     return hasMorePages || pages.contains(page.hashCode());
   }
 
-  ClickDeletion postponedTo(Instant later) {
-    return new ClickDeletion(
-        link, later, union(days, Set.of(ClickTimes.day(later))), pages, hasMorePages);
-  }
-
   /** Combines two deletions of the same link's clicks. */
   ClickDeletion plus(ClickDeletion other) {
     return new ClickDeletion(
@@ -60,7 +62,8 @@ record ClickDeletion(
         time.isAfter(other.time) ? time : other.time,
         union(days, other.days),
         union(pages, other.pages),
-        hasMorePages || other.hasMorePages);
+        hasMorePages || other.hasMorePages,
+        isReset || other.isReset);
   }
 
   private static <T> Set<T> union(Set<T> one, Set<T> other) {

@@ -2,7 +2,6 @@ package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 
-import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
@@ -20,9 +19,9 @@ import gotourl.click.RecordedClick;
 import gotourl.click.RecordedGroups;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
+import gotourl.click.UnnamedClicks;
 import gotourl.journal.Disk;
 import gotourl.metrics.Metrics;
-import gotourl.store.cassandra.click.DeletedClicks.Observer;
 import gotourl.store.clicks.MonthFileId;
 import gotourl.store.clicks.ParquetExport;
 import gotourl.store.clicks.ServerClicks;
@@ -31,7 +30,6 @@ import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -45,6 +43,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The click store of a cluster. It queries what the {@link ClickUploads} of all servers have
@@ -200,7 +199,9 @@ public final class ClusterClicks implements ServerClicks {
   @Override
   public Count count(Links links) {
     if (links instanceof LinkNumbers) {
-      return countAll(requireFewLinks(links, "Too many links are selected to count their clicks."));
+      LinkNumbers few =
+          requireFewLinks(links, "Too many links are selected to count their clicks.");
+      return totals(few).values().stream().map(Total::count).reduce(Count.NONE, Count::plus);
     }
     Count count = Count.NONE;
     for (LinkGroup group : SumQueries.groups(ClickFilter.of(links))) {
@@ -209,10 +210,6 @@ public final class ClusterClicks implements ServerClicks {
       }
     }
     return count;
-  }
-
-  private Count countAll(LinkNumbers links) {
-    return totals(links).values().stream().map(Total::count).reduce(Count.NONE, Count::plus);
   }
 
   @Override
@@ -320,12 +317,21 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
+  public Statistics statistics(StatisticsQuery query, UnnamedClicks unnamed, QueryBudget budget) {
+    return sumQueries(budget).statistics(List.of(query), unnamed).getFirst();
+  }
+
+  private SumQueries sumQueries(QueryBudget budget) {
+    return new SumQueries(sums, lastDay(), this::areDetailsExpired, budget);
+  }
+
+  @Override
   public List<Statistics> statistics(List<StatisticsQuery> queries, QueryBudget budget) {
     if (queries.isEmpty()) {
       return List.of();
     }
     if (!(queries.getFirst().filter().links() instanceof LinkNumbers links)) {
-      return new SumQueries(sums, lastDay(), this::areDetailsExpired, budget).statistics(queries);
+      return sumQueries(budget).statistics(queries, null);
     }
     return queries.size() == 1 || RangeVisitors.fit(queries)
         ? ClusterStatisticsScan.statistics(queries, lastDay(), blocks, links, budget)
@@ -384,39 +390,33 @@ public final class ClusterClicks implements ServerClicks {
               + "other filter."
               + ONE_LINK);
     }
-    return delete(
-        numbers, time -> new DeletedClicks(blocks.stored(), Observer.NONE).of(numbers, time));
+    return delete(numbers, null);
   }
 
   @Override
   public long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) {
-    // This comes first, because a long deletion could take the link's next clicks with it.
-    List<ClickDeletion> found = links.stream().mapToObj(link -> recordReset(link, joined)).toList();
-    return delete(links, time -> found.stream().map(each -> each.postponedTo(time)).toList());
+    return delete(links, new LinkReset(joined));
   }
 
-  private ClickDeletion recordReset(long link, Map<LinkGroup, Instant> joined) {
-    Instant now = options.clock.instant();
-    LinkReset reset = new LinkReset(sums, link, joined);
-    ClickDeletion deletion =
-        new DeletedClicks(blocks.stored(), reset).of(LinkNumbers.of(link), now).getFirst();
-    reset.recordHours(now);
-    return deletion;
-  }
-
-  private long delete(LinkNumbers links, Function<Instant, List<ClickDeletion>> describe) {
-    long deleted = countAll(links).total();
+  private long delete(LinkNumbers links, @Nullable LinkReset reset) {
     Instant time = blocks.beginDeletion();
-    sums.erase(describe.apply(time));
+    DeletedClicks.Found found = new DeletedClicks(blocks.stored(), reset).of(links, time);
+    sums.erase(found.deletions());
+    // The record is valid only once the links are erased, and a repeated reset needs the blocks.
+    if (reset != null) {
+      sums.recordReset(reset.clicks(), time);
+    }
     blocks.delete(links, time);
-    return deleted;
+    return found.clicks();
   }
 
   @Override
-  public boolean countsResetClicks(Aggregates part, LinkNumbers links, Periods range) {
-    // A report counts each hour in the period in which it starts.
-    return sums.resetHours(links, part.groups()).stream()
-        .anyMatch(hour -> range.of(Duration.ofHours(hour).toSeconds()) >= 0);
+  public long countPublicResetClicks(
+      LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
+    AtomicLong unnamed = new AtomicLong();
+    sums.forEachReset(
+        links, reset -> unnamed.addAndGet(reset.countPublic(range, inPublic, inPrivate)));
+    return Math.max(unnamed.get(), inPublic.ofResetLinks(links, range));
   }
 
   @Override

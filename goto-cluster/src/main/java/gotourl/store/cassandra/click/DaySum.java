@@ -6,7 +6,9 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
 import gotourl.click.FirstClick;
+import gotourl.click.LinkGroup;
 import gotourl.click.PlaceName;
+import gotourl.click.UnnamedClicks;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * values    version u8 | clicks | first on link | first today | table of origins | tables ...
  *           | (zigzag link number | epoch milliseconds of its last deletion) ...
+ *           | (zigzag RESETS + link number | hours of its reset clicks) ...
  * details   clicks without a visitor | visitors | tables ... | links, per table
  * </pre>
  *
@@ -95,6 +99,12 @@ public final class DaySum {
    */
   private static final long DROPPED_LINKS = Long.MIN_VALUE;
 
+  /**
+   * The offset of the stored keys of {@link #resetHours}. Release 0.7.0 takes them for unknown
+   * links in {@link #clickedSinceDeletion}, and preserves them.
+   */
+  private static final long RESETS = DROPPED_LINKS + 1;
+
   private final HourCounts clicks = new HourCounts();
   private final HourCounts firstOnLink = new HourCounts();
   private final HourCounts firstToday = new HourCounts();
@@ -103,6 +113,9 @@ public final class DaySum {
 
   /** For links that were clicked again after a deletion, the time of that deletion. */
   private final Map<Long, Long> clickedSinceDeletion = new TreeMap<>();
+
+  /** For links that a reset has erased, the hours in which people clicked them, one bit each. */
+  private final Map<Long, Integer> resetHours = new TreeMap<>();
 
   private HourCounts withoutVisitor = new HourCounts();
   private VisitorSample visitors = new VisitorSample();
@@ -135,6 +148,9 @@ public final class DaySum {
       clickedSinceDeletion.merge(click.link(), deletion.time().toEpochMilli(), Math::max);
     }
     int hour = (int) (Math.floorMod(click.time().getEpochSecond(), DAY) / HOUR);
+    if (deletion != null && isDeleted && deletion.isReset() && !click.isBot()) {
+      addResetHours(click.link(), 1 << hour);
+    }
     int slot = HourCounts.slot(hour, click.isBot());
     clicks.add(slot, 1);
     if (click.visitor() != 0) {
@@ -158,6 +174,12 @@ public final class DaySum {
     });
   }
 
+  private void addResetHours(long link, int hours) {
+    if (hours != 0) {
+      resetHours.merge(link, hours, (one, other) -> one | other);
+    }
+  }
+
   /**
    * Adds another aggregate of the same day. The same deletions must have been applied to both.
    *
@@ -176,6 +198,7 @@ public final class DaySum {
     tables.forEach((dimension, table) -> table.add(other.table(dimension)));
     other.clickedSinceDeletion.forEach(
         (link, time) -> clickedSinceDeletion.merge(link, time, Math::max));
+    other.resetHours.forEach(this::addResetHours);
     return true;
   }
 
@@ -201,6 +224,12 @@ public final class DaySum {
                 && possible.stream().anyMatch(each -> each.mayInclude(page.getFirst()));
     boolean wasFull =
         !namesAllLinks && (links.size() >= FrequentValues.MAX_VALUES || links.wasPruned());
+    links.forEach((name, hourly) -> {
+      ClickDeletion deletion = deletions.get(Long.parseLong(name.getFirst()));
+      if (deletion != null && deletion.isReset() && isPending(deletion)) {
+        addResetHours(deletion.link(), hourly.hoursOfPeople());
+      }
+    });
     boolean isChanged = links.removeIf(link -> isDeleted.test(Long.parseLong(link.getFirst())));
     if (isChanged && wasFull) {
       clickedSinceDeletion.put(DROPPED_LINKS, 0L);
@@ -242,16 +271,17 @@ public final class DaySum {
     return table(Dimension.UTM_CAMPAIGN).clicks(List.of(name));
   }
 
-  /** Returns the clicks of a link. The number can be too low if it is a rarely clicked one. */
-  HourCounts ofLink(long link) {
-    return table(Dimension.LINK).clicks(List.of(Long.toString(link)));
-  }
-
-  /** Returns the clicks of the links that were dropped as rare, or erased. */
-  HourCounts withoutLink() {
-    HourCounts named = new HourCounts();
-    table(Dimension.LINK).forEach((_, hourly) -> named.add(hourly));
-    return clicks.minus(named);
+  /** Reports the clicks of the links that were dropped as rare, or erased. */
+  void addUnnamedTo(UnnamedClicks unnamed, LinkGroup group, long day) {
+    if (table(Dimension.LINK).total() < clicks.total()) {
+      HourCounts named = new HourCounts();
+      table(Dimension.LINK).forEach((_, hourly) -> named.add(hourly));
+      HourCounts rest = clicks.minus(named);
+      for (int hour = 0; hour < HourCounts.HOURS; hour++) {
+        unnamed.add(group, day * HourCounts.HOURS + hour, rest.in(hour, Audience.PEOPLE));
+      }
+      resetHours.forEach((link, hours) -> unnamed.addReset(link, day, hours));
+    }
   }
 
   /** Returns whether rare campaigns have been dropped, so that {@link #ofCampaign} may be low. */
@@ -321,10 +351,12 @@ public final class DaySum {
     clicks.write(head);
     firstOnLink.write(head);
     firstToday.write(head);
-    ByteBuffer tail = ByteBuffer.allocate(2 * Varint.MAX_LONG_BYTES * clickedSinceDeletion.size());
-    clickedSinceDeletion.forEach((link, time) -> {
-      Varint.writeZigzag(tail, link);
-      Varint.write(tail, time);
+    Map<Long, Long> ofLinks = new LinkedHashMap<>(clickedSinceDeletion);
+    resetHours.forEach((link, hours) -> ofLinks.put(RESETS + link, (long) hours));
+    ByteBuffer tail = ByteBuffer.allocate(2 * Varint.MAX_LONG_BYTES * ofLinks.size());
+    ofLinks.forEach((key, value) -> {
+      Varint.writeZigzag(tail, key);
+      Varint.write(tail, value);
     });
     List<ByteBuffer> parts = new ArrayList<>(List.of(head.flip(), origins.encode()));
     KEPT.forEach(dimension -> parts.add(table(dimension).encode()));
@@ -383,7 +415,14 @@ public final class DaySum {
     List<Dimension> needed = wanted.stream().map(DaySum::stored).toList();
     KEPT.forEach(each -> readIf(needed.contains(each), table(each), values, 1));
     while (values.hasRemaining()) {
-      clickedSinceDeletion.put(Varint.readZigzag(values), Varint.read(values));
+      long key = Varint.readZigzag(values);
+      long value = Varint.read(values);
+      // Orphans have negative numbers too, but those are close to 0.
+      if (key >= RESETS && key < RESETS / 2) {
+        resetHours.put(key - RESETS, Math.toIntExact(value));
+      } else {
+        clickedSinceDeletion.put(key, value);
+      }
     }
     if (details.hasRemaining()) {
       withoutVisitor.read(details);

@@ -1,30 +1,26 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.Click;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.BlockStore.Block;
-import gotourl.store.cassandra.click.BlockStore.Quarter;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Describes the clicks that are about to be deleted from a cluster, based on their blocks. */
-record DeletedClicks(BlockStore store, Observer observer) {
+/**
+ * Describes the clicks that are about to be deleted from a cluster, based on their blocks.
+ *
+ * @param reset receives what is read about the clicks, or is null unless this is a reset
+ */
+record DeletedClicks(BlockStore store, @Nullable LinkReset reset) {
 
-  /** Receives what is read about the clicks, so that it need not be read again. */
-  interface Observer {
-
-    Observer NONE = new Observer() {};
-
-    default void onQuarter(Quarter quarter) {}
-
-    /** Receives a link's oldest clicks, as far as the limits on reading them allow. */
-    default void onClick(Click click) {}
-  }
+  /** The deletion of each link, and the number of their clicks. */
+  record Found(List<ClickDeletion> deletions, long clicks) {}
 
   /** The number of distinct pages and paths that are recorded per link. */
   private static final int MAX_PAGES = 256;
@@ -34,7 +30,8 @@ record DeletedClicks(BlockStore store, Observer observer) {
 
   private static final int MAX_BYTES = 4 << 20;
 
-  List<ClickDeletion> of(LinkNumbers links, Instant now) {
+  Found of(LinkNumbers links, Instant now) {
+    AtomicLong clicks = new AtomicLong();
     Map<Long, Set<Long>> days = new HashMap<>();
     store.forEachQuarter(
         links,
@@ -43,11 +40,14 @@ record DeletedClicks(BlockStore store, Observer observer) {
         each -> {
           days.computeIfAbsent(each.link(), _ -> new HashSet<>())
               .add(ClickTimes.day(each.quarter()));
-          observer.onQuarter(each);
+          clicks.addAndGet(each.count().total());
+          if (reset != null) {
+            reset.onQuarter(each);
+          }
         });
-    return links.stream()
-        .mapToObj(link -> of(link, now, days.getOrDefault(link, Set.of())))
-        .toList();
+    return new Found(
+        links.stream().mapToObj(link -> of(link, now, days.getOrDefault(link, Set.of()))).toList(),
+        clicks.get());
   }
 
   private ClickDeletion of(long link, Instant now, Set<Long> clickedDays) {
@@ -56,7 +56,8 @@ record DeletedClicks(BlockStore store, Observer observer) {
     days.add(ClickTimes.day(now));
     Set<Integer> pages = new HashSet<>();
     boolean isComplete = clickedDays.isEmpty() || tryCollectPages(link, pages);
-    return new ClickDeletion(link, now, days, isComplete ? pages : Set.of(), !isComplete);
+    return new ClickDeletion(
+        link, now, days, isComplete ? pages : Set.of(), !isComplete, reset != null);
   }
 
   /** Adds the hash codes of a link's pages and paths. Returns false if it has reached a limit. */
@@ -70,7 +71,9 @@ record DeletedClicks(BlockStore store, Observer observer) {
             Stream.of(click.referrerPage(), click.path())
                 .filter(page -> !page.isEmpty())
                 .forEach(page -> pages.add(page.hashCode()));
-            observer.onClick(click);
+            if (reset != null) {
+              reset.onClick(click);
+            }
           });
       blocks++;
       bytes += block.bytes();

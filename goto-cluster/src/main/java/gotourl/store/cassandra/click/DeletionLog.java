@@ -1,12 +1,7 @@
 package gotourl.store.cassandra.click;
 
-import static gotourl.store.cassandra.click.HourCounts.HOURS;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
-import gotourl.click.LinkGroup;
-import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.SumStore.Deletions;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -24,18 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The deletions of clicks that {@link SumCleanup} has yet to apply to all aggregates. Until then,
  * every server applies them to the aggregates that it reads. Thread-safe.
  *
  * <p>Each {@link #PERIOD} has its own partition, so a bulk deletion cannot grow one without limit.
- * The partition {@link #DIRECTORY} lists the periods and holds the revision. A link whose clicks
- * were reset also has a partition of its own, which is neither listed nor cleaned up.
+ * The partition {@link #DIRECTORY} lists the periods and holds the revision.
  */
 final class DeletionLog {
 
@@ -54,6 +44,9 @@ final class DeletionLog {
   private static final Duration PERIOD = Duration.ofMinutes(5);
 
   private static final Instant DIRECTORY = Instant.EPOCH;
+
+  /** The stored day that marks a reset. Release 0.7.0 takes it for a day without aggregates. */
+  private static final long RESET = Long.MIN_VALUE;
 
   /**
    * The loaded part of the log.
@@ -136,53 +129,18 @@ final class DeletionLog {
                 period(each.time()),
                 each.time(),
                 each.link(),
-                each.days(),
+                storedDays(each),
                 each.pages(),
                 each.hasMorePages()));
     advanceRevision();
   }
 
-  /** Stores a number for each day: the day, followed by one bit for each of its hours. */
-  void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours) {
-    Map<Long, Long> days = new HashMap<>();
-    for (long hour : hours) {
-      long day = hour / HOURS;
-      days.merge(day, (day << HOURS) | (1L << (hour % HOURS)), (one, other) -> one | other);
+  private static Set<Long> storedDays(ClickDeletion deletion) {
+    Set<Long> days = new HashSet<>(deletion.days());
+    if (deletion.isReset()) {
+      days.add(RESET);
     }
-    session.run(
-        insert.bind(resetsOf(link), time, hash(group), Set.copyOf(days.values()), Set.of(), false));
-  }
-
-  Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups) {
-    Set<Long> hashes = groups.stream().map(DeletionLog::hash).collect(Collectors.toSet());
-    Set<Long> days = new HashSet<>();
-    new StatementWindow(session)
-        .run(
-            links.stream().boxed().toList(),
-            link -> read.bind(resetsOf(link)),
-            (_, rows) ->
-                rows.forEach(row -> {
-                  if (hashes.contains(row.getLong("link"))) {
-                    days.addAll(Objects.requireNonNull(row.getSet("days", Long.class)));
-                  }
-                }));
-    return days.stream().flatMap(DeletionLog::hoursOf).collect(Collectors.toSet());
-  }
-
-  private static Stream<Long> hoursOf(long day) {
-    return IntStream.range(0, HOURS)
-        .filter(hour -> (day & (1L << hour)) != 0)
-        .mapToObj(hour -> (day >> HOURS) * HOURS + hour);
-  }
-
-  /** Returns what identifies a group in the column {@code link} of a link's own partition. */
-  private static long hash(LinkGroup group) {
-    return UUID.nameUUIDFromBytes(group.label().getBytes(UTF_8)).getLeastSignificantBits();
-  }
-
-  /** Returns the key of a link's partition, which precedes all periods. */
-  private static Instant resetsOf(long link) {
-    return DIRECTORY.minusMillis(link + 1);
+    return days;
   }
 
   /** Removes an entry and all earlier ones. Its own period stays listed, as it may have more. */
@@ -255,13 +213,16 @@ final class DeletionLog {
     int items = 0;
     for (Iterator<Row> each = rows.iterator(); items < maxItems && each.hasNext(); ) {
       Row row = each.next();
+      Set<Long> days = new HashSet<>(Objects.requireNonNull(row.getSet("days", Long.class)));
+      boolean isReset = days.remove(RESET);
       ClickDeletion entry =
           new ClickDeletion(
               row.getLong("link"),
               Objects.requireNonNull(row.getInstant("time")),
-              Objects.requireNonNull(row.getSet("days", Long.class)),
+              days,
               Objects.requireNonNull(row.getSet("pages", Integer.class)),
-              row.getBoolean("has_more_pages"));
+              row.getBoolean("has_more_pages"),
+              isReset);
       entries.add(entry);
       items += items(entry);
     }

@@ -66,6 +66,15 @@ final class HourCounts {
     return sum;
   }
 
+  /** Returns the set of hours in which people clicked. */
+  int hoursOfPeople() {
+    int hours = 0;
+    for (int hour = 0; hour < HOURS; hour++) {
+      hours |= clicks[slot(hour, false)] > 0 ? 1 << hour : 0;
+    }
+    return hours;
+  }
+
   void write(ByteBuffer out) {
     int used = 0;
     for (long each : clicks) {

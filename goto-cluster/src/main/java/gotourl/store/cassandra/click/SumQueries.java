@@ -10,6 +10,7 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
+import gotourl.click.UnnamedClicks;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.clicks.Breakdowns;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers several queries with one filter from aggregates, which it reads and decodes once.
@@ -64,7 +66,12 @@ record SumQueries(
     };
   }
 
-  List<Statistics> statistics(List<StatisticsQuery> queries) {
+  /**
+   * Answers the queries.
+   *
+   * @param unnamed if not null, receives the clicks without a link. That needs a breakdown by link
+   */
+  List<Statistics> statistics(List<StatisticsQuery> queries, @Nullable UnnamedClicks unnamed) {
     ClickFilter filter = queries.getFirst().filter();
     List<LinkGroup> groups = groups(filter);
     long withBreakdowns = queries.stream().filter(query -> !query.by().isEmpty()).count();
@@ -74,11 +81,11 @@ record SumQueries(
     try {
       Optional<String> campaign = filter.campaign();
       List<SumScan> pass = scans;
-      while (!pass.isEmpty()) {
+      for (boolean isFirst = true; !pass.isEmpty(); isFirst = false) {
         if (campaign.isPresent()) {
           expect(campaign.get(), groups, pass);
         }
-        read(groups, pass, SumScan::dimensions, SumScan::add);
+        read(groups, pass, SumScan::dimensions, SumScan::add, isFirst ? unnamed : null);
         pass = pass.stream().flatMap(scan -> scan.endPass().stream()).toList();
       }
       return scans.stream().map(SumScan::result).toList();
@@ -93,10 +100,11 @@ record SumQueries(
         List.of(GroupSums.LINKS),
         scans,
         _ -> Set.of(Dimension.UTM_CAMPAIGN),
-        (scan, day, sum) -> scan.expectCampaign(campaign, day, sum));
+        (scan, day, sum) -> scan.expectCampaign(campaign, day, sum),
+        null);
     LinkGroup ofPrivateLinks = LinkGroup.ofCampaign(campaign).privatePart();
     if (!selected.contains(ofPrivateLinks)) {
-      read(List.of(ofPrivateLinks), scans, _ -> Set.of(), SumScan::accountFor);
+      read(List.of(ofPrivateLinks), scans, _ -> Set.of(), SumScan::accountFor, null);
     }
   }
 
@@ -109,7 +117,8 @@ record SumQueries(
       List<LinkGroup> groups,
       List<SumScan> scans,
       Function<SumScan, Collection<Dimension>> wanted,
-      Receiver receiver) {
+      Receiver receiver,
+      @Nullable UnnamedClicks unnamed) {
     List<BitSet> covered = scans.stream().map(scan -> scan.days(lastDay)).toList();
     BitSet all = new BitSet();
     covered.forEach(all::or);
@@ -130,6 +139,9 @@ record SumQueries(
             covering.forEach(scan -> dimensions.addAll(wanted.apply(scan)));
             DaySum sum = decode(row, dimensions);
             covering.forEach(scan -> receiver.accept(scan, day, sum));
+            if (unnamed != null) {
+              sum.addUnnamedTo(unnamed, new LinkGroup(row.key().group()), day);
+            }
           });
     }
   }

@@ -1,12 +1,11 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Stores a cluster's click aggregates as opaque bytes. Each server writes only the aggregates of
@@ -65,11 +64,11 @@ public interface SumStore {
    */
   void erase(Collection<ClickDeletion> deletions);
 
-  /** Permanently records the epoch hours that a {@link LinkReset} has found in a group. */
-  void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours);
+  /** Permanently records the clicks that are being reset at this time. */
+  void recordReset(Collection<ResetClicks> clicks, Instant time);
 
-  /** Returns the recorded epoch hours of these links in any of these groups. */
-  Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups);
+  /** Passes on what each reset of these links has recorded. */
+  void forEachReset(LinkNumbers links, Consumer<ResetClicks> action);
 
   /**
    * The recent deletions, which a writer must apply to the clicks that it adds.

@@ -10,6 +10,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
@@ -537,7 +538,7 @@ class ClickTablesTest {
     Instant real = Instant.now();
     writeSums(shared, journal, link + 1, "a");
     shared.sums().finish(journal);
-    shared.sums().erase(List.of(new ClickDeletion(link, real, Set.of(), Set.of(), false)));
+    shared.sums().erase(List.of(new ClickDeletion(link, real, Set.of(), Set.of(), false, false)));
 
     now = real.plus(DAY.multipliedBy(1_000));
     shared.cleanUp();
@@ -556,7 +557,9 @@ class ClickTablesTest {
     writeSums(shared, UUID.randomUUID(), link + 1, "public");
     shared.sums().finish(finished);
     cleanUpAfter(HOUR);
-    server().sums().erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false)));
+    server()
+        .sums()
+        .erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false, false)));
     assertThat(count(today, Dimension.REFERRER_PAGE)).isEqualTo(Map.of("public", 1L));
 
     cleanUpAfter(Duration.ofMinutes(1));
@@ -573,12 +576,30 @@ class ClickTablesTest {
   }
 
   @Test
+  void theRecordsOfAResetOutlastTheCleanup() {
+    LinkGroup tag = LinkGroup.ofTag("news");
+    ResetClicks clicks = ResetClicks.of(link, Map.of(24 * today, 3L), Map.of(tag, 0L), Map.of());
+    ResetClicks neighbors = ResetClicks.of(link + 64, Map.of(1L, 1L), Map.of(tag, 0L), Map.of());
+    ClickDeletion reset = new ClickDeletion(link, now, Set.of(today), Set.of(), false, true);
+    shared.sums().erase(List.of(reset));
+    shared.sums().recordReset(List.of(clicks, neighbors), now);
+    assertThat(server().sums().deletions().byLink()).containsEntry(link, reset);
+
+    cleanUpAfter(HOUR.multipliedBy(2));
+
+    List<ResetClicks> found = new ArrayList<>();
+    server().sums().forEachReset(LinkNumbers.of(link, link + 1, link + 128), found::add);
+    assertThat(found).containsExactly(clicks);
+    assertThat(server().sums().deletions().byLink()).isEmpty();
+  }
+
+  @Test
   void aLongSeriesOfDeletionsIsSpreadOverPartitions() {
     List<ClickDeletion> deletions =
         IntStream.range(0, 30)
             .mapToObj(i ->
                 new ClickDeletion(
-                    link + i, now.plus(Duration.ofMinutes(i)), Set.of(), Set.of(), false))
+                    link + i, now.plus(Duration.ofMinutes(i)), Set.of(), Set.of(), false, false))
             .toList();
     shared.sums().erase(deletions);
     assertThat(run("SELECT link FROM click_deletions WHERE period = ? ", start))
@@ -599,10 +620,13 @@ class ClickTablesTest {
     writeSums(shared, journal, link, "private");
     Set<Integer> many = Set.copyOf(IntStream.range(0, 20_000).boxed().toList());
     for (int i = 1; i <= 10; i++) {
-      ClickDeletion earlier = new ClickDeletion(link + i, now.minus(DAY), Set.of(), many, false);
+      ClickDeletion earlier =
+          new ClickDeletion(link + i, now.minus(DAY), Set.of(), many, false, false);
       shared.sums().erase(List.of(earlier));
     }
-    shared.sums().erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false)));
+    shared
+        .sums()
+        .erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false, false)));
     assertThat(shared.sums().deletions().byLink()).doesNotContainKey(link);
     cleanUpAfter(HOUR.multipliedBy(2));
     assertThat(text(sumRows(today).getFirst(), "details")).doesNotContain("private");

@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import gotourl.click.UnnamedClicks;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +65,8 @@ class DaySumTest {
       for (long link = 0; link < links; link++) {
         sum.add(Click.withoutDetails(link, Instant.EPOCH), false, Map.of());
         purged.put(
-            link, new ClickDeletion(link, Instant.ofEpochSecond(1), Set.of(0L), Set.of(), false));
+            link,
+            new ClickDeletion(link, Instant.ofEpochSecond(1), Set.of(0L), Set.of(), false, false));
       }
       DaySum stored = reloaded(sum);
 
@@ -68,6 +74,25 @@ class DaySumTest {
       assertThat(reloaded(stored).hasDroppedValues(Dimension.LINK))
           .isEqualTo(links > FrequentValues.MAX_VALUES);
     }
+  }
+
+  @Test
+  void combinedAggregatesKeepAllHoursOfAResetLink() {
+    Instant end = Instant.EPOCH.plus(Duration.ofDays(1));
+    var reset = Map.of(7L, new ClickDeletion(7, end, Set.of(0L), Set.of(), false, true));
+    DaySum combined = new DaySum();
+    for (int hour : List.of(3, 23)) {
+      DaySum sum = new DaySum();
+      sum.add(Click.withoutDetails(7, Instant.EPOCH.plus(Duration.ofHours(hour))), false, Map.of());
+      assertThat(sum.erase(0, reset)).isTrue();
+      assertThat(combined.tryAdd(reloaded(sum))).isTrue();
+    }
+
+    UnnamedClicks unnamed = new UnnamedClicks();
+    reloaded(combined).addUnnamedTo(unnamed, LinkGroup.ofDomain(0), 0);
+
+    assertThat(unnamed.ofResetLinks(LinkNumbers.of(7), Periods.one(Instant.EPOCH, end)))
+        .isEqualTo(2);
   }
 
   @Test

@@ -8,15 +8,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.click.Aggregates;
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
+import gotourl.click.ClickFilter;
+import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.click.StatisticsQuery;
+import gotourl.click.UnnamedClicks;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -69,7 +75,7 @@ class LinkResetTest {
   void aLinkThatHasLeftATagCountsWhereTheAggregateNamesIt() throws IOException {
     click(40, LINK);
     click(5, LINK);
-    joined.put(NEWS, Instant.MAX);
+    joined.remove(NEWS);
 
     assertThat(reset(LINK)).isEqualTo(2);
 
@@ -133,6 +139,49 @@ class LinkResetTest {
   }
 
   @Test
+  void aCampaignThatTheResetDidNotRecordCountsWhereItsAggregateNamedTheLink() throws IOException {
+    for (int daysAgo = 40; daysAgo > 0; daysAgo--) {
+      campaign = "of day " + daysAgo;
+      click(daysAgo, LINK);
+    }
+
+    assertThat(reset(LINK)).isEqualTo(40);
+
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign("of day 1"), LINK)).containsExactly(1);
+  }
+
+  @Test
+  void aDayStillCountsAfterLaterClicksHaveRewrittenItsAggregate() throws IOException {
+    click(5, LINK);
+    joined.remove(NEWS);
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    click(5, 2 * LINK);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+    assertThat(countedDaysAgo(NEWS, 2 * LINK)).isEmpty();
+  }
+
+  @Test
+  void aClickCountsIfItReachesTheClusterAfterItsReset() throws IOException {
+    server.record(Click.withoutDetails(LINK, ClusterServer.NOW.minusSeconds(1)));
+    assertThat(reset(LINK)).isZero();
+
+    server.clicks().share();
+
+    assertThat(isCounted(NEWS, LINK, Periods.one(Instant.EPOCH, ClusterServer.NOW))).isTrue();
+  }
+
+  @Test
+  void theAggregatesKeepNoHoursOfAPermanentlyDeletedLink() throws IOException {
+    click(5, LINK);
+
+    assertThat(server.clicks().purge(ClickFilter.of(LinkNumbers.of(LINK)))).isEqualTo(1);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
+  }
+
+  @Test
   void repeatingAnInterruptedResetGivesTheSameDays() throws IOException {
     click(9, LINK);
     server.setPrivate(LINK, true);
@@ -174,8 +223,18 @@ class LinkResetTest {
   }
 
   private boolean isCounted(LinkGroup group, long link, Periods range) {
-    Aggregates part = Aggregates.of(group).publicPart();
-    return server.clicks().countsResetClicks(part, LinkNumbers.of(link), range);
+    UnnamedClicks inPublic = unnamed(Aggregates.of(group).publicPart(), range);
+    UnnamedClicks inPrivate = unnamed(Aggregates.of(group).privatePart(), range);
+    return server.clicks().countPublicResetClicks(LinkNumbers.of(link), range, inPublic, inPrivate)
+        > 0;
+  }
+
+  private UnnamedClicks unnamed(Aggregates part, Periods range) {
+    UnnamedClicks unnamed = new UnnamedClicks();
+    var query =
+        new StatisticsQuery(ClickFilter.of(part), range.wholeDays(), Set.of(Dimension.LINK), 1);
+    var _ = server.clicks().statistics(query, unnamed, QueryBudget.DEFAULT);
+    return unnamed;
   }
 
   private static Periods day(int daysAgo) {

@@ -5,7 +5,6 @@ import static java.util.Comparator.comparingLong;
 import gotourl.click.Click;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Total;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.UnreachableException;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -278,13 +276,11 @@ public final class MemoryBlocks implements BlockStore {
     links.stream().forEach(link -> deletions.put(link, time));
   }
 
-  private record LinkInGroup(long link, LinkGroup group) {}
-
   private final class Sums implements SumStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
-    private final Map<LinkInGroup, Set<Long>> resets = new ConcurrentHashMap<>();
+    private final List<ResetClicks> resets = new CopyOnWriteArrayList<>();
     private volatile Deletions deletions = new Deletions(0, Map.of());
 
     @Override
@@ -311,21 +307,13 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void recordReset(long link, LinkGroup group, Instant time, Set<Long> hours) {
-      resets
-          .computeIfAbsent(new LinkInGroup(link, group), _ -> ConcurrentHashMap.newKeySet())
-          .addAll(hours);
+    public void recordReset(Collection<ResetClicks> clicks, Instant time) {
+      resets.addAll(clicks);
     }
 
     @Override
-    public Set<Long> resetHours(LinkNumbers links, Collection<LinkGroup> groups) {
-      Set<Long> hours = new HashSet<>();
-      resets.forEach((key, recorded) -> {
-        if (links.has(key.link) && groups.contains(key.group)) {
-          hours.addAll(recorded);
-        }
-      });
-      return hours;
+    public void forEachReset(LinkNumbers links, Consumer<ResetClicks> action) {
+      resets.stream().filter(reset -> links.has(reset.link())).forEach(action);
     }
 
     @Override

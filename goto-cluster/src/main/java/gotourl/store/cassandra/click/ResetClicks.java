@@ -1,0 +1,125 @@
+package gotourl.store.cassandra.click;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.click.LinkGroup;
+import gotourl.click.Periods;
+import gotourl.click.UnnamedClicks;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The clicks of people that one reset has deleted from a link, by epoch hour and group.
+ *
+ * <pre>
+ * entry    position (12 bits) | hour (24 bits) | clicks (28 bits)
+ * </pre>
+ *
+ * <p>The position is 0 for all the link's clicks, and n for those in the group with the n-th lowest
+ * hash. An entry without clicks says that its group has all the link's clicks from that hour on.
+ *
+ * @param groups the hashes of the groups' labels
+ */
+record ResetClicks(long link, Set<Integer> groups, Set<Long> entries) {
+
+  private static final int ALL = 0;
+  private static final int HOUR_BITS = 24;
+  private static final int CLICK_BITS = 28;
+  private static final long MAX_HOUR = (1L << HOUR_BITS) - 1;
+  private static final long MAX_CLICKS = (1L << CLICK_BITS) - 1;
+
+  ResetClicks {
+    groups = Set.copyOf(groups);
+    entries = Set.copyOf(entries);
+  }
+
+  /**
+   * Encodes a link's clicks.
+   *
+   * @param firstHours the domains and tags that have all its clicks from an hour on
+   * @param campaigns the clicks of each campaign, by hour
+   */
+  static ResetClicks of(
+      long link,
+      Map<Long, Long> byHour,
+      Map<LinkGroup, Long> firstHours,
+      Map<LinkGroup, Map<Long, Long>> campaigns) {
+    Set<Integer> groups =
+        Stream.concat(firstHours.keySet().stream(), campaigns.keySet().stream())
+            .map(ResetClicks::hash)
+            .collect(Collectors.toSet());
+    Set<Long> entries = new HashSet<>();
+    byHour.forEach((hour, clicks) -> entries.add(entry(ALL, hour, clicks)));
+    firstHours.forEach((group, hour) -> entries.add(entry(position(groups, group), hour, 0)));
+    campaigns.forEach((group, hours) -> {
+      int position = position(groups, group);
+      hours.forEach((hour, clicks) -> entries.add(entry(position, hour, clicks)));
+    });
+    return new ResetClicks(link, groups, entries);
+  }
+
+  /**
+   * Returns the least number of these clicks in a range that the public aggregates have. Those are
+   * the clicks of a group that its private aggregates are too small to hold.
+   */
+  long countPublic(Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
+    long count = 0;
+    for (LinkGroup group : inPublic.groups()) {
+      for (Map.Entry<Long, Long> each : in(group).entrySet()) {
+        long hour = each.getKey();
+        if (UnnamedClicks.isIn(range, hour)) {
+          long notPrivate = each.getValue() - inPrivate.in(group.privatePart(), hour);
+          // A campaign may have no aggregate for these clicks.
+          count += Math.clamp(notPrivate, 0, inPublic.in(group, hour));
+        }
+      }
+    }
+    return count;
+  }
+
+  /** Returns the clicks that are known to belong to a group, by hour. */
+  private Map<Long, Long> in(LinkGroup group) {
+    if (!groups.contains(hash(group))) {
+      return Map.of();
+    }
+    Map<Long, Long> own = at(position(groups, group));
+    if (group.isCampaign()) {
+      return own;
+    }
+    long first = Collections.min(own.keySet());
+    Map<Long, Long> all = at(ALL);
+    all.keySet().removeIf(hour -> hour < first);
+    return all;
+  }
+
+  private Map<Long, Long> at(int position) {
+    Map<Long, Long> byHour = new HashMap<>();
+    for (long entry : entries) {
+      if (entry >>> (HOUR_BITS + CLICK_BITS) == position) {
+        byHour.put((entry >>> CLICK_BITS) & MAX_HOUR, entry & MAX_CLICKS);
+      }
+    }
+    return byHour;
+  }
+
+  private static long entry(long position, long hour, long clicks) {
+    return (position << (HOUR_BITS + CLICK_BITS))
+        | (Math.min(hour, MAX_HOUR) << CLICK_BITS)
+        | Math.min(clicks, MAX_CLICKS);
+  }
+
+  private static int position(Set<Integer> groups, LinkGroup group) {
+    int hash = hash(group);
+    return (int) groups.stream().filter(other -> other <= hash).count();
+  }
+
+  private static int hash(LinkGroup group) {
+    return (int) UUID.nameUUIDFromBytes(group.label().getBytes(UTF_8)).getLeastSignificantBits();
+  }
+}

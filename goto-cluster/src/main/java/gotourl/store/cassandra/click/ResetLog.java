@@ -1,0 +1,74 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.click.LinkNumbers;
+import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.session.StatementWindow;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/**
+ * Permanently stores {@link ResetClicks}, in partitions of the {@link DeletionLog}'s table that it
+ * neither lists nor cleans up. Links share these partitions, so that few reads cover many links.
+ */
+final class ResetLog {
+
+  private static final int PARTITIONS = 64;
+  private static final int LINKS_PER_QUERY = 20;
+
+  private final StatementWindow window;
+  private final PreparedQuery insert;
+  private final PreparedQuery read;
+
+  ResetLog(CassandraSession session) {
+    window = new StatementWindow(session);
+    // The column "time" holds the link number, because it comes first in the clustering key.
+    insert =
+        session.prepare(
+            "INSERT INTO click_deletions (period, time, link, days, pages) VALUES (?, ?, ?, ?, ?)");
+    read =
+        session.prepare(
+            "SELECT time, days, pages FROM click_deletions WHERE period = ? AND time IN ?");
+  }
+
+  /** Returns the key of a link's partition, which precedes all periods. */
+  private static Instant partition(long link) {
+    return Instant.ofEpochMilli(-1 - link % PARTITIONS);
+  }
+
+  void add(Collection<ResetClicks> resets, Instant time) {
+    window.run(
+        resets,
+        each ->
+            insert.bind(
+                partition(each.link()),
+                Instant.ofEpochMilli(each.link()),
+                time.toEpochMilli(),
+                each.entries(),
+                each.groups()));
+  }
+
+  void forEach(LinkNumbers links, Consumer<ResetClicks> action) {
+    List<List<Long>> queries =
+        links.stream().boxed().collect(Collectors.groupingBy(ResetLog::partition)).values().stream()
+            .flatMap(some -> some.stream().gather(Gatherers.windowFixed(LINKS_PER_QUERY)))
+            .toList();
+    window.run(
+        queries,
+        some ->
+            read.bind(
+                partition(some.getFirst()), some.stream().map(Instant::ofEpochMilli).toList()),
+        (_, rows) ->
+            rows.forEach(row ->
+                action.accept(
+                    new ResetClicks(
+                        Objects.requireNonNull(row.getInstant("time")).toEpochMilli(),
+                        Objects.requireNonNull(row.getSet("pages", Integer.class)),
+                        Objects.requireNonNull(row.getSet("days", Long.class))))));
+  }
+}
