@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -238,7 +239,8 @@ public interface ClickStore {
    * @param joined the link's domain and tags, each with a time since which it has been there
    *     without a break. Only a store that {@link #hasGroups} needs them
    */
-  default long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) throws IOException {
+  default long reset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined)
+      throws IOException {
     return purge(ClickFilter.of(links));
   }
 

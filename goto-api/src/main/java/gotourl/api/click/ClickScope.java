@@ -89,13 +89,18 @@ record ClickScope(
   /** Returns the selected link or orphan visits, or empty if the selection is a set of links. */
   Optional<Links> withoutSearch() throws ApiException {
     if (choice.code().isPresent()) {
-      Link link = access.link(new LinkName(choice.code().get(), choice.domain()));
-      // Visits through an alias are counted for its link, so it stands for the link.
-      LinkWithCodes codes = totals.withCodes(link);
-      boolean isAlias = codes.kindOf(link.key()).equals(Optional.of(CodeKind.ALIAS));
-      return Optional.of(totals.numbers(isAlias ? codes.link() : link));
+      return Optional.of(numbers(access.link(new LinkName(choice.code().get(), choice.domain()))));
     }
     return choice.orphans() ? Optional.of(access.clicks().orphans(domain())) : Optional.empty();
+  }
+
+  /**
+   * Returns what a code selects. An alias stands for its link, which its visits are counted for.
+   */
+  LinkNumbers numbers(Link code) {
+    LinkWithCodes codes = totals.withCodes(code);
+    boolean isAlias = codes.kindOf(code.key()).equals(Optional.of(CodeKind.ALIAS));
+    return totals.numbers(isAlias ? codes.link() : code);
   }
 
   LinkNumbers search(Function<LinkSelection, Outcome> how) throws ApiException {

@@ -20,7 +20,6 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
@@ -36,8 +35,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -295,43 +292,36 @@ final class ClicksResource {
     }
     long deleted;
     try (Reservation memory = queries.reservation(call)) {
-      List<ClickFilter> filters =
-          visitor.isPresent()
-              ? List.of(
-                  visitor.get().filter(Links.All.ALL), visitor.get().filter(Links.Orphans.ORPHANS))
-              : List.of(ClickFilter.of(scope(call, choice, memory).withoutSearch().orElseThrow()));
-      Link link =
-          choice.code().isPresent()
-              ? access.link(new LinkName(choice.code().get(), choice.domain()))
-              : null;
-      deleted = queries.run(call, () -> purge(filters, access, link));
+      ClickScope scope = scope(call, choice, memory);
+      Deletion deletion;
+      if (choice.code().isPresent()) {
+        Link code = access.link(new LinkName(choice.code().get(), choice.domain()));
+        LinkNumbers numbers = scope.numbers(code);
+        deletion = () -> clicks.reset(numbers, totals.joinedGroups(access.links(), code));
+      } else if (visitor.isPresent()) {
+        deletion =
+            () ->
+                clicks.purge(visitor.get().filter(Links.All.ALL))
+                    + clicks.purge(visitor.get().filter(Links.Orphans.ORPHANS));
+      } else {
+        ClickFilter orphans = ClickFilter.of(scope.withoutSearch().orElseThrow());
+        deletion = () -> clicks.purge(orphans);
+      }
+      deleted = queries.run(call, () -> run(deletion));
     }
     return access.mayRead()
         ? ApiResponse.json(200, Json.DELETED, deleted)
         : ApiResponse.empty(204).uncached();
   }
 
-  private Map<LinkGroup, Instant> joinedGroups(CallerAccess access, Link code) throws ApiException {
-    if (!clicks.hasGroups()) {
-      return Map.of();
-    }
-    return switch (access.links().history(access.links().linkOf(code).key()).join()) {
-      case LinkStore.Unlisted why -> throw new ApiException(StoreFailures.of(why));
-      case LinkStore.Page page -> totals.joinedGroups(page.links());
-    };
+  /** Deletes clicks, and returns their number. */
+  private interface Deletion {
+    long run() throws IOException;
   }
 
-  /** Deletes the selected clicks. If they are those of one link, that is {@code link}. */
-  private long purge(List<ClickFilter> filters, CallerAccess access, @Nullable Link link)
-      throws ApiException {
-    long deleted = 0;
+  private static long run(Deletion deletion) throws ApiException {
     try {
-      for (ClickFilter filter : filters) {
-        deleted +=
-            link != null && filter.links() instanceof LinkNumbers codes
-                ? clicks.reset(codes, joinedGroups(access, link))
-                : clicks.purge(filter);
-      }
+      return deletion.run();
     } catch (IOException e) {
       throw new ApiException(
           StoreFailures.notSaved("the disk is not accepting writes right now", RETRY_AFTER));
@@ -342,7 +332,6 @@ final class ClicksResource {
               "Delete the clicks again to make sure.",
               e.retryAfter()));
     }
-    return deleted;
   }
 
   ApiResponse liveHead(RoutedCall call) throws ApiException {

@@ -1,5 +1,7 @@
 package gotourl.link.ranking;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import gotourl.click.Aggregates;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
@@ -7,8 +9,10 @@ import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.TagName;
+import gotourl.link.UnreachableException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -21,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 
 /**
@@ -55,12 +60,36 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
   }
 
   /**
-   * Returns when a link joined its domain and tags, as {@link ClickStore#reset} needs them. The
-   * first version counts from the epoch, because imported clicks can be older than their link.
+   * Starts finding out when a code's link joined its domain and tags, if {@link ClickStore#reset}
+   * needs that. It fails with an {@link UnreachableException} if the history cannot be read.
+   *
+   * @param visible the service with the caller's access
+   */
+  public CompletionStage<Map<LinkGroup, Instant>> joinedGroups(LinkService visible, Link code) {
+    if (!clicks.hasGroups()) {
+      return completedStage(Map.of());
+    }
+    Link link = visible.linkOf(code);
+    if (link.version() == 1) {
+      return completedStage(joinedGroups(List.of(link)));
+    }
+    return visible
+        .history(link.key())
+        .thenApply(listed ->
+            switch (listed) {
+              case LinkStore.Page page -> joinedGroups(page.links());
+              case LinkStore.Unlisted why ->
+                  throw new UnreachableException(why.reason().message(), why.retryAfter());
+            });
+  }
+
+  /**
+   * Returns when a link joined its domain and tags. The first version counts from the epoch,
+   * because imported clicks can be older than their link.
    *
    * @param history the stored versions, newest first
    */
-  public Map<LinkGroup, Instant> joinedGroups(List<Link> history) {
+  Map<LinkGroup, Instant> joinedGroups(List<Link> history) {
     // A previous code does not show the groups of its clicks, which are those of its link.
     if (history.isEmpty() || !history.getFirst().isCurrentCode()) {
       return Map.of();

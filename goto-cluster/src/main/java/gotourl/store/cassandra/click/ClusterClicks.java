@@ -39,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -394,18 +395,17 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public long reset(LinkNumbers links, Map<LinkGroup, Instant> joined) {
+  public long reset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined) {
     return delete(links, new LinkReset(joined));
   }
 
   private long delete(LinkNumbers links, @Nullable LinkReset reset) {
     Instant time = blocks.beginDeletion();
     DeletedClicks.Found found = new DeletedClicks(blocks.stored(), reset).of(links, time);
+    List<ResetClicks> recorded = reset == null ? List.of() : reset.clicks();
     sums.erase(found.deletions());
     // The record is valid only once the links are erased, and a repeated reset needs the blocks.
-    if (reset != null) {
-      sums.recordReset(reset.clicks(), time);
-    }
+    sums.recordReset(recorded, time);
     blocks.delete(links, time);
     return found.clicks();
   }

@@ -1,5 +1,7 @@
 package gotourl.store.cassandra.click;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
@@ -9,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Collects the {@link ResetClicks} of a link's codes while their clicks are being deleted. Without
@@ -27,7 +30,7 @@ final class LinkReset {
 
   private record Code(Map<Long, Long> byHour, Map<LinkGroup, Map<Long, Long>> campaigns) {}
 
-  private final Map<LinkGroup, Long> firstHours = new HashMap<>();
+  private final CompletionStage<Map<LinkGroup, Instant>> joined;
   private final Map<Long, Code> codes = new HashMap<>();
 
   /**
@@ -35,9 +38,8 @@ final class LinkReset {
    *
    * @param joined see {@link gotourl.click.ClickStore#reset}
    */
-  LinkReset(Map<LinkGroup, Instant> joined) {
-    joined.forEach((group, time) ->
-        firstHours.put(group, Math.ceilDiv(time.plus(STALE).getEpochSecond(), HOUR)));
+  LinkReset(CompletionStage<Map<LinkGroup, Instant>> joined) {
+    this.joined = joined;
   }
 
   private Code code(long link) {
@@ -68,6 +70,13 @@ final class LinkReset {
 
   /** Returns the observed clicks of each code that has any. */
   List<ResetClicks> clicks() {
+    if (codes.isEmpty()) {
+      return List.of();
+    }
+    Map<LinkGroup, Long> firstHours = new HashMap<>();
+    await(joined)
+        .forEach((group, time) ->
+            firstHours.put(group, Math.ceilDiv(time.plus(STALE).getEpochSecond(), HOUR)));
     return codes.entrySet().stream()
         .map(each ->
             ResetClicks.of(

@@ -2,6 +2,7 @@ package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.HOURS;
+import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -182,6 +184,19 @@ class LinkResetTest {
   }
 
   @Test
+  void nothingIsDeletedIfTheLinksHistoryCannotBeRead() throws IOException {
+    click(5, LINK);
+    var failure = new IllegalStateException("no history");
+
+    assertThatThrownBy(() ->
+            server.clicks().reset(LinkNumbers.of(LINK), CompletableFuture.failedStage(failure)))
+        .isSameAs(failure);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
+    assertThat(reset(LINK)).isEqualTo(1);
+  }
+
+  @Test
   void repeatingAnInterruptedResetGivesTheSameDays() throws IOException {
     click(9, LINK);
     server.setPrivate(LINK, true);
@@ -212,7 +227,7 @@ class LinkResetTest {
   }
 
   private long reset(long link) {
-    return server.clicks().reset(LinkNumbers.of(link), joined);
+    return server.clicks().reset(LinkNumbers.of(link), completedStage(joined));
   }
 
   private List<Integer> countedDaysAgo(LinkGroup group, long link) {
