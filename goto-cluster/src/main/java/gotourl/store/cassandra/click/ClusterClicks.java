@@ -400,14 +400,16 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   private long delete(LinkNumbers links, @Nullable LinkReset reset) {
+    // Counting comes first, because a long deletion could take the link's next clicks with it.
+    DeletedClicks found = DeletedClicks.read(blocks.stored(), links, reset);
     Instant time = blocks.beginDeletion();
-    DeletedClicks.Found found = new DeletedClicks(blocks.stored(), reset).of(links, time);
+    List<ClickDeletion> deletions = found.describe(time);
     List<ResetClicks> recorded = reset == null ? List.of() : reset.clicks();
-    sums.erase(found.deletions());
+    sums.erase(deletions);
     // The record is valid only once the links are erased, and a repeated reset needs the blocks.
     sums.recordReset(recorded, time);
     blocks.delete(links, time);
-    return found.clicks();
+    return found.count();
   }
 
   @Override

@@ -2,25 +2,18 @@ package gotourl.store.cassandra.click;
 
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.BlockStore.Block;
+import gotourl.store.cassandra.click.BlockStore.Quarter;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Describes the clicks that are about to be deleted from a cluster, based on their blocks.
- *
- * @param reset receives what is read about the clicks, or is null unless this is a reset
- */
-record DeletedClicks(BlockStore store, @Nullable LinkReset reset) {
-
-  /** The deletion of each link, and the number of their clicks. */
-  record Found(List<ClickDeletion> deletions, long clicks) {}
+/** Describes the clicks that are about to be deleted from a cluster, based on their blocks. */
+final class DeletedClicks {
 
   /** The number of distinct pages and paths that are recorded per link. */
   private static final int MAX_PAGES = 256;
@@ -30,27 +23,50 @@ record DeletedClicks(BlockStore store, @Nullable LinkReset reset) {
 
   private static final int MAX_BYTES = 4 << 20;
 
-  Found of(LinkNumbers links, Instant now) {
-    AtomicLong clicks = new AtomicLong();
-    Map<Long, Set<Long>> days = new HashMap<>();
-    store.forEachQuarter(
-        links,
-        0,
-        Integer.MAX_VALUE,
-        each -> {
-          days.computeIfAbsent(each.link(), _ -> new HashSet<>())
-              .add(ClickTimes.day(each.quarter()));
-          clicks.addAndGet(each.count().total());
-          if (reset != null) {
-            reset.onQuarter(each);
-          }
-        });
-    return new Found(
-        links.stream().mapToObj(link -> of(link, now, days.getOrDefault(link, Set.of()))).toList(),
-        clicks.get());
+  private final BlockStore store;
+  private final LinkNumbers links;
+  private final @Nullable LinkReset reset;
+  private final Map<Long, Set<Long>> daysByLink = new HashMap<>();
+  private long count;
+
+  private DeletedClicks(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
+    this.store = store;
+    this.links = links;
+    this.reset = reset;
   }
 
-  private ClickDeletion of(long link, Instant now, Set<Long> clickedDays) {
+  /**
+   * Counts the clicks of some links.
+   *
+   * @param reset receives what is read about the clicks, or is null unless this is a reset
+   */
+  static DeletedClicks read(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
+    DeletedClicks clicks = new DeletedClicks(store, links, reset);
+    store.forEachQuarter(links, 0, Integer.MAX_VALUE, clicks::add);
+    return clicks;
+  }
+
+  private void add(Quarter each) {
+    daysByLink
+        .computeIfAbsent(each.link(), _ -> new HashSet<>())
+        .add(ClickTimes.day(each.quarter()));
+    count += each.count().total();
+    if (reset != null) {
+      reset.onQuarter(each);
+    }
+  }
+
+  long count() {
+    return count;
+  }
+
+  /** Reads the links' pages, and returns the deletion of each link. */
+  List<ClickDeletion> describe(Instant now) {
+    return links.stream().mapToObj(link -> describe(link, now)).toList();
+  }
+
+  private ClickDeletion describe(long link, Instant now) {
+    Set<Long> clickedDays = daysByLink.getOrDefault(link, Set.of());
     Set<Long> days = new HashSet<>(clickedDays);
     days.add(ClickTimes.day(now.minus(ClickDeletion.MAX_BACKLOG)));
     days.add(ClickTimes.day(now));
