@@ -3,7 +3,6 @@ package gotourl.store.cassandra.click;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +105,13 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void recordReset(Collection<ResetClicks> clicks, Instant time) {
-    resets.add(clicks, time);
+  public void recordResets(Collection<ResetClicks> clicks) {
+    resets.add(clicks);
+  }
+
+  @Override
+  public void forgetResets(Collection<Long> links) {
+    resets.remove(links);
   }
 
   @Override

@@ -4,6 +4,7 @@ import gotourl.click.Click;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -39,6 +40,11 @@ record ClickDeletion(
     pages = Set.copyOf(pages);
   }
 
+  /** Returns the epoch days of the clicks that may be waiting for their upload at a time. */
+  static List<Long> backlogDays(Instant time) {
+    return List.of(ClickTimes.day(time.minus(MAX_BACKLOG)), ClickTimes.day(time));
+  }
+
   /**
    * Returns whether this deletion covers a click on its link that is uploaded after it.
    *
@@ -57,13 +63,14 @@ record ClickDeletion(
 
   /** Combines two deletions of the same link's clicks. */
   ClickDeletion plus(ClickDeletion other) {
+    ClickDeletion later = time.isAfter(other.time) ? this : other;
     return new ClickDeletion(
         link,
-        time.isAfter(other.time) ? time : other.time,
+        later.time,
         union(days, other.days),
         union(pages, other.pages),
         hasMorePages || other.hasMorePages,
-        isReset || other.isReset);
+        later.isReset);
   }
 
   private static <T> Set<T> union(Set<T> one, Set<T> other) {

@@ -44,7 +44,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The click store of a cluster. It queries what the {@link ClickUploads} of all servers have
@@ -391,23 +390,26 @@ public final class ClusterClicks implements ServerClicks {
               + "other filter."
               + ONE_LINK);
     }
-    return delete(numbers, null);
+    DeletedClicks found = DeletedClicks.read(blocks.stored(), numbers, null);
+    sums.forEachReset(numbers, found::include);
+    Instant time = blocks.beginDeletion();
+    sums.erase(found.describe(time));
+    sums.forgetResets(found.resetLinks());
+    blocks.delete(numbers, time);
+    return found.count();
   }
 
   @Override
   public long reset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined) {
-    return delete(links, new LinkReset(joined));
-  }
-
-  private long delete(LinkNumbers links, @Nullable LinkReset reset) {
+    LinkReset reset = new LinkReset(links, joined);
     // Counting comes first, because a long deletion could take the link's next clicks with it.
     DeletedClicks found = DeletedClicks.read(blocks.stored(), links, reset);
     Instant time = blocks.beginDeletion();
     List<ClickDeletion> deletions = found.describe(time);
-    List<ResetClicks> recorded = reset == null ? List.of() : reset.clicks();
+    List<ResetClicks> recorded = reset.clicks(time);
     sums.erase(deletions);
     // The record is valid only once the links are erased, and a repeated reset needs the blocks.
-    sums.recordReset(recorded, time);
+    sums.recordResets(recorded);
     blocks.delete(links, time);
     return found.count();
   }

@@ -234,10 +234,15 @@ public final class DaySum {
     if (isChanged && wasFull) {
       clickedSinceDeletion.put(DROPPED_LINKS, 0L);
     }
+    isChanged |= resetHours.keySet().removeIf(link -> isPurged(deletions.get(link)));
     for (Dimension dimension : EXPIRING) {
       isChanged |= table(dimension).removeLinks(isDeleted, mayBeDeleted);
     }
     return isChanged;
+  }
+
+  private static boolean isPurged(@Nullable ClickDeletion deletion) {
+    return deletion != null && !deletion.isReset();
   }
 
   private boolean isPending(@Nullable ClickDeletion deletion) {

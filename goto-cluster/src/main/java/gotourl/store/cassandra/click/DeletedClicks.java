@@ -27,6 +27,7 @@ final class DeletedClicks {
   private final LinkNumbers links;
   private final @Nullable LinkReset reset;
   private final Map<Long, Set<Long>> daysByLink = new HashMap<>();
+  private final Map<Long, Set<Long>> resetDays = new HashMap<>();
   private long count;
 
   private DeletedClicks(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
@@ -56,6 +57,16 @@ final class DeletedClicks {
     }
   }
 
+  /** Extends the deletion to what the aggregates have kept since an earlier reset. */
+  void include(ResetClicks earlier) {
+    resetDays.computeIfAbsent(earlier.link(), _ -> new HashSet<>()).addAll(earlier.days());
+  }
+
+  /** Returns the links of the {@linkplain #include included} resets. */
+  Set<Long> resetLinks() {
+    return Set.copyOf(resetDays.keySet());
+  }
+
   long count() {
     return count;
   }
@@ -68,8 +79,8 @@ final class DeletedClicks {
   private ClickDeletion describe(long link, Instant now) {
     Set<Long> clickedDays = daysByLink.getOrDefault(link, Set.of());
     Set<Long> days = new HashSet<>(clickedDays);
-    days.add(ClickTimes.day(now.minus(ClickDeletion.MAX_BACKLOG)));
-    days.add(ClickTimes.day(now));
+    days.addAll(resetDays.getOrDefault(link, Set.of()));
+    days.addAll(ClickDeletion.backlogDays(now));
     Set<Integer> pages = new HashSet<>();
     boolean isComplete = clickedDays.isEmpty() || tryCollectPages(link, pages);
     return new ClickDeletion(

@@ -5,6 +5,7 @@ import static gotourl.concurrent.Blocking.await;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.BlockStore.Quarter;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,7 @@ final class LinkReset {
 
   private record Code(Map<Long, Long> byHour, Map<LinkGroup, Map<Long, Long>> campaigns) {}
 
+  private final LinkNumbers links;
   private final CompletionStage<Map<LinkGroup, Instant>> joined;
   private final Map<Long, Code> codes = new HashMap<>();
 
@@ -38,7 +40,8 @@ final class LinkReset {
    *
    * @param joined see {@link gotourl.click.ClickStore#reset}
    */
-  LinkReset(CompletionStage<Map<LinkGroup, Instant>> joined) {
+  LinkReset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined) {
+    this.links = links;
     this.joined = joined;
   }
 
@@ -68,19 +71,15 @@ final class LinkReset {
     }
   }
 
-  /** Returns the observed clicks of each code that has any. */
-  List<ResetClicks> clicks() {
-    if (codes.isEmpty()) {
-      return List.of();
-    }
+  /** Returns the observed clicks of each code. */
+  List<ResetClicks> clicks(Instant now) {
     Map<LinkGroup, Long> firstHours = new HashMap<>();
     await(joined)
         .forEach((group, time) ->
             firstHours.put(group, Math.ceilDiv(time.plus(STALE).getEpochSecond(), HOUR)));
-    return codes.entrySet().stream()
-        .map(each ->
-            ResetClicks.of(
-                each.getKey(), each.getValue().byHour, firstHours, each.getValue().campaigns))
+    return links.stream()
+        .mapToObj(
+            link -> ResetClicks.of(link, now, code(link).byHour, firstHours, code(link).campaigns))
         .toList();
   }
 }

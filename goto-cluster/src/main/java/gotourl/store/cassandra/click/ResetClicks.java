@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.click.LinkGroup;
 import gotourl.click.Periods;
 import gotourl.click.UnnamedClicks;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param groups the hashes of the groups' labels
  */
-record ResetClicks(long link, Set<Integer> groups, Set<Long> entries) {
+record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entries) {
 
   private static final int ALL = 0;
   private static final int HOUR_BITS = 24;
@@ -47,6 +48,7 @@ record ResetClicks(long link, Set<Integer> groups, Set<Long> entries) {
    */
   static ResetClicks of(
       long link,
+      Instant time,
       Map<Long, Long> byHour,
       Map<LinkGroup, Long> firstHours,
       Map<LinkGroup, Map<Long, Long>> campaigns) {
@@ -61,7 +63,14 @@ record ResetClicks(long link, Set<Integer> groups, Set<Long> entries) {
       int position = position(groups, group);
       hours.forEach((hour, clicks) -> entries.add(entry(position, hour, clicks)));
     });
-    return new ResetClicks(link, groups, entries);
+    return new ResetClicks(link, time, groups, entries);
+  }
+
+  /** Returns the epoch days whose aggregates may have kept the link's hours. */
+  Set<Long> days() {
+    Set<Long> days = new HashSet<>(ClickDeletion.backlogDays(time));
+    at(ALL).keySet().forEach(hour -> days.add(hour / HourCounts.HOURS));
+    return days;
   }
 
   /**

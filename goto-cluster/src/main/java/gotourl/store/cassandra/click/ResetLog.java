@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * Permanently stores {@link ResetClicks}, in partitions of the {@link DeletionLog}'s table that it
- * neither lists nor cleans up. Links share these partitions, so that few reads cover many links.
+ * Stores {@link ResetClicks}, in partitions of the {@link DeletionLog}'s table that it neither
+ * lists nor cleans up. Links share these partitions, so that few reads cover many links.
  */
 final class ResetLog {
 
@@ -24,6 +24,7 @@ final class ResetLog {
   private final StatementWindow window;
   private final PreparedQuery insert;
   private final PreparedQuery read;
+  private final PreparedQuery delete;
 
   ResetLog(CassandraSession session) {
     window = new StatementWindow(session);
@@ -33,24 +34,29 @@ final class ResetLog {
             "INSERT INTO click_deletions (period, time, link, days, pages) VALUES (?, ?, ?, ?, ?)");
     read =
         session.prepare(
-            "SELECT time, days, pages FROM click_deletions WHERE period = ? AND time IN ?");
+            "SELECT time, link, days, pages FROM click_deletions WHERE period = ? AND time IN ?");
+    delete = session.prepare("DELETE FROM click_deletions WHERE period = ? AND time = ?");
   }
 
   /** Returns the key of a link's partition, which precedes all periods. */
   private static Instant partition(long link) {
-    return Instant.ofEpochMilli(-1 - link % PARTITIONS);
+    return Instant.ofEpochMilli(-1 - Math.floorMod(link, PARTITIONS));
   }
 
-  void add(Collection<ResetClicks> resets, Instant time) {
+  void add(Collection<ResetClicks> resets) {
     window.run(
         resets,
         each ->
             insert.bind(
                 partition(each.link()),
                 Instant.ofEpochMilli(each.link()),
-                time.toEpochMilli(),
+                each.time().toEpochMilli(),
                 each.entries(),
                 each.groups()));
+  }
+
+  void remove(Collection<Long> links) {
+    window.run(links, link -> delete.bind(partition(link), Instant.ofEpochMilli(link)));
   }
 
   void forEach(LinkNumbers links, Consumer<ResetClicks> action) {
@@ -68,6 +74,7 @@ final class ResetLog {
                 action.accept(
                     new ResetClicks(
                         Objects.requireNonNull(row.getInstant("time")).toEpochMilli(),
+                        Instant.ofEpochMilli(row.getLong("link")),
                         Objects.requireNonNull(row.getSet("pages", Integer.class)),
                         Objects.requireNonNull(row.getSet("days", Long.class))))));
   }

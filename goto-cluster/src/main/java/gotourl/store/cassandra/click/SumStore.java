@@ -1,7 +1,6 @@
 package gotourl.store.cassandra.click;
 
 import gotourl.click.LinkNumbers;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
@@ -64,8 +63,10 @@ public interface SumStore {
    */
   void erase(Collection<ClickDeletion> deletions);
 
-  /** Permanently records the clicks that are being reset at this time. */
-  void recordReset(Collection<ResetClicks> clicks, Instant time);
+  /** Records the clicks that are being reset, until their links are deleted. */
+  void recordResets(Collection<ResetClicks> clicks);
+
+  void forgetResets(Collection<Long> links);
 
   /** Passes on what each reset of these links has recorded. */
   void forEachReset(LinkNumbers links, Consumer<ResetClicks> action);

@@ -576,13 +576,15 @@ class ClickTablesTest {
   }
 
   @Test
-  void theRecordsOfAResetOutlastTheCleanup() {
+  void theRecordOfAResetOutlastsTheCleanupUntilItIsForgotten() {
     LinkGroup tag = LinkGroup.ofTag("news");
-    ResetClicks clicks = ResetClicks.of(link, Map.of(24 * today, 3L), Map.of(tag, 0L), Map.of());
-    ResetClicks neighbors = ResetClicks.of(link + 64, Map.of(1L, 1L), Map.of(tag, 0L), Map.of());
+    ResetClicks clicks =
+        ResetClicks.of(link, now, Map.of(24 * today, 3L), Map.of(tag, 0L), Map.of());
+    ResetClicks neighbors =
+        ResetClicks.of(link + 64, now, Map.of(1L, 1L), Map.of(tag, 0L), Map.of());
     ClickDeletion reset = new ClickDeletion(link, now, Set.of(today), Set.of(), false, true);
     shared.sums().erase(List.of(reset));
-    shared.sums().recordReset(List.of(clicks, neighbors), now);
+    shared.sums().recordResets(List.of(clicks, neighbors));
     assertThat(server().sums().deletions().byLink()).containsEntry(link, reset);
 
     cleanUpAfter(HOUR.multipliedBy(2));
@@ -591,6 +593,11 @@ class ClickTablesTest {
     server().sums().forEachReset(LinkNumbers.of(link, link + 1, link + 128), found::add);
     assertThat(found).containsExactly(clicks);
     assertThat(server().sums().deletions().byLink()).isEmpty();
+
+    shared.sums().forgetResets(List.of(link));
+    found.clear();
+    server().sums().forEachReset(LinkNumbers.of(link, link + 64), found::add);
+    assertThat(found).containsExactly(neighbors);
   }
 
   @Test

@@ -184,6 +184,17 @@ class LinkResetTest {
   }
 
   @Test
+  void permanentlyDeletingALinkErasesWhatItsResetHasKept() throws IOException {
+    click(5, LINK);
+    assertThat(reset(LINK)).isEqualTo(1);
+    click(5, 2 * LINK);
+
+    assertThat(server.clicks().purge(ClickFilter.of(LinkNumbers.of(LINK)))).isZero();
+
+    assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
+  }
+
+  @Test
   void nothingIsDeletedIfTheLinksHistoryCannotBeRead() throws IOException {
     click(5, LINK);
     var failure = new IllegalStateException("no history");

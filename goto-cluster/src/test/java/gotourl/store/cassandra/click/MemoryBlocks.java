@@ -307,8 +307,13 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void recordReset(Collection<ResetClicks> clicks, Instant time) {
+    public void recordResets(Collection<ResetClicks> clicks) {
       resets.addAll(clicks);
+    }
+
+    @Override
+    public void forgetResets(Collection<Long> links) {
+      resets.removeIf(reset -> links.contains(reset.link()));
     }
 
     @Override
