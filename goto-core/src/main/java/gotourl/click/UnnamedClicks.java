@@ -3,6 +3,7 @@ package gotourl.click;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ public final class UnnamedClicks {
   private record Reset(long link, long day, int hours) {}
 
   private final Map<LinkGroup, Map<Long, long[]>> byGroup = new HashMap<>();
+  private final Map<LinkGroup, Set<Long>> crowdedDays = new HashMap<>();
   private final List<Reset> resets = new ArrayList<>();
 
   public void add(LinkGroup group, long hour, long clicks) {
@@ -29,6 +31,15 @@ public final class UnnamedClicks {
               .computeIfAbsent(hour / HOURS, _ -> new long[HOURS]);
       day[(int) (hour % HOURS)] += clicks;
     }
+  }
+
+  /** Notes that an aggregate had too many links to name them all. */
+  public void addCrowded(LinkGroup group, long day) {
+    crowdedDays.computeIfAbsent(group, _ -> new HashSet<>()).add(day);
+  }
+
+  public boolean isCrowded(LinkGroup group, long hour) {
+    return crowdedDays.getOrDefault(group, Set.of()).contains(hour / HOURS);
   }
 
   /**

@@ -285,6 +285,9 @@ public final class DaySum {
       for (int hour = 0; hour < HourCounts.HOURS; hour++) {
         unnamed.add(group, day * HourCounts.HOURS + hour, rest.in(hour, Audience.PEOPLE));
       }
+      if (hasDroppedValues(Dimension.LINK)) {
+        unnamed.addCrowded(group, day);
+      }
       resetHours.forEach((link, hours) -> unnamed.addReset(link, day, hours));
     }
   }

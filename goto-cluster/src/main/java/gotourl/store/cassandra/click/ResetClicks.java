@@ -82,9 +82,10 @@ record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entri
     for (LinkGroup group : inPublic.groups()) {
       for (Map.Entry<Long, Long> each : in(group).entrySet()) {
         long hour = each.getKey();
-        if (UnnamedClicks.isIn(range, hour)) {
+        // A campaign may have no aggregate for these clicks, so they count only if it drops links.
+        if (UnnamedClicks.isIn(range, hour)
+            && (!group.isCampaign() || inPublic.isCrowded(group, hour))) {
           long notPrivate = each.getValue() - inPrivate.in(group.privatePart(), hour);
-          // A campaign may have no aggregate for these clicks.
           count += Math.clamp(notPrivate, 0, inPublic.in(group, hour));
         }
       }

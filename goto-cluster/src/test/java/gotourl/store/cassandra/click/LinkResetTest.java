@@ -153,6 +153,28 @@ class LinkResetTest {
   }
 
   @Test
+  void aClickWithoutACampaignAggregateIsNotMistakenForThatOfAnErasedLink() throws IOException {
+    long other = 2 * LINK;
+    for (int i = 0; i < 256; i++) {
+      campaign = "number " + i;
+      click(5, other);
+    }
+    campaign = "beyond this server's limit";
+    server.setPrivate(LINK, true);
+    click(5, LINK);
+    ClusterServer second = new ClusterServer(1, blocks, blocks.sums(), CLOCK);
+    Instant time = ClusterServer.NOW.minus(5, DAYS);
+    second.record(Click.at(other, time).campaign(new Campaign("", "", campaign)).build());
+    second.clicks().share();
+
+    assertThat(reset(other)).isEqualTo(257);
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign(campaign), other)).containsExactly(5);
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign(campaign), LINK)).isEmpty();
+  }
+
+  @Test
   void aDayStillCountsAfterLaterClicksHaveRewrittenItsAggregate() throws IOException {
     click(5, LINK);
     joined.remove(NEWS);
