@@ -427,7 +427,10 @@ public final class DaySum {
       long value = Varint.read(values);
       // Orphans have negative numbers too, but those are close to 0.
       if (key >= RESETS && key < RESETS / 2) {
-        resetHours.put(key - RESETS, Math.toIntExact(value));
+        if (value >>> HourCounts.HOURS != 0) {
+          throw new IllegalArgumentException("a reset has hours beyond its day");
+        }
+        resetHours.put(key - RESETS, (int) value);
       } else {
         clickedSinceDeletion.put(key, value);
       }
