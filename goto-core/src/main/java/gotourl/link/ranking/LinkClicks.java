@@ -7,6 +7,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
+import gotourl.concurrent.Blocking;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
@@ -73,14 +74,12 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
     if (link.version() == 1) {
       return completedStage(joinedGroups(List.of(link)));
     }
-    return visible
-        .history(link.key())
-        .thenApply(listed ->
-            switch (listed) {
-              case LinkStore.Page page -> joinedGroups(page.links());
-              case LinkStore.Unlisted why ->
-                  throw new UnreachableException(why.reason().message(), why.retryAfter());
-            });
+    return Blocking.start(() ->
+        switch (Blocking.await(visible.history(link.key()))) {
+          case LinkStore.Page page -> joinedGroups(page.links());
+          case LinkStore.Unlisted why ->
+              throw new UnreachableException(why.reason().message(), why.retryAfter());
+        });
   }
 
   /**
