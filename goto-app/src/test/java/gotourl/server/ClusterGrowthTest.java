@@ -203,7 +203,13 @@ class ClusterGrowthTest {
         for (String order : List.of("", "&order=created")) {
           String path = "links?archived=false&groupCodes=true" + order;
           var _ = costs.take();
-          assertThat(server.api("GET", path, "").text()).contains("/c" + (LINKS - 20));
+          // A cluster numbers the rows of one request in any order, so any old links can be listed.
+          assertThat((List<?>) server.api("GET", path, "").json().get("links"))
+              .extracting(each ->
+                  Integer.parseInt(
+                      String.valueOf(((Map<?, ?>) each).get("shortCode")).substring(1)))
+              .hasSize(100)
+              .allMatch(number -> number < LINKS);
           long statements = costs.take().statements();
           System.out.println(path + ": " + statements + " statements");
           assertThat(statements)
