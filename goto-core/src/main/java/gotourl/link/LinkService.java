@@ -298,9 +298,17 @@ public final class LinkService {
    * previous code has its own. {@link PendingPage#cancel} stops the search.
    */
   public PendingPage history(LinkKey key) {
-    return store
-        .history(key)
-        .derive((own, result) -> new LinkHistory(access).join(access.visibleHistory(own), result));
+    return joined(store.history(key));
+  }
+
+  /** Works like {@link #history(LinkKey)}, for a record that this service has just returned. */
+  public PendingPage history(Link record) {
+    return joined(store.history(record));
+  }
+
+  private PendingPage joined(PendingPage history) {
+    return history.derive(
+        (own, result) -> new LinkHistory(access).join(access.visibleHistory(own), result));
   }
 
   /** Resolves a record that this service has returned to its link with all its codes. */

@@ -297,7 +297,12 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    */
   PendingPage history(LinkKey key);
 
-  /** Works like {@link #history}, for one of a link's {@link Lineage#deletedCodes}. */
+  /** Works like {@link #history(LinkKey)}, but saves a cluster from looking up the record again. */
+  default PendingPage history(Link record) {
+    return history(record.key());
+  }
+
+  /** Works like {@link #history(LinkKey)}, for one of a link's {@link Lineage#deletedCodes}. */
   PendingPage deletedHistory(long deletedCode);
 
   /**

@@ -371,7 +371,8 @@ public abstract class LinkStoreContract {
       added(store.add(key("other" + i), "http://b/"));
     }
     assertThat(Listings.page(store.history(key("a"))))
-        .isEqualTo(new Page(versions, Optional.empty()));
+        .isEqualTo(new Page(versions, Optional.empty()))
+        .isEqualTo(Listings.page(store.history(versions.getLast())));
     assertThat(Listings.page(store.history(key("other1"))).links()).hasSize(1);
   }
 
@@ -403,9 +404,10 @@ public abstract class LinkStoreContract {
   @Test
   void aMissingLinkHasNoHistory() {
     assertThat(Listings.page(store.history(key("a"))).links()).isEmpty();
-    added(store.add(key("a"), "http://a/"));
+    Link removed = added(store.add(key("a"), "http://a/"));
     join(store.remove(key("a"), ANY));
     assertThat(Listings.page(store.history(key("a"))).links()).isEmpty();
+    assertThat(Listings.page(store.history(removed)).links()).isEmpty();
     Link again = added(store.add(key("a"), "http://b/"));
     assertThat(Listings.page(store.history(key("a"))).links()).containsExactly(again);
   }

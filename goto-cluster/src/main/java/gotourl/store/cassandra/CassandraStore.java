@@ -601,6 +601,11 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
+  public PendingPage history(Link record) {
+    return lists.history(record);
+  }
+
+  @Override
   public PendingPage deletedHistory(long deletedCode) {
     return lists.deletedHistory(deletedCodes, deletedCode);
   }

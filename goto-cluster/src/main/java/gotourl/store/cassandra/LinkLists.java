@@ -236,6 +236,10 @@ record LinkLists(
             Optional.empty()));
   }
 
+  PendingPage history(Link record) {
+    return page(_ -> new Page(links.versions(record.key(), record.number()), Optional.empty()));
+  }
+
   PendingPage deletedHistory(DeletedCodes deleted, long number) {
     return page(_ -> new Page(deleted.versions(number), Optional.empty()));
   }

@@ -75,7 +75,7 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
       return completedStage(joinedGroups(List.of(link)));
     }
     return Blocking.start(() ->
-        switch (Blocking.await(visible.history(link.key()))) {
+        switch (Blocking.await(visible.history(link))) {
           case LinkStore.Page page -> joinedGroups(page.links());
           case LinkStore.Unlisted why ->
               throw new UnreachableException(why.reason().message(), why.retryAfter());

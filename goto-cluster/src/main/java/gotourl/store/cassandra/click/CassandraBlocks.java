@@ -301,10 +301,11 @@ final class CassandraBlocks implements BlockStore {
         all, month -> List.of(month.bind(deleteMonth).setLong("written", ClickTimes.micros(time))));
     days.delete(
         listed.stream().flatMap(each -> Stream.of(each, each.firstPart())).distinct().toList());
-    months.invalidate(listed);
     // Servers of earlier versions list each month only once.
-    if (oldest.get() != OldestServer.SCHEMA_1) {
-      months.remove(all, time);
+    if (oldest.get() == OldestServer.SCHEMA_1) {
+      months.invalidate(listed);
+    } else {
+      months.remove(all, Set.copyOf(listed), time);
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -168,15 +169,26 @@ final class LinkMonths {
 
   /** Deletes the cached totals of months whose blocks have just changed. */
   void invalidate(Collection<LinkMonth> months) {
-    Instant now = retention.clock().instant();
-    batches.run(
-        months,
-        month -> List.of(month.bind(invalidateTotal).setLong("written", ClickTimes.micros(now))));
+    batches.run(months, month -> List.of(invalidation(month)));
   }
 
-  /** Removes months from the list, unless they have a block that was recorded after the time. */
-  void remove(Collection<LinkMonth> months, Instant time) {
+  private BoundStatement invalidation(LinkMonth month) {
+    return month
+        .bind(invalidateTotal)
+        .setLong("written", ClickTimes.micros(retention.clock().instant()));
+  }
+
+  /**
+   * Removes months from the list, unless they have a block that was recorded after the time.
+   *
+   * @param changed those of them whose cached totals are deleted in any case
+   */
+  void remove(Collection<LinkMonth> months, Set<LinkMonth> changed, Instant time) {
     batches.run(
-        months, month -> List.of(month.bind(remove).setLong("written", ClickTimes.micros(time))));
+        months,
+        month -> {
+          BoundStatement removal = month.bind(remove).setLong("written", ClickTimes.micros(time));
+          return changed.contains(month) ? List.of(invalidation(month), removal) : List.of(removal);
+        });
   }
 }
