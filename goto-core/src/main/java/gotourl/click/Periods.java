@@ -81,6 +81,13 @@ public record Periods(long[] starts) {
     return Instant.ofEpochSecond(starts[period]);
   }
 
+  /**
+   * Returns the period of an aggregate's epoch hour, which is the one in which it starts, or -1.
+   */
+  public int ofHour(long hour) {
+    return of(Duration.ofHours(hour).toSeconds());
+  }
+
   /** Returns the period that contains a time in Unix seconds, or -1 if there is none. */
   public int of(long second) {
     if (second < starts[0] || second >= starts[starts.length - 1]) {

@@ -1,6 +1,5 @@
 package gotourl.click;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,6 +50,7 @@ public final class UnnamedClicks {
     resets.add(new Reset(link, day, hours));
   }
 
+  /** Returns the groups that have such clicks. */
   public Set<LinkGroup> groups() {
     return Set.copyOf(byGroup.keySet());
   }
@@ -68,12 +68,7 @@ public final class UnnamedClicks {
             IntStream.range(0, HOURS)
                 .filter(hour -> (reset.hours & (1 << hour)) != 0)
                 .mapToLong(hour -> reset.day * HOURS + hour))
-        .filter(hour -> isIn(range, hour))
+        .filter(hour -> range.ofHour(hour) >= 0)
         .count();
-  }
-
-  /** Returns whether a report counts an hour, which it does in the period in which it starts. */
-  public static boolean isIn(Periods range, long hour) {
-    return range.of(Duration.ofHours(hour).toSeconds()) >= 0;
   }
 }

@@ -12,21 +12,26 @@ import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
 import gotourl.click.UnnamedClicks;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * The links that a cluster's aggregates name in a time range: at most 256 for each day.
  *
- * @param unnamed the aggregates' other clicks
+ * @param unnamed the aggregates' other clicks, which only a share needs
  */
-record NamedLinks(Breakdown links, int limit, boolean mayLackClicks, UnnamedClicks unnamed) {
+record NamedLinks(
+    Breakdown links, int limit, boolean mayLackClicks, Optional<UnnamedClicks> unnamed) {
 
-  static NamedLinks read(ClickStore clicks, ClickFilter filter, Periods range, QueryBudget budget) {
+  static NamedLinks read(
+      ClickStore clicks, ClickFilter filter, Periods range, boolean isShare, QueryBudget budget) {
     int limit = clicks.limits().links();
-    UnnamedClicks unnamed = new UnnamedClicks();
+    var query = new StatisticsQuery(filter, range, Set.of(Dimension.LINK), limit);
+    Optional<UnnamedClicks> unnamed = isShare ? Optional.of(new UnnamedClicks()) : Optional.empty();
     Statistics statistics =
-        clicks.statistics(
-            new StatisticsQuery(filter, range, Set.of(Dimension.LINK), limit), unnamed, budget);
+        unnamed.isPresent()
+            ? clicks.statistics(query, unnamed.get(), budget)
+            : clicks.statistics(query, budget);
     return new NamedLinks(
         Objects.requireNonNull(statistics.by().get(Dimension.LINK)),
         limit,

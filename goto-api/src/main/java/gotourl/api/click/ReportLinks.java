@@ -225,7 +225,9 @@ final class ReportLinks {
   NamedLinks named(ClickFilter sums) throws ApiException {
     NamedLinks links = named.get(sums);
     if (links == null) {
-      links = queries.query(scope.call(), budget -> NamedLinks.read(clicks, sums, days, budget));
+      links =
+          queries.query(
+              scope.call(), budget -> NamedLinks.read(clicks, sums, days, isShare, budget));
       named.put(sums, links);
     }
     return links;

@@ -50,7 +50,8 @@ record SharePrivacy(ClickScope scope, Shares shares, NamedLinks named) {
     ClickStore clicks = scope.totals().clicks();
     return privateLinksPass(links -> {
       long reset =
-          clicks.countPublicResetClicks(links, shown, named.unnamed(), privatePart.unnamed());
+          clicks.countPublicResetClicks(
+              links, shown, named.unnamed().orElseThrow(), privatePart.unnamed().orElseThrow());
       return clicks.countWithin(links, days) + reset <= privatePart.clicksOf(links);
     });
   }

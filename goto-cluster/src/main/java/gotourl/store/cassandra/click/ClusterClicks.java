@@ -318,7 +318,7 @@ public final class ClusterClicks implements ServerClicks {
 
   @Override
   public Statistics statistics(StatisticsQuery query, UnnamedClicks unnamed, QueryBudget budget) {
-    return sumQueries(budget).statistics(List.of(query), unnamed).getFirst();
+    return sumQueries(budget).statistics(query, unnamed);
   }
 
   private SumQueries sumQueries(QueryBudget budget) {
@@ -331,7 +331,7 @@ public final class ClusterClicks implements ServerClicks {
       return List.of();
     }
     if (!(queries.getFirst().filter().links() instanceof LinkNumbers links)) {
-      return sumQueries(budget).statistics(queries, null);
+      return sumQueries(budget).statistics(queries);
     }
     return queries.size() == 1 || RangeVisitors.fit(queries)
         ? ClusterStatisticsScan.statistics(queries, lastDay(), blocks, links, budget)
@@ -417,6 +417,9 @@ public final class ClusterClicks implements ServerClicks {
   @Override
   public long countPublicResetClicks(
       LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
+    if (inPublic.groups().isEmpty()) {
+      return 0;
+    }
     AtomicLong unnamed = new AtomicLong();
     sums.forEachReset(
         links, reset -> unnamed.addAndGet(reset.countPublic(range, inPublic, inPrivate)));

@@ -10,24 +10,20 @@ import gotourl.click.LinkGroup;
 import gotourl.click.PlaceName;
 import gotourl.click.UnnamedClicks;
 import gotourl.io.MalformedRecordException;
-import gotourl.io.Varint;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The click counts of a link group for one UTC day, per hour and per value of each dimension. The
@@ -35,15 +31,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * values    version u8 | clicks | first on link | first today | table of origins | tables ...
- *           | (zigzag link number | epoch milliseconds of its last deletion) ...
- *           | (zigzag RESETS + link number | hours of its reset clicks) ...
+ *           | erased links
  * details   clicks without a visitor | visitors | tables ... | links, per table
  * </pre>
  *
- * <p>Clicks are {@link HourCounts}, tables are {@link FrequentValues}, and the visitors are a
- * {@link VisitorSample}. In version 0, the values are the version, the clicks and the tables of
- * {@link #VERSION_0}, and the details are only the visitors. Aggregates written before schema
- * version 4 end after the tables.
+ * <p>Clicks are {@link HourCounts}, tables are {@link FrequentValues}, erased links are {@link
+ * ErasedLinks}, and the visitors are a {@link VisitorSample}. In version 0, the values are the
+ * version, the clicks and the tables of {@link #VERSION_0}, and the details are only the visitors.
+ * Aggregates written before schema version 4 end after the tables.
  */
 public final class DaySum {
 
@@ -93,29 +88,12 @@ public final class DaySum {
   /** The number of sampled visitors that take as much memory as one dimension value. */
   private static final int VISITORS_PER_VALUE = 6;
 
-  /**
-   * The key in {@link #clickedSinceDeletion} that marks an aggregate whose rare links were dropped
-   * before others were erased. It is no link's number, and earlier versions preserve it.
-   */
-  private static final long DROPPED_LINKS = Long.MIN_VALUE;
-
-  /**
-   * The offset of the stored keys of {@link #resetHours}. Release 0.7.0 takes them for unknown
-   * links in {@link #clickedSinceDeletion}, and preserves them.
-   */
-  private static final long RESETS = DROPPED_LINKS + 1;
-
   private final HourCounts clicks = new HourCounts();
   private final HourCounts firstOnLink = new HourCounts();
   private final HourCounts firstToday = new HourCounts();
   private final FrequentValues origins = new FrequentValues();
   private final Map<Dimension, FrequentValues> tables = new EnumMap<>(Dimension.class);
-
-  /** For links that were clicked again after a deletion, the time of that deletion. */
-  private final Map<Long, Long> clickedSinceDeletion = new TreeMap<>();
-
-  /** For links that a reset has erased, the hours in which people clicked them, one bit each. */
-  private final Map<Long, Integer> resetHours = new TreeMap<>();
+  private final ErasedLinks erased = new ErasedLinks();
 
   private HourCounts withoutVisitor = new HourCounts();
   private VisitorSample visitors = new VisitorSample();
@@ -145,11 +123,11 @@ public final class DaySum {
     ClickDeletion deletion = deletions.get(click.link());
     boolean isDeleted = deletion != null && deletion.covers(click, isLive);
     if (deletion != null && !isDeleted) {
-      clickedSinceDeletion.merge(click.link(), deletion.time().toEpochMilli(), Math::max);
+      erased.addClickSince(deletion);
     }
     int hour = (int) (Math.floorMod(click.time().getEpochSecond(), DAY) / HOUR);
     if (deletion != null && isDeleted && deletion.isReset() && !click.isBot()) {
-      addResetHours(click.link(), 1 << hour);
+      erased.addResetHours(click.link(), 1 << hour);
     }
     int slot = HourCounts.slot(hour, click.isBot());
     clicks.add(slot, 1);
@@ -174,12 +152,6 @@ public final class DaySum {
     });
   }
 
-  private void addResetHours(long link, int hours) {
-    if (hours != 0) {
-      resetHours.merge(link, hours, (one, other) -> one | other);
-    }
-  }
-
   /**
    * Adds another aggregate of the same day. The same deletions must have been applied to both.
    *
@@ -196,9 +168,7 @@ public final class DaySum {
     withoutVisitor.add(other.withoutVisitor);
     origins.add(other.origins);
     tables.forEach((dimension, table) -> table.add(other.table(dimension)));
-    other.clickedSinceDeletion.forEach(
-        (link, time) -> clickedSinceDeletion.merge(link, time, Math::max));
-    other.resetHours.forEach(this::addResetHours);
+    erased.add(other.erased);
     return true;
   }
 
@@ -210,12 +180,12 @@ public final class DaySum {
    * @return whether the aggregate has changed
    */
   public boolean erase(long day, Map<Long, ClickDeletion> deletions) {
-    LongPredicate isDeleted = link -> isPending(deletions.get(link));
+    LongPredicate isDeleted = link -> erased.isPending(deletions.get(link));
     FrequentValues links = table(Dimension.LINK);
     boolean namesAllLinks = links.total() == clicks.total();
     List<ClickDeletion> possible =
         deletions.values().stream()
-            .filter(each -> each.days().contains(day) && isPending(each))
+            .filter(each -> each.days().contains(day) && erased.isPending(each))
             .filter(each -> !namesAllLinks || links.has(List.of(Long.toString(each.link()))))
             .toList();
     Predicate<List<String>> mayBeDeleted =
@@ -226,28 +196,19 @@ public final class DaySum {
         !namesAllLinks && (links.size() >= FrequentValues.MAX_VALUES || links.wasPruned());
     links.forEach((name, hourly) -> {
       ClickDeletion deletion = deletions.get(Long.parseLong(name.getFirst()));
-      if (deletion != null && deletion.isReset() && isPending(deletion)) {
-        addResetHours(deletion.link(), hourly.hoursOfPeople());
+      if (deletion != null && deletion.isReset() && erased.isPending(deletion)) {
+        erased.addResetHours(deletion.link(), hourly.hoursOfPeople());
       }
     });
     boolean isChanged = links.removeIf(link -> isDeleted.test(Long.parseLong(link.getFirst())));
     if (isChanged && wasFull) {
-      clickedSinceDeletion.put(DROPPED_LINKS, 0L);
+      erased.markDroppedLinks();
     }
-    isChanged |= resetHours.keySet().removeIf(link -> isPurged(deletions.get(link)));
+    isChanged |= erased.removePurged(deletions);
     for (Dimension dimension : EXPIRING) {
       isChanged |= table(dimension).removeLinks(isDeleted, mayBeDeleted);
     }
     return isChanged;
-  }
-
-  private static boolean isPurged(@Nullable ClickDeletion deletion) {
-    return deletion != null && !deletion.isReset();
-  }
-
-  private boolean isPending(@Nullable ClickDeletion deletion) {
-    return deletion != null
-        && deletion.time().toEpochMilli() > clickedSinceDeletion.getOrDefault(deletion.link(), 0L);
   }
 
   /** Counts a click without its hour or details, for the all-time aggregate. */
@@ -288,7 +249,7 @@ public final class DaySum {
       if (hasDroppedValues(Dimension.LINK)) {
         unnamed.addCrowded(group, day);
       }
-      resetHours.forEach((link, hours) -> unnamed.addReset(link, day, hours));
+      erased.forEachReset((link, hours) -> unnamed.addReset(link, day, hours));
     }
   }
 
@@ -330,8 +291,7 @@ public final class DaySum {
   /** Returns whether rare values may have been dropped. Otherwise only purged ones are missing. */
   boolean hasDroppedValues(Dimension dimension) {
     FrequentValues table = dimension.isDerived() ? origins : table(dimension);
-    boolean isMarked =
-        dimension == Dimension.LINK && clickedSinceDeletion.containsKey(DROPPED_LINKS);
+    boolean isMarked = dimension == Dimension.LINK && erased.hadDroppedLinks();
     return table.total() < clicks.total()
         && (isMarked || table.size() >= ClickStore.FEW_CLUSTER_VALUES || table.wasPruned());
   }
@@ -359,16 +319,9 @@ public final class DaySum {
     clicks.write(head);
     firstOnLink.write(head);
     firstToday.write(head);
-    Map<Long, Long> ofLinks = new LinkedHashMap<>(clickedSinceDeletion);
-    resetHours.forEach((link, hours) -> ofLinks.put(RESETS + link, (long) hours));
-    ByteBuffer tail = ByteBuffer.allocate(2 * Varint.MAX_LONG_BYTES * ofLinks.size());
-    ofLinks.forEach((key, value) -> {
-      Varint.writeZigzag(tail, key);
-      Varint.write(tail, value);
-    });
     List<ByteBuffer> parts = new ArrayList<>(List.of(head.flip(), origins.encode()));
     KEPT.forEach(dimension -> parts.add(table(dimension).encode()));
-    parts.add(tail.flip());
+    parts.add(erased.encode());
     return join(parts);
   }
 
@@ -422,19 +375,7 @@ public final class DaySum {
     readIf(wanted.stream().anyMatch(Dimension::isDerived), origins, values, Origins.WIDTH);
     List<Dimension> needed = wanted.stream().map(DaySum::stored).toList();
     KEPT.forEach(each -> readIf(needed.contains(each), table(each), values, 1));
-    while (values.hasRemaining()) {
-      long key = Varint.readZigzag(values);
-      long value = Varint.read(values);
-      // Orphans have negative numbers too, but those are close to 0.
-      if (key >= RESETS && key < RESETS / 2) {
-        if (value >>> HourCounts.HOURS != 0) {
-          throw new IllegalArgumentException("a reset has hours beyond its day");
-        }
-        resetHours.put(key - RESETS, (int) value);
-      } else {
-        clickedSinceDeletion.put(key, value);
-      }
-    }
+    erased.read(values);
     if (details.hasRemaining()) {
       withoutVisitor.read(details);
       visitors = VisitorSample.read(details);

@@ -27,8 +27,6 @@ final class LinkReset {
   /** How long servers may have used a link's earlier version. */
   private static final Duration STALE = Duration.ofMinutes(30);
 
-  private static final long HOUR = Duration.ofHours(1).toSeconds();
-
   private record Code(Map<Long, Long> byHour, Map<LinkGroup, Map<Long, Long>> campaigns) {}
 
   private final LinkNumbers links;
@@ -75,8 +73,8 @@ final class LinkReset {
   List<ResetClicks> clicks(Instant now) {
     Map<LinkGroup, Long> firstHours = new HashMap<>();
     await(joined)
-        .forEach((group, time) ->
-            firstHours.put(group, Math.ceilDiv(time.plus(STALE).getEpochSecond(), HOUR)));
+        .forEach(
+            (group, time) -> firstHours.put(group, ClickTimes.firstHourFrom(time.plus(STALE))));
     return links.stream()
         .mapToObj(
             link -> ResetClicks.of(link, now, code(link).byHour, firstHours, code(link).campaigns))

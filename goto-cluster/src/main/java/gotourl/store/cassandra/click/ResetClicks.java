@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,9 +60,9 @@ record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entri
             .collect(Collectors.toSet());
     Set<Long> entries = new HashSet<>();
     byHour.forEach((hour, clicks) -> entries.add(entry(ALL, hour, clicks)));
-    firstHours.forEach((group, hour) -> entries.add(entry(position(groups, group), hour, 0)));
+    firstHours.forEach((group, hour) -> entries.add(entry(position(groups, hash(group)), hour, 0)));
     campaigns.forEach((group, hours) -> {
-      int position = position(groups, group);
+      int position = position(groups, hash(group));
       hours.forEach((hour, clicks) -> entries.add(entry(position, hour, clicks)));
     });
     return new ResetClicks(link, time, groups, entries);
@@ -69,7 +71,7 @@ record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entri
   /** Returns the epoch days whose aggregates may have kept the link's hours. */
   Set<Long> days() {
     Set<Long> days = new HashSet<>(ClickDeletion.backlogDays(time));
-    at(ALL).keySet().forEach(hour -> days.add(hour / HourCounts.HOURS));
+    at(byPosition(), ALL).keySet().forEach(hour -> days.add(hour / HourCounts.HOURS));
     return days;
   }
 
@@ -78,13 +80,13 @@ record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entri
    * the clicks of a group that its private aggregates are too small to hold.
    */
   long countPublic(Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
+    Map<Integer, NavigableMap<Long, Long>> byPosition = byPosition();
     long count = 0;
     for (LinkGroup group : inPublic.groups()) {
-      for (Map.Entry<Long, Long> each : in(group).entrySet()) {
+      for (Map.Entry<Long, Long> each : in(byPosition, group).entrySet()) {
         long hour = each.getKey();
         // A campaign may have no aggregate for these clicks, so they count only if it drops links.
-        if (UnnamedClicks.isIn(range, hour)
-            && (!group.isCampaign() || inPublic.isCrowded(group, hour))) {
+        if (range.ofHour(hour) >= 0 && (!group.isCampaign() || inPublic.isCrowded(group, hour))) {
           long notPrivate = each.getValue() - inPrivate.in(group.privatePart(), hour);
           count += Math.clamp(notPrivate, 0, inPublic.in(group, hour));
         }
@@ -94,28 +96,29 @@ record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entri
   }
 
   /** Returns the clicks that are known to belong to a group, by hour. */
-  private Map<Long, Long> in(LinkGroup group) {
-    if (!groups.contains(hash(group))) {
+  private Map<Long, Long> in(Map<Integer, NavigableMap<Long, Long>> byPosition, LinkGroup group) {
+    int hash = hash(group);
+    if (!groups.contains(hash)) {
       return Map.of();
     }
-    Map<Long, Long> own = at(position(groups, group));
-    if (group.isCampaign()) {
-      return own;
-    }
-    long first = Collections.min(own.keySet());
-    Map<Long, Long> all = at(ALL);
-    all.keySet().removeIf(hour -> hour < first);
-    return all;
+    NavigableMap<Long, Long> own = at(byPosition, position(groups, hash));
+    return group.isCampaign() ? own : at(byPosition, ALL).tailMap(own.firstKey());
   }
 
-  private Map<Long, Long> at(int position) {
-    Map<Long, Long> byHour = new HashMap<>();
+  private static NavigableMap<Long, Long> at(
+      Map<Integer, NavigableMap<Long, Long>> byPosition, int position) {
+    return byPosition.getOrDefault(position, Collections.emptyNavigableMap());
+  }
+
+  /** Decodes the entries into the clicks of each position and hour. */
+  private Map<Integer, NavigableMap<Long, Long>> byPosition() {
+    Map<Integer, NavigableMap<Long, Long>> byPosition = new HashMap<>();
     for (long entry : entries) {
-      if (entry >>> (HOUR_BITS + CLICK_BITS) == position) {
-        byHour.put((entry >>> CLICK_BITS) & MAX_HOUR, entry & MAX_CLICKS);
-      }
+      byPosition
+          .computeIfAbsent((int) (entry >>> (HOUR_BITS + CLICK_BITS)), _ -> new TreeMap<>())
+          .put((entry >>> CLICK_BITS) & MAX_HOUR, entry & MAX_CLICKS);
     }
-    return byHour;
+    return byPosition;
   }
 
   private static long entry(long position, long hour, long clicks) {
@@ -124,8 +127,7 @@ record ResetClicks(long link, Instant time, Set<Integer> groups, Set<Long> entri
         | Math.min(clicks, MAX_CLICKS);
   }
 
-  private static int position(Set<Integer> groups, LinkGroup group) {
-    int hash = hash(group);
+  private static int position(Set<Integer> groups, int hash) {
     return (int) groups.stream().filter(other -> other <= hash).count();
   }
 

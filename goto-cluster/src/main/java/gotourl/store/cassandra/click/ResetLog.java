@@ -1,6 +1,7 @@
 package gotourl.store.cassandra.click;
 
 import gotourl.click.LinkNumbers;
+import gotourl.click.Orphan;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
@@ -59,9 +60,15 @@ final class ResetLog {
     window.run(links, link -> delete.bind(partition(link), Instant.ofEpochMilli(link)));
   }
 
+  /** Reads the resets of some links. Orphan visits are never reset. */
   void forEach(LinkNumbers links, Consumer<ResetClicks> action) {
     List<List<Long>> queries =
-        links.stream().boxed().collect(Collectors.groupingBy(ResetLog::partition)).values().stream()
+        links.stream()
+            .filter(link -> !Orphan.isOrphan(link))
+            .boxed()
+            .collect(Collectors.groupingBy(ResetLog::partition))
+            .values()
+            .stream()
             .flatMap(some -> some.stream().gather(Gatherers.windowFixed(LINKS_PER_QUERY)))
             .toList();
     window.run(

@@ -12,6 +12,7 @@ import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.click.UnnamedClicks;
 import gotourl.store.cassandra.click.SumStore.Sum;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.clicks.Breakdowns;
 import java.time.Instant;
 import java.util.BitSet;
@@ -24,11 +25,11 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers several queries with one filter from aggregates, which it reads and decodes once.
@@ -66,12 +67,21 @@ record SumQueries(
     };
   }
 
-  /**
-   * Answers the queries.
-   *
-   * @param unnamed if not null, receives the clicks without a link. That needs a breakdown by link
-   */
-  List<Statistics> statistics(List<StatisticsQuery> queries, @Nullable UnnamedClicks unnamed) {
+  List<Statistics> statistics(List<StatisticsQuery> queries) {
+    return statistics(queries, (_, _) -> {});
+  }
+
+  /** Answers a query with a breakdown by link, and collects the clicks without a link. */
+  Statistics statistics(StatisticsQuery query, UnnamedClicks unnamed) {
+    return statistics(
+            List.of(query),
+            (key, sum) -> sum.addUnnamedTo(unnamed, new LinkGroup(key.group()), key.day()))
+        .getFirst();
+  }
+
+  /** Answers the queries. The observer sees each aggregate that a query's first pass adds. */
+  private List<Statistics> statistics(
+      List<StatisticsQuery> queries, BiConsumer<SumKey, DaySum> observer) {
     ClickFilter filter = queries.getFirst().filter();
     List<LinkGroup> groups = groups(filter);
     long withBreakdowns = queries.stream().filter(query -> !query.by().isEmpty()).count();
@@ -81,11 +91,20 @@ record SumQueries(
     try {
       Optional<String> campaign = filter.campaign();
       List<SumScan> pass = scans;
-      for (boolean isFirst = true; !pass.isEmpty(); isFirst = false) {
+      while (!pass.isEmpty()) {
         if (campaign.isPresent()) {
           expect(campaign.get(), groups, pass);
         }
-        read(groups, pass, SumScan::dimensions, SumScan::add, isFirst ? unnamed : null);
+        read(
+            groups,
+            pass,
+            SumScan::dimensions,
+            (scan, key, sum) -> {
+              scan.add(key.day(), sum);
+              if (scans.contains(scan)) {
+                observer.accept(key, sum);
+              }
+            });
         pass = pass.stream().flatMap(scan -> scan.endPass().stream()).toList();
       }
       return scans.stream().map(SumScan::result).toList();
@@ -100,16 +119,19 @@ record SumQueries(
         List.of(GroupSums.LINKS),
         scans,
         _ -> Set.of(Dimension.UTM_CAMPAIGN),
-        (scan, day, sum) -> scan.expectCampaign(campaign, day, sum),
-        null);
+        (scan, key, sum) -> scan.expectCampaign(campaign, key.day(), sum));
     LinkGroup ofPrivateLinks = LinkGroup.ofCampaign(campaign).privatePart();
     if (!selected.contains(ofPrivateLinks)) {
-      read(List.of(ofPrivateLinks), scans, _ -> Set.of(), SumScan::accountFor, null);
+      read(
+          List.of(ofPrivateLinks),
+          scans,
+          _ -> Set.of(),
+          (scan, key, sum) -> scan.accountFor(key.day(), sum));
     }
   }
 
   private interface Receiver {
-    void accept(SumScan scan, long day, DaySum sum);
+    void accept(SumScan scan, SumKey key, DaySum sum);
   }
 
   /** Passes each scan the aggregates of its days in order, and skips days that no scan covers. */
@@ -117,8 +139,7 @@ record SumQueries(
       List<LinkGroup> groups,
       List<SumScan> scans,
       Function<SumScan, Collection<Dimension>> wanted,
-      Receiver receiver,
-      @Nullable UnnamedClicks unnamed) {
+      Receiver receiver) {
     List<BitSet> covered = scans.stream().map(scan -> scan.days(lastDay)).toList();
     BitSet all = new BitSet();
     covered.forEach(all::or);
@@ -138,10 +159,7 @@ record SumQueries(
             Set<Dimension> dimensions = EnumSet.noneOf(Dimension.class);
             covering.forEach(scan -> dimensions.addAll(wanted.apply(scan)));
             DaySum sum = decode(row, dimensions);
-            covering.forEach(scan -> receiver.accept(scan, day, sum));
-            if (unnamed != null) {
-              sum.addUnnamedTo(unnamed, new LinkGroup(row.key().group()), day);
-            }
+            covering.forEach(scan -> receiver.accept(scan, row.key(), sum));
           });
     }
   }

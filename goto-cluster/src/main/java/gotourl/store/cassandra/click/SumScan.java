@@ -136,7 +136,7 @@ final class SumScan {
       long[] borders = periods.starts();
       for (int hour = 0; hour < HOURS; hour++) {
         long from = start + hour * HOUR;
-        periodOf[hour] = periods.of(from);
+        periodOf[hour] = periods.ofHour(start / HOUR + hour);
         selected |= periodOf[hour] >= 0 ? 1 << hour : 0;
         int found = Arrays.binarySearch(borders, from + 1);
         int next = found >= 0 ? found : -found - 1;

@@ -1,0 +1,108 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.io.Varint;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link DaySum} remembers about links whose clicks were deleted. Not thread-safe.
+ *
+ * <pre>
+ * (zigzag DROPPED | 0), if the aggregate had dropped rare links
+ * (zigzag link number | epoch milliseconds of its last deletion) ...
+ * (zigzag RESETS + link number | hours of its reset clicks) ...
+ * </pre>
+ *
+ * <p>Release 0.7.0 knows only the second kind. It takes the others for unknown links, and preserves
+ * them.
+ */
+final class ErasedLinks {
+
+  private static final long DROPPED = Long.MIN_VALUE;
+  private static final long RESETS = DROPPED + 1;
+
+  /** For links that were clicked again after a deletion, the time of that deletion. */
+  private final Map<Long, Long> clickedSince = new TreeMap<>();
+
+  /** For links that a reset has erased, the hours in which people clicked them, one bit each. */
+  private final Map<Long, Integer> resetHours = new TreeMap<>();
+
+  private boolean hadDroppedLinks;
+
+  /** Notes a click after a deletion, so that applying the deletion again leaves it alone. */
+  void addClickSince(ClickDeletion deletion) {
+    clickedSince.merge(deletion.link(), deletion.time().toEpochMilli(), Math::max);
+  }
+
+  /** Returns whether there is a deletion, and the aggregate has no later click of its link. */
+  boolean isPending(@Nullable ClickDeletion deletion) {
+    return deletion != null
+        && deletion.time().toEpochMilli() > clickedSince.getOrDefault(deletion.link(), 0L);
+  }
+
+  void addResetHours(long link, int hours) {
+    if (hours != 0) {
+      resetHours.merge(link, hours, (one, other) -> one | other);
+    }
+  }
+
+  void forEachReset(BiConsumer<Long, Integer> action) {
+    resetHours.forEach(action);
+  }
+
+  /** Forgets the resets of permanently deleted links, and returns whether there were any. */
+  boolean removePurged(Map<Long, ClickDeletion> deletions) {
+    return resetHours
+        .keySet()
+        .removeIf(link -> deletions.get(link) instanceof ClickDeletion each && !each.isReset());
+  }
+
+  /** Notes that the aggregate had dropped rare links, which its size no longer shows. */
+  void markDroppedLinks() {
+    hadDroppedLinks = true;
+  }
+
+  boolean hadDroppedLinks() {
+    return hadDroppedLinks;
+  }
+
+  void add(ErasedLinks other) {
+    other.clickedSince.forEach((link, time) -> clickedSince.merge(link, time, Math::max));
+    other.resetHours.forEach(this::addResetHours);
+    hadDroppedLinks |= other.hadDroppedLinks;
+  }
+
+  ByteBuffer encode() {
+    Map<Long, Long> entries = new LinkedHashMap<>(hadDroppedLinks ? Map.of(DROPPED, 0L) : Map.of());
+    entries.putAll(clickedSince);
+    resetHours.forEach((link, hours) -> entries.put(RESETS + link, (long) hours));
+    ByteBuffer out = ByteBuffer.allocate(2 * Varint.MAX_LONG_BYTES * entries.size());
+    entries.forEach((key, value) -> {
+      Varint.writeZigzag(out, key);
+      Varint.write(out, value);
+    });
+    return out.flip();
+  }
+
+  /** Reads entries up to the end of the buffer. */
+  void read(ByteBuffer in) {
+    while (in.hasRemaining()) {
+      long key = Varint.readZigzag(in);
+      long value = Varint.read(in);
+      if (key == DROPPED) {
+        hadDroppedLinks = true;
+      } else if (key < RESETS / 2) { // Orphans have negative numbers too, but those are close to 0.
+        if (value >>> HourCounts.HOURS != 0) {
+          throw new IllegalArgumentException("a reset has hours beyond its day");
+        }
+        resetHours.put(key - RESETS, (int) value);
+      } else {
+        clickedSince.put(key, value);
+      }
+    }
+  }
+}
