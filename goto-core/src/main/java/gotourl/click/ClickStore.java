@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -236,10 +235,10 @@ public interface ClickStore {
    * Works like {@link #purge} for all clicks of a link that continues to exist.
    *
    * @param links the numbers of the link's codes
-   * @param joined the link's domain and tags, each with a time since which it has been there
-   *     without a break. Only a store that {@link #hasGroups} needs them
+   * @param joined returns the link's domain and tags, each with a time since which it has been
+   *     there without a break. It may block, and only a store that {@link #hasGroups} calls it
    */
-  default long reset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined)
+  default long reset(LinkNumbers links, Supplier<Map<LinkGroup, Instant>> joined)
       throws IOException {
     return purge(ClickFilter.of(links));
   }

@@ -297,7 +297,7 @@ final class ClicksResource {
       if (choice.code().isPresent()) {
         Link code = access.link(new LinkName(choice.code().get(), choice.domain()));
         LinkNumbers numbers = scope.numbers(code);
-        deletion = () -> clicks.reset(numbers, totals.joinedGroups(access.links(), code));
+        deletion = () -> clicks.reset(numbers, () -> totals.joinedGroups(access.links(), code));
       } else if (visitor.isPresent()) {
         deletion =
             () ->

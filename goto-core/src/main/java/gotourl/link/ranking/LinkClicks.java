@@ -1,7 +1,5 @@
 package gotourl.link.ranking;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-
 import gotourl.click.Aggregates;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 
 /**
@@ -61,25 +58,21 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
   }
 
   /**
-   * Starts finding out when a code's link joined its domain and tags, if {@link ClickStore#reset}
-   * needs that. It fails with an {@link UnreachableException} if the history cannot be read.
+   * Returns when a code's link joined its domain and tags, for {@link ClickStore#reset}.
    *
    * @param visible the service with the caller's access
+   * @throws UnreachableException if the history cannot be read
    */
-  public CompletionStage<Map<LinkGroup, Instant>> joinedGroups(LinkService visible, Link code) {
-    if (!clicks.hasGroups()) {
-      return completedStage(Map.of());
-    }
+  public Map<LinkGroup, Instant> joinedGroups(LinkService visible, Link code) {
     Link link = visible.linkOf(code);
     if (link.version() == 1) {
-      return completedStage(joinedGroups(List.of(link)));
+      return joinedGroups(List.of(link));
     }
-    return Blocking.start(() ->
-        switch (Blocking.await(visible.history(link))) {
-          case LinkStore.Page page -> joinedGroups(page.links());
-          case LinkStore.Unlisted why ->
-              throw new UnreachableException(why.reason().message(), why.retryAfter());
-        });
+    return switch (Blocking.await(visible.history(link))) {
+      case LinkStore.Page page -> joinedGroups(page.links());
+      case LinkStore.Unlisted why ->
+          throw new UnreachableException(why.reason().message(), why.retryAfter());
+    };
   }
 
   /**

@@ -39,7 +39,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -400,7 +399,7 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public long reset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined) {
+  public long reset(LinkNumbers links, Supplier<Map<LinkGroup, Instant>> joined) {
     LinkReset reset = new LinkReset(links, joined);
     // Counting comes first, because a long deletion could take the link's next clicks with it.
     DeletedClicks found = DeletedClicks.read(blocks.stored(), links, reset);

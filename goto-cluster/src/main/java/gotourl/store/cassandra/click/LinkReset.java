@@ -1,11 +1,10 @@
 package gotourl.store.cassandra.click;
 
-import static gotourl.concurrent.Blocking.await;
-
 import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
+import gotourl.concurrent.Blocking;
 import gotourl.store.cassandra.click.BlockStore.Quarter;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the {@link ResetClicks} of a link's codes while their clicks are being deleted. Without
@@ -30,17 +31,20 @@ final class LinkReset {
   private record Code(Map<Long, Long> byHour, Map<LinkGroup, Map<Long, Long>> campaigns) {}
 
   private final LinkNumbers links;
-  private final CompletionStage<Map<LinkGroup, Instant>> joined;
+  private final Supplier<Map<LinkGroup, Instant>> findJoined;
   private final Map<Long, Code> codes = new HashMap<>();
+
+  /** Runs beside the other queries, but only once it is known that a person has clicked. */
+  private @Nullable CompletionStage<Map<LinkGroup, Instant>> joined;
 
   /**
    * Begins the reset of one link.
    *
-   * @param joined see {@link gotourl.click.ClickStore#reset}
+   * @param findJoined see {@link gotourl.click.ClickStore#reset}
    */
-  LinkReset(LinkNumbers links, CompletionStage<Map<LinkGroup, Instant>> joined) {
+  LinkReset(LinkNumbers links, Supplier<Map<LinkGroup, Instant>> findJoined) {
     this.links = links;
-    this.joined = joined;
+    this.findJoined = findJoined;
   }
 
   private Code code(long link) {
@@ -51,6 +55,9 @@ final class LinkReset {
     long people = each.count().people();
     if (people > 0) {
       code(each.link()).byHour.merge(ClickTimes.hour(each.quarter()), people, Long::sum);
+      if (joined == null) {
+        joined = Blocking.start(findJoined);
+      }
     }
   }
 
@@ -72,9 +79,11 @@ final class LinkReset {
   /** Returns the observed clicks of each code. */
   List<ResetClicks> clicks(Instant now) {
     Map<LinkGroup, Long> firstHours = new HashMap<>();
-    await(joined)
-        .forEach(
-            (group, time) -> firstHours.put(group, ClickTimes.firstHourFrom(time.plus(STALE))));
+    if (joined != null) {
+      Blocking.await(joined)
+          .forEach(
+              (group, time) -> firstHours.put(group, ClickTimes.firstHourFrom(time.plus(STALE))));
+    }
     return links.stream()
         .mapToObj(
             link -> ResetClicks.of(link, now, code(link).byHour, firstHours, code(link).campaigns))

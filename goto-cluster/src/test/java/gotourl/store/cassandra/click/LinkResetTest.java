@@ -2,9 +2,9 @@ package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.HOURS;
-import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import gotourl.click.Aggregates;
 import gotourl.click.Click;
@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -222,11 +221,26 @@ class LinkResetTest {
     var failure = new IllegalStateException("no history");
 
     assertThatThrownBy(() ->
-            server.clicks().reset(LinkNumbers.of(LINK), CompletableFuture.failedStage(failure)))
+            server
+                .clicks()
+                .reset(
+                    LinkNumbers.of(LINK),
+                    () -> {
+                      throw failure;
+                    }))
         .isSameAs(failure);
 
     assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
     assertThat(reset(LINK)).isEqualTo(1);
+  }
+
+  @Test
+  void theHistoryIsNotReadIfNoPersonHasClickedTheLink() throws IOException {
+    server.record(Click.at(LINK, ClusterServer.NOW.minus(5, HOURS)).isBot(true).build());
+    server.clicks().share();
+
+    assertThat(server.clicks().reset(LinkNumbers.of(LINK), () -> fail("the history was read")))
+        .isEqualTo(1);
   }
 
   @Test
@@ -260,7 +274,7 @@ class LinkResetTest {
   }
 
   private long reset(long link) {
-    return server.clicks().reset(LinkNumbers.of(link), completedStage(joined));
+    return server.clicks().reset(LinkNumbers.of(link), () -> joined);
   }
 
   private List<Integer> countedDaysAgo(LinkGroup group, long link) {
