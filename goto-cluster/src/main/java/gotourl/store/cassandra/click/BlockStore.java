@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * Stores a cluster's clicks as opaque blocks of bytes. A block's key includes the click journal
@@ -87,6 +88,15 @@ public interface BlockStore {
 
   /** Streams the click counts of these links for each 15-minute interval that has clicks. */
   void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each);
+
+  /**
+   * Works like {@link #forEachQuarter} for all time, and returns each link's blocks, oldest first.
+   * They are fetched lazily, and may lack the clicks that are written after this call.
+   */
+  default LongFunction<Iterable<Block>> countAll(LinkNumbers links, Consumer<Quarter> each) {
+    forEachQuarter(links, 0, Integer.MAX_VALUE, each);
+    return link -> blocks(link, 0, Integer.MAX_VALUE, false);
+  }
 
   /** The encoded parts of a {@link DaySummary}. */
   @SuppressWarnings("ArrayRecordComponent") // equals() is never called.

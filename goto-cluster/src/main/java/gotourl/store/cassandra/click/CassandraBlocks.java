@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
+import gotourl.store.cassandra.click.LinkMonth.Slice;
 import gotourl.store.cassandra.click.LinkMonths.Listed;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -223,15 +225,21 @@ final class CassandraBlocks implements BlockStore {
   @Override
   public SortedMap<Long, Iterable<Block>> blocks(LinkNumbers links, long from, long until) {
     SortedMap<Long, Iterable<Block>> blocks = new TreeMap<>();
-    months.overlapping(links, from, until).stream()
-        .collect(Collectors.groupingBy(slice -> slice.month().link()))
-        .forEach((link, slices) -> {
-          var reads = slices.stream().map(slice -> slice.bind(readOldestFirst)).toList();
+    readsByLink(months.overlapping(links, from, until))
+        .forEach((link, reads) -> {
           BlockPages pages = new BlockPages(session, payloads, reads);
           pages.readAhead();
           blocks.put(link, () -> pages);
         });
     return blocks;
+  }
+
+  private Map<Long, List<BoundStatement>> readsByLink(List<Slice> slices) {
+    return slices.stream()
+        .collect(
+            Collectors.groupingBy(
+                slice -> slice.month().link(),
+                Collectors.mapping(slice -> slice.bind(readOldestFirst), Collectors.toList())));
   }
 
   @Override
@@ -241,8 +249,21 @@ final class CassandraBlocks implements BlockStore {
 
   @Override
   public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each) {
+    count(months.overlapping(links, from, until), each);
+  }
+
+  /** Lists the links' months only once. */
+  @Override
+  public LongFunction<Iterable<Block>> countAll(LinkNumbers links, Consumer<Quarter> each) {
+    List<Slice> slices = months.overlapping(links, 0, Integer.MAX_VALUE);
+    count(slices, each);
+    Map<Long, List<BoundStatement>> reads = readsByLink(slices);
+    return link -> () -> new BlockPages(session, payloads, reads.getOrDefault(link, List.of()));
+  }
+
+  private void count(List<Slice> slices, Consumer<Quarter> each) {
     counter.count(
-        months.overlapping(links, from, until),
+        slices,
         horizon(),
         (month, total) ->
             each.accept(

@@ -389,7 +389,7 @@ public final class ClusterClicks implements ServerClicks {
               + "other filter."
               + ONE_LINK);
     }
-    DeletedClicks found = DeletedClicks.read(blocks.stored(), numbers, null);
+    DeletedClicks found = new DeletedClicks(blocks.stored(), numbers, null);
     sums.forEachReset(numbers, found::include);
     Instant time = blocks.beginDeletion();
     sums.erase(found.describe(time));
@@ -402,7 +402,7 @@ public final class ClusterClicks implements ServerClicks {
   public long reset(LinkNumbers links, Supplier<Map<LinkGroup, Instant>> joined) {
     LinkReset reset = new LinkReset(links, joined);
     // Counting comes first, because a long deletion could take the link's next clicks with it.
-    DeletedClicks found = DeletedClicks.read(blocks.stored(), links, reset);
+    DeletedClicks found = new DeletedClicks(blocks.stored(), links, reset);
     Instant time = blocks.beginDeletion();
     List<ClickDeletion> deletions = found.describe(time);
     List<ResetClicks> recorded = reset.clicks(time);

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,28 +24,22 @@ final class DeletedClicks {
 
   private static final int MAX_BYTES = 4 << 20;
 
-  private final BlockStore store;
   private final LinkNumbers links;
   private final @Nullable LinkReset reset;
   private final Map<Long, Set<Long>> daysByLink = new HashMap<>();
   private final Map<Long, Set<Long>> resetDays = new HashMap<>();
+  private final LongFunction<Iterable<Block>> blocksOfLink;
   private long count;
-
-  private DeletedClicks(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
-    this.store = store;
-    this.links = links;
-    this.reset = reset;
-  }
 
   /**
    * Counts the clicks of some links.
    *
    * @param reset receives what is read about the clicks, or is null unless this is a reset
    */
-  static DeletedClicks read(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
-    DeletedClicks clicks = new DeletedClicks(store, links, reset);
-    store.forEachQuarter(links, 0, Integer.MAX_VALUE, clicks::add);
-    return clicks;
+  DeletedClicks(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
+    this.links = links;
+    this.reset = reset;
+    blocksOfLink = store.countAll(links, this::add);
   }
 
   private void add(Quarter each) {
@@ -91,7 +86,7 @@ final class DeletedClicks {
   private boolean tryCollectPages(long link, Set<Integer> pages) {
     int blocks = 0;
     long bytes = 0;
-    for (Block block : store.blocks(link, 0, Integer.MAX_VALUE, false)) {
+    for (Block block : blocksOfLink.apply(link)) {
       LinkBlock.read(
           block,
           click -> {

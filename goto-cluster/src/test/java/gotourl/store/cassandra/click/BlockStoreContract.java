@@ -176,6 +176,36 @@ public abstract class BlockStoreContract {
   }
 
   @Test
+  void aTotalThatWasReadDuringADeletionLosesTheDeletedClicks() {
+    now = Instant.now();
+    BlockStore store = blocks();
+    Instant before = Instant.parse("2026-03-05T10:00:00Z");
+    store.write(List.of(block(7, before, ONE, 1, 2)));
+    Instant time = store.beginDeletion();
+    now = now.plus(ClickTimes.MAX_SKEW.multipliedBy(2));
+    assertThat(store.totals(LinkNumbers.of(7))).containsOnlyKeys(7L);
+
+    store.delete(LinkNumbers.of(7), time);
+
+    assertThat(store.totals(LinkNumbers.of(7))).isEmpty();
+  }
+
+  @Test
+  void countingAllClicksAlsoReturnsTheBlocksOfEachLink() {
+    BlockStore store = blocks();
+    Block older = block(7, NOW.minus(Duration.ofDays(70)), ONE, 1, 2);
+    Block newer = block(7, NOW, ONE, 2, 3);
+    store.write(List.of(newer, older, block(8, NOW, ONE, 3, 4), block(10, NOW, ONE, 4, 5)));
+    List<Long> counts = new ArrayList<>();
+
+    var blocks = store.countAll(LinkNumbers.of(7, 8, 9), each -> counts.add(each.count().total()));
+
+    assertThat(counts).containsExactlyInAnyOrder(2L, 3L, 4L);
+    assertThat(blocks.apply(7)).extracting(Block::key).containsExactly(older.key(), newer.key());
+    assertThat(blocks.apply(9)).isEmpty();
+  }
+
+  @Test
   void aMergedBlockReplacesItsPartsEvenIfTheyAreWrittenAgain() {
     BlockStore store = blocks();
     List<Block> parts =
