@@ -56,9 +56,11 @@ final class ErasedLinks {
 
   /** Forgets the resets of permanently deleted links, and returns whether there were any. */
   boolean removePurged(Map<Long, ClickDeletion> deletions) {
-    return resetHours
-        .keySet()
-        .removeIf(link -> deletions.get(link) instanceof ClickDeletion each && !each.isReset());
+    return resetHours.keySet().removeIf(link -> isPurge(deletions.get(link)));
+  }
+
+  private static boolean isPurge(@Nullable ClickDeletion deletion) {
+    return deletion != null && !deletion.isReset();
   }
 
   /** Notes that the aggregate had dropped rare links, which its size no longer shows. */
