@@ -59,7 +59,8 @@ final class WorkbookFuzzer implements FuzzTarget {
       List.of(
           "#,##0.0?,%;[Red](0);\"z\"\t-1234.5e3\tHYPERLINK(\"http://t.test/\"&$A$2,\"x\")\ta",
           "[$-409]dddd d mmm yy h:mm:ss AM/PM\t45000.5\t_xlfn.CONCAT(\"t.test/\",'S'!C2)\t<é>",
-          "[<=9]\\a0_);General;@\t7\tIFERROR(IF(A2,HYPERLINK((C2)),{1}),\"\")\thttp://t.test/");
+          "[<=9]\\a0_);General;@\t7\tIFERROR(IF(A2,HYPERLINK((C2)),{1}),\"\")\thttp://t.test/",
+          "0".repeat(150) + ",".repeat(100) + "0\t7\t1\ta long format");
 
   @Override
   public List<byte[]> seeds() throws IOException {

@@ -19,6 +19,7 @@ final class DateRenderer {
     if (!section.isReproducible()) {
       return null;
     }
+    int hour = section.count("am/pm") > 0 ? (time.getHour() + 11) % 12 + 1 : time.getHour();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < section.tokens().size(); i++) {
       Token token = section.tokens().get(i);
@@ -26,10 +27,7 @@ final class DateRenderer {
           switch (token.code()) {
             case "", ".", ",", "/" -> token.text();
             case "am/pm" -> time.getHour() < 12 ? "AM" : "PM";
-            case "h", "hh" ->
-                padded(
-                    section.count("am/pm") > 0 ? (time.getHour() + 11) % 12 + 1 : time.getHour(),
-                    token);
+            case "h", "hh" -> padded(hour, token);
             case "s", "ss" -> padded(time.getSecond(), token);
             case "m", "mm" ->
                 isMinute(section.tokens(), i)

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a number using a {@link FormatSection}. Fractions and exponents are not supported. */
@@ -18,12 +19,29 @@ final class NumberRenderer {
   /** The index of the decimal point, or the number of tokens if there is none. */
   private final int point;
 
+  /** The number of placeholders before each token, and before the end. */
+  private final int[] placeholdersBefore;
+
+  /** Whether each token is a comma that follows a placeholder, or another such comma. */
+  private final boolean[] isSeparator;
+
+  private final boolean groupsThousands;
   private final StringBuilder out = new StringBuilder();
 
   private NumberRenderer(List<Token> tokens) {
     this.tokens = tokens;
     int index = tokens.indexOf(new Token(".", "."));
     this.point = index < 0 ? tokens.size() : index;
+    placeholdersBefore = new int[tokens.size() + 1];
+    isSeparator = new boolean[tokens.size()];
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      placeholdersBefore[i + 1] = placeholdersBefore[i] + (token.isDigit() ? 1 : 0);
+      isSeparator[i] =
+          i > 0 && token.code().equals(",") && (tokens.get(i - 1).isDigit() || isSeparator[i - 1]);
+    }
+    groupsThousands =
+        IntStream.range(0, point).anyMatch(i -> isSeparator[i] && placeholders(i, point) > 0);
   }
 
   /** Returns the number without formatting, and never with an exponent. */
@@ -59,7 +77,7 @@ final class NumberRenderer {
           }
         }
         case "." -> out.append(i == point && placeholders(0, i) == 0 ? integer + "." : ".");
-        case "," -> out.append(followsPlaceholder(i) ? "" : ",");
+        case "," -> out.append(isSeparator[i] ? "" : ",");
         case "general" -> {
           out.append(general(number.abs()));
           isZero = number.signum() == 0;
@@ -81,7 +99,7 @@ final class NumberRenderer {
     for (int i = 0; i < tokens.size(); i++) {
       if (tokens.get(i).code().equals("%")) {
         exponent += 2;
-      } else if (isSeparator(i) && placeholders(i, i < point ? point : tokens.size()) == 0) {
+      } else if (isSeparator[i] && placeholders(i, i < point ? point : tokens.size()) == 0) {
         exponent -= 3;
       }
     }
@@ -96,27 +114,10 @@ final class NumberRenderer {
       int at = integer.length() - 1 - power;
       String digit = at >= 0 ? integer.substring(at, at + 1) : filler(tokens.get(index));
       out.append(digit);
-      if (power > 0 && power % 3 == 0 && !digit.isBlank() && groupsThousands()) {
+      if (power > 0 && power % 3 == 0 && !digit.isBlank() && groupsThousands) {
         out.append(',');
       }
     }
-  }
-
-  private boolean groupsThousands() {
-    for (int i = 0; i < point; i++) {
-      if (isSeparator(i) && placeholders(i, point) > 0) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isSeparator(int index) {
-    return tokens.get(index).code().equals(",") && followsPlaceholder(index);
-  }
-
-  private boolean followsPlaceholder(int index) {
-    return index > 0 && (tokens.get(index - 1).isDigit() || isSeparator(index - 1));
   }
 
   /** Returns what a placeholder displays where the number has no digit. */
@@ -129,10 +130,6 @@ final class NumberRenderer {
   }
 
   private int placeholders(int from, int to) {
-    int count = 0;
-    for (int i = from; i < to; i++) {
-      count += tokens.get(i).isDigit() ? 1 : 0;
-    }
-    return count;
+    return placeholdersBefore[to] - placeholdersBefore[from];
   }
 }
