@@ -181,7 +181,7 @@ final class LinkMonths {
   /**
    * Removes months from the list, unless they have a block that was recorded after the time.
    *
-   * @param changed those of them whose cached totals are deleted in any case
+   * @param changed the months whose cached totals are deleted, even if they stay listed
    */
   void remove(Collection<LinkMonth> months, Set<LinkMonth> changed, Instant time) {
     batches.run(
