@@ -235,23 +235,28 @@ public interface ClickStore {
    * Works like {@link #purge} for all clicks of a link that continues to exist.
    *
    * @param links the numbers of the link's codes
-   * @param joined returns the link's domain and tags, each with a time since which it has been
-   *     there without a break. It may block, and only a store that {@link #hasGroups} calls it
+   * @param history reads the link's history. It may block, and only a store that {@link #hasGroups}
+   *     calls it
    */
-  default long reset(LinkNumbers links, Supplier<Map<LinkGroup, Instant>> joined)
-      throws IOException {
+  default long reset(LinkNumbers links, Supplier<GroupHistory> history) throws IOException {
     return purge(ClickFilter.of(links));
   }
 
   /**
-   * Returns how many clicks of people the {@linkplain Aggregates#publicPart public part} of some
-   * aggregates is known to have in a range, although a {@link #reset} has deleted them from these
-   * links. Clicks without such evidence are left out, so that a share never loses its breakdowns
-   * because of clicks that it does not have.
+   * Returns whether the unnamed clicks of some public aggregates may include one that a {@link
+   * #reset} has deleted from these links.
+   *
+   * @param inPrivate the unnamed clicks of the same groups' private parts
    */
-  default long countPublicResetClicks(
+  default boolean mayShowResetClicks(
       LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
-    return 0;
+    return false;
+  }
+
+  /** Works like {@link #mayShowResetClicks}, for the stored clicks of one link's codes. */
+  default boolean mayShowClicks(
+      LinkNumbers links, Supplier<GroupHistory> history, Periods range, UnnamedClicks inPublic) {
+    return false;
   }
 
   /** Starts an import of clicks recorded by another server. */

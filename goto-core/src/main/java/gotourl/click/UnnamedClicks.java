@@ -1,12 +1,9 @@
 package gotourl.click;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Collects the clicks of people that a cluster's aggregates count without their link, because it
@@ -16,59 +13,66 @@ public final class UnnamedClicks {
 
   private static final int HOURS = 24;
 
-  private record Reset(long link, long day, int hours) {}
+  private record Day(LinkGroup group, long day) {}
 
-  private final Map<LinkGroup, Map<Long, long[]>> byGroup = new HashMap<>();
-  private final Map<LinkGroup, Set<Long>> crowdedDays = new HashMap<>();
-  private final List<Reset> resets = new ArrayList<>();
+  private record Reset(long link, LinkGroup group, long hour) {}
 
-  public void add(LinkGroup group, long hour, long clicks) {
-    if (clicks > 0) {
-      long[] day =
-          byGroup
-              .computeIfAbsent(group, _ -> new HashMap<>())
-              .computeIfAbsent(hour / HOURS, _ -> new long[HOURS]);
-      day[(int) (hour % HOURS)] += clicks;
-    }
+  /** The hours with clicks of unknown links, in which bit n stands for hour n of the day. */
+  private final Map<Day, Integer> unknown = new HashMap<>();
+
+  private final Map<Day, Integer> unaggregated = new HashMap<>();
+  private final Set<LinkGroup> groups = new HashSet<>();
+  private final Map<Reset, Long> resets = new HashMap<>();
+
+  /** Notes that a group's aggregate has clicks that can be on any link. */
+  public void addUnknown(LinkGroup group, long hour) {
+    add(unknown, group, hour);
   }
 
-  /** Notes that an aggregate had too many links to name them all. */
-  public void addCrowded(LinkGroup group, long day) {
-    crowdedDays.computeIfAbsent(group, _ -> new HashSet<>()).add(day);
+  /** Notes that a campaign's total has clicks that are in neither part of its aggregates. */
+  public void addUnaggregated(LinkGroup campaign, long hour) {
+    add(unaggregated, campaign, hour);
   }
 
-  public boolean isCrowded(LinkGroup group, long hour) {
-    return crowdedDays.getOrDefault(group, Set.of()).contains(hour / HOURS);
+  private void add(Map<Day, Integer> hours, LinkGroup group, long hour) {
+    groups.add(group);
+    hours.merge(new Day(group, hour / HOURS), 1 << (hour % HOURS), (one, other) -> one | other);
   }
 
-  /**
-   * Notes that an aggregate named a link until its clicks were reset.
-   *
-   * @param hours the hours of those clicks, in which bit n stands for hour n of the day
-   */
-  public void addReset(long link, long day, int hours) {
-    resets.add(new Reset(link, day, hours));
+  /** Notes that an aggregate named a link until at least this many of its clicks were reset. */
+  public void addReset(long link, LinkGroup group, long hour, long clicks) {
+    resets.merge(new Reset(link, group, hour), clicks, Long::sum);
   }
 
-  /** Returns the groups that have such clicks. */
+  /** Returns the groups that have unknown or unaggregated clicks. */
   public Set<LinkGroup> groups() {
-    return Set.copyOf(byGroup.keySet());
+    return Set.copyOf(groups);
   }
 
-  public long in(LinkGroup group, long hour) {
-    long[] day = byGroup.getOrDefault(group, Map.of()).get(hour / HOURS);
-    return day == null ? 0 : day[(int) (hour % HOURS)];
+  public boolean hasUnknown(LinkGroup group, long hour) {
+    return has(unknown, group, hour);
   }
 
-  /** Returns the least number of clicks in a range that these links had before their reset. */
-  public long ofResetLinks(LinkNumbers links, Periods range) {
-    return resets.stream()
-        .filter(reset -> links.has(reset.link))
-        .flatMapToLong(reset ->
-            IntStream.range(0, HOURS)
-                .filter(hour -> (reset.hours & (1 << hour)) != 0)
-                .mapToLong(hour -> reset.day * HOURS + hour))
-        .filter(hour -> range.ofHour(hour) >= 0)
-        .count();
+  public boolean hasUnaggregated(LinkGroup campaign, long hour) {
+    return has(unaggregated, campaign, hour);
+  }
+
+  private static boolean has(Map<Day, Integer> hours, LinkGroup group, long hour) {
+    return (hours.getOrDefault(new Day(group, hour / HOURS), 0) & (1 << (hour % HOURS))) != 0;
+  }
+
+  /** Returns the least number of a link's reset clicks that a group has in an hour. */
+  public long countReset(long link, LinkGroup group, long hour) {
+    return resets.getOrDefault(new Reset(link, group, hour), 0L);
+  }
+
+  /** Returns the links that are known to have reset clicks in a range. */
+  public LinkNumbers resetLinks(Periods range) {
+    return LinkNumbers.of(
+        resets.keySet().stream()
+            .filter(reset -> range.ofHour(reset.hour) >= 0)
+            .mapToLong(Reset::link)
+            .distinct()
+            .toArray());
   }
 }

@@ -166,6 +166,19 @@ public record LinkFilter(List<Condition> conditions) {
     }
   }
 
+  /**
+   * Matches the links that may have stopped meeting a condition at or after a time. A storage
+   * engine may leave out those of which it knows better.
+   *
+   * @param group a {@link Tagged} or {@link OfDomain} condition
+   */
+  public record MayHaveLeft(Condition group, Instant since) implements Condition {
+    @Override
+    public boolean isMetBy(Link link) {
+      return !group.isMetBy(link) && !link.changed().isBefore(since);
+    }
+  }
+
   /** Matches links that are neither {@link MarkedPrivate} nor in the trash. */
   public record Shareable() implements Condition {
     @Override

@@ -5,7 +5,6 @@ import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
-import gotourl.link.code.LinkKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +38,7 @@ final class LinkHistory {
           || page.links().stream().anyMatch(Link::isCurrentCode)) {
         return own;
       }
-      Listed all = await(store.history(link.key()).derive(this::join));
+      Listed all = await(store.history(link).derive(this::join));
       return all instanceof Page joined ? only(version, joined) : all;
     } catch (UnreachableException e) {
       return LinkStore.Unlisted.unreachable(e);
@@ -80,9 +79,8 @@ final class LinkHistory {
   private List<Supplier<PendingPage>> searches(LinkWithCodes all) {
     List<Supplier<PendingPage>> searches = new ArrayList<>();
     for (Link code : all.otherCodes().reversed()) {
-      LinkKey key = code.key();
-      if (all.kindOf(key).orElseThrow() == CodeKind.PREVIOUS) {
-        searches.add(() -> store.history(key));
+      if (all.kindOf(code.key()).orElseThrow() == CodeKind.PREVIOUS) {
+        searches.add(() -> store.history(code));
       }
     }
     for (long number : all.link().lineage().deletedCodes().reversed()) {

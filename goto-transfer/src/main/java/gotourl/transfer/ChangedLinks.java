@@ -141,7 +141,7 @@ final class ChangedLinks {
     LinkStore.Page history =
         BlockingReads.page(() -> {
           throwIfCancelled.run();
-          return store.history(link.key());
+          return store.history(link);
         });
     return history.links().size() == 1;
   }

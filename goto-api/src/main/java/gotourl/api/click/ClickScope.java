@@ -17,6 +17,7 @@ import gotourl.click.LinkNumbers;
 import gotourl.link.CodeKind;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkService;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
@@ -104,13 +105,17 @@ record ClickScope(
   }
 
   LinkNumbers search(Function<LinkSelection, Outcome> how) throws ApiException {
-    return selected(how.apply(selection()));
+    return selected(how.apply(selection(access.links())));
   }
 
   /** Finds the links that pass a filter, or returns empty if there are more than the limit. */
   Optional<LinkNumbers> upTo(int limit, LinkFilter filter) throws ApiException {
-    Optional<Outcome> outcome = selection().upTo(limit, filter);
-    return outcome.isEmpty() ? Optional.empty() : Optional.of(selected(outcome.get()));
+    return selected(selection(access.links()).upTo(limit, filter));
+  }
+
+  /** Works like {@link #upTo}, but also finds the links that the caller cannot see. */
+  Optional<LinkNumbers> unrestrictedUpTo(int limit, LinkFilter filter) throws ApiException {
+    return selected(selection(totals.links()).upTo(limit, filter));
   }
 
   /** Returns whether no selected link meets a condition. */
@@ -128,9 +133,23 @@ record ClickScope(
             .toArray());
   }
 
-  private LinkSelection selection() {
-    return new LinkSelection(
-        access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd);
+  /** Returns the existing links of some codes, even if the caller cannot see them. */
+  List<Link> links(LinkNumbers numbers) {
+    labels.load(numbers.stream().boxed().toList());
+    return numbers.stream()
+        .boxed()
+        .flatMap(number -> labels.stored(number).stream())
+        .map(totals::currentLink)
+        .distinct()
+        .toList();
+  }
+
+  private LinkSelection selection(LinkService links) {
+    return new LinkSelection(links, totals, StepCancellation.ofSearches(call), memory::tryAdd);
+  }
+
+  private Optional<LinkNumbers> selected(Optional<Outcome> outcome) throws ApiException {
+    return outcome.isEmpty() ? Optional.empty() : Optional.of(selected(outcome.get()));
   }
 
   private LinkNumbers selected(Outcome outcome) throws ApiException {

@@ -29,6 +29,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
 import gotourl.link.document.Shares;
+import gotourl.link.ranking.GroupHistories;
 import gotourl.link.ranking.LinkClicks;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -111,7 +112,7 @@ final class ClicksResource {
       return queries.query(
           call,
           budget ->
-              switch (access.links().history(link.key()).join()) {
+              switch (access.links().history(link).join()) {
                 case LinkStore.Unlisted why -> StoreFailures.of(why);
                 case LinkStore.Page page ->
                     ApiResponse.json(
@@ -297,7 +298,7 @@ final class ClicksResource {
       if (choice.code().isPresent()) {
         Link code = access.link(new LinkName(choice.code().get(), choice.domain()));
         LinkNumbers numbers = scope.numbers(code);
-        deletion = () -> clicks.reset(numbers, () -> totals.joinedGroups(access.links(), code));
+        deletion = () -> clicks.reset(numbers, () -> new GroupHistories(totals).of(code));
       } else if (visitor.isPresent()) {
         deletion =
             () ->

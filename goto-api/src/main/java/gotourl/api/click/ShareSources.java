@@ -32,7 +32,7 @@ record ShareSources(
     if (areAllSelected(oncePrivate)) {
       return ifPublic(whole, oncePrivate, shown);
     }
-    SharePrivacy privacy = new SharePrivacy(scope, shares, oncePrivate);
+    SharePrivacy privacy = new SharePrivacy(scope, shares, whole.privatePart(), oncePrivate);
     return firstOf(
         links::ifFew,
         links::clickedWhileSelected,
@@ -53,17 +53,24 @@ record ShareSources(
     }
     // Tags are often added after the clicks, so the links that a tag names are a last resort.
     boolean triesNamed = !part.isOfTag() && (named.isComplete() || filter.campaign().isPresent());
-    SharePrivacy privacy = new SharePrivacy(scope, shares, named);
+    SharePrivacy privacy = new SharePrivacy(scope, shares, part, named);
+    ReportSource.Attempt ownClicks = () -> firstOf(links::ifFew, links::clickedWhileSelected);
     return firstOf(
         () ->
             triesNamed ? firstOf(links::ifAllNamed, links::clickedWhileSelected) : Optional.empty(),
         () ->
-            (links.isLarge() ? privacy.isEvident() : privacy.hidesNoLink())
-                ? sums
-                : Optional.empty(),
-        links::ifFew,
-        links::clickedWhileSelected,
-        () -> privacy.holdsByCount(oncePrivate, links.days(), shown) ? sums : Optional.empty());
+            privacy.mayShowKnownLink(oncePrivate, links.days(), shown)
+                ? ownClicks.run()
+                : firstOf(
+                    () ->
+                        (links.isLarge() ? privacy.isEvident() : privacy.hidesNoLink())
+                            ? sums
+                            : Optional.empty(),
+                    ownClicks,
+                    () ->
+                        privacy.holdsByCount(oncePrivate, links.days(), shown)
+                            ? sums
+                            : Optional.empty()));
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */
@@ -79,7 +86,8 @@ record ShareSources(
     // cannot rule those out, because the aggregates keep deleted ones.
     boolean isMixed =
         hasClicksBefore(since, part)
-            && new SharePrivacy(scope, shares, named(part)).hasPrivateLinkFromBefore(since);
+            && new SharePrivacy(scope, shares, part, named(part))
+                .hasPrivateLinkFromBefore(since, links.days());
     return isMixed ? Optional.empty() : Optional.of(ReportSource.totalsOf(part));
   }
 

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
+import gotourl.link.LinkFilter.MayHaveLeft;
 import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkFilter.Overdue;
 import gotourl.link.LinkFilter.OwnedBy;
@@ -22,6 +23,7 @@ import gotourl.store.cassandra.CandidateScan.Section;
 import gotourl.store.cassandra.IndexedSearch.Requirement;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -236,6 +238,23 @@ final class CandidateSelector {
     return entry -> hidden.stream().anyMatch(entry.labels()::containsAll);
   }
 
+  /** Returns a test that rejects the entries whose {@link Departures} are too old for a filter. */
+  Predicate<Entry> hasLeftInTime(LinkFilter filter) {
+    Predicate<Entry> test = _ -> true;
+    for (Condition condition : filter.conditions()) {
+      if (condition instanceof MayHaveLeft(Condition group, Instant since)) {
+        Set<String> groups = anyGroup(group, Function.identity());
+        Predicate<String> isInTime = label -> Departures.isSince(label, groups, since);
+        test = test.and(entry -> entry.labels().stream().anyMatch(isInTime));
+      }
+    }
+    return test;
+  }
+
+  private Set<String> anyGroup(Condition group, Function<String, String> label) {
+    return groups(group).stream().flatMap(Set::stream).map(label).collect(Collectors.toSet());
+  }
+
   private static Stream<String> excluded(Condition condition) {
     return switch (condition) {
       case LinkFilter.NotInTrash _ -> Stream.of(Labels.state(LinkState.BINNED));
@@ -262,7 +281,12 @@ final class CandidateSelector {
             .flatMap(each -> groups(each).stream())
             .flatMap(some -> anyOf(some, label).stream())
             .toList();
-    return narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), label) : narrow;
+    return Stream.concat(
+            filter.conditions().stream()
+                .filter(MayHaveLeft.class::isInstance)
+                .flatMap(each -> labels(each).stream()),
+            (narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), label) : narrow).stream())
+        .toList();
   }
 
   /** Returns the labels of tags and domains. */
@@ -290,6 +314,7 @@ final class CandidateSelector {
       case WithImportedVisits(long min) when WithImportedVisits.THRESHOLDS.contains(min) ->
           List.of(Set.of(Labels.imported(min)));
       case LinkFilter.Archived(boolean value) when value -> List.of(Set.of(Labels.ARCHIVED));
+      case MayHaveLeft(Condition group, _) -> List.of(anyGroup(group, Departures::from));
       case LinkFilter.OtherCode _ -> anyOf(Set.of(LinkState.MOVED), Labels::state);
       case Overdue _ -> anyOf(Set.of(LinkState.BINNED, LinkState.EXPIRED), Labels::state);
       case TargetHostFilter host when sequences.isUpgraded() -> Labels.host(host.text());

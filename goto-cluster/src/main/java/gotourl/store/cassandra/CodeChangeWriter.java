@@ -19,9 +19,11 @@ import gotourl.store.cassandra.session.UnconfirmedWriteException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,8 @@ record CodeChangeWriter(
     LinkContent moved = plan.atNewCode(content);
     Link created =
         plan.moved(holder == null ? numbers.next() : holder.number(), moved, writer.now());
+    Set<String> departures = new HashSet<>(writer.directory().departures(link));
+    departures.addAll(Departures.between(link, created));
     if (holder == null) {
       Added added = writer.add(created, state.visits(), false, UUID.randomUUID(), _ -> true);
       if (!(added instanceof Saved) && added instanceof Moved failed) {
@@ -181,6 +185,7 @@ record CodeChangeWriter(
     } else if (!writer.tryReplace(there, holder, created, state.visits())) {
       return null;
     }
+    writer.directory().addDepartures(created, departures);
     Link pointer = writer.next(link, plan.atOldCode(content, redirectsOldCode));
     if (!writer.tryReplace(state, link, pointer, 0)) {
       undo(created, holder);

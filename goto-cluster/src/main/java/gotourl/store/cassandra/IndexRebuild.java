@@ -155,9 +155,11 @@ public final class IndexRebuild {
       return Set.of();
     }
     numbers.reserve(link);
+    Set<String> departures = writer.directory().departures(link);
     writer
         .index(state, link, writer.spellings().isGenerated(link.key().code()))
         .forEach(CassandraSession::await);
+    writer.directory().addDepartures(link, departures);
     deletedCodes.keepMissingOf(link);
     Set<String> labels = new HashSet<>(Labels.counted(link, state.isCounted()));
     if (!state.isCounted()) {

@@ -165,6 +165,13 @@ final class Labels {
         : List.of();
   }
 
+  /** Returns the labels of a link's tags and domain, even if that is the default one. */
+  static Set<String> groups(Link link) {
+    Set<String> labels = new HashSet<>(Set.of(domain(link.key().domain())));
+    NumberedTagSet.numbers(link.metadata().tags()).forEach(tag -> labels.add(tag(tag)));
+    return labels;
+  }
+
   static Set<String> of(Link link) {
     Set<String> labels = new HashSet<>();
     LinkKey key = link.key();

@@ -180,9 +180,14 @@ final class LinkDirectory {
     }
     // Earlier releases wrote fewer labels.
     Set<String> indexed = sequences.isIndexed() ? Labels.of(before) : Set.of();
+    Set<String> added = difference(Labels.of(next), indexed);
+    // No share looks for a public link, so its departures can wait for the write in settle().
+    if (next.settings().isPrivate() || next.settings().isWithheldForDomain()) {
+      added.addAll(Departures.between(before, next));
+    }
     start(
             next,
-            difference(Labels.of(next), indexed),
+            added,
             difference(Labels.confirmations(before), Labels.confirmations(next)),
             difference(LinkHints.of(next), LinkHints.of(before)))
         .forEach(CassandraSession::await);
@@ -209,6 +214,7 @@ final class LinkDirectory {
   void settle(Link before, Link next) {
     Set<String> less = difference(Labels.of(before), Labels.of(next));
     Set<String> more = difference(Labels.confirmations(next), Labels.confirmations(before));
+    more.addAll(Departures.between(before, next));
     if (!less.isEmpty() || !more.isEmpty()) {
       CleanUp.start(session, () -> relabel(next, true, more, less));
     }
@@ -216,6 +222,23 @@ final class LinkDirectory {
       if (!LinkHints.belongsTo(next, hint.day())) {
         CleanUp.start(() -> hints.removeStale(next.number(), hint.day()));
       }
+    }
+  }
+
+  /** Reads the {@link Departures} in a link's entry. */
+  Set<String> departures(Link link) {
+    return link.version() == 1
+        ? Set.of()
+        : findAll(List.of(link.number())).stream()
+            .flatMap(entry -> entry.labels.stream())
+            .filter(Departures::isDeparture)
+            .collect(Collectors.toSet());
+  }
+
+  /** Adds {@link Departures} to the entry of a link that has been saved. */
+  void addDepartures(Link link, Set<String> labels) {
+    if (!labels.isEmpty()) {
+      session.run(relabel(link, false, labels, Set.of()));
     }
   }
 

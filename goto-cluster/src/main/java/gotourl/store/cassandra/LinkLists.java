@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -77,6 +78,7 @@ record LinkLists(
     return LinkDirectory.withKeys(entries).stream()
         .filter(entry -> filter.canPass(entry.key()) && filter.canPass(entry.number()))
         .filter(selector.isHiddenBy(filter).negate())
+        .filter(selector.hasLeftInTime(filter))
         .toList();
   }
 
@@ -226,18 +228,18 @@ record LinkLists(
   }
 
   PendingPage history(LinkKey key) {
-    return page(_ ->
-        new Page(
-            links
-                .read(key)
-                .found()
-                .map(link -> links.versions(key, link.number()))
-                .orElseGet(List::of),
-            Optional.empty()));
+    return history(() -> links.read(key).found());
   }
 
   PendingPage history(Link record) {
-    return page(_ -> new Page(links.versions(record.key(), record.number()), Optional.empty()));
+    return history(() -> Optional.of(record));
+  }
+
+  private PendingPage history(Supplier<Optional<Link>> record) {
+    return page(_ ->
+        new Page(
+            record.get().map(link -> links.versions(link.key(), link.number())).orElseGet(List::of),
+            Optional.empty()));
   }
 
   PendingPage deletedHistory(DeletedCodes deleted, long number) {

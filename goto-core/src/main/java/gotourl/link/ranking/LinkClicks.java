@@ -5,25 +5,20 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
-import gotourl.concurrent.Blocking;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
-import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.TagName;
-import gotourl.link.UnreachableException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -53,57 +48,8 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
     return Aggregates.of(group(tag));
   }
 
-  private LinkGroup group(TagName tag) {
+  LinkGroup group(TagName tag) {
     return LinkGroup.ofTag(links.tags().aggregateKey(tag));
-  }
-
-  /**
-   * Returns when a code's link joined its domain and tags, for {@link ClickStore#reset}.
-   *
-   * @param visible the service with the caller's access
-   * @throws UnreachableException if the history cannot be read
-   */
-  public Map<LinkGroup, Instant> joinedGroups(LinkService visible, Link code) {
-    Link link = visible.linkOf(code);
-    if (link.version() == 1) {
-      return joinedGroups(List.of(link));
-    }
-    return switch (Blocking.await(visible.history(link))) {
-      case LinkStore.Page page -> joinedGroups(page.links());
-      case LinkStore.Unlisted why ->
-          throw new UnreachableException(why.reason().message(), why.retryAfter());
-    };
-  }
-
-  /**
-   * Returns when a link joined its domain and tags. The first version counts from the epoch,
-   * because imported clicks can be older than their link.
-   *
-   * @param history the stored versions, newest first
-   */
-  Map<LinkGroup, Instant> joinedGroups(List<Link> history) {
-    // A previous code does not show the groups of its clicks, which are those of its link.
-    if (history.isEmpty() || !history.getFirst().isCurrentCode()) {
-      return Map.of();
-    }
-    Map<LinkGroup, Instant> joined = new HashMap<>();
-    Set<LinkGroup> unchanged = groups(history.getFirst());
-    int expected = history.getFirst().version();
-    for (Link version : history) {
-      if (version.version() != expected--) {
-        break;
-      }
-      unchanged.retainAll(groups(version));
-      Instant time = version.version() == 1 ? Instant.EPOCH : version.changed();
-      unchanged.forEach(group -> joined.put(group, time));
-    }
-    return joined;
-  }
-
-  private Set<LinkGroup> groups(Link link) {
-    Set<LinkGroup> groups = new HashSet<>(Set.of(LinkGroup.ofDomain(link.key().domain())));
-    link.metadata().tags().names().forEach(tag -> groups.add(group(tag)));
-    return groups;
   }
 
   public LinkWithCodes withCodes(Link link) {

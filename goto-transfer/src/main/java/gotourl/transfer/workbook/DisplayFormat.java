@@ -26,6 +26,7 @@ final class DisplayFormat {
   /** The sections for positive numbers, negative numbers and zero, where present. */
   private final List<FormatSection> numberSections;
 
+  private final List<NumberRenderer> renderers;
   private final @Nullable FormatSection textSection;
   private final boolean isDate;
 
@@ -33,6 +34,7 @@ final class DisplayFormat {
     boolean hasText = sections.size() > 3 || sections.getLast().count("@") > 0;
     this.textSection = hasText ? sections.getLast() : null;
     this.numberSections = sections.subList(0, Math.min(3, sections.size() - (hasText ? 1 : 0)));
+    this.renderers = numberSections.stream().map(NumberRenderer::new).toList();
     this.isDate =
         numberSections.stream()
             .anyMatch(section -> section.tokens().stream().anyMatch(Token::isDatePart));
@@ -76,20 +78,21 @@ final class DisplayFormat {
       return number.signum() < 0 ? null : conditional(number);
     }
     if (number.signum() < 0 && numberSections.size() > 1) {
-      return NumberRenderer.render(numberSections.get(1), number.abs());
+      return renderers.get(1).render(number.abs());
     }
     boolean usesZeroSection = number.signum() == 0 && numberSections.size() == 3;
-    return NumberRenderer.render(numberSections.get(usesZeroSection ? 2 : 0), number);
+    return renderers.get(usesZeroSection ? 2 : 0).render(number);
   }
 
   private @Nullable String conditional(BigDecimal number) {
-    for (FormatSection section : numberSections) {
+    for (NumberRenderer renderer : renderers) {
+      FormatSection section = renderer.section();
       Predicate<BigDecimal> condition = section.condition();
       if (condition == null && !section.equals(numberSections.getLast())) {
         return null; // Implicit conditions are not supported.
       }
       if (condition == null || condition.test(number)) {
-        return NumberRenderer.render(section, number);
+        return renderer.render(number);
       }
     }
     return null;

@@ -14,6 +14,7 @@ final class NumberRenderer {
   /** Excel keeps only 15 significant digits. */
   private static final MathContext PRECISION = new MathContext(15);
 
+  private final FormatSection section;
   private final List<Token> tokens;
 
   /** The index of the decimal point, or the number of tokens if there is none. */
@@ -26,10 +27,11 @@ final class NumberRenderer {
   private final boolean[] isSeparator;
 
   private final boolean groupsThousands;
-  private final StringBuilder out = new StringBuilder();
+  private final int exponent;
 
-  private NumberRenderer(List<Token> tokens) {
-    this.tokens = tokens;
+  NumberRenderer(FormatSection section) {
+    this.section = section;
+    this.tokens = section.tokens();
     int index = tokens.indexOf(new Token(".", "."));
     this.point = index < 0 ? tokens.size() : index;
     placeholdersBefore = new int[tokens.size() + 1];
@@ -42,6 +44,11 @@ final class NumberRenderer {
     }
     groupsThousands =
         IntStream.range(0, point).anyMatch(i -> isSeparator[i] && placeholders(i, point) > 0);
+    exponent = exponent();
+  }
+
+  FormatSection section() {
+    return section;
   }
 
   /** Returns the number without formatting, and never with an exponent. */
@@ -50,19 +57,19 @@ final class NumberRenderer {
   }
 
   /** Returns the formatted number, or {@code null} if Excel's output cannot be reproduced. */
-  static @Nullable String render(FormatSection section, BigDecimal number) {
-    return section.isReproducible() ? new NumberRenderer(section.tokens()).render(number) : null;
-  }
-
-  private @Nullable String render(BigDecimal number) {
+  @Nullable String render(BigDecimal number) {
+    if (!section.isReproducible()) {
+      return null;
+    }
     BigDecimal rounded =
         number
             .abs()
             .round(PRECISION)
-            .scaleByPowerOfTen(exponent())
+            .scaleByPowerOfTen(exponent)
             .setScale(placeholders(point, tokens.size()), RoundingMode.HALF_UP);
     String[] digits = (rounded.stripTrailingZeros().toPlainString() + ".").split("\\.", -1);
     String integer = digits[0].equals("0") ? "" : digits[0];
+    StringBuilder out = new StringBuilder();
     boolean isZero = rounded.signum() == 0;
     for (int i = 0; i < tokens.size(); i++) {
       Token token = tokens.get(i);
@@ -70,7 +77,7 @@ final class NumberRenderer {
         case "", "%" -> out.append(token.text());
         case "0", "#", "?" -> {
           if (i < point) {
-            appendInteger(i, integer);
+            appendInteger(out, i, integer);
           } else {
             int position = placeholders(point, i);
             out.append(position < digits[1].length() ? digits[1].charAt(position) : filler(token));
@@ -95,19 +102,19 @@ final class NumberRenderer {
    * by 100, and each comma after the digits divides it by 1000.
    */
   private int exponent() {
-    int exponent = 0;
+    int power = 0;
     for (int i = 0; i < tokens.size(); i++) {
       if (tokens.get(i).code().equals("%")) {
-        exponent += 2;
+        power += 2;
       } else if (isSeparator[i] && placeholders(i, i < point ? point : tokens.size()) == 0) {
-        exponent -= 3;
+        power -= 3;
       }
     }
-    return exponent;
+    return power;
   }
 
   /** Appends the digit for one placeholder. The leftmost placeholder also gets any extra digits. */
-  private void appendInteger(int index, String integer) {
+  private void appendInteger(StringBuilder out, int index, String integer) {
     int own = placeholders(index + 1, point);
     int first = placeholders(0, index) == 0 ? Math.max(own, integer.length() - 1) : own;
     for (int power = first; power >= own; power--) {

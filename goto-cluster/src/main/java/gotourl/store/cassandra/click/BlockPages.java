@@ -10,6 +10,7 @@ import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.Rows;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -30,6 +31,9 @@ final class BlockPages implements Iterator<Block> {
 
   static final String COLUMNS =
       "link, quarter, journal, position, clicks, bots, kept, last, details, payload_bytes";
+
+  /** Also selects {@link Block#recorded}, which reports do not need. */
+  static final String TIMED_COLUMNS = COLUMNS + ", WRITETIME(clicks) AS recorded";
 
   private static final int PAGE_BYTES = 1 << 20;
   private static final int FIRST_PAGE_ROWS = 16;
@@ -63,10 +67,10 @@ final class BlockPages implements Iterator<Block> {
   private @Nullable BoundStatement rest;
 
   /** Creates an iterator. Each statement selects {@link #COLUMNS} from one month. */
-  BlockPages(CassandraSession session, BlockPayloads payloads, List<BoundStatement> months) {
+  BlockPages(CassandraSession session, BlockPayloads payloads, Iterator<BoundStatement> months) {
     this.session = session;
     this.payloads = payloads;
-    this.months = months.iterator();
+    this.months = months;
   }
 
   /** Starts reading the first page of each of the first months. */
@@ -152,7 +156,9 @@ final class BlockPages implements Iterator<Block> {
   private static Block block(Row row) {
     return new Block(
         key(row),
-        last(row),
+        row.getColumnDefinitions().contains("recorded")
+            ? Instant.EPOCH.plus(row.getLong("recorded"), ChronoUnit.MICROS)
+            : last(row),
         new Count(row.getInt("clicks"), row.getInt("bots")),
         last(row),
         Rows.bytes(row, "kept"),

@@ -90,12 +90,14 @@ public interface BlockStore {
   void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each);
 
   /**
-   * Works like {@link #forEachQuarter} for all time, and returns each link's blocks, oldest first.
-   * They are fetched lazily, and may lack the clicks that are written after this call.
+   * Works like {@link #forEachQuarter}, and returns each link's blocks, oldest first. They are
+   * fetched lazily, and may lack the clicks that are written after this call. Only these blocks are
+   * sure to have the {@link Block#recorded} time with which they were written.
    */
-  default LongFunction<Iterable<Block>> countAll(LinkNumbers links, Consumer<Quarter> each) {
-    forEachQuarter(links, 0, Integer.MAX_VALUE, each);
-    return link -> blocks(link, 0, Integer.MAX_VALUE, false);
+  default LongFunction<Iterable<Block>> countAndList(
+      LinkNumbers links, long from, long until, Consumer<Quarter> each) {
+    forEachQuarter(links, from, until, each);
+    return link -> blocks(link, from, until, false);
   }
 
   /** The encoded parts of a {@link DaySummary}. */

@@ -64,6 +64,7 @@ final class CassandraBlocks implements BlockStore {
   private final PreparedQuery addDetails;
   private final PreparedQuery readOldestFirst;
   private final PreparedQuery readNewestFirst;
+  private final PreparedQuery readWithTimes;
   private final PreparedQuery readJournal;
   private final PreparedQuery deleteMerged;
   private final PreparedQuery deleteMonth;
@@ -100,6 +101,7 @@ final class CassandraBlocks implements BlockStore {
     String read = "SELECT " + BlockPages.COLUMNS + BlockCounter.RANGE;
     readOldestFirst = session.prepare(read);
     readNewestFirst = session.prepare(read + " ORDER BY quarter DESC, journal DESC, position DESC");
+    readWithTimes = session.prepare("SELECT " + BlockPages.TIMED_COLUMNS + BlockCounter.RANGE);
     readJournal =
         session.prepare("SELECT " + BlockPages.COLUMNS + " FROM click_blocks" + BLOCK + ">= 0");
     String delete = "DELETE FROM click_blocks USING TIMESTAMP :written";
@@ -209,37 +211,35 @@ final class CassandraBlocks implements BlockStore {
   public Iterable<Block> blocksOfJournal(long link, long quarter, UUID journal) {
     int month = splits.month(ClickTimes.day(quarter));
     BoundStatement read = readJournal.bind(link, month, Math.toIntExact(quarter), journal);
-    return () -> new BlockPages(session, payloads, List.of(read));
+    return () -> new BlockPages(session, payloads, List.of(read).iterator());
   }
 
   @Override
   public Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst) {
     PreparedQuery read = isNewestFirst ? readNewestFirst : readOldestFirst;
-    List<BoundStatement> reads =
-        months.overlapping(LinkNumbers.of(link), from, until).stream()
-            .map(slice -> slice.bind(read))
-            .toList();
-    return () -> new BlockPages(session, payloads, isNewestFirst ? reads.reversed() : reads);
+    List<Slice> slices = months.overlapping(LinkNumbers.of(link), from, until);
+    return () -> pages(isNewestFirst ? slices.reversed() : slices, read);
   }
 
   @Override
   public SortedMap<Long, Iterable<Block>> blocks(LinkNumbers links, long from, long until) {
     SortedMap<Long, Iterable<Block>> blocks = new TreeMap<>();
-    readsByLink(months.overlapping(links, from, until))
-        .forEach((link, reads) -> {
-          BlockPages pages = new BlockPages(session, payloads, reads);
+    byLink(months.overlapping(links, from, until))
+        .forEach((link, slices) -> {
+          BlockPages pages = pages(slices, readOldestFirst);
           pages.readAhead();
           blocks.put(link, () -> pages);
         });
     return blocks;
   }
 
-  private Map<Long, List<BoundStatement>> readsByLink(List<Slice> slices) {
-    return slices.stream()
-        .collect(
-            Collectors.groupingBy(
-                slice -> slice.month().link(),
-                Collectors.mapping(slice -> slice.bind(readOldestFirst), Collectors.toList())));
+  private BlockPages pages(List<Slice> slices, PreparedQuery read) {
+    return new BlockPages(
+        session, payloads, slices.stream().map(slice -> slice.bind(read)).iterator());
+  }
+
+  private static Map<Long, List<Slice>> byLink(List<Slice> slices) {
+    return slices.stream().collect(Collectors.groupingBy(slice -> slice.month().link()));
   }
 
   @Override
@@ -254,11 +254,12 @@ final class CassandraBlocks implements BlockStore {
 
   /** Lists the links' months only once. */
   @Override
-  public LongFunction<Iterable<Block>> countAll(LinkNumbers links, Consumer<Quarter> each) {
-    List<Slice> slices = months.overlapping(links, 0, Integer.MAX_VALUE);
+  public LongFunction<Iterable<Block>> countAndList(
+      LinkNumbers links, long from, long until, Consumer<Quarter> each) {
+    List<Slice> slices = months.overlapping(links, from, until);
     count(slices, each);
-    Map<Long, List<BoundStatement>> reads = readsByLink(slices);
-    return link -> () -> new BlockPages(session, payloads, reads.getOrDefault(link, List.of()));
+    Map<Long, List<Slice>> byLink = byLink(slices);
+    return link -> () -> pages(byLink.getOrDefault(link, List.of()), readWithTimes);
   }
 
   private void count(List<Slice> slices, Consumer<Quarter> each) {

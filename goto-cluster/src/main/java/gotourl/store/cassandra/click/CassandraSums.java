@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -105,7 +104,7 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void recordResets(Collection<ResetClicks> clicks) {
+  public void recordResets(Collection<GroupCounts> clicks) {
     resets.add(clicks);
   }
 
@@ -115,8 +114,8 @@ final class CassandraSums implements SumStore {
   }
 
   @Override
-  public void forEachReset(LinkNumbers links, Consumer<ResetClicks> action) {
-    resets.forEach(links, action);
+  public List<GroupCounts> resets(LinkNumbers links) {
+    return resets.read(links);
   }
 
   @Override

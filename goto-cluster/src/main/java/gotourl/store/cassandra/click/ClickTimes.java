@@ -31,11 +31,6 @@ final class ClickTimes {
     return Math.floorDiv(quarter, QUARTERS_PER_DAY / HourCounts.HOURS);
   }
 
-  /** Returns the first epoch hour that starts at or after a time. */
-  static long firstHourFrom(Instant time) {
-    return Math.ceilDiv(time.getEpochSecond(), Duration.ofHours(1).toSeconds());
-  }
-
   static long day(long quarter) {
     return Math.floorDiv(quarter, QUARTERS_PER_DAY);
   }

@@ -9,6 +9,7 @@ import gotourl.click.ClickRings;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.LinkCounter;
 import gotourl.click.ClickStore.UnsupportedQueryException;
+import gotourl.click.GroupHistory;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
@@ -20,8 +21,10 @@ import gotourl.click.RecordedGroups;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.click.UnnamedClicks;
+import gotourl.concurrent.Blocking;
 import gotourl.journal.Disk;
 import gotourl.metrics.Metrics;
+import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.clicks.MonthFileId;
 import gotourl.store.clicks.ParquetExport;
 import gotourl.store.clicks.ServerClicks;
@@ -42,7 +45,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The click store of a cluster. It queries what the {@link ClickUploads} of all servers have
@@ -317,7 +322,7 @@ public final class ClusterClicks implements ServerClicks {
 
   @Override
   public Statistics statistics(StatisticsQuery query, UnnamedClicks unnamed, QueryBudget budget) {
-    return sumQueries(budget).statistics(query, unnamed);
+    return sumQueries(budget).statistics(List.of(query), unnamed).getFirst();
   }
 
   private SumQueries sumQueries(QueryBudget budget) {
@@ -330,7 +335,7 @@ public final class ClusterClicks implements ServerClicks {
       return List.of();
     }
     if (!(queries.getFirst().filter().links() instanceof LinkNumbers links)) {
-      return sumQueries(budget).statistics(queries);
+      return sumQueries(budget).statistics(queries, null);
     }
     return queries.size() == 1 || RangeVisitors.fit(queries)
         ? ClusterStatisticsScan.statistics(queries, lastDay(), blocks, links, budget)
@@ -389,8 +394,9 @@ public final class ClusterClicks implements ServerClicks {
               + "other filter."
               + ONE_LINK);
     }
+    var earlier = Blocking.start(() -> sums.resets(numbers));
     DeletedClicks found = new DeletedClicks(blocks.stored(), numbers, null);
-    sums.forEachReset(numbers, found::include);
+    Blocking.await(earlier).forEach(found::include);
     Instant time = blocks.beginDeletion();
     sums.erase(found.describe(time));
     sums.forgetResets(found.resetLinks());
@@ -399,13 +405,13 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public long reset(LinkNumbers links, Supplier<Map<LinkGroup, Instant>> joined) {
-    LinkReset reset = new LinkReset(links, joined);
+  public long reset(LinkNumbers links, Supplier<GroupHistory> history) {
+    GroupCounter reset = new GroupCounter(links, history);
     // Counting comes first, because a long deletion could take the link's next clicks with it.
     DeletedClicks found = new DeletedClicks(blocks.stored(), links, reset);
     Instant time = blocks.beginDeletion();
     List<ClickDeletion> deletions = found.describe(time);
-    List<ResetClicks> recorded = reset.clicks(time);
+    List<GroupCounts> recorded = reset.finish(time);
     sums.erase(deletions);
     // The record is valid only once the links are erased, and a repeated reset needs the blocks.
     sums.recordResets(recorded);
@@ -414,15 +420,34 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public long countPublicResetClicks(
+  public boolean mayShowResetClicks(
       LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
-    if (inPublic.groups().isEmpty()) {
-      return 0;
-    }
-    AtomicLong unnamed = new AtomicLong();
-    sums.forEachReset(
-        links, reset -> unnamed.addAndGet(reset.countPublic(range, inPublic, inPrivate)));
-    return Math.max(unnamed.get(), inPublic.ofResetLinks(links, range));
+    return !inPublic.groups().isEmpty()
+        && sums.resets(links).stream()
+            .collect(Collectors.groupingBy(GroupCounts::link))
+            .values()
+            .stream()
+            .anyMatch(ofCode -> GroupCounts.mayBeShown(ofCode, range, inPublic, inPrivate));
+  }
+
+  @Override
+  public boolean mayShowClicks(
+      LinkNumbers links, Supplier<GroupHistory> history, Periods range, UnnamedClicks inPublic) {
+    GroupCounter counter = new GroupCounter(links, history);
+    Periods days = range.wholeDays();
+    LongFunction<Iterable<Block>> found =
+        blocks
+            .stored()
+            .countAndList(
+                links,
+                LinkBlock.quarter(days.from()),
+                LinkBlock.quarter(days.until()),
+                counter::onQuarter);
+    links.stream()
+        .forEach(link -> FirstClicks.tryReadAll(found.apply(link), counter::onClick, () -> false));
+    return counter.finish(options.clock.instant()).stream()
+        .anyMatch(
+            code -> GroupCounts.mayBeShown(List.of(code), range, inPublic, new UnnamedClicks()));
   }
 
   @Override

@@ -127,7 +127,8 @@ public final class DaySum {
     }
     int hour = (int) (Math.floorMod(click.time().getEpochSecond(), DAY) / HOUR);
     if (deletion != null && isDeleted && deletion.isReset() && !click.isBot()) {
-      erased.addResetHours(click.link(), 1 << hour);
+      // The reset has not counted this click, so it must not account for one that was counted.
+      erased.addReset(click.link(), hour, 0);
     }
     int slot = HourCounts.slot(hour, click.isBot());
     clicks.add(slot, 1);
@@ -197,7 +198,7 @@ public final class DaySum {
     links.forEach((name, hourly) -> {
       ClickDeletion deletion = deletions.get(Long.parseLong(name.getFirst()));
       if (deletion != null && deletion.isReset() && erased.isPending(deletion)) {
-        erased.addResetHours(deletion.link(), hourly.hoursOfPeople());
+        hourly.forEachOfPeople((hour, people) -> erased.addReset(deletion.link(), hour, people));
       }
     });
     boolean isChanged = links.removeIf(link -> isDeleted.test(Long.parseLong(link.getFirst())));
@@ -240,16 +241,14 @@ public final class DaySum {
   /** Reports the clicks of the links that were dropped as rare, or erased. */
   void addUnnamedTo(UnnamedClicks unnamed, LinkGroup group, long day) {
     if (table(Dimension.LINK).total() < clicks.total()) {
-      HourCounts named = new HourCounts();
-      table(Dimension.LINK).forEach((_, hourly) -> named.add(hourly));
-      HourCounts rest = clicks.minus(named);
-      for (int hour = 0; hour < HourCounts.HOURS; hour++) {
-        unnamed.add(group, day * HourCounts.HOURS + hour, rest.in(hour, Audience.PEOPLE));
-      }
-      if (hasDroppedValues(Dimension.LINK)) {
-        unnamed.addCrowded(group, day);
-      }
-      erased.forEachReset((link, hours) -> unnamed.addReset(link, day, hours));
+      long first = day * HourCounts.HOURS;
+      HourCounts known = new HourCounts();
+      table(Dimension.LINK).forEach((_, hourly) -> known.add(hourly));
+      erased.forEachReset((link, hour, people) -> {
+        known.add(HourCounts.slot(hour, false), people);
+        unnamed.addReset(link, group, first + hour, people);
+      });
+      clicks.minus(known).forEachOfPeople((hour, _) -> unnamed.addUnknown(group, first + hour));
     }
   }
 

@@ -19,13 +19,8 @@ final class DeletedClicks {
   /** The number of distinct pages and paths that are recorded per link. */
   private static final int MAX_PAGES = 256;
 
-  /** The limits on the blocks that are read per link, which keep a purge within a few seconds. */
-  private static final int MAX_BLOCKS = 2_000;
-
-  private static final int MAX_BYTES = 4 << 20;
-
   private final LinkNumbers links;
-  private final @Nullable LinkReset reset;
+  private final @Nullable GroupCounter reset;
   private final Map<Long, Set<Long>> daysByLink = new HashMap<>();
   private final Map<Long, Set<Long>> resetDays = new HashMap<>();
   private final LongFunction<Iterable<Block>> blocksOfLink;
@@ -36,10 +31,10 @@ final class DeletedClicks {
    *
    * @param reset receives what is read about the clicks, or is null unless this is a reset
    */
-  DeletedClicks(BlockStore store, LinkNumbers links, @Nullable LinkReset reset) {
+  DeletedClicks(BlockStore store, LinkNumbers links, @Nullable GroupCounter reset) {
     this.links = links;
     this.reset = reset;
-    blocksOfLink = store.countAll(links, this::add);
+    blocksOfLink = store.countAndList(links, 0, Integer.MAX_VALUE, this::add);
   }
 
   private void add(Quarter each) {
@@ -53,7 +48,7 @@ final class DeletedClicks {
   }
 
   /** Extends the deletion to what the aggregates have kept since an earlier reset. */
-  void include(ResetClicks earlier) {
+  void include(GroupCounts earlier) {
     resetDays.computeIfAbsent(earlier.link(), _ -> new HashSet<>()).addAll(earlier.days());
   }
 
@@ -84,25 +79,16 @@ final class DeletedClicks {
 
   /** Adds the hash codes of a link's pages and paths. Returns false if it has reached a limit. */
   private boolean tryCollectPages(long link, Set<Integer> pages) {
-    int blocks = 0;
-    long bytes = 0;
-    for (Block block : blocksOfLink.apply(link)) {
-      LinkBlock.read(
-          block,
-          click -> {
-            Stream.of(click.referrerPage(), click.path())
-                .filter(page -> !page.isEmpty())
-                .forEach(page -> pages.add(page.hashCode()));
-            if (reset != null) {
-              reset.onClick(click);
-            }
-          });
-      blocks++;
-      bytes += block.bytes();
-      if (pages.size() > MAX_PAGES || blocks > MAX_BLOCKS || bytes > MAX_BYTES) {
-        return false;
-      }
-    }
-    return true;
+    return FirstClicks.tryReadAll(
+        blocksOfLink.apply(link),
+        (block, click) -> {
+          Stream.of(click.referrerPage(), click.path())
+              .filter(page -> !page.isEmpty())
+              .forEach(page -> pages.add(page.hashCode()));
+          if (reset != null) {
+            reset.onClick(block, click);
+          }
+        },
+        () -> pages.size() > MAX_PAGES);
   }
 }

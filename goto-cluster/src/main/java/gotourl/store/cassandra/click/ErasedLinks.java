@@ -1,11 +1,12 @@
 package gotourl.store.cassandra.click;
 
+import static gotourl.store.cassandra.click.HourCounts.HOURS;
+
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * (zigzag DROPPED | 0), if the aggregate had dropped rare links
  * (zigzag link number | epoch milliseconds of its last deletion) ...
- * (zigzag RESETS + link number | hours of its reset clicks) ...
+ * (zigzag RESETS + 24 * link number + hour | its reset clicks in that hour) ...
  * </pre>
  *
  * <p>Release 0.7.0 knows only the second kind. It takes the others for unknown links, and preserves
@@ -25,11 +26,15 @@ final class ErasedLinks {
   private static final long DROPPED = Long.MIN_VALUE;
   private static final long RESETS = DROPPED + 1;
 
+  interface ResetReceiver {
+    void accept(long link, int hour, long clicks);
+  }
+
   /** For links that were clicked again after a deletion, the time of that deletion. */
   private final Map<Long, Long> clickedSince = new TreeMap<>();
 
-  /** For links that a reset has erased, the hours in which people clicked them, one bit each. */
-  private final Map<Long, Integer> resetHours = new TreeMap<>();
+  /** The clicks of people on links that a reset has erased, by 24 * link number + hour. */
+  private final Map<Long, Long> resets = new TreeMap<>();
 
   private boolean hadDroppedLinks;
 
@@ -44,19 +49,18 @@ final class ErasedLinks {
         && deletion.time().toEpochMilli() > clickedSince.getOrDefault(deletion.link(), 0L);
   }
 
-  void addResetHours(long link, int hours) {
-    if (hours != 0) {
-      resetHours.merge(link, hours, (one, other) -> one | other);
-    }
+  /** Notes that a link had at least this many more clicks in an hour before its reset. */
+  void addReset(long link, int hour, long clicks) {
+    resets.merge(link * HOURS + hour, clicks, Long::sum);
   }
 
-  void forEachReset(BiConsumer<Long, Integer> action) {
-    resetHours.forEach(action);
+  void forEachReset(ResetReceiver action) {
+    resets.forEach((key, clicks) -> action.accept(key / HOURS, (int) (key % HOURS), clicks));
   }
 
   /** Forgets the resets of permanently deleted links, and returns whether there were any. */
   boolean removePurged(Map<Long, ClickDeletion> deletions) {
-    return resetHours.keySet().removeIf(link -> isPurge(deletions.get(link)));
+    return resets.keySet().removeIf(key -> isPurge(deletions.get(key / HOURS)));
   }
 
   private static boolean isPurge(@Nullable ClickDeletion deletion) {
@@ -74,14 +78,14 @@ final class ErasedLinks {
 
   void add(ErasedLinks other) {
     other.clickedSince.forEach((link, time) -> clickedSince.merge(link, time, Math::max));
-    other.resetHours.forEach(this::addResetHours);
+    other.forEachReset(this::addReset);
     hadDroppedLinks |= other.hadDroppedLinks;
   }
 
   ByteBuffer encode() {
     Map<Long, Long> entries = new LinkedHashMap<>(hadDroppedLinks ? Map.of(DROPPED, 0L) : Map.of());
     entries.putAll(clickedSince);
-    resetHours.forEach((link, hours) -> entries.put(RESETS + link, (long) hours));
+    resets.forEach((key, clicks) -> entries.put(RESETS + key, clicks));
     ByteBuffer out = ByteBuffer.allocate(2 * Varint.MAX_LONG_BYTES * entries.size());
     entries.forEach((key, value) -> {
       Varint.writeZigzag(out, key);
@@ -98,10 +102,7 @@ final class ErasedLinks {
       if (key == DROPPED) {
         hadDroppedLinks = true;
       } else if (key < RESETS / 2) { // Orphans have negative numbers too, but those are close to 0.
-        if (value >>> HourCounts.HOURS != 0) {
-          throw new IllegalArgumentException("a reset has hours beyond its day");
-        }
-        resetHours.put(key - RESETS, (int) value);
+        resets.put(key - RESETS, value);
       } else {
         clickedSince.put(key, value);
       }

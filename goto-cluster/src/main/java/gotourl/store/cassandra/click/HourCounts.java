@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 
 /**
  * The number of human and bot clicks in each hour of a day.
@@ -66,13 +67,13 @@ final class HourCounts {
     return sum;
   }
 
-  /** Returns the set of hours in which people clicked. */
-  int hoursOfPeople() {
-    int hours = 0;
+  /** Passes on each hour in which people clicked, with their clicks. */
+  void forEachOfPeople(BiConsumer<Integer, Long> action) {
     for (int hour = 0; hour < HOURS; hour++) {
-      hours |= clicks[slot(hour, false)] > 0 ? 1 << hour : 0;
+      if (clicks[slot(hour, false)] > 0) {
+        action.accept(hour, clicks[slot(hour, false)]);
+      }
     }
-    return hours;
   }
 
   void write(ByteBuffer out) {

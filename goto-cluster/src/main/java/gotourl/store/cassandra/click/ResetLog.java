@@ -6,16 +6,16 @@ import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * Stores {@link ResetClicks}, in partitions of the {@link DeletionLog}'s table that it neither
- * lists nor cleans up. Links share these partitions, so that few reads cover many links.
+ * Stores the {@link GroupCounts} of resets, in partitions of the {@link DeletionLog}'s table that
+ * it neither lists nor cleans up. Links share these partitions, so that few reads cover many links.
  */
 final class ResetLog {
 
@@ -44,7 +44,7 @@ final class ResetLog {
     return Instant.ofEpochMilli(-1 - Math.floorMod(link, PARTITIONS));
   }
 
-  void add(Collection<ResetClicks> resets) {
+  void add(Collection<GroupCounts> resets) {
     window.run(
         resets,
         each ->
@@ -61,7 +61,7 @@ final class ResetLog {
   }
 
   /** Reads the resets of some links. Orphan visits are never reset. */
-  void forEach(LinkNumbers links, Consumer<ResetClicks> action) {
+  List<GroupCounts> read(LinkNumbers links) {
     List<List<Long>> queries =
         links.stream()
             .filter(link -> !Orphan.isOrphan(link))
@@ -71,6 +71,7 @@ final class ResetLog {
             .stream()
             .flatMap(some -> some.stream().gather(Gatherers.windowFixed(LINKS_PER_QUERY)))
             .toList();
+    List<GroupCounts> resets = new ArrayList<>();
     window.run(
         queries,
         some ->
@@ -78,11 +79,12 @@ final class ResetLog {
                 partition(some.getFirst()), some.stream().map(Instant::ofEpochMilli).toList()),
         (_, rows) ->
             rows.forEach(row ->
-                action.accept(
-                    new ResetClicks(
+                resets.add(
+                    new GroupCounts(
                         Objects.requireNonNull(row.getInstant("time")).toEpochMilli(),
                         Instant.ofEpochMilli(row.getLong("link")),
                         Objects.requireNonNull(row.getSet("pages", Integer.class)),
                         Objects.requireNonNull(row.getSet("days", Long.class))))));
+    return resets;
   }
 }

@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers several queries with one filter from aggregates, which it reads and decodes once.
@@ -67,27 +67,20 @@ record SumQueries(
     };
   }
 
-  List<Statistics> statistics(List<StatisticsQuery> queries) {
-    return statistics(queries, (_, _) -> {});
-  }
-
-  /** Answers a query with a breakdown by link, and collects the clicks without a link. */
-  Statistics statistics(StatisticsQuery query, UnnamedClicks unnamed) {
-    return statistics(
-            List.of(query),
-            (key, sum) -> sum.addUnnamedTo(unnamed, new LinkGroup(key.group()), key.day()))
-        .getFirst();
-  }
-
-  /** Answers the queries. The observer sees each aggregate that a query's first pass adds. */
-  private List<Statistics> statistics(
-      List<StatisticsQuery> queries, BiConsumer<SumKey, DaySum> observer) {
+  /**
+   * Answers the queries.
+   *
+   * @param unnamed collects the clicks without a link, for a single query with a breakdown by link
+   */
+  List<Statistics> statistics(List<StatisticsQuery> queries, @Nullable UnnamedClicks unnamed) {
     ClickFilter filter = queries.getFirst().filter();
     List<LinkGroup> groups = groups(filter);
     long withBreakdowns = queries.stream().filter(query -> !query.by().isEmpty()).count();
     long bytes = budget.bytes() / 2 / Math.max(1, withBreakdowns);
     List<SumScan> scans =
-        queries.stream().map(query -> new SumScan(query, new Breakdowns(query, bytes))).toList();
+        queries.stream()
+            .map(query -> new SumScan(query, new Breakdowns(query, bytes), unnamed))
+            .toList();
     try {
       Optional<String> campaign = filter.campaign();
       List<SumScan> pass = scans;
@@ -95,16 +88,7 @@ record SumQueries(
         if (campaign.isPresent()) {
           expect(campaign.get(), groups, pass);
         }
-        read(
-            groups,
-            pass,
-            SumScan::dimensions,
-            (scan, key, sum) -> {
-              scan.add(key.day(), sum);
-              if (scans.contains(scan)) {
-                observer.accept(key, sum);
-              }
-            });
+        read(groups, pass, SumScan::dimensions, SumScan::add);
         pass = pass.stream().flatMap(scan -> scan.endPass().stream()).toList();
       }
       return scans.stream().map(SumScan::result).toList();

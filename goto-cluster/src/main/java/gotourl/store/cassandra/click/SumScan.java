@@ -5,9 +5,12 @@ import static gotourl.store.cassandra.click.HourCounts.HOURS;
 import gotourl.click.Aggregates;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
+import gotourl.click.LinkGroup;
 import gotourl.click.Periods;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
+import gotourl.click.UnnamedClicks;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.clicks.Breakdowns;
 import gotourl.store.clicks.PeriodCounts;
 import gotourl.store.clicks.StatisticsScan;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass of a {@link StatisticsQuery} over a cluster's aggregates. Each UTC hour is assigned to
@@ -45,9 +49,17 @@ final class SumScan {
   /** The clicks that each day is known to have, but that no added aggregate has had so far. */
   private final Map<Long, HourCounts> missing = new HashMap<>();
 
+  private final @Nullable UnnamedClicks unnamed;
+
   private Day current;
 
-  SumScan(StatisticsQuery query, Breakdowns values) {
+  /**
+   * Creates a pass.
+   *
+   * @param unnamed collects the clicks without a link, if the query has a breakdown by link
+   */
+  SumScan(StatisticsQuery query, Breakdowns values, @Nullable UnnamedClicks unnamed) {
+    this.unnamed = unnamed;
     this.query = query;
     this.periods = StatisticsScan.within(query.filter(), query.periods());
     this.audience = query.filter().audience();
@@ -81,7 +93,11 @@ final class SumScan {
   }
 
   /** Adds an aggregate. The days must come in order. */
-  void add(long day, DaySum sum) {
+  void add(SumKey key, DaySum sum) {
+    long day = key.day();
+    if (unnamed != null) {
+      sum.addUnnamedTo(unnamed, new LinkGroup(key.group()), day);
+    }
     if (day * DAY != current.start) {
       current.countSamples();
       current = new Day(day * DAY);
@@ -99,10 +115,24 @@ final class SumScan {
   Optional<SumScan> endPass() {
     current.countSamples();
     missing.forEach((day, clicks) -> new Day(day * DAY).addWithoutDetails(clicks));
+    if (unnamed != null) {
+      query
+          .filter()
+          .campaign()
+          .map(LinkGroup::ofCampaign)
+          .ifPresent(group -> addMissingTo(unnamed, group));
+    }
     Arrays.setAll(counts.visitors(), period -> Math.round(visitors[period]));
     counts.addReturningVisitors(Math.round(returning));
     values.endPass();
-    return values.pending().isEmpty() ? Optional.empty() : Optional.of(new SumScan(query, values));
+    return values.pending().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new SumScan(query, values, null));
+  }
+
+  private void addMissingTo(UnnamedClicks all, LinkGroup campaign) {
+    missing.forEach((day, clicks) ->
+        clicks.forEachOfPeople((hour, _) -> all.addUnaggregated(campaign, day * HOURS + hour)));
   }
 
   /** Returns the statistics once all passes have ended. */

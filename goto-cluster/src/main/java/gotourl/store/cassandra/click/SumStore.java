@@ -2,9 +2,9 @@ package gotourl.store.cassandra.click;
 
 import gotourl.click.LinkNumbers;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Consumer;
 
 /**
  * Stores a cluster's click aggregates as opaque bytes. Each server writes only the aggregates of
@@ -64,12 +64,12 @@ public interface SumStore {
   void erase(Collection<ClickDeletion> deletions);
 
   /** Records the clicks that are being reset, until their links are deleted. */
-  void recordResets(Collection<ResetClicks> clicks);
+  void recordResets(Collection<GroupCounts> clicks);
 
   void forgetResets(Collection<Long> links);
 
-  /** Passes on what each reset of these links has recorded. */
-  void forEachReset(LinkNumbers links, Consumer<ResetClicks> action);
+  /** Returns what each reset of these links has recorded. */
+  List<GroupCounts> resets(LinkNumbers links);
 
   /**
    * The recent deletions, which a writer must apply to the clicks that it adds.

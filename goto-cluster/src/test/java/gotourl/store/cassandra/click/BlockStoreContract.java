@@ -191,17 +191,26 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void countingAllClicksAlsoReturnsTheBlocksOfEachLink() {
+  void countingClicksAlsoReturnsEachLinksBlocksWithTheTimeOfTheirImport() {
     BlockStore store = blocks();
-    Block older = block(7, NOW.minus(Duration.ofDays(70)), ONE, 1, 2);
+    Block old = block(7, NOW.minus(Duration.ofDays(70)), ONE, 1, 2);
+    Instant imported = NOW.minusMillis(1);
+    Block older =
+        new Block(old.key(), imported, old.count(), old.last(), old.kept(), old.details());
     Block newer = block(7, NOW, ONE, 2, 3);
     store.write(List.of(newer, older, block(8, NOW, ONE, 3, 4), block(10, NOW, ONE, 4, 5)));
     List<Long> counts = new ArrayList<>();
 
-    var blocks = store.countAll(LinkNumbers.of(7, 8, 9), each -> counts.add(each.count().total()));
+    var blocks =
+        store.countAndList(
+            LinkNumbers.of(7, 8, 9),
+            0,
+            Integer.MAX_VALUE,
+            each -> counts.add(each.count().total()));
 
     assertThat(counts).containsExactlyInAnyOrder(2L, 3L, 4L);
     assertThat(blocks.apply(7)).extracting(Block::key).containsExactly(older.key(), newer.key());
+    assertThat(blocks.apply(7)).extracting(Block::recorded).containsExactly(imported, NOW);
     assertThat(blocks.apply(9)).isEmpty();
   }
 

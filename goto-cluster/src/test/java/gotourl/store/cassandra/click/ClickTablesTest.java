@@ -37,6 +37,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -578,10 +580,9 @@ class ClickTablesTest {
   @Test
   void theRecordOfAResetOutlastsTheCleanupUntilItIsForgotten() {
     LinkGroup tag = LinkGroup.ofTag("news");
-    ResetClicks clicks =
-        ResetClicks.of(link, now, Map.of(24 * today, 3L), Map.of(tag, 0L), Map.of());
-    ResetClicks neighbors =
-        ResetClicks.of(link + 64, now, Map.of(1L, 1L), Map.of(tag, 0L), Map.of());
+    SortedMap<Long, Long> hours = new TreeMap<>(Map.of(24 * today, 3L));
+    GroupCounts clicks = GroupCounts.of(link, now, hours, Map.of(tag, hours));
+    GroupCounts neighbors = GroupCounts.of(link + 64, now, hours, Map.of());
     ClickDeletion reset = new ClickDeletion(link, now, Set.of(today), Set.of(), false, true);
     shared.sums().erase(List.of(reset));
     shared.sums().recordResets(List.of(clicks, neighbors));
@@ -589,15 +590,12 @@ class ClickTablesTest {
 
     cleanUpAfter(HOUR.multipliedBy(2));
 
-    List<ResetClicks> found = new ArrayList<>();
-    server().sums().forEachReset(LinkNumbers.of(link, link + 1, link + 128), found::add);
-    assertThat(found).containsExactly(clicks);
+    assertThat(server().sums().resets(LinkNumbers.of(link, link + 1, link + 128)))
+        .containsExactly(clicks);
     assertThat(server().sums().deletions().byLink()).isEmpty();
 
     shared.sums().forgetResets(List.of(link));
-    found.clear();
-    server().sums().forEachReset(LinkNumbers.of(link, link + 64), found::add);
-    assertThat(found).containsExactly(neighbors);
+    assertThat(server().sums().resets(LinkNumbers.of(link, link + 64))).containsExactly(neighbors);
   }
 
   @Test

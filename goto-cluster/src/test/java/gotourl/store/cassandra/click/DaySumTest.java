@@ -7,8 +7,6 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
 import gotourl.click.LinkGroup;
-import gotourl.click.LinkNumbers;
-import gotourl.click.Periods;
 import gotourl.click.UnnamedClicks;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DaySumTest {
@@ -91,8 +90,10 @@ class DaySumTest {
     UnnamedClicks unnamed = new UnnamedClicks();
     reloaded(combined).addUnnamedTo(unnamed, LinkGroup.ofDomain(0), 0);
 
-    assertThat(unnamed.ofResetLinks(LinkNumbers.of(7), Periods.one(Instant.EPOCH, end)))
-        .isEqualTo(2);
+    assertThat(
+            LongStream.of(3, 4, 23).map(hour -> unnamed.countReset(7, LinkGroup.ofDomain(0), hour)))
+        .containsExactly(1L, 0L, 1L);
+    assertThat(unnamed.groups()).isEmpty();
   }
 
   @Test

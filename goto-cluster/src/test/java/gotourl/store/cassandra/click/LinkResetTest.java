@@ -11,6 +11,7 @@ import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
 import gotourl.click.Dimension;
+import gotourl.click.GroupHistory;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -20,7 +21,6 @@ import gotourl.click.UnnamedClicks;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,21 +28,20 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests on which days public aggregates are known to count a link's clicks after their reset. */
+/** Tests on which days public aggregates may count a link's clicks after their reset. */
 class LinkResetTest {
 
-  private static final InstantSource CLOCK = InstantSource.fixed(ClusterServer.NOW);
   private static final LinkGroup DOMAIN = LinkGroup.ofDomain(2);
   private static final LinkGroup NEWS = LinkGroup.ofTag("news");
 
   /** This link is in {@link #DOMAIN} and {@link #NEWS}. */
   private static final long LINK = 6;
 
-  private final MemoryBlocks blocks = new MemoryBlocks(ClusterServer.FULL_DAYS, CLOCK);
-  private final ClusterServer server = new ClusterServer(0, blocks, blocks.sums(), CLOCK);
-  private final Map<LinkGroup, Instant> joined =
-      new HashMap<>(Map.of(DOMAIN, Instant.EPOCH, NEWS, Instant.EPOCH));
-
+  private Instant now = ClusterServer.NOW;
+  private final InstantSource clock = () -> now;
+  private final MemoryBlocks blocks = new MemoryBlocks(ClusterServer.FULL_DAYS, clock);
+  private final ClusterServer server = new ClusterServer(0, blocks, blocks.sums(), clock);
+  private GroupHistory history = unknownHistory();
   private String campaign = "";
 
   @Test
@@ -73,10 +72,10 @@ class LinkResetTest {
   }
 
   @Test
-  void aLinkThatHasLeftATagCountsWhereTheAggregateNamesIt() throws IOException {
+  void anAggregateThatNamedTheLinkNeedsNoHistory() throws IOException {
     click(40, LINK);
     click(5, LINK);
-    joined.remove(NEWS);
+    history = new GroupHistory();
 
     assertThat(reset(LINK)).isEqualTo(2);
 
@@ -84,29 +83,86 @@ class LinkResetTest {
   }
 
   @Test
-  void clicksFromBeforeALinkGotATagDoNotCountForThatTag() throws IOException {
-    long untagged = 2;
-    clickManyOthers(5, 600, false);
-    click(5, untagged);
-    joined.put(NEWS, ClusterServer.NOW.minus(4, DAYS));
+  void redirectsCountOnlyForTheTimeInWhichTheLinkHadTheTag() throws IOException {
+    for (int daysAgo : List.of(7, 5, 3)) {
+      clickManyOthers(daysAgo, 600, false);
+      redirect(ClusterServer.NOW.minus(daysAgo, DAYS));
+    }
+    history = publicHistory(ClusterServer.NOW.minus(6, DAYS), ClusterServer.NOW.minus(4, DAYS));
 
-    assertThat(reset(untagged)).isEqualTo(1);
+    assertThat(reset(LINK)).isEqualTo(3);
 
-    assertThat(countedDaysAgo(NEWS, untagged)).isEmpty();
-    assertThat(countedDaysAgo(DOMAIN, untagged)).containsExactly(5);
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+    assertThat(countedDaysAgo(DOMAIN, LINK)).containsExactly(3, 5, 7);
   }
 
   @Test
-  void privateClicksDoNotCountIfThePrivateAggregateHasTooManyLinksToNameThem() throws IOException {
+  void importedClicksCountForTheTagsAtTheTimeOfTheImport() throws IOException {
+    clickManyOthers(5, 600, false);
+    click(5, LINK);
+    history = publicHistory(ClusterServer.NOW.minus(1, DAYS), Instant.MAX);
+
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+  }
+
+  @Test
+  void anotherLinksPrivateClicksDoNotAccountForAPublicOne() throws IOException {
     clickManyOthers(5, 600, false);
     clickManyOthers(5, 6_000, true);
-    server.setPrivate(LINK, true);
     click(5, LINK);
 
     assertThat(reset(LINK)).isEqualTo(1);
 
-    assertThat(countedDaysAgo(DOMAIN, LINK)).isEmpty();
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+  }
+
+  @Test
+  void thePrivateAggregateMustAccountForAllClicksOfAnHour() throws IOException {
+    clickManyOthers(7, 600, false);
+    clickManyOthers(5, 600, false);
+    click(7, LINK);
+    assertThat(reset(LINK)).isEqualTo(1);
+    now = now.plus(1, HOURS);
+    server.setPrivate(LINK, true);
+    click(7, LINK, LINK);
+    click(5, LINK, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(4);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(7);
+  }
+
+  @Test
+  void aPrivateHistoryAccountsForClicksThatThePrivateAggregateDoesNotName() throws IOException {
+    clickManyOthers(5, 600, false);
+    clickManyOthers(5, 6_000, true);
+    server.setPrivate(LINK, true);
+    click(5, LINK);
+    history = new GroupHistory();
+    history.add(NEWS, Instant.MIN, Instant.MAX);
+    history.add(GroupHistory.PRIVATE, Instant.MIN, Instant.MAX);
+
+    assertThat(reset(LINK)).isEqualTo(1);
+
     assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
+  }
+
+  @Test
+  void clicksThatTheResetDoesNotReadCanHaveAnyCampaign() throws IOException {
+    for (int page = 0; page < 300; page++) {
+      Instant time = ClusterServer.NOW.minus(9, DAYS);
+      server.record(Click.at(LINK, time).referrerPage("https://a.test/" + page).build());
+    }
+    campaign = "fall";
+    clickManyOthers(9, 600, false);
+    clickManyOthers(5, 600, false);
+    click(5, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(301);
+
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign("fall"), LINK)).containsExactly(5);
   }
 
   @Test
@@ -140,15 +196,18 @@ class LinkResetTest {
   }
 
   @Test
-  void aCampaignThatTheResetDidNotRecordCountsWhereItsAggregateNamedTheLink() throws IOException {
+  void aCampaignCountsEvenIfTheLinkHadTooManyToRecord() throws IOException {
     for (int daysAgo = 40; daysAgo > 0; daysAgo--) {
       campaign = "of day " + daysAgo;
       click(daysAgo, LINK);
     }
+    campaign = "today's";
+    clickManyOthers(0, 600, false);
+    click(0, LINK);
 
-    assertThat(reset(LINK)).isEqualTo(40);
+    assertThat(reset(LINK)).isEqualTo(41);
 
-    assertThat(countedDaysAgo(LinkGroup.ofCampaign("of day 1"), LINK)).containsExactly(1);
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign("today's"), LINK)).containsExactly(0);
   }
 
   @Test
@@ -161,7 +220,7 @@ class LinkResetTest {
     campaign = "beyond this server's limit";
     server.setPrivate(LINK, true);
     click(5, LINK);
-    ClusterServer second = new ClusterServer(1, blocks, blocks.sums(), CLOCK);
+    ClusterServer second = new ClusterServer(1, blocks, blocks.sums(), clock);
     Instant time = ClusterServer.NOW.minus(5, DAYS);
     second.record(Click.at(other, time).campaign(new Campaign("", "", campaign)).build());
     second.clicks().share();
@@ -174,9 +233,23 @@ class LinkResetTest {
   }
 
   @Test
+  void aCampaignWithoutAnAggregateHasPrivateClicksInItsTotal() throws IOException {
+    for (int i = 0; i < 256; i++) {
+      campaign = "number " + i;
+      click(5, 2 * LINK);
+    }
+    campaign = "beyond this server's limit";
+    server.setPrivate(LINK, true);
+    click(5, LINK, LINK, LINK);
+
+    assertThat(reset(LINK)).isEqualTo(3);
+
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign(campaign), LINK)).containsExactly(5);
+  }
+
+  @Test
   void aDayStillCountsAfterLaterClicksHaveRewrittenItsAggregate() throws IOException {
     click(5, LINK);
-    joined.remove(NEWS);
     assertThat(reset(LINK)).isEqualTo(1);
 
     click(5, 2 * LINK);
@@ -274,7 +347,26 @@ class LinkResetTest {
   }
 
   private long reset(long link) {
-    return server.clicks().reset(LinkNumbers.of(link), () -> joined);
+    return server.clicks().reset(LinkNumbers.of(link), () -> history);
+  }
+
+  private void redirect(Instant time) throws IOException {
+    server.redirect(Click.withoutDetails(LINK, time));
+    server.clicks().share();
+  }
+
+  private static GroupHistory unknownHistory() {
+    GroupHistory history = new GroupHistory();
+    history.addUnknown(Instant.MIN, Instant.MAX);
+    return history;
+  }
+
+  private static GroupHistory publicHistory(Instant taggedFrom, Instant taggedUntil) {
+    GroupHistory history = new GroupHistory();
+    history.add(GroupHistory.PUBLIC, Instant.MIN, Instant.MAX);
+    history.add(DOMAIN, Instant.MIN, Instant.MAX);
+    history.add(NEWS, taggedFrom, taggedUntil);
+    return history;
   }
 
   private List<Integer> countedDaysAgo(LinkGroup group, long link) {
@@ -285,16 +377,19 @@ class LinkResetTest {
   }
 
   private boolean isCounted(LinkGroup group, long link, Periods range) {
-    UnnamedClicks inPublic = unnamed(Aggregates.of(group).publicPart(), range);
-    UnnamedClicks inPrivate = unnamed(Aggregates.of(group).privatePart(), range);
-    return server.clicks().countPublicResetClicks(LinkNumbers.of(link), range, inPublic, inPrivate)
-        > 0;
+    ClickFilter shared = ClickFilter.of(Aggregates.of(group).publicPart());
+    if (group.isCampaign()) {
+      shared = shared.with(Map.of(Dimension.UTM_CAMPAIGN, Set.of(group.label().split(" ", 2)[1])));
+    }
+    UnnamedClicks inPublic = unnamed(shared, range);
+    UnnamedClicks inPrivate = unnamed(ClickFilter.of(Aggregates.of(group).privatePart()), range);
+    return inPublic.resetLinks(range).has(link)
+        || server.clicks().mayShowResetClicks(LinkNumbers.of(link), range, inPublic, inPrivate);
   }
 
-  private UnnamedClicks unnamed(Aggregates part, Periods range) {
+  private UnnamedClicks unnamed(ClickFilter filter, Periods range) {
     UnnamedClicks unnamed = new UnnamedClicks();
-    var query =
-        new StatisticsQuery(ClickFilter.of(part), range.wholeDays(), Set.of(Dimension.LINK), 1);
+    var query = new StatisticsQuery(filter, range.wholeDays(), Set.of(Dimension.LINK), 1);
     var _ = server.clicks().statistics(query, unnamed, QueryBudget.DEFAULT);
     return unnamed;
   }

@@ -280,7 +280,7 @@ public final class MemoryBlocks implements BlockStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
-    private final List<ResetClicks> resets = new CopyOnWriteArrayList<>();
+    private final List<GroupCounts> resets = new CopyOnWriteArrayList<>();
     private volatile Deletions deletions = new Deletions(0, Map.of());
 
     @Override
@@ -307,7 +307,7 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void recordResets(Collection<ResetClicks> clicks) {
+    public void recordResets(Collection<GroupCounts> clicks) {
       resets.addAll(clicks);
     }
 
@@ -317,8 +317,8 @@ public final class MemoryBlocks implements BlockStore {
     }
 
     @Override
-    public void forEachReset(LinkNumbers links, Consumer<ResetClicks> action) {
-      resets.stream().filter(reset -> links.has(reset.link())).forEach(action);
+    public List<GroupCounts> resets(LinkNumbers links) {
+      return resets.stream().filter(reset -> links.has(reset.link())).toList();
     }
 
     @Override

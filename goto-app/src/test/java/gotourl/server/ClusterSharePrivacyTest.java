@@ -1,0 +1,223 @@
+package gotourl.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.click.ClickStore;
+import gotourl.server.AssembledServer.Reply;
+import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.support.CassandraKeyspaces;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the large shares of a tag and a domain on days with more clicked links than an aggregate
+ * names. Each test has a day and a link of its own, whose only click comes from "secret".
+ */
+@Tag("cluster")
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClusterSharePrivacyTest {
+  private static final int LINKS = ClickStore.MAX_CLUSTER_VALUES;
+  private static final String TAG = "{'tag':'big'}";
+  private static final String DOMAIN = "{'domain':'DEFAULT'}";
+  private static final String TAGGED = ",'tags':['big']";
+  private static final String PRIVATE = "{'private':true}";
+
+  private final Map<String, String> tokens = new HashMap<>();
+  private LocalDate day = LocalDate.now(ZoneOffset.UTC);
+  private String code = "";
+
+  @SuppressWarnings("NullAway.Init") // Set by start().
+  private AssembledServer server;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws Exception {
+    ClusterAddress address = CassandraKeyspaces.empty(false);
+    String nodes = String.join(",", address.contacts());
+    System.setProperty(ClusterClickSetup.REPORT_LINKS, "20");
+    server =
+        new AssembledServer(
+            directory, "cassandra://%s/%s?timeout=60s".formatted(nodes, address.keyspace()));
+    send("POST", "domains", "{'name':'team.example','private':true}");
+    importRows(forEachLink("{'shortCode':'c%d','longUrl':'https://a.test/'" + TAGGED + "}\n"));
+    for (String subject : new String[] {TAG, DOMAIN}) {
+      tokens.put(subject, send("POST", "shares", subject).require("token=([^\"]+)"));
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    System.clearProperty(ClusterClickSetup.REPORT_LINKS);
+    server.close();
+    CassandraKeyspaces.release();
+  }
+
+  /** Leaves a gap, because a report also covers the day before. */
+  @BeforeEach
+  void clickAllLinksTwiceOnAnotherDay() throws IOException {
+    day = day.minusDays(3);
+    code = "on-" + day;
+    importRows(
+        forEachLink(
+            "{'shortCode':'c%1$d','time':'DAYT12:00:00Z'}\n{'shortCode':'c%1$d','time':'DAYT12:01:00Z'}\n"
+                .replace("DAY", day.toString())));
+  }
+
+  @Test
+  void aResetLinkIsHiddenEvenIfItsHistoryNoLongerReachesItsClicks() throws IOException {
+    server.create(code, TAGGED);
+    click();
+    for (int i = 0; i < 25; i++) {
+      edit("{'title':'Version " + i + "'}");
+    }
+    reset();
+    assertThat(view(TAG).text()).contains("secret");
+
+    edit(PRIVATE);
+
+    assertHidden(TAG);
+    assertHidden(DOMAIN);
+  }
+
+  @Test
+  void clicksThatWereImportedAfterALinkGotTheTagAreHiddenAfterAReset() throws IOException {
+    server.create(code, "");
+    edit("{'tags':['big']}");
+    click();
+    reset();
+
+    edit(PRIVATE);
+
+    assertHidden(TAG);
+  }
+
+  @Test
+  void aLinkThatLosesTheTagWhenItBecomesPrivateIsHidden() throws IOException {
+    server.create(code, TAGGED);
+    click();
+
+    edit("{'private':true,'tags':[]}");
+
+    assertHidden(TAG);
+    reset();
+    assertHidden(TAG);
+    edit("{'private':false}");
+    assertHasBreakdowns(TAG);
+  }
+
+  @Test
+  void aLinkThatLostTheTagIsHiddenAfterARenameAndManyEdits() throws IOException {
+    server.create(code, TAGGED);
+    click();
+    edit("{'tags':[]}");
+    edit("{'shortCode':'renamed'}");
+    code = "renamed";
+    for (int i = 0; i < 25; i++) {
+      edit("{'title':'Version " + i + "'}");
+    }
+    assertHasBreakdowns(TAG);
+
+    edit(PRIVATE);
+
+    assertHidden(TAG);
+  }
+
+  @Test
+  void aLinkThatMovesToAPrivateDomainIsHidden() throws IOException {
+    server.create(code, TAGGED);
+    click();
+
+    edit("{'newDomain':'team.example','tags':[]}");
+
+    assertHidden(DOMAIN);
+    assertHidden(TAG);
+  }
+
+  @Test
+  void clicksFromBeforeALinkHadTheTagCostItsShareNothing() throws IOException {
+    server.create(code, "");
+    click();
+    edit("{'tags':['big']}");
+
+    edit("{'private':true,'tags':[]}");
+
+    assertHasBreakdowns(TAG);
+    reset();
+    assertHasBreakdowns(TAG);
+    assertHidden(DOMAIN);
+  }
+
+  @Test
+  void clicksFromWhileALinkWasPrivateCostItsSharesNothing() throws IOException {
+    server.create(code, TAGGED);
+    edit(PRIVATE);
+    click();
+
+    edit("{'tags':[]}");
+
+    assertHasBreakdowns(TAG);
+    reset();
+    assertHasBreakdowns(TAG);
+    assertHasBreakdowns(DOMAIN);
+  }
+
+  private void assertHidden(String subject) throws IOException {
+    Reply reply = view(subject);
+    assertThat(reply.text()).as(subject).doesNotContain("secret");
+    assertThat(reply.json()).as(subject).containsKey("totalsOnly");
+  }
+
+  private void assertHasBreakdowns(String subject) throws IOException {
+    assertThat(view(subject).json())
+        .as(subject)
+        .containsEntry("estimate", "aggregates")
+        .doesNotContainKey("totalsOnly");
+  }
+
+  private Reply view(String subject) throws IOException {
+    String path = "shared-stats?by=source&from=%s&to=%s".formatted(day, day);
+    return server.api("GET", path, "Share-Token: " + tokens.get(subject), "");
+  }
+
+  private void click() throws IOException {
+    importRows(
+        "{'shortCode':'%s','time':'%sT12:30:00Z','utmSource':'secret'}\n".formatted(code, day));
+  }
+
+  private void reset() throws IOException {
+    assertThat(send("DELETE", "clicks?code=" + code, "").text()).contains(":1}");
+  }
+
+  private void edit(String fields) throws IOException {
+    send("PATCH", "links/" + code, fields);
+  }
+
+  private static String forEachLink(String rows) {
+    return IntStream.range(0, LINKS).mapToObj(rows::formatted).collect(Collectors.joining());
+  }
+
+  private void importRows(String rows) throws IOException {
+    assertThat(server.api("POST", "import", ReportHistory.ROWS, rows).text())
+        .startsWith("HTTP/1.1 200")
+        .doesNotContainPattern("refused\":[1-9]");
+  }
+
+  private Reply send(String method, String path, String body) throws IOException {
+    Reply reply = server.api(method, path, body);
+    assertThat(reply.status()).as("%s %s: %s", method, path, reply).isLessThan(300);
+    return reply;
+  }
+}

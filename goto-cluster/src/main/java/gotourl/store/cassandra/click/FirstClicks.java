@@ -1,0 +1,31 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.click.Click;
+import gotourl.store.cassandra.click.BlockStore.Block;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/** Reads as many of a link's clicks as a request can afford, which takes a few seconds at most. */
+final class FirstClicks {
+
+  private static final int MAX_BLOCKS = 2_000;
+  private static final int MAX_BYTES = 4 << 20;
+
+  private FirstClicks() {}
+
+  /** Passes on the clicks of whole blocks, and returns false if it has stopped early. */
+  static boolean tryReadAll(
+      Iterable<Block> blocks, BiConsumer<Block, Click> action, BooleanSupplier isEnough) {
+    int count = 0;
+    long bytes = 0;
+    for (Block block : blocks) {
+      LinkBlock.read(block, click -> action.accept(block, click));
+      count++;
+      bytes += block.bytes();
+      if (isEnough.getAsBoolean() || count > MAX_BLOCKS || bytes > MAX_BYTES) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
