@@ -11,6 +11,7 @@ import gotourl.click.UnnamedClicks;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
+import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkState;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
@@ -46,18 +47,19 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
     Predicate<LinkNumbers> areNotShown =
         links ->
             !mayShowResetClicks(links, privatePart, shown)
-                && scope.links(links).stream()
-                    .gather(
-                        Gatherers.mapConcurrent(
-                            LINKS_AT_ONCE, link -> mayShow(link, privatePart, days, shown)))
-                    .noneMatch(Boolean::booleanValue);
+                && (arePrivateByCount(links, privatePart, days)
+                    || scope.links(links).stream()
+                        .gather(
+                            Gatherers.mapConcurrent(
+                                LINKS_AT_ONCE, link -> mayShow(link, privatePart, days, shown)))
+                        .noneMatch(Boolean::booleanValue));
     return !namedLinksPass(shown, arePublic) || !formerLinksPass(shown, areNotShown);
   }
 
   private boolean mayShow(Link link, NamedLinks privatePart, Periods days, Periods shown) {
     LinkNumbers codes = scope.totals().numbers(link);
     GroupHistories histories = new GroupHistories(scope.totals());
-    return clicks().countWithin(codes, days) > privatePart.clicksOf(codes)
+    return !arePrivateByCount(codes, privatePart, days)
         && clicks().mayShowClicks(codes, () -> histories.of(link), shown, unnamed());
   }
 
@@ -75,7 +77,7 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
   /** Returns whether all clicks of the selected private links, if any, are in the private part. */
   boolean holdsByCount(NamedLinks privatePart, Periods days, Periods shown) throws ApiException {
     return selectedLinksPass(links ->
-        clicks().countWithin(links, days) <= privatePart.clicksOf(links)
+        arePrivateByCount(links, privatePart, days)
             && !mayShowResetClicks(links, privatePart, shown));
   }
 
@@ -108,7 +110,7 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
 
   /** Tests the selected links that are private. It fails if they are too many to find. */
   private boolean selectedLinksPass(Predicate<LinkNumbers> test) throws ApiException {
-    for (var isPrivate : List.of(new LinkFilter.MarkedPrivate(), scope.domains(true))) {
+    for (var isPrivate : waysToBePrivate(scope.domains(true))) {
       LinkFilter filter = scope.filter().and(LinkFilter.of(isPrivate));
       if (scope.upTo(clicks().limits().links(), filter).filter(test).isEmpty()) {
         return false;
@@ -127,7 +129,7 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
     }
     Instant since = Instant.ofEpochSecond(range.wholeDays().from()).minus(GroupHistory.STALE);
     LinkFilter former = LinkFilter.of(new LinkFilter.MayHaveLeft(group(), since));
-    for (var isPrivate : List.of(new LinkFilter.MarkedPrivate(), domains(NamedDomain::isPrivate))) {
+    for (var isPrivate : waysToBePrivate(domains(NamedDomain::isPrivate))) {
       LinkFilter filter = former.and(LinkFilter.of(isPrivate));
       if (scope.unrestrictedUpTo(clicks().limits().links(), filter).filter(test).isEmpty()) {
         return false;
@@ -144,12 +146,16 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
   }
 
   /** Selects from all domains, because a link can move to one that the share cannot see. */
-  private Condition domains(Predicate<NamedDomain> test) {
-    return new LinkFilter.OfDomain(
+  private OfDomain domains(Predicate<NamedDomain> test) {
+    return new OfDomain(
         scope.totals().links().domains().current().all().stream()
             .filter(test)
             .map(NamedDomain::number)
             .collect(Collectors.toSet()));
+  }
+
+  private boolean arePrivateByCount(LinkNumbers links, NamedLinks privatePart, Periods days) {
+    return clicks().countWithin(links, days) <= privatePart.clicksOf(links);
   }
 
   private boolean mayShowResetClicks(LinkNumbers links, NamedLinks privatePart, Periods shown) {
@@ -158,7 +164,17 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
   }
 
   private boolean selectsNoPrivateLink() throws ApiException {
-    return scope.hasNone(new LinkFilter.MarkedPrivate()) && scope.hasNone(scope.domains(true));
+    for (var isPrivate : waysToBePrivate(scope.domains(true))) {
+      if (!scope.hasNone(isPrivate)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static List<Condition> waysToBePrivate(OfDomain inPrivateDomain) {
+    Condition marked = new LinkFilter.MarkedPrivate();
+    return inPrivateDomain.domains().isEmpty() ? List.of(marked) : List.of(marked, inPrivateDomain);
   }
 
   private UnnamedClicks unnamed() {

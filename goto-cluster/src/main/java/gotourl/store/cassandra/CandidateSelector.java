@@ -1,8 +1,5 @@
 package gotourl.store.cassandra;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.Expiry;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
 import gotourl.link.LinkFilter.MayHaveLeft;
@@ -22,7 +19,6 @@ import gotourl.owner.Owner;
 import gotourl.store.cassandra.CandidateScan.Section;
 import gotourl.store.cassandra.IndexedSearch.Requirement;
 import gotourl.store.cassandra.LinkDirectory.Entry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,21 +50,13 @@ final class CandidateSelector {
   /** The most labels for which a search queries the index. Each of them needs its own queries. */
   private static final int MAX_SEARCH_LABELS = 8;
 
-  private static final int MAX_FREQUENT = 10_000;
-
   private final LinkDirectory directory;
   private final NumberBlocks numbers;
   private final CassandraTags tags;
   private final IndexedSearch search;
   private final CassandraSequences sequences;
   private final int window;
-
-  /** Caches which labels are too common to query through the index. See {@link EntryScan}. */
-  private final Cache<String, Duration> frequent =
-      Caffeine.newBuilder()
-          .maximumSize(MAX_FREQUENT)
-          .expireAfter(Expiry.<String, Duration>writing((_, time) -> time))
-          .build();
+  private final LabelFrequencies frequencies = new LabelFrequencies();
 
   /**
    * Creates the selector.
@@ -101,6 +89,12 @@ final class CandidateSelector {
   /** Starts a scan of the links that may pass the filter. This method makes blocking queries. */
   CandidateScan select(LinkFilter filter, Slice slice) {
     long top = numbers.readEnd();
+    Optional<Set<String>> rare = rareLabelsOfShare(filter);
+    if (rare.isPresent()) {
+      EntryScan scan = scan(rare.get(), slice, 0, top);
+      scan.assumeRare();
+      return exact(scan, labels(filter), slice);
+    }
     List<Set<String>> required = cheapestFirst(filter, top);
     if (isIndexedSearch(filter)) {
       Window newest = window(required, top);
@@ -109,6 +103,16 @@ final class CandidateSelector {
       }
     }
     return exact(required, slice, top);
+  }
+
+  /** Returns labels that need no sample, for the private links that a large share looks for. */
+  private Optional<Set<String>> rareLabelsOfShare(LinkFilter filter) {
+    Stream<Set<String>> ofPrivate =
+        filter.has(LinkFilter.MarkedPrivate.class) ? labels(filter).stream() : Stream.empty();
+    return Stream.concat(
+            departures(filter).stream().filter(labels -> !frequencies.hasFrequent(labels)),
+            ofPrivate.filter(frequencies::areRare))
+        .findFirst();
   }
 
   private CandidateScan search(
@@ -137,7 +141,11 @@ final class CandidateSelector {
   }
 
   private CandidateScan exact(List<Set<String>> required, Slice slice, long top) {
-    Section all = new Section(scan(firstOrNull(required), slice, 0, top), hasAll(required));
+    return exact(scan(firstOrNull(required), slice, 0, top), required, slice);
+  }
+
+  private static CandidateScan exact(EntryScan scan, List<Set<String>> required, Slice slice) {
+    Section all = new Section(scan, hasAll(required));
     return new CandidateScan(slice.order, slice.first, slice.end, List.of(all), List.of(), true);
   }
 
@@ -145,7 +153,7 @@ final class CandidateSelector {
   private EntryScan scan(@Nullable Set<String> labels, Slice slice, long first, long end) {
     return new EntryScan(
         directory,
-        frequent,
+        frequencies,
         slice.order,
         labels,
         slice.wanted,
@@ -207,7 +215,7 @@ final class CandidateSelector {
     boolean needsSample =
         filter.owners().isPresent()
             || filter.has(OfDomain.class)
-            || required.stream().allMatch(labels -> frequent.getAllPresent(labels).isEmpty());
+            || required.stream().noneMatch(frequencies::hasFrequent);
     if (needsSample && required.size() > 1 && !required.contains(Set.<String>of())) {
       order = Comparator.comparingDouble(window(List.of(), top)::share).thenComparing(order);
     }
@@ -281,11 +289,14 @@ final class CandidateSelector {
             .flatMap(each -> groups(each).stream())
             .flatMap(some -> anyOf(some, label).stream())
             .toList();
-    return Stream.concat(
-            filter.conditions().stream()
-                .filter(MayHaveLeft.class::isInstance)
-                .flatMap(each -> labels(each).stream()),
-            (narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), label) : narrow).stream())
+    var ofGroups = narrow.isEmpty() ? anyOf(Set.of(Labels.ALL), label) : narrow;
+    return Stream.concat(departures(filter).stream(), ofGroups.stream()).toList();
+  }
+
+  private List<Set<String>> departures(LinkFilter filter) {
+    return filter.conditions().stream()
+        .filter(MayHaveLeft.class::isInstance)
+        .flatMap(each -> labels(each).stream())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.CodeChangeRules.Plan;
 import gotourl.link.CodeChangeRules.Rejected;
@@ -175,8 +176,7 @@ record CodeChangeWriter(
     LinkContent moved = plan.atNewCode(content);
     Link created =
         plan.moved(holder == null ? numbers.next() : holder.number(), moved, writer.now());
-    Set<String> departures = new HashSet<>(writer.directory().departures(link));
-    departures.addAll(Departures.between(link, created));
+    var earlierDepartures = Blocking.start(() -> writer.directory().departures(link));
     if (holder == null) {
       Added added = writer.add(created, state.visits(), false, UUID.randomUUID(), _ -> true);
       if (!(added instanceof Saved) && added instanceof Moved failed) {
@@ -185,6 +185,8 @@ record CodeChangeWriter(
     } else if (!writer.tryReplace(there, holder, created, state.visits())) {
       return null;
     }
+    Set<String> departures = new HashSet<>(Blocking.await(earlierDepartures));
+    departures.addAll(Departures.between(link, created));
     writer.directory().addDepartures(created, departures);
     Link pointer = writer.next(link, plan.atOldCode(content, redirectsOldCode));
     if (!writer.tryReplace(state, link, pointer, 0)) {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -16,6 +17,9 @@ import java.util.Set;
  * carry them over.
  */
 final class Departures {
+
+  /** The label of every link that has left anything. */
+  static final String ANY = "left:any";
 
   private static final String PREFIX = "left:";
   private static final String MONTH = "@";
@@ -34,8 +38,7 @@ final class Departures {
       Set<String> kept = Labels.groups(next);
       for (String group : Labels.groups(before)) {
         if (!kept.contains(group)) {
-          labels.add(from(group));
-          labels.add(from(group) + MONTH + month(next.changed()));
+          labels.addAll(List.of(ANY, from(group), from(group) + MONTH + month(next.changed())));
         }
       }
     }

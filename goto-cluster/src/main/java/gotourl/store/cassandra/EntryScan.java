@@ -1,12 +1,10 @@
 package gotourl.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
-import com.github.benmanes.caffeine.cache.Cache;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.LinkDirectory.Entry;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,13 +53,8 @@ final class EntryScan {
   /** The limit on concurrent queries for one range, which needs one per bucket and label. */
   private static final int MAX_RANGE_QUERIES = 8 * Buckets.SHARDS;
 
-  private static final Duration FREQUENT_TTL = Duration.ofMinutes(10);
-
-  /** How long a label is treated as frequent after its index query failed. */
-  private static final Duration UNKNOWN_TTL = Duration.ofMinutes(1);
-
   private final LinkDirectory directory;
-  private final Cache<String, Duration> frequent;
+  private final LabelFrequencies frequencies;
   private final boolean isNewestFirst;
   private final @Nullable Set<String> labels;
   private int limit;
@@ -83,20 +76,20 @@ final class EntryScan {
   /**
    * Creates a scan.
    *
-   * @param frequent a shared cache of labels with more than {@link #FEW} links, and their TTLs
+   * @param frequencies tells which labels have more than {@link #FEW} links, and is shared
    * @param labels the labels to match, or {@code null} to match every entry
    * @param wanted roughly how many entries the caller needs
    */
   EntryScan(
       LinkDirectory directory,
-      Cache<String, Duration> frequent,
+      LabelFrequencies frequencies,
       Order order,
       @Nullable Set<String> labels,
       int wanted,
       long first,
       long end) {
     this.directory = directory;
-    this.frequent = frequent;
+    this.frequencies = frequencies;
     this.isNewestFirst = order == Order.NEWEST;
     this.labels = labels;
     this.limit = labels == null ? wanted : Math.max(wanted, SAMPLE);
@@ -104,6 +97,12 @@ final class EntryScan {
     this.end = labels != null && labels.isEmpty() ? first : end;
     this.span = labels == null ? 2 * Buckets.SIZE : SAMPLE;
     this.shardLimit = Math.ceilDiv(limit, Buckets.SHARDS) + SPARE_ROWS;
+  }
+
+  /** Skips the sample, for labels that are probably rare. */
+  void assumeRare() {
+    isIndexed = true;
+    span = MAX_UNORDERED;
   }
 
   boolean isAtEnd() {
@@ -177,7 +176,7 @@ final class EntryScan {
    * bucket even if it returns only one.
    */
   private @Nullable List<Entry> all(Set<String> labels) {
-    if (!frequent.getAllPresent(labels).isEmpty()) {
+    if (frequencies.hasFrequent(labels)) {
       return null;
     }
     NavigableMap<Long, Entry> all = new TreeMap<>();
@@ -199,11 +198,11 @@ final class EntryScan {
       try {
         some = LinkDirectory.entries(reads.get(i));
       } catch (UnreachableException e) {
-        frequent.put(batch.get(i), UNKNOWN_TTL);
+        frequencies.recordFailure(batch.get(i));
         return false;
       }
+      frequencies.record(batch.get(i), some.size() > FEW);
       if (some.size() > FEW) {
-        frequent.put(batch.get(i), FREQUENT_TTL);
         return false;
       }
       some.forEach(entry -> all.put(entry.number(), entry));

@@ -3,8 +3,10 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.code.DomainKey;
@@ -233,6 +235,22 @@ final class LinkDirectory {
             .flatMap(entry -> entry.labels.stream())
             .filter(Departures::isDeparture)
             .collect(Collectors.toSet());
+  }
+
+  /**
+   * Finds all links with {@link Departures}. This asks every node, and can fail if they are many.
+   */
+  LinkNumbers findDeparted() {
+    LinkNumbers.Builder found = new LinkNumbers.Builder();
+    var query =
+        SimpleStatement.newInstance(
+            "SELECT number FROM numbers WHERE labels CONTAINS ?", Departures.ANY);
+    return session.readPages(
+        query,
+        rows -> {
+          rows.forEach(row -> found.add(row.getLong("number")));
+          return found.build();
+        });
   }
 
   /** Adds {@link Departures} to the entry of a link that has been saved. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.ListRequest.Order;
 import gotourl.store.cassandra.LinkDirectory.Entry;
@@ -12,7 +11,6 @@ import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.StatementLog;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.Seed;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,10 +115,10 @@ class EntryScanTest {
   private static List<Long> scan(
       Order order,
       @Nullable Set<String> labels,
-      Cache<String, Duration> frequent,
+      LabelFrequencies frequencies,
       long first,
       long end) {
-    EntryScan scan = new EntryScan(directory, frequent, order, labels, 100, first, end);
+    EntryScan scan = new EntryScan(directory, frequencies, order, labels, 100, first, end);
     List<Long> found = new ArrayList<>();
     while (!scan.isAtEnd()) {
       scan.next().stream().map(Entry::number).forEach(found::add);
@@ -130,7 +128,7 @@ class EntryScanTest {
 
   @Test
   void allEntriesWithALabelAreFoundInOrder() {
-    Cache<String, Duration> frequent = Caffeine.newBuilder().build();
+    LabelFrequencies frequencies = new LabelFrequencies();
     for (Set<String> labels :
         List.of(
             Set.of("all"),
@@ -145,15 +143,16 @@ class EntryScanTest {
                 .filter(entry -> entry.getValue().stream().anyMatch(labels::contains))
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(scan(Order.OLDEST, labels, frequent, range[0], range[1]))
+        assertThat(scan(Order.OLDEST, labels, frequencies, range[0], range[1]))
             .as("%s, oldest first", labels)
             .isEqualTo(expected);
-        assertThat(scan(Order.NEWEST, labels, frequent, range[0], range[1]))
+        assertThat(scan(Order.NEWEST, labels, frequencies, range[0], range[1]))
             .as("%s, newest first", labels)
             .isEqualTo(expected.stream().sorted(Comparator.reverseOrder()).toList());
       }
     }
-    assertThat(frequent.asMap()).containsKey("old").doesNotContainKeys("rare", "none");
+    assertThat(frequencies.hasFrequent(Set.of("old"))).isTrue();
+    assertThat(frequencies.areRare(Set.of("rare", "none"))).isTrue();
   }
 
   /**
@@ -179,9 +178,10 @@ class EntryScanTest {
 
   @Test
   void allEntriesAreFoundInOrder() {
-    Cache<String, Duration> frequent = Caffeine.newBuilder().build();
-    assertThat(scan(Order.OLDEST, null, frequent, 0, END)).isEqualTo(List.copyOf(ENTRIES.keySet()));
-    assertThat(scan(Order.NEWEST, null, frequent, 0, END))
+    LabelFrequencies frequencies = new LabelFrequencies();
+    assertThat(scan(Order.OLDEST, null, frequencies, 0, END))
+        .isEqualTo(List.copyOf(ENTRIES.keySet()));
+    assertThat(scan(Order.NEWEST, null, frequencies, 0, END))
         .isEqualTo(List.copyOf(ENTRIES.descendingKeySet()));
   }
 
@@ -196,8 +196,9 @@ class EntryScanTest {
 
   @Test
   void entriesInOneShardAreNotReadInSmallSteps() {
-    Cache<String, Duration> frequent = Caffeine.newBuilder().build();
-    assertThat(LOG.during(() -> scan(Order.OLDEST, null, frequent, ONE_SHARD, ONE_SHARD + 24_000)))
+    LabelFrequencies frequencies = new LabelFrequencies();
+    assertThat(
+            LOG.during(() -> scan(Order.OLDEST, null, frequencies, ONE_SHARD, ONE_SHARD + 24_000)))
         .hasSizeLessThan(30 * Buckets.SHARDS);
   }
 }
