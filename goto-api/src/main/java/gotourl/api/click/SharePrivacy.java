@@ -3,24 +3,19 @@ package gotourl.api.click;
 import gotourl.api.message.ApiException;
 import gotourl.click.Aggregates;
 import gotourl.click.ClickStore;
-import gotourl.click.GroupHistory;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.UnnamedClicks;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkFilter.Condition;
-import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkState;
 import gotourl.link.document.Shares;
-import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.GroupHistories;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -34,51 +29,58 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
   /** The number of links whose clicks are read concurrently. Each can hold a megabyte. */
   private static final int LINKS_AT_ONCE = 8;
 
+  /** Returns whether the aggregates name a private link, or did so until its clicks were reset. */
+  boolean namesPrivateLink(Periods shown) {
+    return !namedLinksPass(shown, links -> scope.retain(links, shares::isPrivate).size() == 0);
+  }
+
   /**
-   * Returns whether the aggregates name a private link, did so until its clicks were reset, or may
-   * have clicks of one that has left their group.
+   * Returns whether the unnamed clicks may include one of a private link that has left the share.
    *
    * @param days the time range of {@link #named}
    * @param shown the time range of the breakdowns
    */
-  boolean mayShowKnownLink(NamedLinks privatePart, Periods days, Periods shown)
+  boolean mayShowFormerLink(NamedLinks privatePart, Periods days, Periods shown)
       throws ApiException {
-    Predicate<LinkNumbers> arePublic = links -> scope.retain(links, shares::isPrivate).size() == 0;
-    Predicate<LinkNumbers> areNotShown =
+    return !formerLinksPass(
+        shown,
         links ->
             !mayShowResetClicks(links, privatePart, shown)
                 && (arePrivateByCount(links, privatePart, days)
-                    || scope.links(links).stream()
-                        .gather(
-                            Gatherers.mapConcurrent(
-                                LINKS_AT_ONCE, link -> mayShow(link, privatePart, days, shown)))
-                        .noneMatch(Boolean::booleanValue));
-    return !namedLinksPass(shown, arePublic) || !formerLinksPass(shown, areNotShown);
+                    || !mayShowAny(scope.links(links), privatePart, days, shown)));
   }
 
-  private boolean mayShow(Link link, NamedLinks privatePart, Periods days, Periods shown) {
-    LinkNumbers codes = scope.totals().numbers(link);
+  private boolean mayShowAny(
+      List<Link> links, NamedLinks privatePart, Periods days, Periods shown) {
     GroupHistories histories = new GroupHistories(scope.totals());
-    return !arePrivateByCount(codes, privatePart, days)
-        && clicks().mayShowClicks(codes, () -> histories.of(link), shown, unnamed());
+    Function<Link, Boolean> mayShow =
+        link -> {
+          LinkNumbers codes = scope.totals().numbers(link);
+          return !arePrivateByCount(codes, privatePart, days)
+              && clicks().mayShowClicks(codes, () -> histories.of(link), shown, unnamed());
+        };
+    return links.stream()
+        .gather(Gatherers.mapConcurrent(LINKS_AT_ONCE, mayShow))
+        .anyMatch(Boolean::booleanValue);
   }
 
   /** Returns whether no selected link that is private can be among the unnamed clicks. */
   boolean isEvident() throws ApiException {
-    return named.hasAllClicks() || selectsNoPrivateLink();
+    return named.hasAllClicks() || privateLinks().isNoneSelected();
   }
 
   /** Returns whether no selected link is private or in the trash. */
   boolean hidesNoLink() throws ApiException {
     var inTrash = new LinkFilter.InState(Set.of(LinkState.BINNED), scope.access().links().states());
-    return selectsNoPrivateLink() && scope.hasNone(inTrash);
+    return privateLinks().isNoneSelected() && scope.hasNone(inTrash);
   }
 
   /** Returns whether all clicks of the selected private links, if any, are in the private part. */
   boolean holdsByCount(NamedLinks privatePart, Periods days, Periods shown) throws ApiException {
-    return selectedLinksPass(links ->
-        arePrivateByCount(links, privatePart, days)
-            && !mayShowResetClicks(links, privatePart, shown));
+    return privateLinks()
+        .selectedPass(links ->
+            arePrivateByCount(links, privatePart, days)
+                && !mayShowResetClicks(links, privatePart, shown));
   }
 
   /**
@@ -99,7 +101,7 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
     Predicate<Link> isOlder = link -> shares.isPrivate(link) && link.created().isBefore(time);
     Predicate<LinkNumbers> hasNone = links -> scope.retain(links, isOlder).size() == 0;
     return !namedLinksPass(days, hasNone)
-        || !selectedLinksPass(hasNone)
+        || !privateLinks().selectedPass(hasNone)
         || !formerLinksPass(days, hasNone);
   }
 
@@ -108,50 +110,8 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
     return test.test(named.numbers()) && test.test(unnamed().resetLinks(range));
   }
 
-  /** Tests the selected links that are private. It fails if they are too many to find. */
-  private boolean selectedLinksPass(Predicate<LinkNumbers> test) throws ApiException {
-    for (var isPrivate : waysToBePrivate(scope.domains(true))) {
-      LinkFilter filter = scope.filter().and(LinkFilter.of(isPrivate));
-      if (scope.upTo(clicks().limits().links(), filter).filter(test).isEmpty()) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /**
-   * Tests the private links that have left the tag or domains since a range began, unless no click
-   * can be theirs. It fails if they are too many to find.
-   */
   private boolean formerLinksPass(Periods range, Predicate<LinkNumbers> test) throws ApiException {
-    if (named.isComplete() || part.groups().getFirst().isCampaign()) {
-      return true;
-    }
-    Instant since = Instant.ofEpochSecond(range.wholeDays().from()).minus(GroupHistory.STALE);
-    LinkFilter former = LinkFilter.of(new LinkFilter.MayHaveLeft(group(), since));
-    for (var isPrivate : waysToBePrivate(domains(NamedDomain::isPrivate))) {
-      LinkFilter filter = former.and(LinkFilter.of(isPrivate));
-      if (scope.unrestrictedUpTo(clicks().limits().links(), filter).filter(test).isEmpty()) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Returns the condition that a link is in the tag or domains of the aggregates. */
-  private Condition group() {
-    return part.isOfTag()
-        ? new LinkFilter.Tagged(Set.of(scope.choice().tag().orElseThrow()), false)
-        : domains(domain -> part.groups().contains(LinkGroup.ofDomain(domain.number())));
-  }
-
-  /** Selects from all domains, because a link can move to one that the share cannot see. */
-  private OfDomain domains(Predicate<NamedDomain> test) {
-    return new OfDomain(
-        scope.totals().links().domains().current().all().stream()
-            .filter(test)
-            .map(NamedDomain::number)
-            .collect(Collectors.toSet()));
+    return named.isComplete() || privateLinks().formerPass(range, test);
   }
 
   private boolean arePrivateByCount(LinkNumbers links, NamedLinks privatePart, Periods days) {
@@ -163,18 +123,8 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
         .mayShowResetClicks(links, shown, unnamed(), privatePart.unnamed().orElseThrow());
   }
 
-  private boolean selectsNoPrivateLink() throws ApiException {
-    for (var isPrivate : waysToBePrivate(scope.domains(true))) {
-      if (!scope.hasNone(isPrivate)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static List<Condition> waysToBePrivate(OfDomain inPrivateDomain) {
-    Condition marked = new LinkFilter.MarkedPrivate();
-    return inPrivateDomain.domains().isEmpty() ? List.of(marked) : List.of(marked, inPrivateDomain);
+  private PrivateLinks privateLinks() {
+    return new PrivateLinks(scope, part);
   }
 
   private UnnamedClicks unnamed() {

@@ -46,31 +46,34 @@ record ShareSources(
    */
   private Optional<ReportSource> ifPublic(Aggregates part, NamedLinks oncePrivate, Periods shown)
       throws ApiException {
-    Optional<ReportSource> sums = Optional.of(ReportSource.aggregated(part));
     NamedLinks named = named(part);
     if (!part.isOfTag() && areAllSelected(named)) {
-      return sums;
+      return Optional.of(ReportSource.aggregated(part));
     }
     // Tags are often added after the clicks, so the links that a tag names are a last resort.
     boolean triesNamed = !part.isOfTag() && (named.isComplete() || filter.campaign().isPresent());
-    SharePrivacy privacy = new SharePrivacy(scope, shares, part, named);
-    ReportSource.Attempt ownClicks = () -> firstOf(links::ifFew, links::clickedWhileSelected);
     return firstOf(
         () ->
             triesNamed ? firstOf(links::ifAllNamed, links::clickedWhileSelected) : Optional.empty(),
-        () ->
-            privacy.mayShowKnownLink(oncePrivate, links.days(), shown)
-                ? ownClicks.run()
-                : firstOf(
-                    () ->
-                        (links.isLarge() ? privacy.isEvident() : privacy.hidesNoLink())
-                            ? sums
-                            : Optional.empty(),
-                    ownClicks,
-                    () ->
-                        privacy.holdsByCount(oncePrivate, links.days(), shown)
-                            ? sums
-                            : Optional.empty()));
+        () -> sumsOrOwnClicks(part, oncePrivate, shown));
+  }
+
+  /** Returns the aggregates if they hide no link, and else prefers the links' own clicks. */
+  private Optional<ReportSource> sumsOrOwnClicks(
+      Aggregates part, NamedLinks oncePrivate, Periods shown) throws ApiException {
+    Optional<ReportSource> sums = Optional.of(ReportSource.aggregated(part));
+    SharePrivacy privacy = new SharePrivacy(scope, shares, part, named(part));
+    if (privacy.namesPrivateLink(shown)
+        || privacy.mayShowFormerLink(oncePrivate, links.days(), shown)) {
+      return firstOf(links::ifFew, links::clickedWhileSelected);
+    }
+    if (links.isLarge() ? privacy.isEvident() : privacy.hidesNoLink()) {
+      return sums;
+    }
+    return firstOf(
+        links::ifFew,
+        links::clickedWhileSelected,
+        () -> privacy.holdsByCount(oncePrivate, links.days(), shown) ? sums : Optional.empty());
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */
