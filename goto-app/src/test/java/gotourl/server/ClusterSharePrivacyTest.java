@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterSharePrivacyTest {
   private static final int LINKS = ClickStore.MAX_CLUSTER_VALUES;
+  private static final int LIMIT = 20;
   private static final String TAG = "{'tag':'big'}";
   private static final String DOMAIN = "{'domain':'DEFAULT'}";
   private static final String TAGGED = ",'tags':['big']";
@@ -47,12 +48,13 @@ class ClusterSharePrivacyTest {
   void start(@TempDir Path directory) throws Exception {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     String nodes = String.join(",", address.contacts());
-    System.setProperty(ClusterClickSetup.REPORT_LINKS, "20");
+    System.setProperty(ClusterClickSetup.REPORT_LINKS, String.valueOf(LIMIT));
     server =
         new AssembledServer(
             directory, "cassandra://%s/%s?timeout=60s".formatted(nodes, address.keyspace()));
     send("POST", "domains", "{'name':'team.example','private':true}");
-    importRows(forEachLink("{'shortCode':'c%d','longUrl':'https://a.test/'" + TAGGED + "}\n"));
+    importRows(
+        forEachLink(LINKS, "{'shortCode':'c%d','longUrl':'https://a.test/'" + TAGGED + "}\n"));
     for (String subject : new String[] {TAG, DOMAIN}) {
       tokens.put(subject, send("POST", "shares", subject).require("token=([^\"]+)"));
     }
@@ -70,10 +72,12 @@ class ClusterSharePrivacyTest {
   void clickAllLinksTwiceOnAnotherDay() throws IOException {
     day = day.minusDays(3);
     code = "on-" + day;
-    importRows(
-        forEachLink(
-            "{'shortCode':'c%1$d','time':'DAYT12:00:00Z'}\n{'shortCode':'c%1$d','time':'DAYT12:01:00Z'}\n"
-                .replace("DAY", day.toString())));
+    clickTwice(LINKS);
+  }
+
+  private void clickTwice(int links) throws IOException {
+    String row = "{'shortCode':'c%%1$d','time':'%sT12:0%d:00Z'}\n";
+    importRows(forEachLink(links, row.formatted(day, 0) + row.formatted(day, 1)));
   }
 
   @Test
@@ -174,6 +178,29 @@ class ClusterSharePrivacyTest {
     assertHasBreakdowns(DOMAIN);
   }
 
+  @Test
+  void aLinkThatItsDayNamesIsHiddenEvenIfARequestReadsOnlyBusierOnes() throws IOException {
+    day = day.minusDays(3);
+    clickTwice(LIMIT);
+    server.create(code, TAGGED);
+    click();
+
+    edit("{'private':true,'tags':[]}");
+
+    assertThat(view(TAG).text()).startsWith("HTTP/1.1 200").doesNotContain("secret");
+  }
+
+  @Test
+  void manyPrivateLinksWithoutClicksCanLeaveTheTag() throws IOException {
+    for (int i = 0; i <= LIMIT; i++) {
+      code = "unused" + i;
+      server.create(code, TAGGED + ",'private':true");
+      edit("{'tags':[]}");
+    }
+
+    assertHasBreakdowns(TAG);
+  }
+
   private void assertHidden(String subject) throws IOException {
     Reply reply = view(subject);
     assertThat(reply.text()).as(subject).doesNotContain("secret");
@@ -205,8 +232,8 @@ class ClusterSharePrivacyTest {
     send("PATCH", "links/" + code, fields);
   }
 
-  private static String forEachLink(String rows) {
-    return IntStream.range(0, LINKS).mapToObj(rows::formatted).collect(Collectors.joining());
+  private static String forEachLink(int links, String rows) {
+    return IntStream.range(0, links).mapToObj(rows::formatted).collect(Collectors.joining());
   }
 
   private void importRows(String rows) throws IOException {

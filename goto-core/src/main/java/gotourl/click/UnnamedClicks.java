@@ -1,9 +1,10 @@
 package gotourl.click;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects the clicks of people that a cluster's aggregates count without their link, because it
@@ -21,7 +22,7 @@ public final class UnnamedClicks {
   private final Map<Day, Integer> unknown = new HashMap<>();
 
   private final Map<Day, Integer> unaggregated = new HashMap<>();
-  private final Set<LinkGroup> groups = new HashSet<>();
+  private final Map<Day, Integer> clicked = new HashMap<>();
   private final Map<Reset, Long> resets = new HashMap<>();
 
   /** Notes that a group's aggregate has clicks that can be on any link. */
@@ -34,8 +35,20 @@ public final class UnnamedClicks {
     add(unaggregated, campaign, hour);
   }
 
-  private void add(Map<Day, Integer> hours, LinkGroup group, long hour) {
-    groups.add(group);
+  /** Notes that a group's aggregate has any clicks, for {@link #withNamed}. */
+  public void addClicked(LinkGroup group, long hour) {
+    add(clicked, group, hour);
+  }
+
+  /** Returns the view of a caller that has not read all named links, to which any is unknown. */
+  public UnnamedClicks withNamed() {
+    UnnamedClicks all = new UnnamedClicks();
+    all.unknown.putAll(clicked);
+    all.unaggregated.putAll(unaggregated);
+    return all;
+  }
+
+  private static void add(Map<Day, Integer> hours, LinkGroup group, long hour) {
     hours.merge(new Day(group, hour / HOURS), 1 << (hour % HOURS), (one, other) -> one | other);
   }
 
@@ -46,7 +59,9 @@ public final class UnnamedClicks {
 
   /** Returns the groups that have unknown or unaggregated clicks. */
   public Set<LinkGroup> groups() {
-    return Set.copyOf(groups);
+    return Stream.concat(unknown.keySet().stream(), unaggregated.keySet().stream())
+        .map(Day::group)
+        .collect(Collectors.toSet());
   }
 
   public boolean hasUnknown(LinkGroup group, long hour) {

@@ -17,7 +17,6 @@ import gotourl.click.LinkNumbers;
 import gotourl.link.CodeKind;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkService;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
@@ -105,17 +104,13 @@ record ClickScope(
   }
 
   LinkNumbers search(Function<LinkSelection, Outcome> how) throws ApiException {
-    return selected(how.apply(selection(access.links())));
+    return selected(how.apply(selection()));
   }
 
   /** Finds the links that pass a filter, or returns empty if there are more than the limit. */
   Optional<LinkNumbers> upTo(int limit, LinkFilter filter) throws ApiException {
-    return selected(selection(access.links()).upTo(limit, filter));
-  }
-
-  /** Works like {@link #upTo}, but also finds the links that the caller cannot see. */
-  Optional<LinkNumbers> unrestrictedUpTo(int limit, LinkFilter filter) throws ApiException {
-    return selected(selection(totals.links()).upTo(limit, filter));
+    Optional<Outcome> outcome = selection().upTo(limit, filter);
+    return outcome.isEmpty() ? Optional.empty() : Optional.of(selected(outcome.get()));
   }
 
   /** Returns whether no selected link meets a condition. */
@@ -133,23 +128,9 @@ record ClickScope(
             .toArray());
   }
 
-  /** Returns the existing links of some codes, even if the caller cannot see them. */
-  List<Link> links(LinkNumbers numbers) {
-    labels.load(numbers.stream().boxed().toList());
-    return numbers.stream()
-        .boxed()
-        .flatMap(number -> labels.stored(number).stream())
-        .map(totals::currentLink)
-        .distinct()
-        .toList();
-  }
-
-  private LinkSelection selection(LinkService links) {
-    return new LinkSelection(links, totals, StepCancellation.ofSearches(call), memory::tryAdd);
-  }
-
-  private Optional<LinkNumbers> selected(Optional<Outcome> outcome) throws ApiException {
-    return outcome.isEmpty() ? Optional.empty() : Optional.of(selected(outcome.get()));
+  private LinkSelection selection() {
+    return new LinkSelection(
+        access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd);
   }
 
   private LinkNumbers selected(Outcome outcome) throws ApiException {

@@ -44,20 +44,28 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
       throws ApiException {
     return !formerLinksPass(
         shown,
-        links ->
-            !mayShowResetClicks(links, privatePart, shown)
-                && (arePrivateByCount(links, privatePart, days)
-                    || !mayShowAny(scope.links(links), privatePart, days, shown)));
+        links -> {
+          LinkNumbers codes = codes(links);
+          return !mayShowResetClicks(codes, privatePart, shown)
+              && (arePrivateByCount(codes, privatePart, days)
+                  || !mayShowAny(links, privatePart, days, shown));
+        });
+  }
+
+  private LinkNumbers codes(List<Link> links) {
+    return LinkNumbers.of(
+        links.stream().map(scope.totals()::numbers).flatMapToLong(LinkNumbers::stream).toArray());
   }
 
   private boolean mayShowAny(
       List<Link> links, NamedLinks privatePart, Periods days, Periods shown) {
     GroupHistories histories = new GroupHistories(scope.totals());
+    UnnamedClicks unlisted = named.isCutOff() ? unnamed().withNamed() : unnamed();
     Function<Link, Boolean> mayShow =
         link -> {
           LinkNumbers codes = scope.totals().numbers(link);
           return !arePrivateByCount(codes, privatePart, days)
-              && clicks().mayShowClicks(codes, () -> histories.of(link), shown, unnamed());
+              && clicks().mayShowClicks(codes, () -> histories.of(link), shown, unlisted);
         };
     return links.stream()
         .gather(Gatherers.mapConcurrent(LINKS_AT_ONCE, mayShow))
@@ -102,7 +110,7 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
     Predicate<LinkNumbers> hasNone = links -> scope.retain(links, isOlder).size() == 0;
     return !namedLinksPass(days, hasNone)
         || !privateLinks().selectedPass(hasNone)
-        || !formerLinksPass(days, hasNone);
+        || !formerLinksPass(days, links -> links.stream().noneMatch(isOlder));
   }
 
   /** Tests the links that the aggregates name, and those with reset clicks in a range. */
@@ -110,7 +118,7 @@ record SharePrivacy(ClickScope scope, Shares shares, Aggregates part, NamedLinks
     return test.test(named.numbers()) && test.test(unnamed().resetLinks(range));
   }
 
-  private boolean formerLinksPass(Periods range, Predicate<LinkNumbers> test) throws ApiException {
+  private boolean formerLinksPass(Periods range, Predicate<List<Link>> test) throws ApiException {
     return named.isComplete() || privateLinks().formerPass(range, test);
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.ListRequest.Order;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -171,8 +170,7 @@ class EntryScanTest {
               .map(Map.Entry::getKey)
               .toList();
 
-      assertThat(scan(Order.NEWEST, labels, Caffeine.newBuilder().build(), 0, END))
-          .isEqualTo(expected);
+      assertThat(scan(Order.NEWEST, labels, new LabelFrequencies(), 0, END)).isEqualTo(expected);
     }
   }
 
@@ -189,7 +187,7 @@ class EntryScanTest {
   void aPageTakesOneShortQueryPerShard() {
     EntryScan scan =
         new EntryScan(
-            directory, Caffeine.newBuilder().build(), Order.NEWEST, null, 100, Buckets.RANGE, END);
+            directory, new LabelFrequencies(), Order.NEWEST, null, 100, Buckets.RANGE, END);
     assertThat(LOG.during(() -> assertThat(scan.next()).hasSizeBetween(100, 150)))
         .hasSize(Buckets.SHARDS);
   }

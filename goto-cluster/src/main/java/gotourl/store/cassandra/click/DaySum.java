@@ -240,8 +240,9 @@ public final class DaySum {
 
   /** Reports the clicks of the links that were dropped as rare, or erased. */
   void addUnnamedTo(UnnamedClicks unnamed, LinkGroup group, long day) {
+    long first = day * HourCounts.HOURS;
+    clicks.forEachOfPeople((hour, _) -> unnamed.addClicked(group, first + hour));
     if (table(Dimension.LINK).total() < clicks.total()) {
-      long first = day * HourCounts.HOURS;
       HourCounts known = new HourCounts();
       table(Dimension.LINK).forEach((_, hourly) -> known.add(hourly));
       erased.forEachReset((link, hour, people) -> {
