@@ -19,14 +19,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes clicks as blocks, by link and 15-minute interval. A block's key has the position of its
  * first click, so writing the same clicks again changes nothing.
+ *
+ * @param earliest the earliest {@link Block#recorded} time, which is that of an import
  */
-record BlockUploader(BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock) {
+record BlockUploader(
+    BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock, Instant earliest) {
 
   /** The size of the blocks that are encoded before they are written, which limits memory use. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
 
   /** The age above which a click that was recorded without groups is assumed to be imported. */
   private static final Duration MAX_LIVE_AGE = Duration.ofHours(1);
+
+  /** Creates the uploader of a server's journals. */
+  BlockUploader(BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock) {
+    this(store, onWritten, clock, Instant.MIN);
+  }
 
   /**
    * Writes clicks, which must be in journal order, and returns once they are durable.
@@ -84,10 +92,14 @@ record BlockUploader(BlockStore store, Consumer<List<Block>> onWritten, InstantS
         deletion == null
             ? clicks
             : clicks.stream().filter(each -> recorded(each).isAfter(deletion.time())).toList();
-    return left.isEmpty()
-        ? null
-        : LinkBlock.of(
-            key, recorded(left.getFirst()), left.stream().map(JournalClick::click).toList());
+    if (left.isEmpty()) {
+      return null;
+    }
+    Instant time = recorded(left.getFirst());
+    return LinkBlock.of(
+        key,
+        time.isAfter(earliest) ? time : earliest,
+        left.stream().map(JournalClick::click).toList());
   }
 
   /**

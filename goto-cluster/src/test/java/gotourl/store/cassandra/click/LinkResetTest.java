@@ -2,6 +2,7 @@ package gotourl.store.cassandra.click;
 
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.HOURS;
+import static java.time.temporal.ChronoUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
@@ -105,6 +106,22 @@ class LinkResetTest {
     assertThat(reset(LINK)).isEqualTo(1);
 
     assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+  }
+
+  @Test
+  void anImportOfRecentClicksAlsoCountsForTheTagsAtItsOwnTime() throws IOException {
+    Instant time = ClusterServer.NOW.minus(10, MINUTES);
+    try (var clicks = server.clicks().beginImport()) {
+      for (int i = 0; i < 600; i++) {
+        clicks.add(Click.withoutDetails(600 + 6L * (i / 2), time));
+      }
+      clicks.add(Click.withoutDetails(LINK, time));
+    }
+    history = publicHistory(time.plus(5, MINUTES), Instant.MAX);
+
+    assertThat(reset(LINK)).isEqualTo(1);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(0);
   }
 
   @Test
