@@ -166,6 +166,12 @@ public record LinkFilter(List<Condition> conditions) {
     }
   }
 
+  /** Returns conditions of which each private link meets one, given the private domains. */
+  public static List<Condition> waysToBePrivate(OfDomain inPrivateDomain) {
+    Condition marked = new MarkedPrivate();
+    return inPrivateDomain.domains().isEmpty() ? List.of(marked) : List.of(marked, inPrivateDomain);
+  }
+
   /**
    * Matches the links that may have stopped meeting a condition at or after a time. A storage
    * engine may leave out those of which it knows better.

@@ -444,7 +444,7 @@ public final class ClusterClicks implements ServerClicks {
                 LinkBlock.quarter(days.until()),
                 counter::onQuarter);
     links.stream()
-        .forEach(link -> FirstClicks.tryReadAll(found.apply(link), counter::onClick, () -> false));
+        .forEach(link -> OldestClicks.tryReadAll(found.apply(link), counter::onClick, () -> false));
     return counter.finish(options.clock.instant()).stream()
         .anyMatch(
             code -> GroupCounts.mayBeShown(List.of(code), range, inPublic, new UnnamedClicks()));

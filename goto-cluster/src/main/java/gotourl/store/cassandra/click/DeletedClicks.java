@@ -79,7 +79,7 @@ final class DeletedClicks {
 
   /** Adds the hash codes of a link's pages and paths. Returns false if it has reached a limit. */
   private boolean tryCollectPages(long link, Set<Integer> pages) {
-    return FirstClicks.tryReadAll(
+    return OldestClicks.tryReadAll(
         blocksOfLink.apply(link),
         (block, click) -> {
           Stream.of(click.referrerPage(), click.path())

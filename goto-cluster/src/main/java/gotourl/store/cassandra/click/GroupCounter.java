@@ -67,7 +67,7 @@ final class GroupCounter {
     }
   }
 
-  /** Receives one of the clicks that {@link FirstClicks} reads. */
+  /** Receives one of the clicks that {@link OldestClicks} reads. */
   void onClick(Block block, Click click) {
     if (click.isBot()) {
       return;

@@ -6,12 +6,12 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** Reads as many of a link's clicks as a request can afford, which takes a few seconds at most. */
-final class FirstClicks {
+final class OldestClicks {
 
   private static final int MAX_BLOCKS = 2_000;
   private static final int MAX_BYTES = 4 << 20;
 
-  private FirstClicks() {}
+  private OldestClicks() {}
 
   /** Passes on the clicks of whole blocks, and returns false if it has stopped early. */
   static boolean tryReadAll(
