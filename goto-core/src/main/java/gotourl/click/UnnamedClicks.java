@@ -40,7 +40,7 @@ public final class UnnamedClicks {
     add(clicked, group, hour);
   }
 
-  /** Returns the view of a caller that has not read all named links, to which any is unknown. */
+  /** Returns a copy in which all clicks are unknown, for a caller that skipped named links. */
   public UnnamedClicks withNamed() {
     UnnamedClicks all = new UnnamedClicks();
     all.unknown.putAll(clicked);

@@ -166,7 +166,7 @@ public record LinkFilter(List<Condition> conditions) {
     }
   }
 
-  /** Returns conditions of which each private link meets one, given the private domains. */
+  /** Returns conditions such that every private link meets at least one. */
   public static List<Condition> waysToBePrivate(OfDomain inPrivateDomain) {
     Condition marked = new MarkedPrivate();
     return inPrivateDomain.domains().isEmpty() ? List.of(marked) : List.of(marked, inPrivateDomain);
@@ -174,7 +174,7 @@ public record LinkFilter(List<Condition> conditions) {
 
   /**
    * Matches the links that may have stopped meeting a condition at or after a time. A storage
-   * engine may leave out those of which it knows better.
+   * engine may leave out the links that it knows have not.
    *
    * @param group a {@link Tagged} or {@link OfDomain} condition
    */

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 record PrivateLinks(ClickScope scope, Aggregates part) {
 
-  /** The limit on former links, which are tested page by page. So many take several seconds. */
+  /** The limit on former links, which are tested page by page. */
   private static final int MAX_FORMER = 20_000;
 
   boolean isNoneSelected() throws ApiException {

@@ -40,7 +40,7 @@ public record GroupHistories(LinkClicks totals) {
     boolean wasEverPrivate = false;
     int expected = versions.isEmpty() ? 1 : versions.getFirst().version();
     for (Link version : versions) {
-      // A previous code does not show the groups of its clicks, which are those of its link.
+      // A previous code's versions do not show its link's groups, in which its clicks count.
       if (version.version() != expected || !version.isCurrentCode()) {
         break;
       }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Writes clicks as blocks, by link and 15-minute interval. A block's key has the position of its
  * first click, so writing the same clicks again changes nothing.
  *
- * @param earliest the earliest {@link Block#recorded} time, which is that of an import
+ * @param earliest the time of an import, before which no block counts as recorded
  */
 record BlockUploader(
     BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock, Instant earliest) {
