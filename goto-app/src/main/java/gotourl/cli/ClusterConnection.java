@@ -35,7 +35,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
             new ClusterClicks.Options(
                 OfflineClicks.FULL_DAYS,
                 OfflineClicks::refuse,
-                new LinkGroups(store, store::groupsOf, System::nanoTime)::of,
+                new LinkGroups(store, store::groupsOf, store::regroupings, System::nanoTime)::of,
                 InstantSource.system()));
     clicks.start(() -> {});
     return new ClusterConnection(store, clicks);

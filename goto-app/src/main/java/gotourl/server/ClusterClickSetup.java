@@ -48,7 +48,7 @@ final class ClusterClickSetup {
             new ClusterClicks.Options(
                 configuration.clicks().fullDays(),
                 details::of,
-                new LinkGroups(links, links::groupsOf, System::nanoTime)::of,
+                new LinkGroups(links, links::groupsOf, links::regroupings, System::nanoTime)::of,
                 links::groups,
                 () -> links.upgrade().completedAt(),
                 new ReadLimits(Integer.getInteger(REPORT_LINKS, ClickStore.MAX_CLUSTER_LINKS)),

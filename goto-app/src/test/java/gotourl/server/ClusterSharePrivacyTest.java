@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterSharePrivacyTest {
-  private static final int LINKS = ClickStore.MAX_CLUSTER_VALUES;
+  private static final int LINKS = ClickStore.MAX_CLUSTER_VALUES + 10;
   private static final int LIMIT = 20;
   private static final String TAG = "{'tag':'big'}";
   private static final String DOMAIN = "{'domain':'DEFAULT'}";
@@ -84,9 +87,7 @@ class ClusterSharePrivacyTest {
   void aResetLinkIsHiddenEvenIfItsHistoryNoLongerReachesItsClicks() throws IOException {
     server.create(code, TAGGED);
     click();
-    for (int i = 0; i < 25; i++) {
-      edit("{'title':'Version " + i + "'}");
-    }
+    outliveHistory();
     reset();
     assertThat(view(TAG).text()).contains("secret");
 
@@ -129,9 +130,7 @@ class ClusterSharePrivacyTest {
     edit("{'tags':[]}");
     edit("{'shortCode':'renamed'}");
     code = "renamed";
-    for (int i = 0; i < 25; i++) {
-      edit("{'title':'Version " + i + "'}");
-    }
+    outliveHistory();
     assertHasBreakdowns(TAG);
 
     edit(PRIVATE);
@@ -148,6 +147,9 @@ class ClusterSharePrivacyTest {
 
     assertHidden(DOMAIN);
     assertHidden(TAG);
+    code += "?domain=team.example";
+    outliveHistory();
+    assertHidden(DOMAIN);
   }
 
   @Test
@@ -162,6 +164,112 @@ class ClusterSharePrivacyTest {
     reset();
     assertHasBreakdowns(TAG);
     assertHidden(DOMAIN);
+  }
+
+  @Test
+  void aLinkIsNotAssumedToHaveHadTheTagBeforeItsHistoryBegins() throws IOException {
+    server.create(code, "");
+    click();
+    edit("{'tags':['big']}");
+    outliveHistory();
+    reset();
+
+    edit(PRIVATE);
+
+    assertHasBreakdowns(TAG);
+    assertHidden(DOMAIN);
+  }
+
+  @Test
+  void clicksFromRightAfterALinkLostTheTagCostItsShareNothing() throws IOException {
+    server.create(code, TAGGED);
+    edit("{'tags':[]}");
+    click();
+
+    edit(PRIVATE);
+
+    assertHasBreakdowns(TAG);
+  }
+
+  /** A link that outlives its history may go unnoticed, but never costs the share by mistake. */
+  @Test
+  void afterRandomChangesAShareHasOnlyTotalsIfItsAggregateHasAPublicClick() throws IOException {
+    Random random = new Random(Long.getLong("seed", 1));
+    for (int round = 0; round < 30; round++) {
+      clickAllLinksTwiceOnAnotherDay();
+      RandomLink link = new RandomLink(random.nextBoolean(), random.nextInt(4) == 0);
+      for (int step = 0; step < 8; step++) {
+        link.change(random.nextInt(12));
+      }
+      // The remaining clicks of a link that is still selected are checked by their count.
+      link.change(random.nextBoolean() ? RandomLink.RESET : RandomLink.UNTAG);
+      edit(PRIVATE);
+
+      Reply reply = view(TAG);
+
+      if (link.hasHistory || !link.isCounted) {
+        assertThat(reply.json().containsKey("totalsOnly"))
+            .as("%s: %s", link.steps, reply)
+            .isEqualTo(link.isCounted);
+        assertThat(reply.text()).as("%s", link.steps).doesNotContain("secret");
+      }
+      edit("{'private':false,'tags':[]}");
+    }
+  }
+
+  /** Changes the test's link, and knows whether the tag's public aggregate has its clicks. */
+  private final class RandomLink {
+    static final int RESET = 0;
+    static final int UNTAG = 1;
+
+    final List<String> steps = new ArrayList<>();
+    boolean isTagged;
+    boolean isPrivate;
+    boolean isCounted;
+    boolean hasHistory = true;
+
+    RandomLink(boolean isTagged, boolean isPrivate) throws IOException {
+      this.isTagged = isTagged;
+      this.isPrivate = isPrivate;
+      server.create(code, (isTagged ? TAGGED : "") + ",'private':" + isPrivate);
+      steps.add("created with tag " + isTagged + " and private " + isPrivate);
+    }
+
+    void change(int kind) throws IOException {
+      switch (kind) {
+        case RESET -> {
+          send("DELETE", "clicks?code=" + code, "");
+          steps.add("reset");
+        }
+        case UNTAG, 2, 3 -> {
+          isTagged = kind != UNTAG;
+          save(isTagged ? "{'tags':['big']}" : "{'tags':[]}");
+        }
+        case 4, 5 -> {
+          isPrivate = !isPrivate;
+          save("{'private':" + isPrivate + "}");
+        }
+        case 6 -> {
+          save("{'shortCode':'" + code + "x'}");
+          code += "x";
+        }
+        case 7 -> {
+          outliveHistory();
+          hasHistory = false;
+          steps.add("many edits");
+        }
+        default -> {
+          clickAt("12:30:%02d".formatted(steps.size()));
+          isCounted |= isTagged && !isPrivate;
+          steps.add("click");
+        }
+      }
+    }
+
+    private void save(String fields) throws IOException {
+      edit(fields);
+      steps.add(fields);
+    }
   }
 
   @Test
@@ -199,6 +307,9 @@ class ClusterSharePrivacyTest {
     }
 
     assertHasBreakdowns(TAG);
+    for (int i = 0; i <= LIMIT; i++) { // Otherwise the domain has too many for the other tests.
+      send("PATCH", "links/unused" + i, "{'private':false}");
+    }
   }
 
   private void assertHidden(String subject) throws IOException {
@@ -220,8 +331,19 @@ class ClusterSharePrivacyTest {
   }
 
   private void click() throws IOException {
+    clickAt("12:30:00");
+  }
+
+  private void clickAt(String time) throws IOException {
     importRows(
-        "{'shortCode':'%s','time':'%sT12:30:00Z','utmSource':'secret'}\n".formatted(code, day));
+        "{'shortCode':'%s','time':'%sT%sZ','utmSource':'secret'}\n".formatted(code, day, time));
+  }
+
+  /** Makes more versions than are stored. */
+  private void outliveHistory() throws IOException {
+    for (int i = 0; i < 25; i++) {
+      edit("{'title':'Version " + i + "'}");
+    }
   }
 
   private void reset() throws IOException {

@@ -243,19 +243,27 @@ public interface ClickStore {
   }
 
   /**
-   * Returns whether the unnamed clicks of some public aggregates may include one that a {@link
-   * #reset} has deleted from these links.
+   * Returns whether the unnamed clicks of some public aggregates are known to include one that a
+   * {@link #reset} has deleted from these links.
    *
    * @param inPrivate the unnamed clicks of the same groups' private parts
    */
-  default boolean mayShowResetClicks(
+  default boolean showsResetClicks(
       LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
     return false;
   }
 
-  /** Works like {@link #mayShowResetClicks}, for the stored clicks of one link's codes. */
-  default boolean mayShowClicks(
-      LinkNumbers links, Supplier<GroupHistory> history, Periods range, UnnamedClicks inPublic) {
+  /**
+   * Works like {@link #showsResetClicks}, for the stored clicks of one link's codes.
+   *
+   * @param inPrivate has all clicks of the private parts that can be on this link as unknown ones
+   */
+  default boolean showsClicks(
+      LinkNumbers links,
+      Supplier<GroupHistory> history,
+      Periods range,
+      UnnamedClicks inPublic,
+      UnnamedClicks inPrivate) {
     return false;
   }
 

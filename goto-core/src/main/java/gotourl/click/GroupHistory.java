@@ -1,24 +1,18 @@
 package gotourl.click;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * The times at which a link may have been in each {@link LinkGroup}, public or private. Whatever is
- * not known counts as possible. Not thread-safe.
+ * The times at which a link is known to have been in each {@link LinkGroup}, and public or private.
+ * Nothing is assumed about other times. Not thread-safe.
  */
 public final class GroupHistory {
-
-  /** How long servers may go on using a link's earlier version. */
-  public static final Duration STALE = Duration.ofMinutes(30);
-
-  /** Stands for all domains and tags, at times for which the link's versions are gone. */
-  public static final LinkGroup UNKNOWN = new LinkGroup("unknown");
 
   /** Stands for the {@linkplain Aggregates#publicPart public parts} of the link's groups. */
   public static final LinkGroup PUBLIC = new LinkGroup("public");
@@ -26,31 +20,38 @@ public final class GroupHistory {
   /** Stands for the {@linkplain Aggregates#privatePart private parts} of the link's groups. */
   public static final LinkGroup PRIVATE = new LinkGroup("private");
 
-  private record Span(Instant from, Instant until) {}
-
-  private final Map<LinkGroup, List<Span>> spans = new HashMap<>();
+  /** For each group, the end of each time span by its start. Spans can overlap. */
+  private final Map<LinkGroup, SortedMap<Instant, Instant>> spans = new HashMap<>();
 
   public void add(LinkGroup group, Instant from, Instant until) {
-    spans.computeIfAbsent(group, _ -> new ArrayList<>()).add(new Span(from, until));
+    spans.computeIfAbsent(group, _ -> new TreeMap<>()).merge(from, until, GroupHistory::later);
   }
 
-  /** Adds a time for which nothing is known about the link. */
-  public void addUnknown(Instant from, Instant until) {
-    List.of(UNKNOWN, PUBLIC, PRIVATE).forEach(group -> add(group, from, until));
+  public void addAll(GroupHistory other) {
+    other.spans.forEach((group, own) -> own.forEach((from, until) -> add(group, from, until)));
   }
 
-  public Set<LinkGroup> groups() {
-    return Set.copyOf(spans.keySet());
+  /** Returns the domains and tags that the link was in for a whole time, including both ends. */
+  public List<LinkGroup> groups(Instant first, Instant last) {
+    return spans.keySet().stream()
+        .filter(group -> !group.equals(PUBLIC) && !group.equals(PRIVATE))
+        .filter(group -> has(group, first, last))
+        .toList();
   }
 
-  /** Returns whether a group may have got a click that was recorded between two times. */
-  public boolean mayHave(LinkGroup group, Instant from, Instant until) {
-    Instant earliest = from.minus(STALE);
-    for (Span span : spans.getOrDefault(group, List.of())) {
-      if (span.until.isAfter(earliest) && !span.from.isAfter(until)) {
-        return true;
+  /** Returns whether the link was in a group for a whole time, including both ends. */
+  public boolean has(LinkGroup group, Instant first, Instant last) {
+    Instant covered = first;
+    for (var span : spans.getOrDefault(group, Collections.emptySortedMap()).entrySet()) {
+      if (span.getKey().isAfter(covered)) {
+        break;
       }
+      covered = later(covered, span.getValue());
     }
-    return false;
+    return covered.isAfter(last);
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
   }
 }

@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static gotourl.concurrent.Blocking.await;
 
+import gotourl.click.GroupHistory;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.DomainKey;
@@ -304,6 +305,11 @@ public final class LinkService {
   /** Works like {@link #history(LinkKey)}, for a record that this service has just returned. */
   public PendingPage history(Link record) {
     return joined(store.history(record));
+  }
+
+  /** Calls {@link LinkStore#earlierGroups} for a link that this service has just returned. */
+  public CompletionStage<GroupHistory> earlierGroups(Link link) {
+    return store.earlierGroups(link);
   }
 
   private PendingPage joined(PendingPage history) {

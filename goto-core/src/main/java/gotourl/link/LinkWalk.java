@@ -4,6 +4,7 @@ import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -101,12 +102,17 @@ public final class LinkWalk {
 
   /** Works like {@link #forEach(Consumer)}, but checks {@code isOver} before each page. */
   public Optional<Unlisted> forEach(BooleanSupplier isOver, Consumer<Link> action) {
+    return forEachPage(isOver, links -> links.forEach(action));
+  }
+
+  /** Works like {@link #forEach(BooleanSupplier, Consumer)}, but passes on whole pages. */
+  public Optional<Unlisted> forEachPage(BooleanSupplier isOver, Consumer<List<Link>> action) {
     while (hasNext() && !isOver.getAsBoolean()) {
       switch (next()) {
         case Unlisted why -> {
           return Optional.of(why);
         }
-        case Page page -> page.links().forEach(action);
+        case Page page -> action.accept(page.links());
       }
     }
     return Optional.empty();

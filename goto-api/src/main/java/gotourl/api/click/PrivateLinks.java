@@ -9,22 +9,20 @@ import gotourl.click.Periods;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
-import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.ranking.FormerLinks;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/**
- * Searches for the private links whose clicks a share's aggregates can have. A test of these links
- * fails if they are too many to find.
- */
+/** Searches for the private links whose clicks a share's aggregates can have. */
 record PrivateLinks(ClickScope scope, Aggregates part) {
 
-  /** The limit on former links, which are tested page by page. */
-  private static final int MAX_FORMER = 20_000;
+  /** The number of pages of former links that a request reads, with up to 1,000 links each. */
+  private static final int MAX_FORMER_PAGES = 20;
 
   boolean isNoneSelected() throws ApiException {
     for (Condition isPrivate : LinkFilter.waysToBePrivate(scope.domains(true))) {
@@ -35,7 +33,7 @@ record PrivateLinks(ClickScope scope, Aggregates part) {
     return true;
   }
 
-  /** Tests the private links that the share selects. */
+  /** Tests the private links that the share selects. Fails if they are too many to find. */
   boolean selectedPass(Predicate<LinkNumbers> test) throws ApiException {
     int limit = scope.totals().clicks().limits().links();
     for (Condition isPrivate : LinkFilter.waysToBePrivate(scope.domains(true))) {
@@ -64,18 +62,14 @@ record PrivateLinks(ClickScope scope, Aggregates part) {
   }
 
   private static boolean allPass(LinkWalk walk, Predicate<List<Link>> test) throws ApiException {
-    int count = 0;
-    while (walk.hasNext()) {
-      List<Link> links =
-          switch (walk.next()) {
-            case Page page -> page.links();
-            case Unlisted why -> throw new ApiException(StoreFailures.of(why));
-          };
-      count += links.size();
-      if (count > MAX_FORMER || !test.test(links)) {
-        return false;
-      }
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    Optional<Unlisted> failure =
+        walk.forEachPage(
+            () -> hasFailed.get() || walk.pages() == MAX_FORMER_PAGES,
+            links -> hasFailed.set(!test.test(links)));
+    if (failure.isPresent()) {
+      throw new ApiException(StoreFailures.of(failure.get()));
     }
-    return true;
+    return !hasFailed.get();
   }
 }

@@ -63,8 +63,9 @@ record ShareSources(
       Aggregates part, NamedLinks oncePrivate, Periods shown) throws ApiException {
     Optional<ReportSource> sums = Optional.of(ReportSource.aggregated(part));
     SharePrivacy privacy = new SharePrivacy(scope, shares, part, named(part));
-    if (privacy.namesPrivateLink(shown)
-        || privacy.mayShowFormerLink(oncePrivate, links.days(), shown)) {
+    var unnamed =
+        new UnnamedClickCheck(scope.totals(), named(part), oncePrivate, links.days(), shown);
+    if (privacy.namesPrivateLink(shown) || privacy.showsFormerLink(unnamed)) {
       return firstOf(links::ifFew, links::clickedWhileSelected);
     }
     if (links.isLarge() ? privacy.isEvident() : privacy.hidesNoLink()) {
@@ -73,7 +74,7 @@ record ShareSources(
     return firstOf(
         links::ifFew,
         links::clickedWhileSelected,
-        () -> privacy.holdsByCount(oncePrivate, links.days(), shown) ? sums : Optional.empty());
+        () -> privacy.holdsByCount(unnamed) ? sums : Optional.empty());
   }
 
   /** Returns the public part's totals, unless it may have clicks from while a link was private. */

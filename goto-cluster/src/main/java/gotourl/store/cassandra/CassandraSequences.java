@@ -304,6 +304,11 @@ final class CassandraSequences {
     return (epoch() << Integer.SIZE) + 2L * version + (isFinal ? 1 : 0);
   }
 
+  /** Returns the link version of a {@link #timestamp}. */
+  static int version(long timestamp) {
+    return (int) timestamp >>> 1;
+  }
+
   /** Returns the first link number whose index entry is in a sharded partition. */
   long shardedFrom() {
     return now.shardedFrom;

@@ -1,6 +1,7 @@
 package gotourl.store.cassandra;
 
 import gotourl.click.ClickStore;
+import gotourl.click.GroupHistory;
 import gotourl.click.LinkGroup;
 import gotourl.click.RecordedGroups;
 import gotourl.journal.Disk;
@@ -323,6 +324,11 @@ public final class CassandraStore implements LinkStore {
     return groups(new RecordedGroups(link.key().domain(), numbers, link.settings().isPrivate()));
   }
 
+  /** Returns how often this process has changed the {@linkplain #groupsOf groups} of a link. */
+  public long regroupings() {
+    return directory.regroupings();
+  }
+
   /** Returns the groups that aggregate a click. May block. */
   public List<LinkGroup> groups(RecordedGroups click) {
     // Earlier versions do not read the private parts.
@@ -603,6 +609,12 @@ public final class CassandraStore implements LinkStore {
   @Override
   public PendingPage history(Link record) {
     return lists.history(record);
+  }
+
+  @Override
+  public CompletionStage<GroupHistory> earlierGroups(Link link) {
+    return calls.read(
+        () -> Departures.history(link, directory.versionedLabels(link), tags::aggregateKey));
   }
 
   @Override

@@ -34,6 +34,7 @@ final class Labels {
   static final String ARCHIVED = "archived";
 
   private static final String TAG = "tag:";
+  private static final String DOMAIN = "domain:";
   private static final String CONFIRMED = "is:";
 
   /** The length of the indexed code prefix that is used when a search has 2 or 3 characters. */
@@ -78,7 +79,12 @@ final class Labels {
   }
 
   static String domain(int number) {
-    return "domain:" + number;
+    return DOMAIN + number;
+  }
+
+  /** Returns the domain number in a result of {@link #domain}. */
+  static int domainOf(String label) {
+    return Integer.parseInt(label.substring(DOMAIN.length()));
   }
 
   /** Returns the label of the links that are marked private in a tag, a domain or {@link #ALL}. */

@@ -17,11 +17,16 @@ import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +51,7 @@ final class LinkDirectory {
   private final PreparedQuery changeLabels;
   private final PreparedQuery delete;
   private final PreparedQuery find;
+  private final PreparedQuery findWithTimes;
   private final PreparedQuery below;
   private final PreparedQuery from;
   private final PreparedQuery withLabel;
@@ -55,6 +61,8 @@ final class LinkDirectory {
   /** Saves one of two reads for the top links, which every report looks up by number. */
   private final Cache<Long, LinkKey> keys =
       Caffeine.newBuilder().maximumSize(8_192).expireAfterAccess(Duration.ofMinutes(10)).build();
+
+  private final AtomicLong regroupings = new AtomicLong();
 
   /** An index row. The code in {@code key} is empty if only a deleted link's labels remain. */
   record Entry(long number, LinkKey key, Set<String> labels, long createdMillis) {
@@ -95,6 +103,7 @@ final class LinkDirectory {
     delete = session.prepare("DELETE FROM numbers USING TIMESTAMP :time" + row);
     String select = "SELECT number, domain, code, labels, y_created FROM numbers WHERE ";
     find = session.prepare(select + "bucket = :bucket AND number = :number");
+    findWithTimes = session.prepare("SELECT labels, WRITETIME(labels) AS times FROM numbers" + row);
     String between = "bucket = :bucket AND number >= :first AND number < :end";
     below = session.prepare(select + between + " LIMIT :most");
     from = session.prepare(select + between + " ORDER BY number ASC LIMIT :most");
@@ -214,6 +223,11 @@ final class LinkDirectory {
 
   /** Removes obsolete labels and hints after the next version has been saved. */
   void settle(Link before, Link next) {
+    if (!Labels.groups(before).equals(Labels.groups(next))
+        || before.settings().isPrivate() != next.settings().isPrivate()
+        || before.isCurrentCode() != next.isCurrentCode()) {
+      regroupings.incrementAndGet();
+    }
     Set<String> less = difference(Labels.of(before), Labels.of(next));
     Set<String> more = difference(Labels.confirmations(next), Labels.confirmations(before));
     more.addAll(Departures.between(before, next));
@@ -225,6 +239,23 @@ final class LinkDirectory {
         CleanUp.start(() -> hints.removeStale(next.number(), hint.day()));
       }
     }
+  }
+
+  /** Returns how often this process has changed a link's code, tags or privacy. */
+  long regroupings() {
+    return regroupings.get();
+  }
+
+  /** Reads a link's labels, each with a version in which it was added or written again. */
+  Map<String, Integer> versionedLabels(Link link) {
+    Map<String, Integer> versions = new HashMap<>();
+    for (Row row : CassandraSession.awaitRows(session.start(bind(findWithTimes, link.number())))) {
+      Iterator<Long> times = Objects.requireNonNull(row.getList("times", Long.class)).iterator();
+      for (String label : Objects.requireNonNull(row.getSet("labels", String.class))) {
+        versions.put(label, CassandraSequences.version(times.next()));
+      }
+    }
+    return versions;
   }
 
   /** Reads the {@link Departures} in a link's entry. */

@@ -1,7 +1,6 @@
 package gotourl.link.ranking;
 
 import gotourl.click.Aggregates;
-import gotourl.click.GroupHistory;
 import gotourl.click.LinkGroup;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
@@ -31,7 +30,7 @@ public record FormerLinks(LinkClicks totals, Instant since) {
   }
 
   private List<LinkWalk> walks(Condition group) {
-    var former = new LinkFilter.MayHaveLeft(group, since.minus(GroupHistory.STALE));
+    var former = new LinkFilter.MayHaveLeft(group, since);
     return LinkFilter.waysToBePrivate(domains(NamedDomain::isPrivate)).stream()
         .map(isPrivate -> totals.links().walk(new LinkFilter(List.of(former, isPrivate))))
         .toList();

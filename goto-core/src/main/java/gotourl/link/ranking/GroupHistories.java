@@ -8,8 +8,9 @@ import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Derives a link's {@link GroupHistory} from its stored versions. */
+/** Derives a link's {@link GroupHistory} from its stored versions and the store's index. */
 public record GroupHistories(LinkClicks totals) {
 
   /**
@@ -19,53 +20,56 @@ public record GroupHistories(LinkClicks totals) {
    */
   public GroupHistory of(Link code) {
     Link link = totals.currentLink(code);
-    if (link.version() == 1) {
-      return of(List.of(link));
+    List<Link> versions = link.version() == 1 ? List.of(link) : versions(link);
+    GroupHistory history = of(versions);
+    if (versions.size() < link.version()) {
+      history.addAll(Blocking.await(totals.links().earlierGroups(link)));
     }
+    return history;
+  }
+
+  private List<Link> versions(Link link) {
     return switch (Blocking.await(totals.links().history(link))) {
-      case LinkStore.Page page -> of(page.links());
+      case LinkStore.Page page -> page.links();
       case LinkStore.Unlisted why ->
           throw new UnreachableException(why.reason().message(), why.retryAfter());
     };
   }
 
   /**
-   * Converts the versions of a link, newest first. The first one counts from the beginning of time,
-   * because imported clicks can be older than their link.
+   * Converts the versions of a link, newest first, up to the first gap. Version 1 counts from the
+   * beginning of time, because imported clicks can be older than their link.
    */
   GroupHistory of(List<Link> versions) {
     GroupHistory history = new GroupHistory();
-    Instant until = Instant.MAX;
-    boolean isDomainPrivateAfter = !versions.isEmpty() && isInPrivateDomain(versions.getFirst());
-    boolean wasEverPrivate = false;
-    int expected = versions.isEmpty() ? 1 : versions.getFirst().version();
+    history.add(GroupHistory.PUBLIC, Instant.MIN, totals.clicks().privatePartsSince());
+    Link next = null;
     for (Link version : versions) {
       // A previous code's versions do not show its link's groups, in which its clicks count.
-      if (version.version() != expected || !version.isCurrentCode()) {
+      if (!version.isCurrentCode() || (next != null && next.version() != version.version() + 1)) {
         break;
       }
-      expected--;
-      Instant from = expected == 0 ? Instant.MIN : version.changed();
+      Instant from = version.version() == 1 ? Instant.MIN : version.changed();
+      Instant until = next == null ? Instant.MAX : next.changed();
       addGroups(history, version, from, until);
-      // A link is saved again only some time after the privacy of its domain has changed.
-      boolean isDomainPrivate = version.settings().isWithheldForDomain();
-      if (version.settings().isPrivate() || isDomainPrivate || isDomainPrivateAfter) {
+      if (version.settings().isPrivate()) {
         history.add(GroupHistory.PRIVATE, from, until);
-        wasEverPrivate = true;
+      } else if (!hasDomainChangedPrivacy(version, next)) {
+        boolean isPrivate = version.settings().isWithheldForDomain();
+        history.add(isPrivate ? GroupHistory.PRIVATE : GroupHistory.PUBLIC, from, until);
       }
-      if (!version.settings().isPrivate() && !(isDomainPrivate && isDomainPrivateAfter)) {
-        history.add(GroupHistory.PUBLIC, from, until);
-      }
-      isDomainPrivateAfter = isDomainPrivate;
-      until = from;
-    }
-    if (expected > 0) {
-      history.addUnknown(Instant.MIN, until);
-    }
-    if (wasEverPrivate) {
-      history.add(GroupHistory.PUBLIC, Instant.MIN, totals.clicks().privatePartsSince());
+      next = version;
     }
     return history;
+  }
+
+  /** A link is saved again only some time after the privacy of its domain has changed. */
+  private boolean hasDomainChangedPrivacy(Link version, @Nullable Link next) {
+    boolean wasPrivate = version.settings().isWithheldForDomain();
+    return next == null
+        ? wasPrivate != isInPrivateDomain(version)
+        : next.key().domain() == version.key().domain()
+            && wasPrivate != next.settings().isWithheldForDomain();
   }
 
   private void addGroups(GroupHistory history, Link version, Instant from, Instant until) {

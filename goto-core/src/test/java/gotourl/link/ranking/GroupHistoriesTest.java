@@ -41,22 +41,24 @@ class GroupHistoriesTest {
 
     assertThat(daysIn(history, NEWS)).containsExactly(0, 1, 4);
     assertThat(daysIn(history, LinkGroup.ofDomain(0))).containsExactly(0, 1, 2, 3, 4);
-    assertThat(daysIn(history, GroupHistory.UNKNOWN)).isEmpty();
   }
 
   @Test
-  void aServerMayStillUseTheEarlierVersion() {
-    GroupHistory history = histories.of(List.of(version(2), version(1, "news")));
+  void aTimeMustLieWithinVersionsThatAllHaveTheTag() {
+    GroupHistory history =
+        histories.of(List.of(version(3), version(2, "news"), version(1, "news")));
 
-    assertThat(history.mayHave(NEWS, saved(2).plusSeconds(60), Instant.MAX)).isTrue();
+    assertThat(history.has(NEWS, saved(1), saved(3).minusMillis(1))).isTrue();
+    assertThat(history.has(NEWS, saved(1), saved(3))).isFalse();
   }
 
   @Test
-  void anythingIsPossibleBeforeAMissingVersion() {
-    GroupHistory history = histories.of(List.of(version(4), version(3), version(1)));
+  void nothingIsKnownBeforeAMissingVersion() {
+    GroupHistory history =
+        histories.of(List.of(version(4, "news"), version(3, "news"), version(1, "news")));
 
-    assertThat(daysIn(history, GroupHistory.UNKNOWN)).containsExactly(0, 1, 2);
-    assertThat(daysIn(history, GroupHistory.PRIVATE)).containsExactly(0, 1, 2);
+    assertThat(daysIn(history, NEWS)).containsExactly(3, 4);
+    assertThat(daysIn(history, GroupHistory.PUBLIC)).containsExactly(3, 4);
   }
 
   @Test
@@ -78,8 +80,8 @@ class GroupHistoriesTest {
             List.of(
                 version(4), with(version(3), withheld), with(version(2), withheld), version(1)));
 
-    assertThat(daysIn(history, GroupHistory.PUBLIC)).containsExactly(0, 1, 3, 4);
-    assertThat(daysIn(history, GroupHistory.PRIVATE)).containsExactly(0, 1, 2, 3);
+    assertThat(daysIn(history, GroupHistory.PUBLIC)).containsExactly(4);
+    assertThat(daysIn(history, GroupHistory.PRIVATE)).containsExactly(2);
   }
 
   /** Version n is saved at the start of day n, and each day has a click at noon. */
@@ -87,7 +89,7 @@ class GroupHistoriesTest {
     return IntStream.rangeClosed(0, 4)
         .filter(day -> {
           Instant noon = saved(day).plus(Duration.ofHours(12));
-          return history.mayHave(group, noon, noon);
+          return history.has(group, noon, noon);
         })
         .boxed()
         .toList();

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Writes clicks as blocks, by link and 15-minute interval. A block's key has the position of its
  * first click, so writing the same clicks again changes nothing.
  *
- * @param earliest the time of an import, before which no block counts as recorded
+ * @param isImport whether no block counts as recorded before the time of {@code clock}
  */
 record BlockUploader(
-    BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock, Instant earliest) {
+    BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock, boolean isImport) {
 
   /** The size of the blocks that are encoded before they are written, which limits memory use. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
@@ -33,7 +33,7 @@ record BlockUploader(
 
   /** Creates the uploader of a server's journals. */
   BlockUploader(BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock) {
-    this(store, onWritten, clock, Instant.MIN);
+    this(store, onWritten, clock, false);
   }
 
   /**
@@ -98,7 +98,7 @@ record BlockUploader(
     Instant time = recorded(left.getFirst());
     return LinkBlock.of(
         key,
-        time.isAfter(earliest) ? time : earliest,
+        isImport && time.isBefore(clock.instant()) ? clock.instant() : time,
         left.stream().map(JournalClick::click).toList());
   }
 

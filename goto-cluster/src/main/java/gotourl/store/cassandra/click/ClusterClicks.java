@@ -420,19 +420,23 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public boolean mayShowResetClicks(
+  public boolean showsResetClicks(
       LinkNumbers links, Periods range, UnnamedClicks inPublic, UnnamedClicks inPrivate) {
     return !inPublic.groups().isEmpty()
         && sums.resets(links).stream()
             .collect(Collectors.groupingBy(GroupCounts::link))
             .values()
             .stream()
-            .anyMatch(ofCode -> GroupCounts.mayBeShown(ofCode, range, inPublic, inPrivate));
+            .anyMatch(ofCode -> GroupCounts.isShown(ofCode, range, inPublic, inPrivate));
   }
 
   @Override
-  public boolean mayShowClicks(
-      LinkNumbers links, Supplier<GroupHistory> history, Periods range, UnnamedClicks inPublic) {
+  public boolean showsClicks(
+      LinkNumbers links,
+      Supplier<GroupHistory> history,
+      Periods range,
+      UnnamedClicks inPublic,
+      UnnamedClicks inPrivate) {
     GroupCounter counter = new GroupCounter(links, history);
     Periods days = range.wholeDays();
     LongFunction<Iterable<Block>> found =
@@ -446,8 +450,7 @@ public final class ClusterClicks implements ServerClicks {
     links.stream()
         .forEach(link -> OldestClicks.tryReadAll(found.apply(link), counter::onClick, () -> false));
     return counter.finish(options.clock.instant()).stream()
-        .anyMatch(
-            code -> GroupCounts.mayBeShown(List.of(code), range, inPublic, new UnnamedClicks()));
+        .anyMatch(code -> GroupCounts.isShown(List.of(code), range, inPublic, inPrivate));
   }
 
   @Override

@@ -127,7 +127,7 @@ final class ClusterImports {
     groups.putAll(grouper.byGroup(clicks, campaigns));
     aggregates.add(batch.journal(), batch.position() + clicks.size(), groups);
     // These blocks are never merged, because another process may still write them again.
-    new BlockUploader(blocks, _ -> {}, batch::recorded, batch.recorded())
+    new BlockUploader(blocks, _ -> {}, batch::recorded, true)
         .write(batch.journal(), clicks, aggregates.deletions());
     log.remove(batch);
   }

@@ -7,16 +7,20 @@ import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.concurrent.Blocking;
 import gotourl.store.cassandra.click.BlockStore.Block;
+import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.click.BlockStore.Quarter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,19 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class GroupCounter {
 
   /** The number of campaigns that are kept per code. A visitor can send a new one each time. */
-  private static final int MAX_CAMPAIGNS = 32;
+  private static final int MAX_CAMPAIGNS = 256;
 
   /** The clicks of an epoch hour that got their groups between two times, such as by an import. */
-  private record Batch(long hour, Instant from, Instant until) {}
+  private record Batch(long hour, Instant first, Instant last, String campaign) {}
 
   private static final class Code {
     final SortedMap<Long, Long> all = new TreeMap<>();
     final Map<Batch, Long> batches = new HashMap<>();
-    final Map<LinkGroup, Map<Long, Long>> byGroup = new HashMap<>();
-
-    void add(LinkGroup group, long hour, long clicks) {
-      byGroup.computeIfAbsent(group, _ -> new HashMap<>()).merge(hour, clicks, Long::sum);
-    }
+    final Set<String> campaigns = new HashSet<>();
   }
 
   private final LinkNumbers links;
@@ -47,6 +47,11 @@ final class GroupCounter {
 
   /** Is read beside the other queries, but only once it is known that a person has clicked. */
   private @Nullable CompletionStage<GroupHistory> history;
+
+  /** The block that is being read, and the earliest time at which its clicks got their groups. */
+  private @Nullable BlockKey current;
+
+  private Instant first = Instant.MIN;
 
   GroupCounter(LinkNumbers links, Supplier<GroupHistory> readHistory) {
     this.links = links;
@@ -72,17 +77,25 @@ final class GroupCounter {
     if (click.isBot()) {
       return;
     }
-    Code code = code(click.link());
-    long hour = ClickTimes.hour(block.key().quarter());
-    Instant end = block.last().plusSeconds(1); // The time of a click is rounded down.
-    Instant until = end.isAfter(block.recorded()) ? end : block.recorded();
-    code.batches.merge(new Batch(hour, block.recorded(), until), 1L, Long::sum);
-    String name = Dimension.UTM_CAMPAIGN.of(click);
-    if (!name.isEmpty()) {
-      LinkGroup campaign = LinkGroup.ofCampaign(name);
-      boolean isKept = code.byGroup.containsKey(campaign) || code.byGroup.size() < MAX_CAMPAIGNS;
-      code.add(isKept ? campaign : GroupCounts.ANY_CAMPAIGN, hour, 1);
+    Instant recorded = block.recorded();
+    boolean isImported = !recorded.isBefore(ClickTimes.start(block.key().quarter() + 1));
+    if (!block.key().equals(current)) {
+      current = block.key();
+      // A merged block counts as recorded after its clicks.
+      first = isImported || recorded.isBefore(click.time()) ? recorded : click.time();
     }
+    Instant end = block.last().plusMillis(999); // The time of a click is rounded down.
+    Instant last = isImported || recorded.isAfter(end) ? recorded : end;
+    Code code = code(click.link());
+    String campaign = Dimension.UTM_CAMPAIGN.of(click);
+    if (code.campaigns.size() < MAX_CAMPAIGNS) {
+      code.campaigns.add(campaign);
+    }
+    long hour = ClickTimes.hour(block.key().quarter());
+    code.batches.merge(
+        new Batch(hour, first, last, code.campaigns.contains(campaign) ? campaign : ""),
+        1L,
+        Long::sum);
   }
 
   /** Returns the counts of each code. Call it only once. */
@@ -93,26 +106,40 @@ final class GroupCounter {
 
   private GroupCounts finish(long link, Instant now, GroupHistory known) {
     Code code = code(link);
-    addUnread(code);
-    for (LinkGroup group : known.groups()) {
-      code.batches.forEach((batch, clicks) -> {
-        if (known.mayHave(group, batch.from, batch.until)) {
-          code.add(group, batch.hour, clicks);
-        }
-      });
-    }
-    return GroupCounts.of(link, now, code.all, code.byGroup);
+    addUnread(code, now);
+    Map<LinkGroup, Map<Long, Long>> byGroup = new HashMap<>();
+    code.batches.forEach((batch, clicks) ->
+        parts(batch, known)
+            .forEach(part ->
+                byGroup
+                    .computeIfAbsent(part, _ -> new HashMap<>())
+                    .merge(batch.hour, clicks, Long::sum)));
+    return GroupCounts.of(link, now, code.all, byGroup);
   }
 
-  /** Adds the clicks that were only counted. They can have any campaign and time of import. */
-  private static void addUnread(Code code) {
+  /** Returns the parts of the groups that are known to have got a batch. */
+  private static Stream<LinkGroup> parts(Batch batch, GroupHistory known) {
+    Stream<LinkGroup> groups =
+        Stream.concat(
+            known.groups(batch.first, batch.last).stream(),
+            batch.campaign.isEmpty()
+                ? Stream.empty()
+                : Stream.of(LinkGroup.ofCampaign(batch.campaign)));
+    if (known.has(GroupHistory.PUBLIC, batch.first, batch.last)) {
+      return groups;
+    }
+    boolean isPrivate = known.has(GroupHistory.PRIVATE, batch.first, batch.last);
+    return groups.map(isPrivate ? LinkGroup::privatePart : GroupCounts::eitherPart);
+  }
+
+  /** Adds the clicks that were only counted. They can have been imported at any time since. */
+  private static void addUnread(Code code, Instant now) {
     Map<Long, Long> unread = new HashMap<>(code.all);
     code.batches.forEach((batch, clicks) -> unread.merge(batch.hour, -clicks, Long::sum));
     unread.forEach((hour, clicks) -> {
       if (clicks > 0) {
         Instant start = Instant.EPOCH.plus(Duration.ofHours(hour));
-        code.batches.put(new Batch(hour, start, Instant.MAX), clicks);
-        code.add(GroupCounts.ANY_CAMPAIGN, hour, clicks);
+        code.batches.merge(new Batch(hour, start, now, ""), clicks, Long::sum);
       }
     });
   }

@@ -2,7 +2,6 @@ package gotourl.store.cassandra.click;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.click.GroupHistory;
 import gotourl.click.LinkGroup;
 import gotourl.click.Periods;
 import gotourl.click.UnnamedClicks;
@@ -19,10 +18,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The clicks of people on one code by epoch hour, and how many of them each group may have got. A
- * reset stores them, so that a share can still tell whether its aggregates have such a click.
+ * The clicks of people on one code by epoch hour, and how many of them each group is known to have
+ * got. A reset stores them, so that a share can still tell whether its aggregates have such a
+ * click.
  *
  * <pre>
  * entry    position (12 bits) | hour (24 bits) | clicks (28 bits)
@@ -36,9 +37,6 @@ import java.util.stream.Collectors;
  */
 record GroupCounts(long link, Instant time, Set<Integer> groups, Set<Long> entries) {
 
-  /** Stands for all campaigns, for the clicks whose campaign was not read or not kept. */
-  static final LinkGroup ANY_CAMPAIGN = LinkGroup.ofCampaign("");
-
   private static final int ALL = 0;
   private static final int HOUR_BITS = 24;
   private static final int CLICK_BITS = 28;
@@ -48,6 +46,11 @@ record GroupCounts(long link, Instant time, Set<Integer> groups, Set<Long> entri
   GroupCounts {
     groups = Set.copyOf(groups);
     entries = Set.copyOf(entries);
+  }
+
+  /** Returns the group that stands for both parts of one, if the link's privacy is not known. */
+  static LinkGroup eitherPart(LinkGroup group) {
+    return new LinkGroup("either " + group.label());
   }
 
   /** Encodes a code's clicks. Both arguments have them by hour. */
@@ -78,26 +81,34 @@ record GroupCounts(long link, Instant time, Set<Integer> groups, Set<Long> entri
     return days;
   }
 
-  /**
-   * Returns whether a report from public aggregates may have one of these clicks, which are all on
-   * the same code. That is so unless the private aggregates account for a group's whole hour.
-   */
-  static boolean mayBeShown(
+  /** Returns whether a report from public aggregates has one of these clicks on one code. */
+  static boolean isShown(
       Collection<GroupCounts> ofCode,
       Periods range,
       UnnamedClicks inPublic,
       UnnamedClicks inPrivate) {
     long link = ofCode.iterator().next().link;
-    Map<Long, Long> whilePublic = sum(ofCode, range, GroupHistory.PUBLIC);
-    Map<Long, Long> whilePrivate = sum(ofCode, range, GroupHistory.PRIVATE);
-    for (LinkGroup group : inPublic.groups()) {
-      LinkGroup any = group.isCampaign() ? ANY_CAMPAIGN : GroupHistory.UNKNOWN;
-      for (Map.Entry<Long, Long> each : sum(ofCode, range, group, any).entrySet()) {
-        long hour = each.getKey();
-        boolean hasRoom =
-            (whilePublic.containsKey(hour) && inPublic.hasUnknown(group, hour))
-                || (whilePrivate.containsKey(hour) && inPublic.hasUnaggregated(group, hour));
-        if (hasRoom && each.getValue() > inPrivate.countReset(link, group.privatePart(), hour)) {
+    Set<LinkGroup> groups = inPublic.groups();
+    List<LinkGroup> parts =
+        groups.stream()
+            .flatMap(group -> Stream.of(group, group.privatePart(), eitherPart(group)))
+            .toList();
+    Map<Long, Map<LinkGroup, Long>> byHour = new HashMap<>();
+    ofCode.forEach(each -> each.addTo(byHour, range, parts));
+    for (var each : byHour.entrySet()) {
+      long hour = each.getKey();
+      for (LinkGroup group : groups) {
+        LinkGroup privatePart = group.privatePart();
+        long whilePublic = each.getValue().getOrDefault(group, 0L);
+        long whilePrivate = each.getValue().getOrDefault(privatePart, 0L);
+        long either = each.getValue().getOrDefault(eitherPart(group), 0L);
+        boolean exceedsPrivatePart =
+            !inPrivate.hasUnknown(privatePart, hour)
+                && whilePrivate + either > inPrivate.countReset(link, privatePart, hour);
+        boolean isInPublicPart = whilePublic > 0 || (either > 0 && exceedsPrivatePart);
+        boolean isInTotal = whilePrivate > 0 && exceedsPrivatePart;
+        if ((isInPublicPart && inPublic.hasUnknown(group, hour))
+            || (isInTotal && inPublic.hasUnaggregated(group, hour))) {
           return true;
         }
       }
@@ -105,29 +116,22 @@ record GroupCounts(long link, Instant time, Set<Integer> groups, Set<Long> entri
     return false;
   }
 
-  /** Returns the clicks that any of these groups may have, for the hours of a range with some. */
-  private static Map<Long, Long> sum(
-      Collection<GroupCounts> counts, Periods range, LinkGroup... groups) {
-    Map<Long, Long> byHour = new HashMap<>();
-    counts.forEach(each -> each.addTo(byHour, range, List.of(groups)));
-    return byHour;
-  }
-
-  private void addTo(Map<Long, Long> byHour, Periods range, List<LinkGroup> some) {
+  /** Adds the clicks of some groups, for the hours of a range in which they have any. */
+  private void addTo(Map<Long, Map<LinkGroup, Long>> byHour, Periods range, List<LinkGroup> some) {
     Map<Integer, NavigableMap<Long, Long>> byPosition = byPosition();
-    List<NavigableMap<Long, Long>> limits =
-        some.stream()
-            .map(GroupCounts::hash)
-            .filter(groups::contains)
-            .map(hash -> at(byPosition, position(groups, hash)))
-            .toList();
-    at(byPosition, ALL)
-        .forEach((hour, clicks) -> {
-          long limit = limits.stream().mapToLong(each -> limitIn(hour, each)).sum();
-          if (limit > 0 && range.ofHour(hour) >= 0) {
-            byHour.merge(hour, Math.min(clicks, limit), Long::sum);
-          }
-        });
+    for (LinkGroup group : some) {
+      int hash = hash(group);
+      if (groups.contains(hash)) {
+        NavigableMap<Long, Long> limits = at(byPosition, position(groups, hash));
+        at(byPosition, ALL)
+            .forEach((hour, all) -> {
+              long clicks = Math.min(all, limitIn(hour, limits));
+              if (clicks > 0 && range.ofHour(hour) >= 0) {
+                byHour.computeIfAbsent(hour, _ -> new HashMap<>()).merge(group, clicks, Long::sum);
+              }
+            });
+      }
+    }
   }
 
   private static long limitIn(long hour, NavigableMap<Long, Long> limits) {

@@ -30,7 +30,7 @@ public final class LinkGroups {
   /** The maximum number of cached links. A full cache takes about 10 MB. */
   private static final int MAX_CACHED = 50_000;
 
-  /** How long groups are cached, and thus how long clicks can still count toward a removed tag. */
+  /** How long groups are cached, and thus how long another server's edit can go unnoticed. */
   private static final Duration CACHE_TTL = Duration.ofMinutes(1);
 
   /** The maximum number of concurrent lookups. */
@@ -40,12 +40,21 @@ public final class LinkGroups {
 
   private final LinkStore store;
   private final Function<Link, List<LinkGroup>> groupsOf;
+  private final LongSupplier revision;
   private final LongSupplier nanos;
 
   /** The cache, oldest entry first. */
   private final Map<Long, CacheEntry> cache = new LinkedHashMap<>();
 
-  public LinkGroups(LinkStore store, Function<Link, List<LinkGroup>> groupsOf, LongSupplier nanos) {
+  private long cachedRevision;
+
+  /** Creates the lookup. {@code revision} changes when this process changes any link's groups. */
+  public LinkGroups(
+      LinkStore store,
+      Function<Link, List<LinkGroup>> groupsOf,
+      LongSupplier revision,
+      LongSupplier nanos) {
+    this.revision = revision;
     this.groupsOf = groupsOf;
     this.store = store;
     this.nanos = nanos;
@@ -83,6 +92,11 @@ public final class LinkGroups {
   }
 
   private void evict() {
+    long latest = revision.getAsLong();
+    if (latest != cachedRevision) {
+      cache.clear();
+      cachedRevision = latest;
+    }
     long now = nanos.getAsLong();
     var oldest = cache.values().iterator();
     while (oldest.hasNext()) {

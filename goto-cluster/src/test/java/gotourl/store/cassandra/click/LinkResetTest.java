@@ -42,7 +42,7 @@ class LinkResetTest {
   private final InstantSource clock = () -> now;
   private final MemoryBlocks blocks = new MemoryBlocks(ClusterServer.FULL_DAYS, clock);
   private final ClusterServer server = new ClusterServer(0, blocks, blocks.sums(), clock);
-  private GroupHistory history = unknownHistory();
+  private GroupHistory history = historyWithoutPrivacy();
   private String campaign = "";
 
   @Test
@@ -127,7 +127,8 @@ class LinkResetTest {
   @Test
   void anotherLinksPrivateClicksDoNotAccountForAPublicOne() throws IOException {
     clickManyOthers(5, 600, false);
-    clickManyOthers(5, 6_000, true);
+    server.setPrivate(6_000, true);
+    click(5, 6_000);
     click(5, LINK);
 
     assertThat(reset(LINK)).isEqualTo(1);
@@ -152,34 +153,51 @@ class LinkResetTest {
   }
 
   @Test
-  void aPrivateHistoryAccountsForClicksThatThePrivateAggregateDoesNotName() throws IOException {
+  void onlyTheHistoryCanTellAClickFromThoseThatThePrivateAggregateDoesNotName() throws IOException {
+    for (int daysAgo : List.of(7, 5)) {
+      clickManyOthers(daysAgo, 600, false);
+      clickManyOthers(daysAgo, 6_000, true);
+      redirect(ClusterServer.NOW.minus(daysAgo, DAYS));
+    }
+    history.add(GroupHistory.PUBLIC, ClusterServer.NOW.minus(6, DAYS), Instant.MAX);
+
+    assertThat(reset(LINK)).isEqualTo(2);
+
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5);
+  }
+
+  @Test
+  void aPublicClickWithoutTheTagAndAPrivateOneWithItDoNotCount() throws IOException {
     clickManyOthers(5, 600, false);
     clickManyOthers(5, 6_000, true);
-    server.setPrivate(LINK, true);
-    click(5, LINK);
+    Instant edited = ClusterServer.NOW.minus(5, DAYS).plus(20, MINUTES);
+    redirect(edited.minus(10, MINUTES));
+    redirect(edited.plus(10, MINUTES));
     history = new GroupHistory();
-    history.add(NEWS, Instant.MIN, Instant.MAX);
-    history.add(GroupHistory.PRIVATE, Instant.MIN, Instant.MAX);
+    history.add(GroupHistory.PUBLIC, Instant.MIN, edited);
+    history.add(GroupHistory.PRIVATE, edited, Instant.MAX);
+    history.add(NEWS, edited, Instant.MAX);
 
-    assertThat(reset(LINK)).isEqualTo(1);
+    assertThat(reset(LINK)).isEqualTo(2);
 
     assertThat(countedDaysAgo(NEWS, LINK)).isEmpty();
   }
 
   @Test
-  void clicksThatTheResetDoesNotReadCanHaveAnyCampaign() throws IOException {
+  void clicksThatTheResetDoesNotReadCountForTheGroupsThatTheLinkHasKept() throws IOException {
     for (int page = 0; page < 300; page++) {
       Instant time = ClusterServer.NOW.minus(9, DAYS);
       server.record(Click.at(LINK, time).referrerPage("https://a.test/" + page).build());
     }
     campaign = "fall";
-    clickManyOthers(9, 600, false);
     clickManyOthers(5, 600, false);
+    campaign = "spring";
     click(5, LINK);
 
     assertThat(reset(LINK)).isEqualTo(301);
 
-    assertThat(countedDaysAgo(LinkGroup.ofCampaign("fall"), LINK)).containsExactly(5);
+    assertThat(countedDaysAgo(NEWS, LINK)).containsExactly(5, 9);
+    assertThat(countedDaysAgo(LinkGroup.ofCampaign("fall"), LINK)).isEmpty();
   }
 
   @Test
@@ -213,7 +231,7 @@ class LinkResetTest {
   }
 
   @Test
-  void aCampaignCountsEvenIfTheLinkHadTooManyToRecord() throws IOException {
+  void aCampaignCountsEvenIfTheLinkHadManyOthers() throws IOException {
     for (int daysAgo = 40; daysAgo > 0; daysAgo--) {
       campaign = "of day " + daysAgo;
       click(daysAgo, LINK);
@@ -258,6 +276,7 @@ class LinkResetTest {
     campaign = "beyond this server's limit";
     server.setPrivate(LINK, true);
     click(5, LINK, LINK, LINK);
+    history.add(GroupHistory.PRIVATE, Instant.MIN, Instant.MAX);
 
     assertThat(reset(LINK)).isEqualTo(3);
 
@@ -372,9 +391,10 @@ class LinkResetTest {
     server.clicks().share();
   }
 
-  private static GroupHistory unknownHistory() {
+  private static GroupHistory historyWithoutPrivacy() {
     GroupHistory history = new GroupHistory();
-    history.addUnknown(Instant.MIN, Instant.MAX);
+    history.add(DOMAIN, Instant.MIN, Instant.MAX);
+    history.add(NEWS, Instant.MIN, Instant.MAX);
     return history;
   }
 
@@ -401,7 +421,7 @@ class LinkResetTest {
     UnnamedClicks inPublic = unnamed(shared, range);
     UnnamedClicks inPrivate = unnamed(ClickFilter.of(Aggregates.of(group).privatePart()), range);
     return inPublic.resetLinks(range).has(link)
-        || server.clicks().mayShowResetClicks(LinkNumbers.of(link), range, inPublic, inPrivate);
+        || server.clicks().showsResetClicks(LinkNumbers.of(link), range, inPublic, inPrivate);
   }
 
   private UnnamedClicks unnamed(ClickFilter filter, Periods range) {

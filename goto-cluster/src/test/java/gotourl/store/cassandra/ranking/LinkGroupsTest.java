@@ -25,8 +25,10 @@ class LinkGroupsTest {
   private static final LinkGroup SHOP = LinkGroup.ofTag("shop");
 
   private final MemoryStore store = new MemoryStore();
+  private long revision;
   private long nanos;
-  private final LinkGroups groups = new LinkGroups(store, LinkGroupsTest::groupsOf, () -> nanos);
+  private final LinkGroups groups =
+      new LinkGroups(store, LinkGroupsTest::groupsOf, () -> revision, () -> nanos);
 
   private static List<LinkGroup> groupsOf(Link link) {
     Stream<String> tags = link.metadata().tags().names().stream().map(TagName::folded);
@@ -70,6 +72,15 @@ class LinkGroupsTest {
             .toCompletableFuture()
             .join();
     assertThat(of(former)).containsEntry(former.number(), List.of(DOMAIN, SHOP));
+  }
+
+  @Test
+  void anEditThroughThisProcessCountsAtOnce() {
+    Link link = add("a", tagged("shop"));
+    assertThat(of(link)).containsEntry(link.number(), List.of(DOMAIN, SHOP));
+    var _ = store.replace(key("a"), link.version(), tagged()).toCompletableFuture().join();
+    revision++;
+    assertThat(of(link)).containsEntry(link.number(), List.of(DOMAIN));
   }
 
   @Test
