@@ -300,14 +300,19 @@ class ClusterSharePrivacyTest {
 
   @Test
   void manyPrivateLinksWithoutClicksCanLeaveTheTag() throws IOException {
-    for (int i = 0; i <= LIMIT; i++) {
-      code = "unused" + i;
-      server.create(code, TAGGED + ",'private':true");
-      edit("{'tags':[]}");
+    int unused = 70;
+    for (int i = 0; i < unused; i++) {
+      server.create("unused" + i, TAGGED + ",'private':true");
+      send("PATCH", "links/unused" + i, "{'tags':[]}");
     }
-
     assertHasBreakdowns(TAG);
-    for (int i = 0; i <= LIMIT; i++) { // Otherwise the domain has too many for the other tests.
+
+    server.create(code, TAGGED);
+    click();
+    edit("{'private':true,'tags':[]}");
+
+    assertHidden(TAG);
+    for (int i = 0; i < unused; i++) { // Otherwise the domain has too many for the other tests.
       send("PATCH", "links/unused" + i, "{'private':false}");
     }
   }

@@ -4,7 +4,6 @@ import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -102,17 +101,12 @@ public final class LinkWalk {
 
   /** Works like {@link #forEach(Consumer)}, but checks {@code isOver} before each page. */
   public Optional<Unlisted> forEach(BooleanSupplier isOver, Consumer<Link> action) {
-    return forEachPage(isOver, links -> links.forEach(action));
-  }
-
-  /** Works like {@link #forEach(BooleanSupplier, Consumer)}, but passes on whole pages. */
-  public Optional<Unlisted> forEachPage(BooleanSupplier isOver, Consumer<List<Link>> action) {
     while (hasNext() && !isOver.getAsBoolean()) {
       switch (next()) {
         case Unlisted why -> {
           return Optional.of(why);
         }
-        case Page page -> action.accept(page.links());
+        case Page page -> page.links().forEach(action);
       }
     }
     return Optional.empty();

@@ -13,16 +13,16 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.ranking.FormerLinks;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** Searches for the private links whose clicks a share's aggregates can have. */
 record PrivateLinks(ClickScope scope, Aggregates part) {
 
-  /** The number of pages of former links that a request reads, with up to 1,000 links each. */
-  private static final int MAX_FORMER_PAGES = 20;
+  /** The number of former links that a request tests. A cluster reads so many in one batch. */
+  private static final int MAX_FORMER = 60;
 
   boolean isNoneSelected() throws ApiException {
     for (Condition isPrivate : LinkFilter.waysToBePrivate(scope.domains(true))) {
@@ -44,7 +44,7 @@ record PrivateLinks(ClickScope scope, Aggregates part) {
     return true;
   }
 
-  /** Tests the private links that have left the tag or domains since a range began. */
+  /** Tests the newest private links that have left the tag or domains since a range began. */
   boolean formerPass(Periods range, Predicate<List<Link>> test) throws ApiException {
     if (part.groups().getFirst().isCampaign()) {
       return true; // A campaign selects all links.
@@ -54,22 +54,23 @@ record PrivateLinks(ClickScope scope, Aggregates part) {
         part.isOfTag()
             ? former.ofTag(scope.choice().tag().orElseThrow())
             : former.ofDomains(part)) {
-      if (!allPass(walk.watchedBy(StepCancellation.ofSearches(scope.call())), test)) {
+      walk.watchedBy(StepCancellation.ofSearches(scope.call()));
+      if (!test.test(newest(walk))) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean allPass(LinkWalk walk, Predicate<List<Link>> test) throws ApiException {
-    AtomicBoolean hasFailed = new AtomicBoolean();
+  private static List<Link> newest(LinkWalk walk) throws ApiException {
+    List<Link> links = new ArrayList<>();
     Optional<Unlisted> failure =
-        walk.forEachPage(
-            () -> hasFailed.get() || walk.pages() == MAX_FORMER_PAGES,
-            links -> hasFailed.set(!test.test(links)));
+        walk.newestFirst()
+            .pageSize(MAX_FORMER)
+            .forEach(() -> links.size() >= MAX_FORMER, links::add);
     if (failure.isPresent()) {
       throw new ApiException(StoreFailures.of(failure.get()));
     }
-    return !hasFailed.get();
+    return links;
   }
 }

@@ -8,6 +8,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a link's {@link GroupHistory} from its stored versions and the store's index. */
@@ -20,11 +21,12 @@ public record GroupHistories(LinkClicks totals) {
    */
   public GroupHistory of(Link code) {
     Link link = totals.currentLink(code);
-    List<Link> versions = link.version() == 1 ? List.of(link) : versions(link);
-    GroupHistory history = of(versions);
-    if (versions.size() < link.version()) {
-      history.addAll(Blocking.await(totals.links().earlierGroups(link)));
+    if (link.version() == 1) {
+      return of(List.of(link));
     }
+    CompletionStage<GroupHistory> indexed = totals.links().earlierGroups(link);
+    GroupHistory history = of(versions(link));
+    history.addAll(Blocking.await(indexed));
     return history;
   }
 
