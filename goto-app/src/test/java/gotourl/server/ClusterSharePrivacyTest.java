@@ -153,6 +153,23 @@ class ClusterSharePrivacyTest {
   }
 
   @Test
+  void clicksFromADeletedDomainCostTheNextDomainsShareNothing() throws IOException {
+    send("POST", "domains", "{'name':'old.example'}");
+    server.create(code, "");
+    edit("{'newDomain':'old.example'}");
+    click();
+    String old = "links/" + code + "?domain=old.example";
+    send("PATCH", old, "{'newDomain':'DEFAULT'}");
+    send("DELETE", old + "&purge=true", "");
+    send("DELETE", "domains/old.example", "");
+    reset();
+
+    edit(PRIVATE);
+
+    assertHasBreakdowns(DOMAIN);
+  }
+
+  @Test
   void clicksFromBeforeALinkHadTheTagCostItsShareNothing() throws IOException {
     server.create(code, "");
     click();

@@ -22,9 +22,15 @@ final class LinkHistory {
 
   private final LinkAccess access;
   private final LinkStore store;
+  private final boolean keepsDeletedDomains;
   private final NavigableMap<Integer, Link> versions = new TreeMap<>(Comparator.reverseOrder());
 
   LinkHistory(LinkAccess access) {
+    this(access, false);
+  }
+
+  LinkHistory(LinkAccess access, boolean keepsDeletedDomains) {
+    this.keepsDeletedDomains = keepsDeletedDomains;
     this.access = access;
     this.store = access.store();
   }
@@ -114,12 +120,13 @@ final class LinkHistory {
     }
   }
 
-  /** A version keeps its code, unless that is in a domain that has been deleted. */
+  /** A version keeps its code, but one in a deleted domain cannot be shown. */
   private Link asVersionOf(Link link, Link version) {
     if (version.number() == link.number()) {
       return version;
     }
-    boolean isShown = store.domains().current().of(version.key().domain()).isPresent();
+    boolean isShown =
+        keepsDeletedDomains || store.domains().current().of(version.key().domain()).isPresent();
     LinkContent content =
         isShown
             ? version.content()

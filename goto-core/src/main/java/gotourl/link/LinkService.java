@@ -299,12 +299,15 @@ public final class LinkService {
    * previous code has its own. {@link PendingPage#cancel} stops the search.
    */
   public PendingPage history(LinkKey key) {
-    return joined(store.history(key));
+    return joined(store.history(key), false);
   }
 
-  /** Works like {@link #history(LinkKey)}, for a record that this service has just returned. */
+  /**
+   * Works like {@link #history(LinkKey)}, for a record that this service has just returned. The
+   * versions keep their keys even if their domain has been deleted.
+   */
   public PendingPage history(Link record) {
-    return joined(store.history(record));
+    return joined(store.history(record), true);
   }
 
   /** Calls {@link LinkStore#earlierGroups} for a link that this service has just returned. */
@@ -312,9 +315,9 @@ public final class LinkService {
     return store.earlierGroups(link);
   }
 
-  private PendingPage joined(PendingPage history) {
-    return history.derive(
-        (own, result) -> new LinkHistory(access).join(access.visibleHistory(own), result));
+  private PendingPage joined(PendingPage history, boolean keepsDeletedDomains) {
+    return history.derive((own, result) ->
+        new LinkHistory(access, keepsDeletedDomains).join(access.visibleHistory(own), result));
   }
 
   /** Resolves a record that this service has returned to its link with all its codes. */
