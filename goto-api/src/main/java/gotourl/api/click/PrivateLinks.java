@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 record PrivateLinks(ClickScope scope, Aggregates part) {
 
   /** The number of former links that a request tests. A cluster reads so many in one batch. */
-  private static final int MAX_FORMER = 60;
+  private static final int MAX_FORMER = 50;
 
   boolean isNoneSelected() throws ApiException {
     for (Condition isPrivate : LinkFilter.waysToBePrivate(scope.domains(true))) {

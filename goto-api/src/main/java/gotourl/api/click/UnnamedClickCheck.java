@@ -8,6 +8,7 @@ import gotourl.link.Link;
 import gotourl.link.ranking.GroupHistories;
 import gotourl.link.ranking.LinkClicks;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
@@ -22,19 +23,31 @@ import java.util.stream.Gatherers;
 record UnnamedClickCheck(
     LinkClicks totals, NamedLinks named, NamedLinks privatePart, Periods days, Periods shown) {
 
-  /** The number of links whose clicks are read concurrently. Each can hold a megabyte. */
-  private static final int LINKS_AT_ONCE = 8;
+  /** The number of links whose clicks a request compares with their history, in five reads each. */
+  private static final int MAX_COMPARED = 8;
 
-  /** Returns whether the aggregates are known to have a stored or reset click of these links. */
+  /** The number of links whose clicks are counted concurrently. */
+  private static final int COUNTED_AT_ONCE = 12;
+
+  /**
+   * Returns whether the aggregates are known to have a reset click of these links, or a stored
+   * click of the first few that have any.
+   */
   boolean showsAny(List<Link> links) {
     LinkNumbers codes =
         LinkNumbers.of(
             links.stream().map(totals::numbers).flatMapToLong(LinkNumbers::stream).toArray());
     return showsResetClicks(codes)
-        || (!arePrivateByCount(codes)
-            && links.stream()
-                .gather(Gatherers.mapConcurrent(LINKS_AT_ONCE, this::showsStoredClicks))
-                .anyMatch(Boolean::booleanValue));
+        || links.stream()
+            .gather(Gatherers.mapConcurrent(COUNTED_AT_ONCE, this::ifNotPrivateByCount))
+            .flatMap(Optional::stream)
+            .limit(MAX_COMPARED)
+            .gather(Gatherers.mapConcurrent(MAX_COMPARED, this::showsStoredClicks))
+            .anyMatch(Boolean::booleanValue);
+  }
+
+  private Optional<Link> ifNotPrivateByCount(Link link) {
+    return arePrivateByCount(totals.numbers(link)) ? Optional.empty() : Optional.of(link);
   }
 
   /** Returns whether the private part names all stored clicks of these codes. */
