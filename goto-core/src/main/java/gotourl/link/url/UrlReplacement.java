@@ -5,8 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces a host, a prefix or a text in a stored URL. The result is not validated. Instances are
- * immutable.
+ * Replaces a host, a prefix or a text in a stored URL. If the new value contains the old one, what
+ * already has the new value stays, so that a replacement can be repeated. The result is not
+ * validated. Instances are immutable.
  */
 public sealed interface UrlReplacement {
 
@@ -101,12 +102,22 @@ public sealed interface UrlReplacement {
 
     /** Both arguments must be results of {@link WebUrl#normalize}. */
     public OfPrefix(String from, String to) {
-      String end = from.contains("?") ? "(?=[&#]|$)" : "(?=[/?#]|$)";
-      String last = from.substring(from.length() - 1);
-      boolean endsWithDelimiter = "/?&#".contains(last);
-      this.prefix = Pattern.compile(spellings(withoutDot(from)) + (endsWithDelimiter ? "" : end));
-      this.delimiter = endsWithDelimiter ? last : "";
+      Pattern old = Pattern.compile(beginning(from));
+      this.prefix =
+          old.matcher(to).lookingAt() ? Pattern.compile("(?!" + beginning(to) + ")" + old) : old;
+      this.delimiter = delimiter(from);
       this.to = to;
+    }
+
+    /** Returns a regular expression for the beginning of the URLs that have this prefix. */
+    private static String beginning(String prefix) {
+      String end = prefix.contains("?") ? "(?=[&#]|$)" : "(?=[/?#]|$)";
+      return spellings(withoutDot(prefix)) + (delimiter(prefix).isEmpty() ? end : "");
+    }
+
+    private static String delimiter(String prefix) {
+      String last = prefix.substring(prefix.length() - 1);
+      return "/?&#".contains(last) ? last : "";
     }
 
     private static String withoutDot(String url) {
@@ -144,10 +155,31 @@ public sealed interface UrlReplacement {
 
     /** {@code from} must not be empty. */
     public OfText(String from, String to) {
-      // The other alternatives consume what the search must skip as a whole.
-      this.inUrl = Pattern.compile("(" + spellings(from) + ")|%\\p{XDigit}{2}");
+      // The alternatives outside the group consume what the search must skip as a whole.
+      String done = to.contains(from) ? asWholeWords(to, from) + "|" : "";
+      this.inUrl = Pattern.compile(done + "(" + spellings(from) + ")|%\\p{XDigit}{2}");
       this.inTemplate = Pattern.compile(inUrl + "|" + UrlTemplate.PLACEHOLDER);
       this.to = PercentEncoding.OPAQUE.encode(to);
+    }
+
+    /**
+     * Returns a regular expression for {@code to}, in which the text that it adds to {@code from}
+     * is not part of a longer word or number. For example, /blog/entry does not have /blog/en.
+     */
+    private static String asWholeWords(String to, String from) {
+      return (to.startsWith(from) ? "" : "(?<!" + sameWord(to.charAt(0)) + ")")
+          + spellings(to)
+          + (to.endsWith(from) ? "" : "(?!" + sameWord(to.charAt(to.length() - 1)) + ")");
+    }
+
+    /**
+     * Returns a regular expression for a character that continues the word or number of this one.
+     */
+    private static String sameWord(char edge) {
+      if (Character.isDigit(edge)) {
+        return "[0-9]";
+      }
+      return Character.isLetter(edge) ? "[A-Za-z]" : "(?!)";
     }
 
     @Override
