@@ -45,12 +45,9 @@ export const common = {
         'Der Server wurde gerade gestartet und konnte nicht prüfen, ob ein Link einen ähnlichen Kurzcode hat.',
       'hides-forwarded-path': 'Dieser Link erhält jetzt einen Pfad, den ein anderer Link weitergeleitet hat.',
       'drops-domain-redirects': 'Die Weiterleitungen und App-Link-Dateien der Domain gelten auf ihrem Host nicht mehr.',
-      'keys-keep-tag':
-        'API-Schlüssel, die auf den alten Tag-Namen beschränkt sind, verlieren den Zugriff auf dessen Links. Ein Administrator muss sie ersetzen oder widerrufen.',
+      'keys-keep-tag': 'API-Schlüssel, die auf diesen Tag beschränkt sind, haben keinen Zugriff mehr auf seine Links.',
       'owner-lacks-domain':
         'Der neue Eigentümer ist auf andere Domains beschränkt und kann einige dieser Links nicht sehen.',
-      'keys-gain-tag':
-        'API-Schlüssel, die auf den neuen Tag-Namen beschränkt sind, haben jetzt Zugriff auf dessen Links.',
       'webhooks-keep-tag':
         'Webhooks, die auf diesen Tag beschränkt sind, erhalten die Ereignisse seiner Links nicht mehr.',
     },

@@ -43,10 +43,8 @@ export const common = {
         'The server has just started, so it could not check whether a link has a similar short code.',
       'hides-forwarded-path': 'This link now gets a path that another link forwarded.',
       'drops-domain-redirects': 'The domain’s redirects and app link files no longer apply on its host.',
-      'keys-keep-tag':
-        'API keys that are limited to the old tag name can no longer access its links. An admin must replace or revoke them.',
+      'keys-keep-tag': 'API keys that are limited to this tag can no longer access its links.',
       'owner-lacks-domain': 'The new owner is limited to other domains, and cannot see some of these links.',
-      'keys-gain-tag': 'API keys that are limited to the new tag name can now access its links.',
       'webhooks-keep-tag': 'Webhooks that are limited to this tag no longer get the events of its links.',
     },
     notCopied: (/** @type {string} */ text) => `Could not copy to the clipboard. Copy this manually: ${text}`,

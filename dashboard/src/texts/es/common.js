@@ -48,11 +48,9 @@ export const common = {
       'hides-forwarded-path': 'Este enlace recibe ahora una ruta que reenviaba otro enlace.',
       'drops-domain-redirects':
         'Las redirecciones y los archivos de enlaces de aplicaciones del dominio ya no se aplican en su host.',
-      'keys-keep-tag':
-        'Las claves de API limitadas al nombre anterior de la etiqueta ya no pueden acceder a sus enlaces. Un administrador debe sustituirlas o revocarlas.',
+      'keys-keep-tag': 'Las claves de API limitadas a esta etiqueta ya no pueden acceder a sus enlaces.',
       'owner-lacks-domain':
         'El nuevo propietario está limitado a otros dominios y no puede ver algunos de estos enlaces.',
-      'keys-gain-tag': 'Las claves de API limitadas al nuevo nombre de la etiqueta ya pueden acceder a sus enlaces.',
       'webhooks-keep-tag': 'Los webhooks limitados a esta etiqueta ya no reciben los eventos de sus enlaces.',
     },
     notCopied: (text) => `No se ha podido copiar al portapapeles. Copia esto manualmente: ${text}`,

@@ -47,11 +47,9 @@ export const common = {
       'hides-forwarded-path': 'Ce lien reçoit désormais un chemin qu’un autre lien transmettait.',
       'drops-domain-redirects':
         'Les redirections et les fichiers de liens d’application du domaine ne s’appliquent plus sur son hôte.',
-      'keys-keep-tag':
-        'Les clés API limitées à l’ancien nom du tag n’ont plus accès à ses liens. Un administrateur doit les remplacer ou les révoquer.',
+      'keys-keep-tag': 'Les clés API limitées à ce tag n’ont plus accès à ses liens.',
       'owner-lacks-domain':
         'Le nouveau propriétaire est limité à d’autres domaines et ne peut pas voir certains de ces liens.',
-      'keys-gain-tag': 'Les clés API limitées au nouveau nom du tag ont désormais accès à ses liens.',
       'webhooks-keep-tag': 'Les webhooks limités à ce tag ne reçoivent plus les événements de ses liens.',
     },
     notCopied: (text) => `Impossible de copier dans le presse-papiers. Copiez ceci manuellement : ${text}`,

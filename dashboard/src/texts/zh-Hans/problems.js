@@ -38,6 +38,7 @@ export const problems = {
       'too-many-domains': '域名数量已达上限，请先移除一个。',
       'domain-in-use': '该域名上仍有链接。请先将其永久删除，包括回收站中的链接。',
       'tag-taken': '已存在同名标签。',
+      'tag-in-use': '有 API 密钥限定于旧名称或新名称。管理员需要先撤销该密钥，或将其更换为同时包含两个名称的密钥。',
       'too-many-secrets': 'API 密钥数量已达上限，请先撤销一个。',
       'no-room': '没有空间保存更多分享、UTM 模板和 Webhook，请先删除不再需要的项目。',
       'email-taken': '此邮箱已被其他用户使用。',

@@ -100,6 +100,15 @@ public final class ApiKeyService implements Authenticator, AutoCloseable {
     return store.all().stream().map(uses::with).map(remoteUsers::withCurrentScopes).toList();
   }
 
+  /** Returns the credentials that have not expired, ordered by number. */
+  public List<Credential> valid() {
+    Instant now = clock.instant();
+    return list().stream()
+        .filter(stored -> stored.isValidAt(now))
+        .map(StoredCredential::credential)
+        .toList();
+  }
+
   public List<RevokedCredential> revoked() {
     return store.revoked();
   }

@@ -1,6 +1,7 @@
 package gotourl.reference;
 
 import gotourl.access.ApiKeyService;
+import gotourl.access.Credential;
 import gotourl.link.DocumentStore;
 import gotourl.link.TagName;
 import gotourl.link.document.Share;
@@ -16,12 +17,9 @@ import java.util.Locale;
  */
 public record TagReferences(Shares shares, Webhooks webhooks, ApiKeyService keys) {
 
-  /** A reference that keeps a tag's name, and therefore now covers other links. */
+  /** A reference that keeps the name of a deleted tag, and therefore now covers other links. */
   public enum Warning {
-    KEYS_KEEP_TAG(
-        "API keys that are limited to the old tag name can no longer access its links. An admin"
-            + " must replace or revoke them."),
-    KEYS_GAIN_TAG("API keys that are limited to the new tag name can now access its links."),
+    KEYS_KEEP_TAG("API keys that are limited to this tag can no longer access its links."),
     WEBHOOKS_KEEP_TAG(
         "Webhooks that are limited to this tag no longer get the events of its links.");
 
@@ -31,7 +29,7 @@ public record TagReferences(Shares shares, Webhooks webhooks, ApiKeyService keys
       this.message = message;
     }
 
-    /** Returns the name in the API, which must never change. */
+    /** Returns the name in the API. */
     public String code() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -56,21 +54,17 @@ public record TagReferences(Shares shares, Webhooks webhooks, ApiKeyService keys
     return shares.revokeAll(new Share.OfTag(tag));
   }
 
-  /** Returns the warnings for a rename. Keys do not follow it, because their limits are fixed. */
-  public List<Warning> ofRenaming(TagName from, TagName to) {
-    List<Warning> warnings = new ArrayList<>();
-    if (!from.equals(to) && limitsAnyKey(from)) {
-      warnings.add(Warning.KEYS_KEEP_TAG);
-    }
-    if (!from.equals(to) && limitsAnyKey(to)) {
-      warnings.add(Warning.KEYS_GAIN_TAG);
-    }
-    return warnings;
+  /**
+   * Returns the API keys that would lose or gain links through a rename, because they name only one
+   * of the two tags. Keys cannot follow a rename, because their clients send the tag's name.
+   */
+  public List<Credential> keysAffectedByRenaming(TagName from, TagName to) {
+    return keys.valid().stream().filter(key -> names(key, from) != names(key, to)).toList();
   }
 
   public List<Warning> ofDeleting(TagName tag) {
     List<Warning> warnings = new ArrayList<>();
-    if (limitsAnyKey(tag)) {
+    if (keys.valid().stream().anyMatch(key -> names(key, tag))) {
       warnings.add(Warning.KEYS_KEEP_TAG);
     }
     if (webhooks.administration().all().stream()
@@ -80,10 +74,7 @@ public record TagReferences(Shares shares, Webhooks webhooks, ApiKeyService keys
     return warnings;
   }
 
-  private boolean limitsAnyKey(TagName tag) {
-    return keys.list().stream()
-        .flatMap(key -> key.credential().limits().tags().stream())
-        .map(TagName::ofStored)
-        .anyMatch(tag::equals);
+  private static boolean names(Credential key, TagName tag) {
+    return key.limits().tags().stream().map(TagName::ofStored).anyMatch(tag::equals);
   }
 }

@@ -477,13 +477,19 @@ public final class LinkApi {
           .problems(Problem.BUSY)
           .handler((api, call) -> api.tags.list(call));
       route("PATCH", "/tags/{tag...}", "renameTag", "Rename a tag")
-          .describe("This does not create new versions of the tagged links.")
+          .describe(
+              "This does not create new versions of the tagged links. It is refused while a valid API key is limited to only one of the two names.")
           .needs(WRITE)
           .guard(TAG_IS_WRITABLE)
           .body(Content.mergePatch("TagChange"))
-          .returns(200, "Tag", WARNING)
-          .returns(204, WARNING)
-          .problems(Problem.TAG_TAKEN, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .returns(200, "Tag")
+          .returns(204)
+          .problems(
+              Problem.TAG_TAKEN,
+              Problem.TAG_IN_USE,
+              Problem.REFUSED,
+              Problem.NOT_SAVED,
+              Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.tags.rename(call));
       route("DELETE", "/tags/{tag...}", "deleteTag", "Remove a tag from all links")
           .describe("This does not create new versions of the tagged links.")

@@ -5,6 +5,8 @@ import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.TEXT;
 
+import gotourl.access.Credential;
+import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerTags;
 import gotourl.api.endpoint.RoutedCall;
@@ -35,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code tags}: lists tags with their link counts, and renames and deletes them. */
@@ -99,6 +102,11 @@ final class TagsResource {
     if (wanted.isEmpty()) {
       return find(name).map(tag -> shown(tag, call.access())).orElseThrow(AccessDenied::noSuchTag);
     }
+    List<Credential> keys = references.keysAffectedByRenaming(name, wanted.get());
+    // A missing tag and a taken name have their own errors, which replacing a key would not fix.
+    if (!keys.isEmpty() && find(name).isPresent() && find(wanted.get()).isEmpty()) {
+      return inUse(name, wanted.get(), keys, call.access());
+    }
     return switch (await(tags.rename(name, wanted.get()))) {
       case TagStore.Known(Tag tag) -> {
         DocumentStore.Outcome followed = references.follow(name, tag.name());
@@ -109,7 +117,7 @@ final class TagsResource {
               unsaved.retryAfter());
         }
         StoreFailures.requireDone(followed);
-        yield warn(shown(tag, call.access()), references.ofRenaming(name, tag.name()));
+        yield shown(tag, call.access());
       }
       case TagStore.NameTaken(Tag holder) ->
           Problem.of(
@@ -119,6 +127,25 @@ final class TagsResource {
       case TagStore.NoSuchTag _ -> throw AccessDenied.noSuchTag();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
+  }
+
+  private static ApiResponse inUse(
+      TagName from, TagName to, List<Credential> keys, CallerAccess access) {
+    String names =
+        keys.stream()
+            .map(key -> "\"%s\" (ID %s)".formatted(key.name(), key.number()))
+            .collect(Collectors.joining(", "));
+    return Problem.of(
+        Problem.TAG_IN_USE,
+        "Renaming the tag \"%s\" to \"%s\" would change which links %s"
+            .formatted(
+                from,
+                to,
+                access.allows(Scope.ADMIN)
+                    ? "these API keys can access: "
+                        + names
+                        + ". Revoke them, or replace them with keys that are limited to both names."
+                    : "an API key can access. Ask an admin to revoke or replace that key."));
   }
 
   private static ApiResponse shown(Tag tag, CallerAccess access) {

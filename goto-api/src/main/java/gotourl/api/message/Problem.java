@@ -37,6 +37,7 @@ public enum Problem {
   TOO_MANY_DOMAINS(409, "The domain limit has been reached"),
   DOMAIN_IN_USE(409, "The domain is in use"),
   TAG_TAKEN(409, "The tag already exists"),
+  TAG_IN_USE(409, "An API key is limited to the tag"),
   TOO_MANY_SECRETS(409, "The API key limit has been reached"),
   NO_ROOM(409, "The limit for shares and UTM templates has been reached"),
   EMAIL_TAKEN(409, "The email address is already in use"),

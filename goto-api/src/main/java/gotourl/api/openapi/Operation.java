@@ -93,7 +93,7 @@ public record Operation(
     WARNING(
         "Goto-Warning",
         "A side effect of the request, as a code and a message. It can be repeated.",
-        "keys-gain-tag=\"API keys that are limited to the new name can now access these links.\""),
+        "keys-keep-tag=\"API keys that are limited to this tag can no longer access its links.\""),
     RETRY_AFTER("Retry-After", "The number of seconds to wait before retrying.", "1"),
     WWW_AUTHENTICATE("WWW-Authenticate", "The authentication scheme.", "Bearer realm=\"Goto\"");
 

@@ -134,7 +134,7 @@ record ShlinkTagsResource(ListResponses lists) {
     if (reply.is(Problem.NOT_FOUND)) {
       throw notFound(oldName);
     }
-    if (reply.is(Problem.TAG_TAKEN)) {
+    if (reply.is(Problem.TAG_TAKEN) || reply.is(Problem.TAG_IN_USE)) {
       throw ShlinkProblem.TAG_CONFLICT.exception(
           reply.detail(), object("oldName", oldName, "newName", newName));
     }

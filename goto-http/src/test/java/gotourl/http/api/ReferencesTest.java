@@ -10,11 +10,14 @@ import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestTeam;
 import gotourl.link.DocumentStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests what happens to shared statistics, webhooks and API keys when something that they refer to
@@ -79,18 +82,42 @@ public class ReferencesTest {
     assertThat(admin.get(webhook).field("tags")).isEqualTo(List.of("sales"));
   }
 
-  @Test
-  void aTagChangeWarnsIfItChangesWhatAKeyCanAccess() throws Exception {
-    new TestTeam(accounts, "editor").create("sales", ADA);
-    Caller key = createKey("'tags': ['Sales']");
+  @ParameterizedTest
+  @ValueSource(strings = {"Sales", "emea"})
+  void aRenameIsRefusedIfItWouldChangeWhatAKeyCanAccess(String limit) throws Exception {
+    TestTeam team = new TestTeam(accounts, "editor");
+    team.create("sales", ADA);
+    Caller key = createKey("'tags': ['" + limit + "', 'other']");
+    int before = key.get("links/sales").status();
 
-    assertThat(admin.patch("tags/sales", "{'name': 'SALES'}").response().all(WARNING)).isEmpty();
-    assertThat(admin.patch("tags/sales", "{'name': 'emea'}").header(WARNING))
-        .startsWith("keys-keep-tag=");
-    assertThat(key.get("links/sales").status()).isEqualTo(404);
-    assertThat(admin.patch("tags/emea", "{'name': 'sales'}").header(WARNING))
-        .startsWith("keys-gain-tag=");
+    Reply toAdmin = admin.patch("tags/sales", "{'name': 'emea'}");
+    Reply toEditor = team.ada.patch("tags/sales", "{'name': 'EMEA'}");
+
+    assertThat(List.of(toAdmin, toEditor)).map(Reply::problem).containsOnly("tag-in-use");
+    assertThat(toAdmin.status()).isEqualTo(409);
+    assertThat(toAdmin.field("detail")).asString().contains("\"shop\"");
+    assertThat(toEditor.field("detail")).asString().doesNotContain("shop");
+    assertThat(key.get("links/sales").status()).isEqualTo(before);
+    assertThat(admin.patch("tags/none", "{'name': 'emea'}").status()).isEqualTo(404);
+    assertThat(admin.patch("tags/sales", "{'name': 'SALES'}").status()).isEqualTo(200);
+  }
+
+  @Test
+  void aKeyThatNamesBothTagsKeepsItsLinksAndAnExpiredKeyIsNoObstacle() throws Exception {
+    new TestTeam(accounts, "editor").create("sales", ADA);
+    Caller key = createKey("'tags': ['sales', 'EMEA']");
+    createKey("'tags': ['sales'], 'expiresAt': '2026-01-31T09:00:00Z'");
+    accounts.advance(Duration.ofHours(2));
+
+    assertThat(admin.patch("tags/sales", "{'name': 'emea'}").status()).isEqualTo(200);
     assertThat(key.get("links/sales").status()).isEqualTo(200);
+  }
+
+  @Test
+  void deletingATagWarnsAboutItsKeys() throws Exception {
+    new TestTeam(accounts, "editor").create("sales", ADA);
+    createKey("'tags': ['Sales']");
+
     assertThat(admin.delete("tags/sales").header(WARNING)).startsWith("keys-keep-tag=");
   }
 
