@@ -53,7 +53,7 @@ public final class DomainName {
    * Extracts the lowercase domain name from a Host header, without port and trailing dot. An
    * invalid header yields a string that matches no domain.
    */
-  static String ofAuthority(CharSequence authority) {
+  public static String ofAuthority(CharSequence authority) {
     int end = authority.length();
     for (int i = end - 1; i >= 0 && authority.charAt(i) != ']'; i--) {
       if (authority.charAt(i) == ':') {

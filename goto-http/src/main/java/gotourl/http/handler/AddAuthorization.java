@@ -17,7 +17,6 @@ import gotourl.link.Domains;
 import gotourl.link.url.BaseUrl;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
-import java.net.InetAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -86,18 +85,9 @@ final class AddAuthorization {
     return domains.current().ofDefault().isPrivate()
         || switch (mode) {
           case OPEN -> false;
-          case LOCAL -> !isLocal(request);
+          case LOCAL -> !LocalRequests.includes(request);
           case SECRET, OFF -> true;
         };
-  }
-
-  /**
-   * Returns whether the client connects over loopback or a Unix domain socket. For a request
-   * through a trusted proxy, the IP address of the original client is checked.
-   */
-  private static boolean isLocal(Request request) {
-    InetAddress address = request.client().address();
-    return address == null || address.isLoopbackAddress();
   }
 
   /**
@@ -149,11 +139,17 @@ final class AddAuthorization {
     return result;
   }
 
+  private static boolean hasSecret(Request request) {
+    return hasSecretInHeader(request) || !request.form().secret().isEmpty();
+  }
+
   private static boolean hasSecretInForm(Request request) {
-    return !request.form().secret().isEmpty()
-        && CreationAuthorization.secretIn(
-                request.header(HttpHeaderNames.AUTHORIZATION), request.user())
-            .isEmpty();
+    return !request.form().secret().isEmpty() && !hasSecretInHeader(request);
+  }
+
+  private static boolean hasSecretInHeader(Request request) {
+    String header = request.header(HttpHeaderNames.AUTHORIZATION);
+    return CreationAuthorization.secretIn(header, request.user()).isPresent();
   }
 
   /** Returns the user who adds a link although no API key is needed, so that they own it. */
@@ -183,14 +179,15 @@ final class AddAuthorization {
   }
 
   /**
-   * Authorizes a client that needs no API key but has sent one, so that the key's quota applies
-   * instead of the limit for anonymous links.
+   * Authorizes a client that needs no API key, but has a valid key or session. Returns empty if the
+   * client counts as anonymous, as a signed-in user who may not create links does.
    */
-  Optional<CreationAuthorization.Result> exemptFromLimit(Request request) {
-    return Optional.of(hasLimit ? authorize(request) : ANONYMOUS)
+  Optional<CreationAuthorization.Result> authorizeIfKnown(Request request) {
+    return Optional.of(authorize(request))
         .filter(result ->
             result instanceof CreationAuthorization.Granted
-                || result instanceof CreationAuthorization.UsedUp);
+                || result instanceof CreationAuthorization.UsedUp
+                || (result instanceof CreationAuthorization.Forbidden && hasSecret(request)));
   }
 
   /**

@@ -181,14 +181,14 @@ final class AddPage {
     if (authorization.needsSecret(request)) {
       return addAs(request, entry, authorization.authorize(request), began);
     }
-    Optional<Credential> user = authorization.user(request);
-    if (user.isPresent()) {
-      return answerWhenSaved(request, authorization.visitor(request), entry, user, () -> {}, began);
+    Optional<CreationAuthorization.Result> caller = authorization.authorizeIfKnown(request);
+    if (caller.isPresent()) {
+      return addAs(request, entry, caller.get(), began);
     }
-    return authorization
-        .exemptFromLimit(request)
-        .map(caller -> addAs(request, entry, caller, began))
-        .orElseGet(() -> addAnonymously(request, entry, began));
+    Optional<Credential> user = authorization.user(request);
+    return user.isPresent()
+        ? answerWhenSaved(request, authorization.visitor(request), entry, user, () -> {}, began)
+        : addAnonymously(request, entry, began);
   }
 
   private HandlerResult addAnonymously(Request request, Entry entry, long began) {

@@ -27,12 +27,13 @@ public record Peer(
     @Nullable InetAddress address, boolean secure, boolean trusted, TrustedProxies proxies) {
 
   public static final String FORWARDED_FOR = "X-Forwarded-For";
+  public static final String FORWARDED = "Forwarded";
   private static final String CLOUDFLARE_CLIENT = "CF-Connecting-IP";
   private static final String FORWARDED_PROTO = "X-Forwarded-Proto";
 
   /** The headers in which proxies commonly pass on the client's IP address. */
-  private static final List<String> FORWARDING_HEADERS =
-      List.of(FORWARDED_FOR, "Forwarded", "X-Real-IP", CLOUDFLARE_CLIENT);
+  public static final List<String> FORWARDING_HEADERS =
+      List.of(FORWARDED_FOR, FORWARDED, "X-Real-IP", CLOUDFLARE_CLIENT);
 
   /**
    * Creates the peer for a remote address. Any address other than an IP address counts as local.
@@ -154,7 +155,7 @@ public record Peer(
             .filter(list -> !list.isEmpty())
             .toList();
     if (lists.isEmpty()) {
-      return !header.apply("Forwarded").isEmpty();
+      return !header.apply(FORWARDED).isEmpty();
     }
     return lists.stream()
         .flatMap(list -> Stream.of(list.split(",", -1)))

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code /add} on a server that requires an API key for it. */
@@ -177,18 +178,42 @@ class AddApiKeyTest {
     assertThat(server.store().size()).isZero();
   }
 
-  @Test
-  void localRequestsNeedNoApiKeyInLocalMode() throws IOException {
-    Setup setup = Setup.USUAL.add(AddMode.LOCAL).proxies("127.0.0.1, unix");
-    try (TestServer local = new TestServer(setup, secrets)) {
-      assertThat(local.get("/add", HTML).body()).doesNotContain("name=\"secret\"");
-      assertThat(local.get("/add?" + URL).status()).isEqualTo(200);
-      String stranger = "X-Forwarded-For: 203.0.113.7";
-      assertThat(local.get("/add?" + URL, stranger).status()).isEqualTo(401);
-      assertThat(local.get("/add", HTML, stranger).body()).contains("name=\"secret\"");
-      assertThat(local.get("/add?" + URL, stranger, bearing(secrets.of(Scope.CREATE))).status())
-          .isEqualTo(200);
-      assertThat(local.store().size()).isEqualTo(2);
+  @ParameterizedTest
+  @CsvSource({
+    "localhost:3000, X: y, true",
+    "LOCALHOST, X: y, true",
+    "127.0.0.1:3000, X: y, true",
+    "[::1]:3000, X: y, true",
+    "goto.localhost, 'X-Forwarded-For: ::1, 127.0.0.1', true",
+    "localhost, X-Forwarded-For: ::ffff:127.0.0.1, true",
+    "localhost, X-Forwarded-Host: localhost:5173, true",
+    "localhost, Forwarded: for=\"[::1]:4711\";proto=http;host=localhost, true",
+    "go.example, X: y, false",
+    "localhost.go.example, X: y, false",
+    "localhost, X-Forwarded-For: 203.0.113.9, false",
+    "localhost, X-Forwarded-For: 192.168.1.7, false",
+    "localhost, 'X-Forwarded-For: 127.0.0.1, 203.0.113.9', false",
+    "localhost, 'X-Forwarded-For: 203.0.113.9, 127.0.0.1', false",
+    "localhost, X-Forwarded-For: unknown, false",
+    "localhost, X-Real-IP: 203.0.113.9, false",
+    "localhost, CF-Connecting-IP: 2001:db8::1, false",
+    "localhost, X-Forwarded-Host: go.example, false",
+    "localhost, 'Forwarded: for=127.0.0.1, For=\"[2001:db8::1]\"', false",
+    "localhost, Forwarded: host=go.example, false"
+  })
+  void onlyARequestWithoutAnySignOfAnotherMachineIsLocal(
+      String host, String header, boolean isLocal) throws IOException {
+    for (String proxies : List.of("", "127.0.0.1, unix")) {
+      try (TestServer local =
+          new TestServer(Setup.USUAL.add(AddMode.LOCAL).proxies(proxies), secrets)) {
+        String head = " HTTP/1.1\r\nHost: " + host + "\r\n" + header + "\r\n";
+        String add = "GET /add?" + URL + head;
+        String form = local.exchange("GET /add" + head + HTML + "\r\n\r\n").body();
+        assertThat(form.contains("name=\"secret\"")).isNotEqualTo(isLocal);
+        assertThat(local.exchange(add + "\r\n").status()).isEqualTo(isLocal ? 200 : 401);
+        assertThat(local.exchange(add + bearing(secrets.of(Scope.CREATE)) + "\r\n\r\n").status())
+            .isEqualTo(200);
+      }
     }
   }
 

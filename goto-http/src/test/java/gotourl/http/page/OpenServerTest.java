@@ -13,10 +13,12 @@ import gotourl.http.proxy.ManagementAccess;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the defenses of a server on which anyone may create links, here two a day. */
 class OpenServerTest {
@@ -90,12 +92,19 @@ class OpenServerTest {
     }
   }
 
-  @Test
-  void anApiKeyWhoseQuotaIsUsedUpDoesNotBecomeAnonymous() throws IOException {
-    try (TestServer server = start("")) {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aValidApiKeyIsTheAuthorAndItsQuotaAndRestrictionsApply(boolean hasLimit) throws IOException {
+    try (TestServer server = hasLimit ? start("") : new TestServer(Setup.USUAL, secrets)) {
       String key = "Authorization: Bearer " + secrets.limited(1, Scope.CREATE);
       assertThat(server.get(ADD, key).status()).isEqualTo(200);
       assertThat(server.get(ADD, key).body()).contains("This API key has reached its limit");
+      String restricted = secrets.ofDomains(List.of("shop.example"), Scope.CREATE);
+      assertThat(server.get(ADD, "Authorization: Bearer " + restricted).status()).isEqualTo(403);
+
+      ApiClient api = new ApiClient(server, secrets.of(Scope.READ));
+      assertThat(api.get(ApiClient.LINKS + "?anonymous=true").list("links")).isEmpty();
+      assertThat(api.get(ApiClient.LINKS + "?anonymous=false").list("links")).hasSize(1);
     }
   }
 

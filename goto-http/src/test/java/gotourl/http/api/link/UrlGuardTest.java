@@ -301,7 +301,9 @@ class UrlGuardTest {
     var forwarding =
         new UnknownCodeOptions(Optional.empty(), Optional.of("https://old.example/{path}"));
     try (TestServer other = new TestServer(Setup.USUAL.add(mode).unknown(forwarding))) {
-      assertThat(other.get("/add?url=https://b.example/&code=pricing").status()).isEqualTo(status);
+      String add =
+          "GET /add?url=https://b.example/&code=pricing HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      assertThat(other.exchange(add).status()).isEqualTo(status);
     }
   }
 
