@@ -1,8 +1,14 @@
 package gotourl.config;
 
 import gotourl.http.proxy.TrustedProxies;
+import java.util.Locale;
+import java.util.Map;
 
 final class ProxySettings {
+
+  /** The separator that each known proxy uses, by the lowercase name of its groups header. */
+  private static final Map<String, String> GROUP_SEPARATORS =
+      Map.of("remote-groups", ",", "x-forwarded-groups", ",", "x-authentik-groups", "|");
 
   private ProxySettings() {}
 
@@ -10,10 +16,7 @@ final class ProxySettings {
     TrustedProxies proxies = values.read(Setting.TRUST_PROXY, SettingParsers::proxies);
     String user = values.read(Setting.TRUST_USER_HEADER, SettingParsers::optionalHeader);
     String groups = values.read(Setting.TRUST_GROUPS_HEADER, SettingParsers::optionalHeader);
-    String separator = values.read(Setting.TRUST_GROUPS_SEPARATOR, ProxySettings::separator);
-    if (!separator.isEmpty() && !values.isGiven(Setting.TRUST_GROUPS_HEADER)) {
-      values.addError(Setting.TRUST_GROUPS_SEPARATOR, "requires -trust-groups-header");
-    }
+    String separator = groupSeparator(values, groups);
     if (values.isGiven(Setting.TRUST_USER_HEADER)) {
       if (!values.isGiven(Setting.TRUST_PROXY)) {
         values.addError(
@@ -25,10 +28,27 @@ final class ProxySettings {
       requireUserHeader(values, Setting.USER_SCOPES);
     }
     return proxies
-        .withUserHeaders(user, groups)
-        .withGroupSeparator(separator)
+        .withUserHeaders(user, groups, separator)
         .withCountryHeader(proxyHeader(values, Setting.COUNTRY_HEADER))
         .withClientIpHeader(proxyHeader(values, Setting.CLIENT_IP_HEADER));
+  }
+
+  private static String groupSeparator(SettingValues values, String header) {
+    String given = values.read(Setting.TRUST_GROUPS_SEPARATOR, ProxySettings::separator);
+    if (!given.isEmpty() && !values.isGiven(Setting.TRUST_GROUPS_HEADER)) {
+      values.addError(Setting.TRUST_GROUPS_SEPARATOR, "requires -trust-groups-header");
+    }
+    if (header.isEmpty() || !given.isEmpty()) {
+      return given;
+    }
+    String known = GROUP_SEPARATORS.getOrDefault(header.toLowerCase(Locale.ROOT), "");
+    if (known.isEmpty()) {
+      values.addError(
+          Setting.TRUST_GROUPS_HEADER,
+          "requires -trust-groups-separator for the header \"%s\"; set it to the character that your proxy puts between groups, such as \",\""
+              .formatted(header));
+    }
+    return known;
   }
 
   private static String proxyHeader(SettingValues values, Setting setting) {

@@ -14,8 +14,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,19 +27,10 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
   /** The maximum file size, which is enough for ten thousand users. */
   private static final long MAX_FILE_BYTES = 1L << 20;
 
-  private static final Logger LOG = System.getLogger(UserScopesFile.class.getName());
-
   /** Loads the file at startup, if one is configured. An invalid file is a startup error. */
   static UserScopesFile open(Configuration configuration, RemoteUsers users, SettingsAudit audit)
       throws CommandException {
     TrustedProxies proxies = configuration.http().proxies();
-    if (!proxies.groupsHeader().isEmpty() && proxies.groupSeparator().isEmpty()) {
-      LOG.log(
-          Level.WARNING,
-          "-trust-groups-separator is not set, so both \",\" and \"|\" separate groups, and a group"
-              + " named \"ex|admins\" counts as \"admins\". Set it to \",\" for oauth2-proxy and"
-              + " Authelia, or to \"|\" for authentik.");
-    }
     if (configuration.userScopes().isEmpty()) {
       if (proxies.userHeader().isEmpty()) {
         // Otherwise, removing the file would give the keys of former proxy users the default
@@ -51,18 +40,18 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
       return new UserScopesFile(Optional.empty());
     }
     Path path = configuration.userScopes().get();
-    String separators = proxies.effectiveGroupSeparators();
+    String separator = proxies.groupSeparator();
     return new UserScopesFile(
         Optional.of(
             WatchedFile.open(
-                path, MAX_FILE_BYTES, in -> permit(path, in, separators, users, audit))));
+                path, MAX_FILE_BYTES, in -> permit(path, in, separator, users, audit))));
   }
 
   private static String permit(
-      Path path, InputStream in, String separators, RemoteUsers users, SettingsAudit audit)
+      Path path, InputStream in, String separator, RemoteUsers users, SettingsAudit audit)
       throws IOException, InvalidLineException {
     BufferedReader text = new BufferedReader(new InputStreamReader(in, UTF_8.newDecoder()));
-    return switch (UserScopes.read(text, separators)) {
+    return switch (UserScopes.read(text, separator)) {
       case UserScopes.Valid(UserScopes scopes, List<String> warnings) -> {
         WatchedFile.warn(path, warnings, warnings.size());
         users.permit(scopes);

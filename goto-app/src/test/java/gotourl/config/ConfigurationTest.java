@@ -224,7 +224,8 @@ class ConfigurationTest {
             Setting.USER_SCOPES, "people");
     Configuration configuration = valid(flags, Map.of());
     assertThat(configuration.http().proxies())
-        .isEqualTo(TrustedProxies.parse("unix").withUserHeaders("Remote-User", "Remote-Groups"));
+        .isEqualTo(
+            TrustedProxies.parse("unix").withUserHeaders("Remote-User", "Remote-Groups", ","));
     assertThat(configuration.userScopes()).contains(Path.of("people"));
     assertThat(mistakes(Map.of(Setting.TRUST_USER_HEADER, "Remote-User"), Map.of()))
         .singleElement()
@@ -238,6 +239,37 @@ class ConfigurationTest {
             "-trust-user-header: \"Remote User\" is not a valid header name (for example, Remote-User)");
     assertThat(mistakes(Map.of(Setting.USER_SCOPES, "people"), Map.of()))
         .containsExactly("-user-scopes: requires -trust-user-header");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Remote-Groups, ','", "x-forwarded-groups, ','", "X-authentik-groups, |"})
+  void theGroupSeparatorFollowsFromAKnownHeader(String header, String separator) {
+    assertThat(valid(withGroupsHeader(header, ""), Map.of()).http().proxies().groupSeparator())
+        .isEqualTo(separator);
+    assertThat(valid(withGroupsHeader(header, ";"), Map.of()).http().proxies().groupSeparator())
+        .isEqualTo(";");
+  }
+
+  @Test
+  void anyOtherGroupsHeaderNeedsTheSeparator() {
+    assertThat(mistakes(withGroupsHeader("X-Teams", ""), Map.of()))
+        .singleElement()
+        .asString()
+        .startsWith("-trust-groups-header: requires -trust-groups-separator");
+    assertThat(valid(withGroupsHeader("X-Teams", ","), Map.of()).http().proxies().groupSeparator())
+        .isEqualTo(",");
+  }
+
+  private static Map<Setting, String> withGroupsHeader(String header, String separator) {
+    return Map.of(
+        Setting.TRUST_PROXY,
+        "unix",
+        Setting.TRUST_USER_HEADER,
+        "Remote-User",
+        Setting.TRUST_GROUPS_HEADER,
+        header,
+        Setting.TRUST_GROUPS_SEPARATOR,
+        separator);
   }
 
   @Test

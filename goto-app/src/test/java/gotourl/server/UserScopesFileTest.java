@@ -51,11 +51,10 @@ class UserScopesFileTest {
   }
 
   @Test
-  void withoutASeparatorBothSplitGroupsAndTheLogWarns() throws Exception {
+  void onlyTheSeparatorOfTheHeaderSplitsGroups() throws Exception {
     try (GotoProcess server = serve()) {
-      server.err().await(line -> line.matches(".*WARNING.*-trust-groups-separator is not set.*"));
       server.err().await(line -> line.contains("line 2: \"@" + LDAP_GROUP + "\" can never match"));
-      assertThat(status(server, "ada", "staff|admins")).isEqualTo(200);
+      assertThat(status(server, "ada", "staff|admins")).isEqualTo(403);
       assertThat(status(server, "ada", "staff,admins")).isEqualTo(200);
       // This user name contains the UTF-8 bytes of U+009B, which starts an escape sequence on
       // terminals. The server must not write that character to its log.

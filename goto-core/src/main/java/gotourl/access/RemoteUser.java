@@ -19,15 +19,15 @@ public record RemoteUser(String name, Set<String> groups) {
   /**
    * Parses the values of the proxy's headers.
    *
-   * @param separators the characters that separate groups
+   * @param separator the character between groups; empty if the proxy sends no groups
    * @return empty if the name is blank, which means that nobody is signed in
    */
-  public static Optional<RemoteUser> parse(String name, String groups, String separators) {
+  public static Optional<RemoteUser> parse(String name, String groups, String separator) {
     if (name.isBlank()) {
       return Optional.empty();
     }
     Set<String> parsed = new HashSet<>();
-    for (var tokens = new StringTokenizer(groups, separators); tokens.hasMoreTokens(); ) {
+    for (var tokens = new StringTokenizer(groups, separator); tokens.hasMoreTokens(); ) {
       parsed.add(tokens.nextToken().strip());
     }
     parsed.remove("");

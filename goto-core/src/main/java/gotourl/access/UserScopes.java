@@ -38,9 +38,9 @@ public final class UserScopes {
   private static final String NONE = "none";
   private static final String BYTE_ORDER_MARK = "\ufeff";
 
-  /** The default scopes if no file is configured: everything except admin. */
+  /** The scopes if no file is configured. */
   public static final UserScopes STANDARD =
-      new UserScopes(Map.of(Subject.of(EVERYONE), Grant.of(Role.EDITOR)));
+      new UserScopes(Map.of(Subject.of(EVERYONE), Grant.of(Role.MEMBER)));
 
   /** The scopes on a server that trusts no proxy to sign users in. */
   public static final UserScopes NOBODY = new UserScopes(Map.of());
@@ -65,16 +65,14 @@ public final class UserScopes {
           : new Subject(text.equals(EVERYONE) ? Kind.EVERYONE : Kind.USER, text);
     }
 
-    Optional<String> whyItCannotMatch(String separators) {
+    Optional<String> whyItCannotMatch(String separator) {
       if (kind != Kind.GROUP) {
         return RemoteUser.whyInvalid(name).map(reason -> "the user name " + reason);
       }
-      return separators
-          .chars()
-          .filter(separator -> name.indexOf(separator) >= 0)
-          .mapToObj(separator ->
-              "\"%c\" separates groups (see -trust-groups-separator)".formatted(separator))
-          .findFirst();
+      return name.contains(separator)
+          ? Optional.of(
+              "\"%s\" separates groups (see -trust-groups-separator)".formatted(separator))
+          : Optional.empty();
     }
   }
 
@@ -114,9 +112,9 @@ public final class UserScopes {
   /**
    * Parses a scopes file.
    *
-   * @param separators the separators in the proxy's group header; empty if there is no such header
+   * @param separator the separator in the proxy's group header; empty if there is no such header
    */
-  public static Parsed read(BufferedReader in, String separators) throws IOException {
+  public static Parsed read(BufferedReader in, String separator) throws IOException {
     Map<Subject, Grant> lines = new HashMap<>();
     // A file can have tens of thousands of lines, which share a few distinct grants.
     Map<Grant, Grant> shared = new HashMap<>();
@@ -136,7 +134,7 @@ public final class UserScopes {
       if (subjectText.isEmpty() || subjectText.equals(GROUP)) {
         return new Faulty(number, "is not in the format NAME = create, read");
       }
-      if (subjectText.startsWith(GROUP) && separators.isEmpty()) {
+      if (subjectText.startsWith(GROUP) && separator.isEmpty()) {
         return new Faulty(number, subjectText + " is a group, which requires -trust-groups-header");
       }
       Grant grant = Grant.NONE;
@@ -161,7 +159,7 @@ public final class UserScopes {
       Subject subject = Subject.of(subjectText);
       String where = "line " + number + ": \"" + subjectText + "\" ";
       subject
-          .whyItCannotMatch(separators)
+          .whyItCannotMatch(separator)
           .ifPresent(reason -> warnings.add(where + "can never match, because " + reason));
       if (lines.containsKey(subject)) {
         warnings.add(

@@ -200,6 +200,7 @@ class RemoteUsersTest {
 
   @Test
   void aUserIsSavedOnlyWhenTheirRoleOrGroupsChange() {
+    users.permit(TestScopes.of("* = editor"));
     RemoteUser inStaff = new RemoteUser("ada", Set.of("staff"));
     int number = number(inStaff);
     now = now.plus(Duration.ofDays(9));

@@ -59,8 +59,12 @@ class UserScopesTest {
   void aUserWithoutAMatchingLineHasNoAccess() throws IOException {
     assertThat(((Valid) read("ada = read\n")).scopes().of(new RemoteUser("bob", Set.of())).scopes())
         .isEmpty();
-    assertThat(UserScopes.STANDARD.of(new RemoteUser("bob", Set.of())).scopes())
-        .containsExactlyInAnyOrder(Scope.CREATE, Scope.READ, Scope.WRITE);
+  }
+
+  @Test
+  void withoutAFileEveryoneIsAMember() {
+    assertThat(UserScopes.STANDARD.of(new RemoteUser("bob", Set.of())))
+        .isEqualTo(Grant.of(Role.MEMBER));
   }
 
   @ParameterizedTest

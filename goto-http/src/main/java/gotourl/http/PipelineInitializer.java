@@ -82,7 +82,7 @@ final class PipelineInitializer {
     prepare(channel, loop);
     // A proxy often passes requests to the redirect port without removing a client's user header.
     TrustedProxies trusted =
-        kind == Listener.Kind.TO_HTTPS ? proxies.withUserHeaders("", "") : proxies;
+        kind == Listener.Kind.TO_HTTPS ? proxies.withUserHeaders("", "", "") : proxies;
     Peer peer = Peer.of(channel.remoteAddress(), kind == Listener.Kind.TLS, trusted);
     Consumer<Peer> setPeer =
         switch (kind) {

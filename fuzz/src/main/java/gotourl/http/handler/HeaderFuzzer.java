@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class HeaderFuzzer implements FuzzTarget {
   private static final TrustedProxies PROXIES =
       TrustedProxies.parse("10.0.0.0/8")
-          .withUserHeaders("User", "Groups")
+          .withUserHeaders("User", "Groups", ",")
           .withCountryHeader("Country");
   private static final Peer PROXY = peer("10.0.0.1");
   private static final Peer CLIENT = peer("203.0.113.7");

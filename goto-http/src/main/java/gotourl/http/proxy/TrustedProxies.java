@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param unix whether peers on a Unix domain socket are trusted as well
  * @param userHeader the header with the signed-in user's name, or an empty string
  * @param groupsHeader the header with that user's groups, or an empty string
- * @param groupSeparator the character between groups, or an empty string for the default
+ * @param groupSeparator the character between groups, or an empty string without that header
  * @param countryHeader the header with the client's country code, or an empty string
  * @param clientIpHeader the header that is read instead of X-Forwarded-For, or an empty string
  */
@@ -39,9 +39,6 @@ public record TrustedProxies(
   private static final int MAX_BLOCKS = 1_000;
 
   private static final String UNIX = "unix";
-
-  /** Most proxies separate group names with a comma, but authentik uses a vertical bar. */
-  private static final String DEFAULT_GROUP_SEPARATORS = ",|";
 
   public TrustedProxies {
     blocks = List.copyOf(blocks);
@@ -71,14 +68,8 @@ public record TrustedProxies(
   }
 
   /** Returns a copy that also reads the signed-in user and groups from these headers. */
-  public TrustedProxies withUserHeaders(String user, String groups) {
-    return new TrustedProxies(
-        blocks, unix, user, groups, groupSeparator, countryHeader, clientIpHeader);
-  }
-
-  public TrustedProxies withGroupSeparator(String separator) {
-    return new TrustedProxies(
-        blocks, unix, userHeader, groupsHeader, separator, countryHeader, clientIpHeader);
+  public TrustedProxies withUserHeaders(String user, String groups, String separator) {
+    return new TrustedProxies(blocks, unix, user, groups, separator, countryHeader, clientIpHeader);
   }
 
   public TrustedProxies withCountryHeader(String name) {
@@ -91,14 +82,6 @@ public record TrustedProxies(
         blocks, unix, userHeader, groupsHeader, groupSeparator, countryHeader, name);
   }
 
-  /** Returns all characters that separate groups; empty if the proxies send no groups. */
-  public String effectiveGroupSeparators() {
-    if (groupsHeader.isEmpty()) {
-      return "";
-    }
-    return groupSeparator.isEmpty() ? DEFAULT_GROUP_SEPARATORS : groupSeparator;
-  }
-
   /** Returns the user named in the proxy's authentication headers, if any. */
   Optional<RemoteUser> user(Function<CharSequence, String> header) {
     return userHeader.isEmpty()
@@ -106,7 +89,7 @@ public record TrustedProxies(
         : RemoteUser.parse(
             text(header.apply(userHeader)),
             groupsHeader.isEmpty() ? "" : text(header.apply(groupsHeader)),
-            effectiveGroupSeparators());
+            groupSeparator);
   }
 
   /** Decodes a header value as UTF-8, falling back to Latin-1 if it is not valid UTF-8. */

@@ -58,7 +58,7 @@ class ProxyUsersTest {
     assertThat(ada.user()).isNotEqualTo(account);
     assertThat(ada.get("account").json())
         .containsEntry("email", "")
-        .containsEntry("role", "editor");
+        .containsEntry("role", "member");
   }
 
   @Test
@@ -144,6 +144,6 @@ class ProxyUsersTest {
     Reply refused = admin.post(user + "/invitation?mode=recover", "");
 
     assertThat(String.valueOf(refused.field("detail"))).contains("no email address");
-    assertThat(admin.get(user).field("role")).isEqualTo("editor");
+    assertThat(admin.get(user).field("role")).isEqualTo("member");
   }
 }
