@@ -92,8 +92,8 @@ export const link = {
     },
     statuses: {
       default: 'Serverstandard',
-      301: 'Dauerhaft (Browser speichern das Ziel)',
-      302: 'Temporär (jeder Klick wird gezählt)',
+      301: 'Dauerhaft',
+      302: 'Temporär',
       303: 'See Other (aus POST wird GET)',
       307: 'Temporär (behält die HTTP-Methode)',
       308: 'Dauerhaft (behält die HTTP-Methode)',

@@ -91,8 +91,8 @@ export const link = {
     },
     statuses: {
       default: 'Server default',
-      301: 'Permanent (browsers cache it)',
-      302: 'Temporary (every click is counted)',
+      301: 'Permanent',
+      302: 'Temporary',
       303: 'See other (POST becomes GET)',
       307: 'Temporary (keeps the request method)',
       308: 'Permanent (keeps the request method)',

@@ -90,8 +90,8 @@ export const link = {
     },
     statuses: {
       default: 'Predeterminado del servidor',
-      301: 'Permanente (se guarda en caché)',
-      302: 'Temporal (se cuenta cada clic)',
+      301: 'Permanente',
+      302: 'Temporal',
       303: 'Ver otro (POST pasa a GET)',
       307: 'Temporal (conserva el método)',
       308: 'Permanente (conserva el método)',

@@ -90,8 +90,8 @@ export const link = {
     },
     statuses: {
       default: 'Valeur par défaut du serveur',
-      301: 'Permanente (mise en cache)',
-      302: 'Temporaire (chaque clic est compté)',
+      301: 'Permanente',
+      302: 'Temporaire',
       303: 'Voir ailleurs (POST devient GET)',
       307: 'Temporaire (conserve la méthode)',
       308: 'Permanente (conserve la méthode)',

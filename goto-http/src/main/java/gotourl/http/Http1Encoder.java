@@ -13,7 +13,7 @@ import io.netty.buffer.ByteBuf;
  * header would cost more than the redirect itself.
  *
  * <pre>
- * HTTP/1.1 302 Found CRLF [Cache-Control: no-store CRLF] Content-Length: 0 CRLF
+ * HTTP/1.1 302 Found CRLF Cache-Control: no-store CRLF Content-Length: 0 CRLF
  * Location: TARGET CRLF Date: … CRLF [Connection: … CRLF] CRLF
  * </pre>
  */
@@ -51,7 +51,7 @@ final class Http1Encoder {
   /** Creates an encoder that adds these CRLF-terminated header lines to every response. */
   Http1Encoder(Status redirect, String extraLines) {
     StringBuilder head = new StringBuilder(redirect.line()).append(extraLines);
-    for (Header header : HandlerResult.Redirect.usualHeaders(redirect)) {
+    for (Header header : HandlerResult.Redirect.USUAL_HEADERS) {
       head.append(header.name()).append(": ").append(header.value()).append("\r\n");
     }
     this.redirectHead = (head + "Content-Length: 0\r\nLocation: ").getBytes(US_ASCII);

@@ -114,7 +114,7 @@ public enum LinkField {
       "cacheSeconds",
       integer(0, LinkSettings.MAX_CACHE_SECONDS),
       setting(LinkSettings::cacheSeconds, LinkSettings::withCacheSeconds),
-      "How many seconds clients may cache the redirect. 0 disables caching, except for a link with only default settings on a server that redirects with 301 or 308."),
+      "How many seconds clients may cache the redirect. 0 disables caching."),
   CRAWLABLE(
       "crawlable",
       BOOLEAN,

@@ -66,20 +66,17 @@ public sealed interface HandlerResult {
   record Redirect(String target, ClickedLink clicked, @Nullable Response special) implements Now {
 
     /**
-     * Returns the headers of the server's usual redirect, apart from Location. A temporary one must
-     * forbid caching, because CDNs otherwise apply their own defaults.
+     * The headers of the server's usual redirect, apart from Location. Without them, a CDN would
+     * apply its own defaults, and a browser would keep a permanent redirect indefinitely.
      */
-    public static List<Header> usualHeaders(Status status) {
-      return status.isTemporaryRedirect()
-          ? List.of(new Header("Cache-Control", "no-store"))
-          : List.of();
-    }
+    public static final List<Header> USUAL_HEADERS =
+        List.of(new Header("Cache-Control", "no-store"));
 
     /** Returns the complete response, on a server whose usual redirect has this status. */
     public Response toResponse(Status usual) {
       return special != null
           ? special
-          : Response.of(usual, usualHeaders(usual), new byte[0]).with("Location", target);
+          : Response.of(usual, USUAL_HEADERS, new byte[0]).with("Location", target);
     }
 
     /** Returns a copy whose {@linkplain #toResponse complete response} has been changed. */

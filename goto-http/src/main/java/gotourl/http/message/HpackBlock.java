@@ -84,7 +84,7 @@ public final class HpackBlock {
   /** Encodes the fields of a redirect, up to but excluding the value of {@code location}. */
   public static byte[] ofRedirect(Status status) {
     ByteBuf out = Unpooled.buffer();
-    out.writeBytes(of(status, HandlerResult.Redirect.usualHeaders(status)));
+    out.writeBytes(of(status, HandlerResult.Redirect.USUAL_HEADERS));
     out.writeBytes(of("content-length", "0"));
     writeName(out, LOCATION);
     return ByteBufUtil.getBytes(out);

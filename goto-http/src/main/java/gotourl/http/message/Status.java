@@ -48,10 +48,6 @@ public enum Status {
     return line;
   }
 
-  public boolean isTemporaryRedirect() {
-    return this == FOUND || this == SEE_OTHER || this == TEMPORARY_REDIRECT;
-  }
-
   /** Returns whether a client that follows this redirect repeats the method and body. */
   public boolean keepsMethod() {
     return this == TEMPORARY_REDIRECT || this == PERMANENT_REDIRECT;

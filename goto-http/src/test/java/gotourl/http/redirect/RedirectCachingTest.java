@@ -16,15 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that no cache keeps a temporary redirect, unless the link allows it. */
+/** Tests that no cache keeps a redirect, unless the link allows it. */
 class RedirectCachingTest {
 
   @ParameterizedTest
-  @CsvSource({"301, ''", "302, no-store", "303, no-store", "307, no-store", "308, ''"})
-  void everyWriterOfAPlainRedirectSendsTheSameInstruction(int status, String caching)
-      throws IOException {
+  @ValueSource(ints = {301, 302, 303, 307, 308})
+  void everyWriterOfAPlainRedirectForbidsCaching(int status) throws IOException {
     try (VisitedServer site = new VisitedServer(Setup.USUAL.redirect(status));
         FrameClient http2 = FrameClient.connect(site.server.address())) {
       site.add("menu.pdf", "");
@@ -34,11 +33,11 @@ class RedirectCachingTest {
         for (String header : List.of("X: y", "Content-Length: 0")) {
           Response response = site.get(path, header);
           assertThat(response.status()).isEqualTo(status);
-          assertThat(response.one("Cache-Control")).as(path + header).isEqualTo(caching);
+          assertThat(response.one("Cache-Control")).as(path + header).isEqualTo("no-store");
         }
         assertThat(http2.answer(http2.request("GET", path)).field("cache-control"))
             .as(path)
-            .isEqualTo(caching);
+            .isEqualTo("no-store");
       }
     }
   }
