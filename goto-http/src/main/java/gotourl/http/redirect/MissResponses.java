@@ -102,12 +102,17 @@ final class MissResponses {
         isReserved || isSiteFile ? null : Orphan.UNKNOWN);
   }
 
-  /** Responds to a visit to a link that does not redirect. It counts as a guess like any miss. */
+  /**
+   * Responds to a visit to a link that does not redirect. It counts as a guess only if it responds
+   * like an unknown code, because the limit would otherwise reveal that the link exists.
+   */
   HandlerResult inactive(Request request, NamedDomain domain, Match match, InactiveReason reason) {
-    Response refusal = lookup.countGuess(request, domain);
+    Redirector.FallbackDecision fallback = fallback(domain, reason);
+    Response refusal =
+        fallback.equals(fallback(domain, null)) ? lookup.countGuess(request, domain) : null;
     return refusal != null
         ? refusal
-        : respond(request, domain, fallback(domain, reason), match.isPreview(), Orphan.INACTIVE);
+        : respond(request, domain, fallback, match.isPreview(), Orphan.INACTIVE);
   }
 
   /**

@@ -1,5 +1,6 @@
 package gotourl.http.redirect;
 
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
@@ -9,6 +10,8 @@ import gotourl.http.fixture.RawClient.Response;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.limit.ClientRateLimiter.Rate;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkSettings;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
@@ -17,12 +20,14 @@ import gotourl.support.ForwardingStore;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +99,37 @@ class UnknownCodesTest {
       assertThat(server.get("/old", CLIENT).status()).isEqualTo(404);
       assertThat(guessesLeft(server, CLIENT)).isEqualTo(2);
       assertThat(server.get("/old", CLIENT).status()).isEqualTo(429);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The domain's redirects for expired and unknown codes, its 410, and the guesses left
+    "https://a.example/, , false, 3",
+    "https://a.example/, https://b.example/, false, 3",
+    ", https://b.example/, true, 3",
+    "https://a.example/, https://a.example/, false, 2",
+    ", , false, 2"
+  })
+  void anExpiredLinkUsesAGuessOnlyIfItRespondsLikeAnUnknownCode(
+      @Nullable String expired, @Nullable String unknown, boolean isGone, int left)
+      throws IOException {
+    try (TestServer server = new TestServer(LIMITED.around(ForwardingStore::elsewhere))) {
+      LinkSettings ended = LinkSettings.NONE.withValidUntil(Optional.of(Instant.ofEpochSecond(1)));
+      var _ =
+          server
+              .store()
+              .add(server.key("sale"), LinkContent.to("https://example.org/").withSettings(ended));
+      Fallbacks fallbacks =
+          Fallbacks.NONE
+              .withExpired(Optional.ofNullable(expired))
+              .withUnknown(Optional.ofNullable(unknown))
+              .withExpiredIsGone(isGone);
+      changeFallbacks(server.store().domains(), 0, _ -> fallbacks).toCompletableFuture().join();
+
+      server.get("/sale", CLIENT);
+
+      assertThat(guessesLeft(server, CLIENT)).isEqualTo(left);
     }
   }
 
@@ -327,7 +363,7 @@ class UnknownCodesTest {
   /** Requests new codes until the client is limited, and returns how many it could request. */
   private static int guessesLeft(TestServer server, String client) throws IOException {
     int count = 0;
-    while (count <= THREE.count() && server.get("/guess" + count, client).status() == 404) {
+    while (count <= THREE.count() && server.get("/guess" + count, client).status() != 429) {
       count++;
     }
     return count;
