@@ -93,7 +93,6 @@ export const server = {
     blocklist: 'Datei mit gesperrten Ziel-Hosts.',
     allowlist: 'Datei mit den einzigen erlaubten Ziel-Hosts.',
     schemes: 'URL-Schemata, die neben http und https erlaubt sind.',
-    'free-previews': 'Ob Vorschau-Bots vom Besuchslimit ausgenommen sind.',
     'preview-robots': 'Ob die robots.txt Vorschau-Bots alle Links erlaubt.',
     'qr-robots': 'Ob die robots.txt die Bilder von QR-Codes erlaubt.',
     'history-days': 'Tage, für die frühere Versionen eines Links aufbewahrt werden.',

@@ -86,7 +86,6 @@ export const server = {
     allowlist: 'Archivo con los únicos hosts de destino permitidos.',
     'abuse-contact': 'Contacto para denunciar enlaces dañinos, que aparece en la página de vista previa.',
     schemes: 'Esquemas de URL permitidos además de http y https.',
-    'free-previews': 'Excluir los bots de vista previa del límite de visitas.',
     'preview-robots': 'Permitir en robots.txt que los bots de vista previa accedan a todos los enlaces.',
     'qr-robots': 'Permitir en robots.txt el acceso a las imágenes de los códigos QR.',
     'history-days': 'Días que se conservan las versiones anteriores de un enlace tras su último cambio.',

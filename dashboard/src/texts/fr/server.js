@@ -94,7 +94,6 @@ export const server = {
     allowlist: 'Fichier des seuls hôtes de destination autorisés.',
     'abuse-contact': 'Contact pour signaler un abus, affiché sur la page d’aperçu.',
     schemes: 'Schémas d’URL autorisés en plus de http et https.',
-    'free-previews': 'Exclut les robots d’aperçu de la limite de visites.',
     'preview-robots': 'Autorise tous les liens aux robots d’aperçu dans robots.txt.',
     'qr-robots': 'Autorise les images des codes QR dans robots.txt.',
     'history-days': 'Durée de conservation des anciennes versions d’un lien, en jours.',

@@ -78,7 +78,6 @@ export const server = {
     blocklist: 'ブロックするリンク先ホストのファイル。',
     allowlist: '許可するリンク先ホストのファイル。それ以外はブロックされます。',
     schemes: 'http、https以外に許可するURLスキーム。',
-    'free-previews': 'プレビュー用ボットをアクセス上限の対象外にするかどうか。',
     'preview-robots': 'robots.txt でプレビュー用ボットにすべてのリンクを許可するかどうか。',
     'qr-robots': 'robots.txt で QR コードの画像を許可するかどうか。',
     'history-days': 'リンクの最終変更後、以前のバージョンを保持する日数。',

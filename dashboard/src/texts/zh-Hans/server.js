@@ -67,7 +67,6 @@ export const server = {
     allowlist: '目标主机的允许名单文件。其他主机均不允许。',
     'abuse-contact': '预览页上用于举报有害链接的邮箱或网址。',
     schemes: '除 http 和 https 外允许的网址协议。',
-    'free-previews': '计算访问次数上限时是否排除已知的预览机器人。',
     'preview-robots': '是否在 robots.txt 中允许已知的预览机器人抓取所有链接。',
     'qr-robots': '是否在 robots.txt 中允许抓取二维码图片。',
     'history-days': '链接最后一次更改后，历史版本的保留天数。',

@@ -231,7 +231,6 @@ public record Configuration(
         new UnknownCodeOptions(
             values.read(Setting.UNKNOWN_LIMIT, SettingParsers::rate),
             values.read(Setting.UNKNOWN_REDIRECT, text -> SettingParsers.target(text, policy))),
-        values.read(Setting.FREE_PREVIEWS, SettingParsers::onOrOff),
         new RobotsTxt.Options(
             values.read(Setting.PREVIEW_ROBOTS, SettingParsers::onOrOff),
             values.read(Setting.QR_ROBOTS, SettingParsers::onOrOff)),

@@ -216,16 +216,15 @@ public enum Setting {
   TRUST_GROUPS_SEPARATOR(
       "CHAR",
       "",
-      "separator in the groups header: a comma for oauth2-proxy and Authelia, or a "
-          + "vertical bar for authentik. If it is not set, both are accepted and the server "
-          + "logs a warning at startup",
+      "character between the groups in that header. The default is a comma for Remote-Groups and "
+          + "X-Forwarded-Groups, and a vertical bar for X-authentik-groups. Any other header requires it",
       SERVE),
   USER_SCOPES(
       "FILE",
       "",
       "file that assigns scopes to proxy users, with lines of the form NAME = create, "
           + "read, write, admin, a role or none. @GROUP matches a group, and * matches everyone else. "
-          + "By default all users can create, read and write. Reloaded like -blocklist",
+          + "Without it, everyone is a member. Reloaded like -blocklist",
       SERVE),
   OIDC_ISSUER(
       "URL",
@@ -357,12 +356,6 @@ public enum Setting {
           + "mailto,tel,obsidian. Can be repeated. Schemes that can run scripts, such as "
           + "javascript and data, are never allowed",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
-  FREE_PREVIEWS(
-      "",
-      "on",
-      "exclude known preview bots from maxVisits. HEAD requests"
-          + " never count. Bots are detected by their user agent, which any client can fake",
-      SERVE),
   PREVIEW_ROBOTS(
       "",
       "on",
@@ -691,7 +684,7 @@ public enum Setting {
       case HTTPS, HTTPS_REDIRECT, TLS_CERT, TLS_KEY, HSTS -> Group.HTTPS;
       case ACME, ACME_DIRECTORY, ACME_EAB_FILE, ACME_HTTP, ACME_PROFILE, ACME_WEBROOT ->
           Group.HTTPS;
-      case REDIRECT, UNKNOWN_REDIRECT, BLOCKLIST, ALLOWLIST, SCHEMES, FREE_PREVIEWS -> Group.LINKS;
+      case REDIRECT, UNKNOWN_REDIRECT, BLOCKLIST, ALLOWLIST, SCHEMES -> Group.LINKS;
       case PREVIEW_ROBOTS,
           QR_ROBOTS,
           KEY_LENGTH,

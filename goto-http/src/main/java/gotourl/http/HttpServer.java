@@ -71,7 +71,6 @@ public final class HttpServer implements AutoCloseable {
    * @param logo the image file shown on the server's pages
    * @param proxies the proxies that are trusted to report the client's IP address
    * @param unknown the rate limit and fallback target for unknown codes
-   * @param freePreviews whether requests from link preview bots are exempt from visit limits
    * @param excludedClients the clients whose clicks are not recorded
    * @param isRedirectOnly whether the API, the dashboard and {@code /add} are turned off
    */
@@ -86,7 +85,6 @@ public final class HttpServer implements AutoCloseable {
       Optional<Path> logo,
       TrustedProxies proxies,
       UnknownCodeOptions unknown,
-      boolean freePreviews,
       RobotsTxt.Options robots,
       List<AddressBlock> excludedClients,
       boolean isRedirectOnly,
@@ -109,7 +107,6 @@ public final class HttpServer implements AutoCloseable {
           siteName,
           logo,
           unknown,
-          freePreviews,
           robots,
           isRedirectOnly,
           apis,

@@ -204,7 +204,6 @@ public final class ClusterCost {
                 Optional.empty(),
                 TrustedProxies.parse(System.getProperty("proxies", "")),
                 new UnknownCodeOptions(Optional.empty(), Optional.empty()),
-                true,
                 RobotsTxt.Options.NONE,
                 List.of(),
                 false,

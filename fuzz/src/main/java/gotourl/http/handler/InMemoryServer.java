@@ -191,7 +191,6 @@ public final class InMemoryServer implements AutoCloseable {
             "Goto",
             Optional.empty(),
             UnknownCodeOptions.NONE,
-            true,
             RobotsTxt.Options.NONE,
             false,
             new ApiOptions(false, false, Set.of("https://app.example")),

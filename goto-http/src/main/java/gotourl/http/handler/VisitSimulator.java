@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a made-up request through the router, so that it gets the response of a real one. It
- * leaves no trace: only connections record clicks, HEAD uses up no visit, and a client without an
- * IP address has no rate limit.
+ * leaves no trace: only connections record clicks, a simulated request uses no visit, and a client
+ * without an IP address has no rate limit.
  */
 record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status defaultStatus) {
 
@@ -33,12 +33,13 @@ record VisitSimulator(LinkStore store, CodeResolver codeResolver, Status default
   SimulatedVisit visit(Router router, RequestUrl url) {
     Request request =
         Request.of(
-                HttpMethod.HEAD,
+                HttpMethod.GET,
                 url.pathAndQuery(),
                 new DefaultHttpHeaders().add("Host", url.authority()),
                 "HTTP/1.1",
                 Peer.of(null, url.isSecure(), TrustedProxies.NONE))
             .relativeTo(router.basePath());
+    request.markSimulated();
     NamedDomain domain = router.domainResolver().of(request);
     // The server's own paths are not requested, because some of them change data.
     Response response = router.isOwnPath(request) ? null : responseOf(router.route(request));

@@ -48,6 +48,7 @@ public final class Request implements HeaderLookup {
   private final Peer peer;
   private byte[] body = NO_BODY;
   private @Nullable Form form;
+  private boolean isSimulated;
 
   private Request(
       HttpMethod method,
@@ -176,6 +177,15 @@ public final class Request implements HeaderLookup {
     return HttpMethod.OPTIONS.equals(method)
         && uri.charAt(0) != '/'
         && afterAuthority(uri) == uri.length();
+  }
+
+  /** Returns whether the server has made up this request, which therefore uses no visit. */
+  public boolean isSimulated() {
+    return isSimulated;
+  }
+
+  public void markSimulated() {
+    isSimulated = true;
   }
 
   public boolean isHead() {

@@ -28,6 +28,8 @@ import gotourl.link.redirect.Redirector.Ended;
 import gotourl.link.redirect.Redirector.Follow;
 import gotourl.link.redirect.Redirector.FollowWithSettings;
 import gotourl.link.redirect.Redirector.Locked;
+import gotourl.visitor.Visitor;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 
 /** Responds to a visit to a link, with a redirect, a preview or a form. */
@@ -40,7 +42,6 @@ final class LinkResponses {
   private final RequiredPreview requiredPreview;
   private final SocialPreviewPage socialPreview;
   private final PasswordChallenge passwordChallenge;
-  private final UncountedVisits uncounted;
   private final MissResponses misses;
 
   LinkResponses(
@@ -60,7 +61,6 @@ final class LinkResponses {
     this.passwordChallenge =
         new PasswordChallenge(
             services.passwords(), new PasswordAttemptLimiter(System::nanoTime), site);
-    this.uncounted = new UncountedVisits(options.freePreviews());
     this.misses = misses;
   }
 
@@ -95,15 +95,18 @@ final class LinkResponses {
   }
 
   /**
-   * Returns whether only a POST may use one of the link's visits and see its target. A domain's
-   * preview page would show the target to a scanner, so such a domain requires this too. A program
-   * is exempt, and gets a redirect that uses a visit.
+   * Returns whether only a POST may use one of the link's visits and see its target. No request
+   * sees the target of a limited link without using a visit, so this applies to every request that
+   * must not use one: previews, HEAD requests and preview bots. A domain's preview page counts as a
+   * preview, but programs never get it.
    */
   boolean needsConfirmation(Request request, Link link, String target, boolean isPreview) {
     return link.settings().requiresConfirmation()
         || (link.settings().hasVisitLimit()
-            && requiredPreview.appliesTo(request, link, target)
-            && (isPreview || request.prefersHtml() || uncounted.includes(request)));
+            && (isPreview
+                || request.isHead()
+                || Visitor.isPreviewBot(request.header(HttpHeaderNames.USER_AGENT))
+                || (requiredPreview.appliesTo(request, link, target) && request.prefersHtml())));
   }
 
   /** Asks for a POST. Every POST counts as a visit and a click, even if a bot sends it. */
@@ -113,7 +116,9 @@ final class LinkResponses {
       return OfficeCheck.answer(request);
     }
     if (!HttpMethod.POST.equals(request.method())) {
-      return passwordChallenge.askToConfirm(request);
+      // A link checker or a chat app must not report an error for a link that redirects programs.
+      boolean refusesPrograms = match.isPreview() || match.link().settings().requiresConfirmation();
+      return passwordChallenge.askToConfirm(request, refusesPrograms);
     }
     ClickedLink clicked = RedirectBuilder.clicked(match.link(), decision);
     return useVisit(
@@ -192,18 +197,15 @@ final class LinkResponses {
         : requiredPreview.answer(request, link, redirect);
   }
 
-  /** Counts a visit toward the link's limit, unless the request is exempt. */
+  /** Counts a visit toward the link's limit, unless the request is refused or simulated. */
   private HandlerResult countVisit(
       Request request, NamedDomain domain, Match match, HandlerResult.Now response) {
     if (OfficeCheck.matches(request)) {
       return OfficeCheck.answer(request);
     }
-    if (match.isPreview()
-        || response == StandardResponses.READ_ONLY
-        || uncounted.includes(request)) {
-      return response;
-    }
-    return useVisit(request, domain, match, response);
+    return response == StandardResponses.READ_ONLY || request.isSimulated()
+        ? response
+        : useVisit(request, domain, match, response);
   }
 
   /** Responds once a visit is saved. Another visitor may have taken the last one by now. */

@@ -108,13 +108,18 @@ final class PasswordChallenge {
         });
   }
 
-  /** Responds to a request other than the POST that confirms a visit. */
-  Response askToConfirm(Request request) {
+  /**
+   * Responds to a request other than the POST that confirms a visit.
+   *
+   * @param refusesPrograms whether a client that does not prefer HTML gets an error instead of the
+   *     form
+   */
+  Response askToConfirm(Request request, boolean refusesPrograms) {
     if (!request.isGetOrHead()) {
       return StandardResponses.ADD_METHODS;
     }
     String title = PageLanguage.of(request).text("confirm.title");
-    return request.prefersHtml()
+    return request.prefersHtml() || !refusesPrograms
         ? form.translated(
             request,
             Status.OK,

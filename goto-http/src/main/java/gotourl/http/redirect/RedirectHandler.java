@@ -33,13 +33,8 @@ import java.util.function.Supplier;
  */
 public final class RedirectHandler {
 
-  /**
-   * The settings of the server that affect visits.
-   *
-   * @param freePreviews whether link preview bots are exempt from visit limits
-   */
-  public record Options(
-      Status status, UnknownCodeOptions unknown, boolean freePreviews, String abuseContact) {}
+  /** The settings of the server that affect visits. */
+  public record Options(Status status, UnknownCodeOptions unknown, String abuseContact) {}
 
   /** The page at the root of a domain that has no root redirect. */
   public interface RootPage {
@@ -174,10 +169,10 @@ public final class RedirectHandler {
       return true;
     }
     return switch (lookup.peek(request, domain, path)) {
-      case Match(Link link, _, _) ->
+      case Match(Link link, boolean isPreview, _) ->
           link.settings().password().isPresent()
               || link.settings().isPrivate()
-              || links.needsConfirmation(request, link, link.target(), false);
+              || links.needsConfirmation(request, link, link.target(), isPreview);
       case Miss _ -> false;
       case Pending _ -> true;
     };

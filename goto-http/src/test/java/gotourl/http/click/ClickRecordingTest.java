@@ -231,7 +231,7 @@ class ClickRecordingTest {
   @Test
   void anAllowedVisitIsAClickAndOneOverTheLimitIsAnOrphanVisit() throws IOException {
     long link = make("go", ",\"maxVisits\":1");
-    assertThat(server.exchange(TestServer.request("HEAD", "/go")).status()).isEqualTo(302);
+    assertThat(server.exchange(TestServer.request("HEAD", "/go")).status()).isEqualTo(200);
     server.get("/go");
     server.get("/go");
     assertThat(clicks.take()).containsExactlyInAnyOrder(plain(link), orphan(Orphan.INACTIVE));

@@ -37,7 +37,6 @@ public final class TestRouter {
                 "Goto",
                 Optional.empty(),
                 new UnknownCodeOptions(limit, Optional.empty()),
-                true,
                 RobotsTxt.Options.NONE,
                 false,
                 new ApiOptions(false, false, Set.of()),

@@ -8,6 +8,7 @@ import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.RawClient.Response;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
+import gotourl.http.message.Form;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -30,6 +31,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests redirects of links that have a visit limit. */
 public class VisitLimitRedirectTest {
@@ -85,23 +88,40 @@ public class VisitLimitRedirectTest {
     }
   }
 
-  @Test
-  void previewBotsAndHeadRequestsUseNoVisit() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "HEAD, /go, Accept: */*, 200",
+    "GET, /go, " + BOT + ", 200",
+    "GET, /go+, Accept: text/html, 200",
+    "GET, /go+, Accept: */*, 403",
+    "HEAD, /go+, Accept: */*, 403",
+    "GET, /go+, " + BOT + ", 403"
+  })
+  void aRequestThatUsesNoVisitDoesNotGetTheTarget(
+      String method, String path, String header, int status) throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(1));
-    List<String[]> free = List.of(new String[] {"GET", BOT}, new String[] {"HEAD", "X: y"});
-    for (String[] each : free) {
-      Response response = server.exchange(TestServer.request(each[0], "/go", each[1]));
-      assertThat(response.status()).as(each[1]).isEqualTo(302);
-      assertThat(response.all("Location")).containsExactly(TARGET);
-      assertThat(response.all("Cache-Control")).containsExactly("no-store");
-    }
-    assertThat(server.get("/go+").body()).isEqualTo(TARGET);
-    assertThat(server.get("/go", "Sec-Purpose: x", "Purpose: ").status()).isEqualTo(302);
-    for (String[] each : free) {
-      assertThat(server.exchange(TestServer.request(each[0], "/go", each[1])).status())
-          .as(each[1])
-          .isEqualTo(404);
-    }
+    String request = TestServer.request(method, path, header);
+
+    Response response = server.exchange(request);
+
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.head() + response.body()).doesNotContain(TARGET);
+    assertThat(response.all("Cache-Control")).containsExactly("no-store");
+    assertThat(server.get("/go").all("Location")).containsExactly(TARGET);
+    assertThat(server.exchange(request).status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/go+, Accept: text/html", "/go, " + BOT})
+  void aPersonWhoGotTheNeutralPageCanUseAVisitWithItsButton(String path, String header)
+      throws IOException {
+    link("go", LinkSettings.NONE.withMaxVisits(1));
+    assertThat(server.get(path, header).body()).contains("<form method=\"post\">");
+
+    Response pressed = server.exchange(TestServer.post(path, Form.URL_ENCODED, "", header));
+
+    assertThat(pressed.head() + pressed.body()).contains(TARGET);
+    assertThat(server.get("/go").status()).isEqualTo(404);
   }
 
   @Test
