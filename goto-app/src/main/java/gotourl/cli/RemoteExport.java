@@ -37,11 +37,8 @@ record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter re
           "export?form=" + options.format().word() + "&sensitive=" + options.isSensitive(), body);
       out.finish();
       progress.end();
-      if (options.format() != ExportFormat.GOTO) {
-        printOmissions(api, body.job);
-      }
       OptionalLong links =
-          options.format() == ExportFormat.GOTO ? body.links() : links(api, body.job);
+          options.format() == ExportFormat.GOTO ? body.links() : printJob(api, body.job);
       ExportResult.print(
           results, name, out.hasReplaced(), options.format(), links, access.locationSuffix());
     } catch (IOException e) {
@@ -69,10 +66,18 @@ record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter re
     }
   }
 
-  /** Returns the number of exported links, or empty if the API key is not allowed to read jobs. */
-  private static OptionalLong links(ApiClient api, String job) {
+  /**
+   * Prints the job's omissions and its message. Returns the number of exported links, or empty if
+   * the API key is not allowed to read jobs.
+   */
+  private OptionalLong printJob(ApiClient api, String job) {
+    printOmissions(api, job);
     try {
-      return number(api.get("jobs/" + ApiClient.segment(job)).object(), "done");
+      Map<String, ?> summary = api.get("jobs/" + ApiClient.segment(job)).object();
+      if (summary.get("message") instanceof String message && !message.isEmpty()) {
+        results.terminal().printError(message);
+      }
+      return number(summary, "done");
     } catch (CommandException notToBeSeen) {
       return OptionalLong.empty();
     }

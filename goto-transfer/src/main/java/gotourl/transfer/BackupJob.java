@@ -2,13 +2,9 @@ package gotourl.transfer;
 
 import gotourl.transfer.Jobs.Job;
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 
 /** The job that backs up a data directory. It runs on a single thread. */
 final class BackupJob implements Jobs.Work {
-
-  private static final Logger LOG = System.getLogger(Jobs.class.getName());
 
   private final BackupTask copier;
   private volatile long bytes;
@@ -20,14 +16,10 @@ final class BackupJob implements Jobs.Work {
 
   void run(Job job) {
     try {
-      try {
-        bytes = copier.copy(this::copied);
-        var _ = job.succeed("");
-      } catch (IOException | RuntimeException e) {
-        var _ = job.fail(String.valueOf(e.getMessage()));
-      }
-    } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot save the result of the backup job: " + e.getMessage());
+      bytes = copier.copy(this::copied);
+      var _ = job.succeed("");
+    } catch (IOException | RuntimeException e) {
+      var _ = job.fail(String.valueOf(e.getMessage()));
     }
   }
 

@@ -33,7 +33,7 @@ public final class ExportJob {
       ExportOptions options,
       int author,
       boolean isAdmin)
-      throws BusyException, IOException {
+      throws BusyException {
     Job job =
         jobs.begin(
             Kind.EXPORT,
@@ -78,8 +78,9 @@ public final class ExportJob {
    * @throws IOException if the export fails, in which case the output is incomplete
    */
   public void run(OutputStream out) throws IOException {
-    try (JobReport report = new JobReport(store.beginReport(job.id()), true, JobReport.MAX_BYTES)) {
-      exporting.run(out, options, report::addMessage);
+    ExportReport report = new ExportReport(store, job.id());
+    try (report) {
+      exporting.run(out, options, report::add);
     } catch (TransferException e) {
       var _ = job.fail(String.valueOf(e.getMessage()));
       throw new IOException(e);
@@ -87,6 +88,6 @@ public final class ExportJob {
       var _ = job.fail("cannot write the export: " + e.getMessage());
       throw e;
     }
-    var _ = job.succeed("");
+    var _ = job.succeed(report.failure());
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.transfer.Jobs.BusyException;
 import gotourl.transfer.Jobs.Job;
 import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.model.Report;
@@ -31,9 +32,9 @@ final class ImportJob implements Jobs.Work {
   /**
    * Runs the import and returns the job's final state.
    *
-   * @throws IOException if the job's files cannot be written
+   * @throws BusyException if the job's files cannot be created
    */
-  JobSummary run(Job job, String name, int author, InputStream in) throws IOException {
+  JobSummary run(Job job, String name, int author, InputStream in) throws BusyException {
     try (JobReport report =
             new JobReport(store.beginReport(job.id()), allRows, JobReport.MAX_BYTES);
         UndoLog changes = store.beginUndoLog(job.id(), job.begun(), transfer.nextNumber())) {
@@ -50,9 +51,12 @@ final class ImportJob implements Jobs.Work {
       }
     } catch (TransferException e) {
       return job.fail(String.valueOf(e.getMessage()), e.code());
-    } catch (UncheckedIOException e) {
-      return job.fail("cannot write the import report: " + e.getMessage());
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (IOException | UncheckedIOException e) {
+      if (importing == null) {
+        throw new BusyException(job.fail(Jobs.logDiskFailure("the job cannot start", e)).message());
+      }
+      return job.fail(Jobs.logDiskFailure("the import has stopped", e));
+    } catch (RuntimeException | Error e) {
       var _ = job.fail("internal server error: " + e);
       throw e;
     }

@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.io.AtomicFile;
 import gotourl.io.FileOwner;
+import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.Jobs.Job;
 import java.io.BufferedOutputStream;
@@ -100,8 +101,24 @@ public final class JobFiles implements JobStore {
       before.remove(id);
       delete(id);
     }
-    write(job.summary());
+    begin(job.summary());
     return job;
+  }
+
+  /**
+   * Writes the first summary of a job. An export or a report changes nothing that would have to be
+   * undone, so it runs even if that fails.
+   */
+  public void begin(JobSummary summary) throws IOException {
+    try {
+      delete(summary.id()); // An earlier job without a summary may have left a report.
+      write(summary);
+    } catch (IOException e) {
+      if (summary.kind() != Kind.EXPORT && summary.kind() != Kind.REPORT) {
+        throw e;
+      }
+      var _ = Jobs.logDiskFailure("job " + summary.id() + " runs without being stored", e);
+    }
   }
 
   @Override

@@ -194,23 +194,25 @@ public final class Jobs {
       work.cancel();
     }
 
-    public JobSummary succeed(String message) throws IOException {
+    public JobSummary succeed(String message) {
       return end(State.DONE, message, Code.NONE);
     }
 
     /** Marks the job as failed, or as cancelled if cancellation was requested. */
-    public JobSummary fail(String message) throws IOException {
+    public JobSummary fail(String message) {
       return fail(message, Code.NONE);
     }
 
-    JobSummary fail(String message, Code code) throws IOException {
+    JobSummary fail(String message, Code code) {
       return end(isCancelled ? State.CANCELLED : State.FAILED, message, code);
     }
 
-    private JobSummary end(State state, String message, Code code) throws IOException {
+    private JobSummary end(State state, String message, Code code) {
       JobSummary summary = summary(state, now(), message, code);
       try {
         store.end(summary);
+      } catch (IOException e) {
+        var _ = logDiskFailure("the result of job " + id + " will be lost at the next start", e);
       } finally {
         running.remove(id);
         Webhooks.RunningImport announced = event;
@@ -223,13 +225,20 @@ public final class Jobs {
     }
   }
 
+  /** Logs that a job's files cannot be written, and returns the message for the user. */
+  static String logDiskFailure(String consequence, Exception cause) {
+    String message = consequence + ", because the server cannot write to its disk";
+    LOG.log(Level.WARNING, message + ": " + cause);
+    return message;
+  }
+
   private Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
 
   /** Registers a new job, and deletes the oldest jobs if there are too many. */
   public synchronized Job begin(Kind kind, String what, int author, Work work)
-      throws BusyException, IOException {
+      throws BusyException {
     if (isStopping) {
       throw new BusyException("the server is shutting down");
     }
@@ -242,7 +251,12 @@ public final class Jobs {
       throw new BusyException(
           "too many imports, exports and backups are running (the limit is " + MAX_RUNNING + ")");
     }
-    Job job = store.add(id -> new Job(id, kind, what, author, work));
+    Job job;
+    try {
+      job = store.add(id -> new Job(id, kind, what, author, work));
+    } catch (IOException e) {
+      throw new BusyException(logDiskFailure("the job cannot start", e));
+    }
     running.put(job.id, job);
     Webhooks receiver = webhooks;
     // The links of a replacement and of its undo have their own events.
@@ -250,7 +264,10 @@ public final class Jobs {
     if (receiver != null && isImport && !work.isDryRun()) {
       try {
         job.event = receiver.beginImport(ImportEvent.of(job.summary().asInterrupted()));
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException e) {
+        LOG.log(Level.WARNING, "job " + job.id + " cannot start", e);
+        throw new BusyException(job.fail(String.valueOf(e.getMessage())).message());
+      } catch (RuntimeException e) {
         var _ = job.fail(String.valueOf(e.getMessage()));
         throw e;
       }
@@ -337,20 +354,12 @@ public final class Jobs {
     try {
       var _ = job.succeed(task.run());
     } catch (IOException | UncheckedIOException | TransferException | UnreachableException e) {
-      fail(job, String.valueOf(e.getMessage()));
+      var _ = job.fail(String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
-      fail(job, "internal server error: " + e);
+      var _ = job.fail("internal server error: " + e);
       throw e;
     } finally {
       threads.remove(Thread.currentThread());
-    }
-  }
-
-  private static void fail(Job job, String why) {
-    try {
-      var _ = job.fail(why);
-    } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot save the result of job " + job.id + ": " + e.getMessage());
     }
   }
 
@@ -362,7 +371,6 @@ public final class Jobs {
    *
    * @param allRows whether the report has every row, or only the rows that were not imported
    * @param onStart receives the job's ID, so that the job can be cancelled
-   * @throws IOException if the report cannot be written
    */
   public Imported runImport(
       Transfer transfer,
@@ -372,7 +380,7 @@ public final class Jobs {
       int author,
       InputStream in,
       LongConsumer onStart)
-      throws BusyException, IOException {
+      throws BusyException {
     ImportJob work = new ImportJob(store, transfer, options, allRows);
     Job job = begin(Kind.IMPORT, name, author, work);
     onStart.accept(job.id());
@@ -403,15 +411,14 @@ public final class Jobs {
       String what,
       JobCaller caller,
       boolean allRows)
-      throws BusyException, IOException {
+      throws BusyException {
     ReplaceJob work = new ReplaceJob(store, transfer, replacement, caller, allRows);
     Job job = begin(Kind.REPLACE, what, caller.author(), work);
     return start(job, () -> work.run(job));
   }
 
   /** Starts a backup on a new thread, and returns the job's initial state. */
-  public JobSummary startBackup(BackupTask copier, String where, int author)
-      throws BusyException, IOException {
+  public JobSummary startBackup(BackupTask copier, String where, int author) throws BusyException {
     BackupJob work = new BackupJob(copier);
     Job job = begin(Kind.BACKUP, where, author, work);
     Thread.ofPlatform().daemon().name("goto-backup").start(() -> work.run(job));
@@ -421,7 +428,7 @@ public final class Jobs {
   /** Registers an export, which the caller then runs. */
   public ExportJob beginExport(
       ExportTask exporting, ExportOptions options, int author, boolean isAdmin)
-      throws BusyException, IOException {
+      throws BusyException {
     return ExportJob.begin(this, store, exporting, options, author, isAdmin);
   }
 }

@@ -4,8 +4,10 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.link.AddOptions;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkSettings;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -36,6 +38,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -440,5 +443,69 @@ class JobsTest {
         .last()
         .isEqualTo(
             "{\"words\":\"7 more rows are omitted because the report reached its size limit\"}");
+  }
+
+  /** Returns jobs whose directory cannot be created, because its name is a dangling link. */
+  private Jobs jobsWithoutDisk() throws IOException {
+    Files.createSymbolicLink(directory.resolve("jobs"), directory.resolve("missing/jobs"));
+    return jobs();
+  }
+
+  @Test
+  void exportsAndReportsNeedNoDisk() throws Exception {
+    Jobs jobs = jobsWithoutDisk();
+    store.add(key("a"), "http://a/").toCompletableFuture().join();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    jobs.beginExport(
+            transfer.exporting(LinkFilter.ALL), new ExportOptions(ExportFormat.CSV, false), 3, true)
+        .run(out);
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("http://a/");
+    assertThat(jobs.find(1).orElseThrow())
+        .returns(State.DONE, JobSummary::state)
+        .returns("", JobSummary::message);
+    assertThat(jobs.begin(JobSummary.Kind.REPORT, "clicks", 3, () -> {}).succeed("").state())
+        .isEqualTo(State.DONE);
+  }
+
+  @Test
+  void anExportSaysIfItsOmissionsCannotBeSaved() throws Exception {
+    Jobs jobs = jobsWithoutDisk();
+    LinkContent limited =
+        LinkContent.to("http://a/").withSettings(LinkSettings.NONE.withMaxVisits(1));
+    store.add(key("a"), limited, AddOptions.DEFAULT).toCompletableFuture().join();
+    ExportOptions options = new ExportOptions(ExportFormat.NGINX_MAP, false);
+
+    jobs.beginExport(transfer.exporting(LinkFilter.ALL), options, 3, true)
+        .run(new ByteArrayOutputStream());
+
+    JobSummary job = jobs.find(1).orElseThrow();
+    assertThat(job.state()).isEqualTo(State.DONE);
+    assertThat(job.message()).contains("omitted", "cannot write to its disk");
+  }
+
+  @Test
+  void anImportThatCannotBeStoredIsRefusedAndNamesTheDisk() throws Exception {
+    Jobs jobs = jobsWithoutDisk();
+
+    assertThatThrownBy(() -> run(jobs, rows(GOOD)))
+        .isInstanceOf(Jobs.BusyException.class)
+        .hasMessageContaining("cannot write to its disk");
+    assertThat(jobs.all()).isEmpty();
+  }
+
+  @Test
+  void anImportWithoutRoomForItsUndoLogIsRefusedAndNamesTheDisk() throws Exception {
+    Jobs jobs = jobs();
+    LongConsumer blockUndoLog =
+        id -> assertThat(directory.resolve("jobs/" + id + ".undo/a").toFile().mkdirs()).isTrue();
+
+    assertThatThrownBy(() ->
+            jobs.runImport(
+                transfer, "rows", ImportOptions.DEFAULT, false, 7, rows(GOOD), blockUndoLog))
+        .isInstanceOf(Jobs.BusyException.class)
+        .hasMessageContaining("cannot write to its disk");
+    assertThat(jobs.find(1).orElseThrow().state()).isEqualTo(State.FAILED);
   }
 }

@@ -8,7 +8,6 @@ import gotourl.api.message.Problem;
 import gotourl.transfer.BackupTask;
 import gotourl.transfer.JobSummary;
 import gotourl.transfer.Jobs;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -25,7 +24,7 @@ public final class BackupResource {
     this.jobs = jobs;
   }
 
-  ApiResponse start(RoutedCall call) throws ApiException, IOException {
+  ApiResponse start(RoutedCall call) throws ApiException {
     BackupTarget configured =
         target.orElseThrow(() ->
             new ApiException(

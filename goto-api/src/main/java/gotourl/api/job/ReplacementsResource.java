@@ -26,7 +26,6 @@ import gotourl.link.PendingPage;
 import gotourl.transfer.JobSummary;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +52,7 @@ record ReplacementsResource(Transfer transfer, Jobs jobs, ListFilters filters, Q
     private Optional<Cursor> next = Optional.empty();
   }
 
-  ApiResponse start(RoutedCall call) throws ApiException, IOException {
+  ApiResponse start(RoutedCall call) throws ApiException {
     ListRequest listing = filters.read(call);
     ReplacementInput input = read(call);
     LinkReplacement replacement =

@@ -5,6 +5,7 @@ import gotourl.api.Api;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.JsonBody;
 import gotourl.api.message.Privilege;
+import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.audit.AuditAction;
 import gotourl.audit.AuditParty;
 import gotourl.http.limit.ClientRateLimiter;
@@ -237,8 +238,13 @@ public final class ApiHandler {
         exchange.answer(call.reply(whole));
       }
     } catch (IOException cut) {
-      LOG.log(Level.DEBUG, "a streamed response was aborted", cut);
-      exchange.abort();
+      if (call.isBegun() || exchange.isDisconnected() || cut instanceof CallAbortedException) {
+        LOG.log(Level.DEBUG, "a streamed response was aborted", cut);
+        exchange.abort();
+      } else {
+        LOG.log(Level.ERROR, "a request failed", cut);
+        exchange.answer(call.fail(Failures.FAILED));
+      }
     } catch (RuntimeException | Error e) {
       LOG.log(Level.ERROR, "a request failed", e);
       if (call.isBegun()) {

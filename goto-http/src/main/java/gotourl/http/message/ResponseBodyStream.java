@@ -96,6 +96,10 @@ final class ResponseBodyStream extends OutputStream {
     notifyAll();
   }
 
+  synchronized boolean isDisconnected() {
+    return disconnected;
+  }
+
   /** Makes further writes fail, because the client has disconnected. */
   synchronized void disconnected() {
     disconnected = true;

@@ -177,6 +177,10 @@ public final class StreamingExchange {
 
   // The following methods may be called on any thread.
 
+  public boolean isDisconnected() {
+    return responseBody.isDisconnected();
+  }
+
   /** Makes reads of the request body fail once the bytes already received are used up. */
   public void failBody(CallAbortedException why) {
     requestBody.fail(why);

@@ -145,7 +145,12 @@ public final class ClusterJobs implements JobStore {
     if (!tables.tryAdd(job.id(), JobUpload.encode(begun), job.begun())) {
       return Optional.empty();
     }
-    files.write(begun);
+    try {
+      files.begin(begun);
+    } catch (IOException e) {
+      tables.delete(job.id()); // Other servers would show it as running.
+      throw e;
+    }
     uploader.add(job);
     deleteOldest(rows, running, begun);
     return Optional.of(job);
