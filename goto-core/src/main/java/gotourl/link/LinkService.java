@@ -340,6 +340,16 @@ public final class LinkService {
         : key;
   }
 
+  /**
+   * Estimates the heap that a change to a link and its other codes takes, or returns 0 if that
+   * needs a database. It is for pacing changes, and ignores restrictions.
+   */
+  public int peekFootprint(LinkKey key) {
+    return store.isLocal() && store.peek(peekCurrentKey(key)) instanceof Peek.Found(Link link)
+        ? link.footprint() * (1 + link.metadata().otherCodes().size())
+        : 0;
+  }
+
   /** Returns the link that an alias redirects to, or the argument itself if it is not an alias. */
   public Link current(Link link) {
     return link.isActiveAlias()

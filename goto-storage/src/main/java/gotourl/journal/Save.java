@@ -38,6 +38,14 @@ public abstract class Save {
     return 0;
   }
 
+  /**
+   * Returns the bytes that the save takes in the queue, which must not change. They exclude the
+   * frames of records that only {@link #decide} loads, for which the batch has to have room.
+   */
+  protected int queuedBytes() {
+    return maxBytes;
+  }
+
   final int maxBytes() {
     return maxBytes;
   }

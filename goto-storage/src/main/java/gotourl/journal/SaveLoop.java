@@ -45,7 +45,7 @@ public final class SaveLoop {
    * The limits of the queue.
    *
    * @param maxRequests the maximum number of saves that are admitted but not yet completed
-   * @param maxBytes the maximum total size of their frames
+   * @param maxBytes the limit on the sum of their {@link Save#queuedBytes}
    */
   public record Options(int maxRequests, long maxBytes) {}
 

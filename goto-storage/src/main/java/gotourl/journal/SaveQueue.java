@@ -92,13 +92,12 @@ final class SaveQueue {
   void take(Saves batch, long bytesMaxOfBatch) {
     Save save;
     while ((save = ring.getAcquire(slot(taken))) != null) {
-      long weight = weight(save);
-      if (!batch.isEmpty() && batch.bytes() + (weight & BYTES_MASK) > bytesMaxOfBatch) {
+      if (!batch.isEmpty() && batch.bytes() + save.maxBytes() > bytesMaxOfBatch) {
         return;
       }
       ring.setPlain(slot(taken), null);
-      taken = sum(taken, weight);
-      batch.add(save, weight & BYTES_MASK);
+      taken = sum(taken, weight(save));
+      batch.add(save);
     }
   }
 
@@ -146,7 +145,7 @@ final class SaveQueue {
   }
 
   private static long weight(Save save) {
-    return (1L << COUNT_SHIFT) + save.maxBytes();
+    return (1L << COUNT_SHIFT) + save.queuedBytes();
   }
 
   private static long sum(long a, long b) {
@@ -167,12 +166,12 @@ final class SaveQueue {
     private long bytes;
     private final List<Save> deferred = new ArrayList<>();
 
-    void add(Save save, long maxBytes) {
+    void add(Save save) {
       if (count == saves.length) {
         saves = Arrays.copyOf(saves, 2 * count);
       }
       saves[count++] = save;
-      bytes += maxBytes;
+      bytes += save.maxBytes();
     }
 
     int count() {
@@ -207,7 +206,7 @@ final class SaveQueue {
     }
 
     void addDeferred() {
-      deferred.forEach(save -> add(save, save.maxBytes()));
+      deferred.forEach(this::add);
       deferred.clear();
     }
 

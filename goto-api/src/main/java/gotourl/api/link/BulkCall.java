@@ -9,13 +9,16 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.concurrent.BatchRunner;
+import gotourl.concurrent.Retry;
 import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.memory.SpooledOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +30,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Processes a bulk request. Each row is a JSON object and gets a result, in the same order, after
- * it is saved. Rows fail independently, and there is no rollback. Results are sent while rows
- * arrive if {@link FullDuplex} allows it, and otherwise after the last row. If the caller loses
- * access, no further row is started, and the last result has status 401.
+ * it is saved. A row waits if the save queue is full. Rows fail independently, and there is no
+ * rollback. Results are sent while rows arrive if {@link FullDuplex} allows it, and otherwise after
+ * the last row. If the caller loses access, no further row is started, and the last result has
+ * status 401.
  */
 final class BulkCall {
 
@@ -41,6 +45,11 @@ final class BulkCall {
 
   /** The memory limit for rows waiting to be saved, enough for about MAX_PENDING typical rows. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
+
+  /** The retries of a row for which the save queue had no room. They take about ten seconds. */
+  private static final Retry QUEUE_RETRY = new Retry(500, Thread::sleep);
+
+  private static final Duration QUEUE_PAUSE = Duration.ofMillis(20);
 
   private static final String NO_ROOM =
       "The server has no space left to buffer results. Send this row and the remaining "
@@ -62,8 +71,13 @@ final class BulkCall {
    *
    * @param keys the codes that it touches. It waits for the earlier rows that touch one of them.
    * @param maxConcurrent how many rows may be in progress when it starts, including itself
+   * @param storedBytes the heap for the stored links that it loads and saves
    */
-  record Work(List<LinkKey> keys, int maxConcurrent, Supplier<CompletionStage<RowResult>> start) {}
+  record Work(
+      List<LinkKey> keys,
+      int maxConcurrent,
+      int storedBytes,
+      Supplier<CompletionStage<RowResult>> start) {}
 
   /** The result of a row. It must not retain a link, which can be far larger than the row. */
   interface RowResult {
@@ -72,6 +86,13 @@ final class BulkCall {
 
     static RowResult problem(ApiResponse response) {
       return (number, results) -> results.problem(number, response);
+    }
+
+    /** Returns this result, which is only final if the outcome is not a full save queue. */
+    default RowResult unlessQueueFull(Object outcome) {
+      return outcome instanceof Unsaved unsaved && unsaved.cause() == Unsaved.Cause.QUEUE_FULL
+          ? new QueueFull(this)
+          : this;
     }
 
     static RowResult link(int status, LinkKey key, ShortUrls urls, List<Warning> warnings) {
@@ -85,7 +106,39 @@ final class BulkCall {
     }
   }
 
+  private record QueueFull(RowResult refusal) implements RowResult {
+
+    @Override
+    public void write(long number, RowResultWriter results) throws IOException {
+      refusal.write(number, results);
+    }
+  }
+
   private record Finished(long number, RowResult result) {}
+
+  private final class PendingRow implements BatchRunner.Row<RowResult> {
+    private final long number = rows.number();
+    private final Work row;
+
+    PendingRow(Work row) {
+      this.row = row;
+    }
+
+    @Override
+    public CompletionStage<RowResult> start() {
+      return row.start.get();
+    }
+
+    @Override
+    public @Nullable Duration retryDelay(RowResult result) {
+      return result instanceof QueueFull && !call.isAccessLost() ? QUEUE_PAUSE : null;
+    }
+
+    @Override
+    public void finish(RowResult result) {
+      finished.add(new Finished(number, result));
+    }
+  }
 
   private final StreamingApiRequest call;
   private final NdjsonReader rows;
@@ -105,7 +158,9 @@ final class BulkCall {
     this.rows = new NdjsonReader(lines);
     this.work = work;
     this.pending =
-        new BatchRunner(MAX_PENDING, MAX_PENDING_BYTES).inGroups(work.groupRows(), () -> {});
+        new BatchRunner(MAX_PENDING, MAX_PENDING_BYTES)
+            .retrying(QUEUE_RETRY)
+            .inGroups(work.groupRows(), () -> {});
     this.results = results;
     this.hasRoom = hasRoom;
   }
@@ -206,11 +261,7 @@ final class BulkCall {
 
   private void add(Work row, int bytes) {
     pending.finishDownTo(row.maxConcurrent - 1);
-    long number = rows.number();
-    pending.add(
-        row.keys,
-        bytes,
-        BatchRunner.Row.of(row.start, result -> finished.add(new Finished(number, result))));
+    pending.add(row.keys, bytes + row.storedBytes, new PendingRow(row));
     if (row.maxConcurrent == 1) {
       pending.finishAll(); // The next row must not even be validated before.
     }

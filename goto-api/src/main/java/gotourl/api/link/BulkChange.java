@@ -66,7 +66,7 @@ final class BulkChange {
   /** The limit on concurrent rows. Each garbage collection copies the stacks of their threads. */
   private static final int MAX_CHANGES = 256;
 
-  /** The limit on concurrent moves, each of which reserves much space in the save queue. */
+  /** The limit on concurrent moves, which is as many as the store saves in one batch. */
   private static final int MAX_MOVES = 16;
 
   private final Passwords passwords;
@@ -135,15 +135,17 @@ final class BulkChange {
               faults);
       faults.throwIfAny();
       Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, input));
+      int bytes = access.links().peekFootprint(key);
       // Any other row may affect a new short code or alias, such as by deleting a link that has it.
       if (input.code != null || !input.aliases.orElse(List.of()).isEmpty()) {
-        return new Work(List.of(), 1, start);
+        return new Work(List.of(), 1, bytes, start);
       }
       if (input.newDomain != null) {
         LinkKey moved = LinkKey.ofStored(input.newDomain, key.code());
-        return new Work(List.of(linkOf(key), SeparatorRules.canonical(moved)), MAX_MOVES, start);
+        return new Work(
+            List.of(linkOf(key), SeparatorRules.canonical(moved)), MAX_MOVES, bytes, start);
       }
-      return new Work(List.of(linkOf(key)), MAX_CHANGES, start);
+      return new Work(List.of(linkOf(key)), MAX_CHANGES, bytes, start);
     }
 
     private RowResult edit(LinkKey key, LinkInput input) {
@@ -156,7 +158,8 @@ final class BulkChange {
                   .edit(key, VersionMatch.ANY, input.edit(access.author())));
       return edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
           ? RowResult.link(200, link.key(), urls, mapper.warnings(guard))
-          : result(key, mapper.of(edited, guard, access), mapper.warnings(guard));
+          : result(key, mapper.of(edited, guard, access), mapper.warnings(guard))
+              .unlessQueueFull(edited);
     }
 
     private Work remove(
@@ -169,12 +172,14 @@ final class BulkChange {
         faults.add(FieldError.shape(REMOVE, "cannot be combined with dryRun"));
       }
       faults.throwIfAny();
+      int bytes = access.links().peekFootprint(key);
       if (way.equals(BIN)) {
-        return new Work(List.of(linkOf(key)), MAX_CHANGES, onThread(() -> moveToTrash(key)));
+        return new Work(List.of(linkOf(key)), MAX_CHANGES, bytes, onThread(() -> moveToTrash(key)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {
-        return new Work(List.of(linkOf(key)), MAX_CHANGES, onThread(() -> delete(key, purges)));
+        return new Work(
+            List.of(linkOf(key)), MAX_CHANGES, bytes, onThread(() -> delete(key, purges)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
@@ -187,7 +192,7 @@ final class BulkChange {
 
     private RowResult moveToTrash(LinkKey key) {
       Edited binned = access.links().changes().moveToTrash(key, VersionMatch.ANY, access.author());
-      return result(key, mapper.binned(settled(binned), access), List.of());
+      return result(key, mapper.binned(settled(binned), access), List.of()).unlessQueueFull(binned);
     }
 
     private RowResult delete(LinkKey key, boolean purges) {
@@ -198,9 +203,10 @@ final class BulkChange {
                   ? changes.purge(key, VersionMatch.ANY)
                   : changes.remove(key, VersionMatch.ANY));
       return result(
-          key,
-          mapper.of(removed, access.mayRead()),
-          removed instanceof Deleted deleted ? deleted.warnings(purges) : List.of());
+              key,
+              mapper.of(removed, access.mayRead()),
+              removed instanceof Deleted deleted ? deleted.warnings(purges) : List.of())
+          .unlessQueueFull(removed);
     }
 
     private static RowResult result(LinkKey key, ApiResponse response, List<Warning> warnings) {

@@ -43,6 +43,7 @@ final class BulkCreation {
           return new BulkCall.Work(
               creation.conflictKeys(request),
               BulkCall.MAX_PENDING,
+              0,
               () -> start(request, call, call.access().guard(isDryRun)));
         });
   }
@@ -70,7 +71,7 @@ final class BulkCreation {
       case Existing(Link link) when guard.isDryRun() ->
           RowResult.done(204, link.key(), mapper.warnings(guard));
       case Existing(Link link) -> RowResult.link(200, link.key(), urls, List.of());
-      default -> RowResult.problem(mapper.of(shortened, call.access()));
+      default -> RowResult.problem(mapper.of(shortened, call.access())).unlessQueueFull(shortened);
     };
   }
 }

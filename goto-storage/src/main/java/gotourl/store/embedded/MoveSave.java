@@ -76,6 +76,11 @@ final class MoveSave extends StoreSave<Moved> {
   }
 
   @Override
+  protected int queuedBytes() {
+    return content.footprint();
+  }
+
+  @Override
   protected void decide(Batch batch) {
     switch (recordWriter.holder(from)) {
       case Nobody _ -> decided(new Missing());

@@ -81,6 +81,11 @@ final class RemoveSave extends StoreSave<Removed> {
   }
 
   @Override
+  protected int queuedBytes() {
+    return maxBytes(key.key(), "");
+  }
+
+  @Override
   protected void decide(Batch batch) {
     switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());

@@ -9,6 +9,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkService;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Moved;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Saved;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +89,22 @@ class CodeChangeTest {
       }
     }
     assertThat(outcomes).containsExactlyInAnyOrder(List.of("old"), List.of("x", "y"));
+  }
+
+  @Test
+  void theQueueTakesHundredsOfMovesAndDeletionsOfLinksWithOtherCodes() throws Exception {
+    EmbeddedStore store = SimStore.open(new SimDisk(1));
+    List<String> codes = IntStream.range(0, 200).mapToObj(i -> "code" + i).toList();
+    codes.forEach(code -> done(store, store.add(key(code), DRAFT)));
+
+    assertThat(codes.stream().map(code -> move(store, code, "new" + code)).toList())
+        .allSatisfy(moved -> assertThat(done(store, moved)).isInstanceOf(Saved.class));
+    assertThat(
+            codes.stream()
+                .map(code -> store.remove(key("new" + code), LinkStore.ANY_VERSION))
+                .toList())
+        .allSatisfy(
+            removed -> assertThat(done(store, removed)).isInstanceOf(LinkStore.Deleted.class));
   }
 
   private static CompletionStage<?> setAliases(EmbeddedStore store, String... aliases) {

@@ -2,6 +2,7 @@ package gotourl.http.api.link;
 
 import static gotourl.http.fixture.ApiClient.LINKS;
 import static gotourl.http.fixture.ApiClient.ROWS;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,9 +11,17 @@ import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
+import gotourl.link.AddOptions;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.LinkKey;
+import gotourl.support.ForwardingStore;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,5 +140,55 @@ public class BulkChangeTest {
     assertThat(lines(change(client(Scope.WRITE), row)))
         .containsExactly("{\"row\":1,\"status\":204,\"shortCode\":\"a\"}");
     assertThat(client(Scope.WRITE).send("GET", CHANGES, "").status()).isEqualTo(405);
+  }
+
+  @Test
+  void rowsWaitForRoomInTheSaveQueue() throws IOException {
+    Unsaved full = new Unsaved(Unsaved.Cause.QUEUE_FULL, Duration.ofSeconds(1));
+    AtomicInteger saves = new AtomicInteger();
+    Setup everyOtherSaveIsRefused =
+        Setup.USUAL.around(store ->
+            new ForwardingStore(store) {
+              @Override
+              public CompletionStage<Added> add(
+                  LinkKey key, LinkContent content, AddOptions options) {
+                return isFull() ? completedFuture(full) : super.add(key, content, options);
+              }
+
+              @Override
+              public CompletionStage<Replaced> replace(
+                  LinkKey key, int version, LinkContent content) {
+                return isFull() ? completedFuture(full) : super.replace(key, version, content);
+              }
+
+              @Override
+              public CompletionStage<Removed> remove(LinkKey key, int version) {
+                return isFull() ? completedFuture(full) : super.remove(key, version);
+              }
+
+              private boolean isFull() {
+                return saves.getAndIncrement() % 2 == 0;
+              }
+            });
+    try (TestServer busy = new TestServer(everyOtherSaveIsRefused, secrets)) {
+      ApiClient admin = new ApiClient(busy, secrets.of(Scope.ADMIN));
+      String link = "{\"shortCode\":\"e\",\"longUrl\":\"https://example.org/\"}\n";
+      assertThat(lines(admin.send("POST", LINKS, link, "Content-Type: " + ROWS)))
+          .singleElement()
+          .asString()
+          .contains("\"status\":201");
+      assertThat(
+              lines(
+                  change(
+                      admin,
+                      """
+                      {"shortCode":"e","title":"E"}
+                      {"shortCode":"e","remove":"bin"}
+                      {"shortCode":"e","remove":"release"}
+                      """)))
+          .hasSize(3)
+          .allMatch(result -> result.contains("\"status\":20"));
+      assertThat(saves).hasValue(8);
+    }
   }
 }
