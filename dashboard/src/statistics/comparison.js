@@ -120,6 +120,12 @@ const loadedEntries = () =>
     return statistics && !failure ? [{ ...entry, name: nameOfEntry(entry), statistics }] : [];
   });
 
+const HOUR_MILLIS = 3_600_000;
+
+/** A cluster's aggregates move a border to the next UTC hour, but the clicks of a single link do not. */
+const isSameBorder = (/** @type {string} */ one, /** @type {string} */ other) =>
+  Math.abs(Date.parse(one) - Date.parse(other)) < HOUR_MILLIS;
+
 function chart() {
   const loaded = loadedEntries();
   const axis = loaded[0]?.statistics;
@@ -130,7 +136,8 @@ function chart() {
   }
   // After the period has changed, the responses arrive one by one.
   const shown = loaded.filter(
-    ({ statistics: { from, to, interval } }) => from === axis.from && to === axis.to && interval === axis.interval,
+    ({ statistics: { from, to, interval } }) =>
+      isSameBorder(from, axis.from) && isSameBorder(to, axis.to) && interval === axis.interval,
   );
   const time = rangeName(axis.from, axis.to);
   return html`<div class="card overview">

@@ -6,7 +6,7 @@ import { percentChange, share } from './percent.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
-import { exactRangeName } from './period.js';
+import { rangeName } from './period.js';
 import { METRICS } from './query.js';
 
 /**
@@ -42,7 +42,7 @@ export function trend({ comparison }, metric, id = `trend-${metric}`) {
   const percent = Math.round((100 * (now - then)) / then);
   const arrow = percent === 0 ? nothing : icon(percent > 0 ? 'up' : 'down');
   const line = (/** @type {Totals} */ totals) =>
-    t.common.labelled(exactRangeName(totals.from, totals.to), totalText(totals, metric));
+    t.common.labelled(rangeName(totals.from, totals.to), totalText(totals, metric));
   const details = `${line(current)}\n${line(previous)}`;
   return html`<button type="button" class="trend badge ${percent > 0 ? 'good' : percent < 0 ? 'bad' : ''}" title=${details}
       popovertarget=${id}>${arrow}${percent > MAX_PERCENT ? `>${share(MAX_PERCENT, 100)}` : percentChange(percent)}</button>

@@ -263,19 +263,15 @@ export const names = {
 };
 
 const range = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
+const timeRange = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
 
 /**
- * Formats a period, as in "24 Nov – 23 Dec 2026".
+ * Formats a period, as in "24 Nov – 23 Dec 2026". It has times unless it consists of whole days.
  *
  * @param {string} from the inclusive start
  * @param {string} until the exclusive end
  */
-export const rangeName = (from, until) => range.formatRange(wallClock(from), new Date(wallClock(until).getTime() - 1));
-
-const timeRange = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
-
-/** Formats a period like {@link rangeName}, but with times unless it consists of whole days. @type {typeof rangeName} */
-export const exactRangeName = (from, until) =>
+export const rangeName = (from, until) =>
   [from, until].every((time) => time.includes('T00:00:00'))
-    ? rangeName(from, until)
+    ? range.formatRange(wallClock(from), new Date(wallClock(until).getTime() - 1))
     : timeRange.formatRange(wallClock(from), wallClock(until));

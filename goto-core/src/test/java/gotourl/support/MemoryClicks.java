@@ -62,6 +62,7 @@ public final class MemoryClicks implements ClickStore {
   private volatile boolean full;
   private volatile boolean isIncomplete;
   private volatile Instant privatePartsSince = Instant.MIN;
+  private volatile Instant detailsSince = Instant.MIN;
   private volatile Consumer<QueryBudget> beforeQuery = _ -> {};
 
   public MemoryClicks() {
@@ -335,6 +336,11 @@ public final class MemoryClicks implements ClickStore {
 
   @Override
   public boolean areDetailsExpired(Instant time) {
-    return false;
+    return time.isBefore(detailsSince);
+  }
+
+  /** Makes the store report that the details of earlier clicks have expired. */
+  public void expireDetailsBefore(Instant time) {
+    detailsSince = time;
   }
 }

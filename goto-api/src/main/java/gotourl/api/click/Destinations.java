@@ -13,7 +13,6 @@ import gotourl.json.JsonObject;
 import gotourl.link.AbTestStage;
 import gotourl.link.Link;
 import gotourl.link.rule.Rule;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Finds out from a link's history and its past A/B tests where its clicks went. */
 final class Destinations {
@@ -91,8 +89,7 @@ final class Destinations {
   }
 
   /** Divides the clicks that matched no rule among the defaults, if there were several. */
-  Destinations count(ClickStore clicks, ClickFilter filter, Timespan time, QueryBudget budget)
-      throws IOException {
+  Destinations count(ClickStore clicks, ClickFilter filter, Timespan time, QueryBudget budget) {
     Instant start = defaults.floorKey(time.from().toInstant());
     var spans = start == null ? defaults : defaults.tailMap(start, true);
     Set<Default> distinct = new HashSet<>(spans.values());
@@ -107,28 +104,13 @@ final class Destinations {
     RangeCounts totals =
         new RangeCounts(clicks, time, RangeCounts.totals(filter.with(values), time), budget);
     ZonedDateTime from = time.from();
-    long carried = 0;
     for (Map.Entry<Instant, Default> span : spans.entrySet()) {
-      // Statistics count whole minutes, so the clicks in the minute of a change are read singly.
       Instant end = spans.higherKey(span.getKey());
-      ZonedDateTime until = time.until();
-      AtomicLong later = new AtomicLong();
-      if (end != null && end.truncatedTo(ChronoUnit.MINUTES).isBefore(until.toInstant())) {
-        Instant minute = end.truncatedTo(ChronoUnit.MINUTES);
-        until = time.first(time.elapsedAt(minute.plusSeconds(60))).until();
-        if (!minute.isBefore(time.from().toInstant())) {
-          budget.checkCancelled();
-          clicks.forEach(
-              filter.with(values).between(minute, minute.plusSeconds(60)),
-              click -> later.addAndGet(click.time().isBefore(end) ? 0 : 1));
-        }
-      }
-      long whole = totals.of(new Timespan(from, until)).clicks();
-      counts.merge(span.getValue(), carried + whole - later.get(), Long::sum);
-      carried = later.get();
+      ZonedDateTime until = end == null ? time.until() : time.first(time.elapsedAt(end)).until();
+      counts.merge(span.getValue(), totals.of(new Timespan(from, until)).clicks(), Long::sum);
       from = until;
     }
-    counts.values().removeIf(count -> count <= 0);
+    counts.values().removeIf(count -> count == 0);
     return this;
   }
 }

@@ -44,7 +44,9 @@ final class RangeCounts {
   }
 
   private StatisticsQuery query(Timespan range) {
-    return range.equals(time) ? report : totals(report.filter(), range);
+    StatisticsQuery query = range.equals(time) ? report : totals(report.filter(), range);
+    Periods periods = new Resolution(clicks, query.filter().links()).round(query.periods());
+    return new StatisticsQuery(query.filter(), periods, query.by(), query.top());
   }
 
   static StatisticsQuery totals(ClickFilter filter, Timespan time) {

@@ -12,6 +12,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
 import gotourl.click.ExpiredVisits;
+import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
@@ -35,9 +36,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The click statistics for a time range, and for the preceding range as a comparison. */
+/**
+ * The click statistics for a time range, and for the preceding range as a comparison. All times
+ * except those in {@code query} are the ones that were counted, see {@link Resolution}.
+ */
 record StatisticsResponse(
     StatisticsOptions query,
+    Timespan time,
+    Periods starts,
     Statistics statistics,
     Optional<Breakdown> tags,
     Totals previous,
@@ -163,10 +169,11 @@ record StatisticsResponse(
       new JsonObject<View>()
           .optional("subject", SUBJECT, View::subject)
           .doc("The shared link, tag, campaign or domain. Only in shared statistics.")
-          .field("from", LOCAL_TIME, view -> view.result.query.time().from())
-          .doc("The start of the time range.")
-          .field("to", LOCAL_TIME, view -> view.result.query.time().until())
-          .doc("The end of the time range (exclusive).")
+          .field("from", LOCAL_TIME, view -> view.result.time.from())
+          .doc(
+              "The start of the time range that was counted. A time moves forward to the next quarter hour where clicks have lost their details, and to the next UTC hour in a cluster's aggregates.")
+          .field("to", LOCAL_TIME, view -> view.result.time.until())
+          .doc("The end of the time range that was counted (exclusive).")
           .field("zone", TEXT, view -> view.result.query.time().from().getZone().getId())
           .doc("The time zone of the periods.")
           .field("interval", TEXT, view -> view.result.query.interval().apiName())
@@ -248,9 +255,11 @@ record StatisticsResponse(
       StatisticsOptions query,
       boolean isShared,
       QueryBudget budget) {
+    Resolution resolution = new Resolution(clicks, filter.links());
+    Periods periods = resolution.round(query.periods());
     Optional<Breakdown> byTag =
         query.byTag()
-            ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
+            ? Optional.of(tags.breakdown(filter, periods, query.top(), budget))
             : Optional.empty();
     // Fetch extra rows, because the counts for a link's current and previous codes are merged
     // later.
@@ -270,11 +279,15 @@ record StatisticsResponse(
     Totals previous = new Totals(time.previous(), counts.of(time.previous()));
     return new StatisticsResponse(
         query,
+        resolution.round(time),
+        periods,
         counts.of(time),
         byTag,
-        previous,
-        trend,
-        new Trend(new Totals(time, counts.of(time)), previous).reportedAt(now, trend),
+        previous.rounded(resolution),
+        trend.map(parts -> parts.rounded(resolution)),
+        new Trend(new Totals(time, counts.of(time)), previous)
+            .reportedAt(now, trend)
+            .rounded(resolution),
         clicks.isAggregate(filter.links()),
         filter.links().hasOrphans());
   }
@@ -290,9 +303,8 @@ record StatisticsResponse(
 
   private List<Period> periods() {
     ZoneId zone = query.time().from().getZone();
-    return IntStream.range(0, query.periods().count())
-        .mapToObj(
-            i -> new Period(query.periods().start(i).atZone(zone), statistics.periods().get(i)))
+    return IntStream.range(0, starts.count())
+        .mapToObj(i -> new Period(starts.start(i).atZone(zone), statistics.periods().get(i)))
         .toList();
   }
 

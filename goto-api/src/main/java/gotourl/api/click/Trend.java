@@ -21,7 +21,12 @@ record Trend(Totals current, Totals previous) {
   static final Statistics NONE = new Statistics(0, 0, 0, 0, 0, false, List.of(), Map.of(), false);
 
   /** The totals of a time range. */
-  record Totals(Timespan time, Statistics statistics) {}
+  record Totals(Timespan time, Statistics statistics) {
+
+    Totals rounded(Resolution resolution) {
+      return new Totals(resolution.round(time), statistics);
+    }
+  }
 
   /**
    * The equally long first parts of two ranges.
@@ -85,9 +90,13 @@ record Trend(Totals current, Totals previous) {
     return now.isBefore(current.time.until().toInstant()) ? equalParts.orElseThrow() : this;
   }
 
+  Trend rounded(Resolution resolution) {
+    return new Trend(current.rounded(resolution), previous.rounded(resolution));
+  }
+
   /**
-   * Returns where the range may be cut, finest first. Stores count by the minute, so that is
-   * usually the end of this minute. Coarser counts leave out the unfinished hour or quarter hour.
+   * Returns where the range may be cut, finest first. That is usually the end of this minute.
+   * Coarser counts leave out the unfinished hour or quarter hour.
    */
   private static Stream<Instant> ends(
       ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {

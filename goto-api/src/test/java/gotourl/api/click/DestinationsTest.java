@@ -14,7 +14,6 @@ import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
 import gotourl.support.Keys;
 import gotourl.support.MemoryClicks;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -34,7 +33,7 @@ class DestinationsTest {
   private final Link ended = tested.next(LinkContent.to("tel:2"), NOON.plusSeconds(205));
 
   /** Returns the response for the clicks from this minute until 12:05, without its quotes. */
-  private static String json(int minute, Link... versions) throws IOException {
+  private static String json(int minute, Link... versions) {
     MemoryClicks clicks = new MemoryClicks();
     for (int second = 0; second < 300; second += 10) {
       clicks.add(Click.at(1, NOON.plusSeconds(second)).storedRule(Click.OWN_TARGET).build());
@@ -49,7 +48,7 @@ class DestinationsTest {
   }
 
   @Test
-  void clicksAreDividedAtTheSecondOfEachChange() throws IOException {
+  void clicksAreDividedAtTheSecondOfEachChange() {
     assertThat(json(0, ended, tested, created))
         .endsWith(
             "defaults:[{longUrl:tel:1,variant:false,current:false,clicks:7},"
@@ -60,7 +59,7 @@ class DestinationsTest {
   }
 
   @Test
-  void aTestStaysReadableAfterItsVersionsHaveExpired() throws IOException {
+  void aTestStaysReadableAfterItsVersionsHaveExpired() {
     assertThat(json(0, ended))
         .isEqualTo(
             "{rules:[{id:%s,longUrl:tel:2,variant:true}],".formatted(VARIANT.id())
@@ -70,7 +69,7 @@ class DestinationsTest {
   }
 
   @Test
-  void clicksAreNotDividedUnlessTheTargetIsKnownToHaveChanged() throws IOException {
+  void clicksAreNotDividedUnlessTheTargetIsKnownToHaveChanged() {
     assertThat(json(4, ended, tested, created)).endsWith("defaults:[]}");
     assertThat(json(0, created.next(created.content(), NOON.plusSeconds(65))))
         .endsWith("defaults:[]}");

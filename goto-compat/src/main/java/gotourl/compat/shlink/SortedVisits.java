@@ -27,9 +27,8 @@ final class SortedVisits {
 
   private SortedVisits() {}
 
-  /** Lists the visits that follow a cursor and are not older than {@code from}. */
-  static Listing sort(ShlinkCall call, ClickFilter filter, ClickCursor after, Instant from)
-      throws ApiException {
+  /** Lists the visits that follow a cursor. */
+  static Listing sort(ShlinkCall call, ClickFilter filter, ClickCursor after) throws ApiException {
     ClickStore clicks = call.services().clicks().clicks();
     return call.computeSlowly(budget -> {
       TemporaryFile visits = new TemporaryFile("goto-sort");
@@ -43,8 +42,7 @@ final class SortedVisits {
               long second = click.time().getEpochSecond();
               boolean isAtCursor = second == after.second() && click.link() == after.link();
               int index = isAtCursor ? atCursor.getAndIncrement() : 0;
-              if (!click.time().isBefore(from)
-                  && new ClickCursor(second, click.link(), index).compareTo(after) < 0) {
+              if (new ClickCursor(second, click.link(), index).compareTo(after) < 0) {
                 sorter.add(SortField.key(second, click.link()), offset.get());
                 offset.addAndGet(write(click, visits.out()));
               }

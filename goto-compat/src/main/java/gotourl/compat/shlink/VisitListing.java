@@ -13,19 +13,13 @@ import gotourl.click.Orphan;
 import gotourl.click.Periods;
 import gotourl.click.StatisticsQuery;
 import gotourl.memory.Footprint;
-import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Lists and counts visits, newest first. The click store selects by whole minutes, so this class
- * narrows a time range down to the second.
- */
+/** Lists and counts visits, newest first. */
 final class VisitListing {
   /** The number of visits per query, which is the page size of Shlink's web client. */
   private static final int MAX_BATCH = 5_000;
@@ -48,12 +42,7 @@ final class VisitListing {
   /** The end of an open time range. Imported visits can be dated in the future. */
   private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
-  private final Instant from;
-  private final Instant until;
-
-  /** The filter, with its time range widened to whole minutes. */
-  private final ClickFilter minutes;
-
+  private final ClickFilter filter;
   private final DeferredSort rest = new DeferredSort();
 
   // Guarded by this.
@@ -61,12 +50,7 @@ final class VisitListing {
   private int reserved;
 
   VisitListing(ClickFilter filter) {
-    this.from = clamp(filter.from());
-    this.until = clamp(filter.until());
-    this.minutes =
-        filter.between(
-            from.truncatedTo(ChronoUnit.MINUTES),
-            until.plusSeconds(59).truncatedTo(ChronoUnit.MINUTES));
+    this.filter = filter.between(clamp(filter.from()), clamp(filter.until()));
   }
 
   private static Instant clamp(Instant time) {
@@ -86,12 +70,11 @@ final class VisitListing {
     synchronized (this) {
       total = counted;
     }
-    ClickCursor start = new ClickCursor(until.getEpochSecond(), Long.MIN_VALUE, 0);
     return new Listing(
         counted,
         counted == 0
             ? Listing.Position.END
-            : after(start, 0, QUERIES_BEFORE_SORTING, batchSize(paging)),
+            : after(ClickCursor.START, 0, QUERIES_BEFORE_SORTING, batchSize(paging)),
         true,
         () -> {
           try (rest) {
@@ -119,18 +102,14 @@ final class VisitListing {
       Optional<Listing.Position> sorted =
           queriesLeft > 0 || !tryReserveRoom()
               ? Optional.empty()
-              : rest.at(call, index, () -> SortedVisits.sort(call, minutes, cursor, from));
+              : rest.at(call, index, () -> SortedVisits.sort(call, filter, cursor));
       if (sorted.isPresent()) {
         return sorted.get().read(call, limit);
       }
       Services services = call.services();
       int wanted = Math.min(limit, batchSize);
       List<ListedClick> clicks =
-          call
-              .compute(budget -> services.clicks().clicks().newest(minutes, cursor, wanted, budget))
-              .stream()
-              .takeWhile(listed -> !listed.click().time().isBefore(from))
-              .toList();
+          call.compute(budget -> services.clicks().clicks().newest(filter, cursor, wanted, budget));
       return new Listing.Batch(
           clicks.size(),
           () -> VisitJson.of(clicks.stream().map(ListedClick::click).toList(), services),
@@ -142,43 +121,22 @@ final class VisitListing {
 
   long count(ShlinkCall call) throws ApiException {
     ClickStore clicks = call.services().clicks().clicks();
-    Links links = minutes.links();
+    Links links = filter.links();
+    Instant from = filter.from();
+    Instant until = filter.until();
     if (!from.isBefore(until) || (links instanceof LinkNumbers numbers && numbers.size() == 0)) {
       return 0;
     }
     boolean isOfOrphans = links instanceof LinkNumbers numbers && Orphan.isOrphan(numbers.get(0));
     if (from.equals(Instant.EPOCH) && until.equals(LATEST) && !isOfOrphans) {
       Count count = clicks.count(links);
-      return switch (minutes.audience()) {
+      return switch (filter.audience()) {
         case ALL -> count.total();
         case PEOPLE -> count.people();
         case BOTS -> count.bots();
       };
     }
-    var query =
-        new StatisticsQuery(minutes, Periods.one(minutes.from(), minutes.until()), Set.of(), 1);
-    return call.compute(budget -> {
-      // Counted first, so that a visit that arrives meanwhile cannot make the total too low.
-      long outside =
-          countWithinMinute(clicks, minutes.from(), from)
-              + countWithinMinute(clicks, until, minutes.until());
-      return Math.max(0, clicks.statistics(query, budget).clicks() - outside);
-    });
-  }
-
-  private long countWithinMinute(ClickStore clicks, Instant start, Instant end) throws IOException {
-    if (start.equals(end)) {
-      return 0;
-    }
-    Instant minute = start.truncatedTo(ChronoUnit.MINUTES);
-    AtomicLong count = new AtomicLong();
-    clicks.forEach(
-        minutes.between(minute, minute.plus(1, ChronoUnit.MINUTES)),
-        click -> {
-          if (!click.time().isBefore(start) && click.time().isBefore(end)) {
-            count.incrementAndGet();
-          }
-        });
-    return count.get();
+    var query = new StatisticsQuery(filter, Periods.one(from, until), Set.of(), 1);
+    return call.compute(budget -> clicks.statistics(query, budget).clicks());
   }
 }

@@ -130,6 +130,24 @@ class ApiClicksTest {
   }
 
   @Test
+  void reducedClicksAreReportedWithTheQuarterHoursThatWereCounted() throws IOException {
+    server.clicks().expireDetailsBefore(Instant.parse("2025-12-01T00:00:00Z"));
+    click(number("docs"), "2025-11-30T23:00:00Z", "", "", 0);
+    click(number("docs"), "2025-11-30T23:15:00Z", "", "", 0);
+    click(number("docs"), "2025-12-01T00:00:04Z", "", "", 0);
+    click(number("docs"), "2025-12-01T00:00:05Z", "", "", 0);
+
+    Reply told = admin.get(STATS + "?from=2025-11-30T23:05:00Z&to=2025-12-01T00:00:05Z");
+
+    assertThat(told.response().body())
+        .startsWith("{\"from\":\"2025-11-30T23:15:00Z\",\"to\":\"2025-12-01T00:00:05Z\"")
+        .contains("\"interval\":\"day\",\"clicks\":2,")
+        .contains("\"periods\":[{\"from\":\"2025-11-30T23:15:00Z\",\"clicks\":1,")
+        .contains(
+            "\"previous\":{\"from\":\"2025-11-30T22:15:00Z\",\"to\":\"2025-11-30T23:15:00Z\",\"clicks\":1,");
+  }
+
+  @Test
   void daysFollowTheRequestedTimeZone() throws IOException {
     clickDocsAndMenu();
     Reply told =

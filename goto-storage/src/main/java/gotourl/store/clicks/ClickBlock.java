@@ -17,6 +17,9 @@ interface ClickBlock {
   /** The number of rows read at a time, small enough to fit in the L1 cache. */
   int BATCH_ROWS = 4_096;
 
+  /** The precision of the time column, in seconds. */
+  long MINUTE = 60;
+
   /** Reusable buffers for reading batches. Not thread-safe. */
   final class Batch {
 
@@ -42,6 +45,11 @@ interface ClickBlock {
 
   /** Returns the time of the latest click in Unix seconds, rounded down to the minute. */
   long latest();
+
+  /** Returns the end of the latest click's minute in Unix seconds. */
+  default long end() {
+    return latest() + MINUTE;
+  }
 
   /** Returns whether the rows of each link are contiguous. */
   boolean isSorted();

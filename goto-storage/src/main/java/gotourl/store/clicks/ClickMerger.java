@@ -109,7 +109,7 @@ final class ClickMerger {
    * Deletes the matching clicks before a position, up to which the delta files must have been
    * merged.
    *
-   * @param periods the time range to delete, in whole minutes
+   * @param periods the time range to delete
    * @param deleted receives the number of clicks deleted from each link
    */
   void purge(long end, ClickFilter filter, Periods periods, TotalVisitor deleted)

@@ -7,6 +7,7 @@ import gotourl.concurrent.TimeSlices;
 import gotourl.store.clicks.ClickBlock.Batch;
 import gotourl.store.clicks.ClickBlock.LinkCursor;
 import gotourl.store.clicks.ClickBlock.PeriodReader;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -63,12 +64,29 @@ final class ClickScan {
     this.rows = buffers.rows;
     this.block = block;
     this.filter = filter;
-    this.periods = block.periods(periods);
     this.links = block.links();
-    long[] starts = periods.starts();
-    this.isWithin = block.earliest() >= starts[0] && block.latest() < starts[starts.length - 1];
+    long start = block.earliest();
+    long end = block.end();
+    boolean splitsMinute =
+        Arrays.stream(periods.starts())
+            .anyMatch(border -> border % ClickBlock.MINUTE != 0 && border > start && border < end);
+    this.periods = splitsMinute ? bySecond(periods, start) : block.periods(periods);
+    this.isWithin = start >= periods.from() && end <= periods.until();
     this.visitor = visitor;
     this.conditions = block.valueFilter(filter);
+  }
+
+  /** Returns a reader that also reads each row's second, which whole minutes do not need. */
+  private PeriodReader bySecond(Periods all, long start) {
+    PeriodFinder finder = new PeriodFinder(all);
+    return (from, count, batch) -> {
+      block.readMinutes(start, from, count, batch);
+      block.read(ClickColumn.SECOND, from, count, values);
+      for (int i = 0; i < count; i++) {
+        batch.numbers[i] =
+            finder.of(start + batch.numbers[i] * ClickBlock.MINUTE + values.numbers[i]);
+      }
+    };
   }
 
   /**
@@ -85,10 +103,7 @@ final class ClickScan {
   }
 
   static boolean overlaps(ClickBlock block, Periods periods) {
-    long[] starts = periods.starts();
-    return block.rows() > 0
-        && block.latest() >= starts[0]
-        && block.earliest() < starts[starts.length - 1];
+    return block.rows() > 0 && block.end() > periods.from() && block.earliest() < periods.until();
   }
 
   private void range(int from, int until) {

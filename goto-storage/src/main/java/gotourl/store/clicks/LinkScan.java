@@ -15,9 +15,6 @@ final class LinkScan {
 
   private static final long NEVER = Long.MIN_VALUE;
 
-  /** The precision of a block's time range, in seconds. */
-  private static final long MINUTE = 60;
-
   private LinkScan() {}
 
   /**
@@ -33,9 +30,7 @@ final class LinkScan {
       LinkNumbers open =
           block.isSorted()
               ? LinkNumbers.of(
-                  links.stream()
-                      .filter(link -> last[indexes.of(link)] < block.latest() + MINUTE)
-                      .toArray())
+                  links.stream().filter(link -> last[indexes.of(link)] < block.end()).toArray())
               : links;
       if (block.rows() > 0 && open.size() > 0) {
         LinkCursor cursor = block.links();

@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import static gotourl.store.clicks.ClickBlock.MINUTE;
 import static java.util.Comparator.comparingLong;
 
 import gotourl.click.ClickFilter;
@@ -15,7 +16,6 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Lists the newest clicks that match a filter. The scan starts with the minute before the
@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class NewestScan {
 
-  private static final long MINUTE = TimeUnit.MINUTES.toSeconds(1);
   private static final int GROWTH = 8;
 
   /**
@@ -72,7 +71,7 @@ final class NewestScan {
 
   private List<ListedClick> listed() {
     long earliest = blocks.stream().mapToLong(ClickBlock::earliest).min().orElse(0);
-    long latest = blocks.stream().mapToLong(ClickBlock::latest).max().orElse(-1) + MINUTE;
+    long latest = blocks.stream().mapToLong(ClickBlock::end).max().orElse(0);
     long until = Math.min(Math.min(latest, filter.until().getEpochSecond()), endOf(after));
     long from = Math.max(earliest, filter.from().getEpochSecond());
     PriorityQueue<Candidate> newest = new PriorityQueue<>(ORDER);

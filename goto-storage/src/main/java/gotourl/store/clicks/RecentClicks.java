@@ -32,7 +32,6 @@ public final class RecentClicks {
   private static final int ROW_BYTES = 19;
 
   private static final int INITIAL_ROWS = 1 << 10;
-  private static final long MINUTE = 60;
 
   /**
    * The column arrays. When they grow, the new arrays are published before any row uses them. A

@@ -92,7 +92,7 @@ final class TotalsScan {
     for (ClickBlock block : blocks) {
       if (block.rows() > 0) {
         long from = Math.max(block.earliest(), starts[0]);
-        long until = Math.min(block.latest(), starts[starts.length - 1] - 1);
+        long until = Math.min(block.end(), starts[starts.length - 1]) - 1;
         if (from <= until) {
           YearMonth last = YearMonth.from(day(until));
           for (YearMonth month = YearMonth.from(day(from));

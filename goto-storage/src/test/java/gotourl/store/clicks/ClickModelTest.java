@@ -311,7 +311,7 @@ class ClickModelTest {
         };
     ClickFilter filter = ClickFilter.of(links);
     if (random.nextInt(3) == 0) {
-      Instant from = minute(random);
+      Instant from = time(random);
       filter = filter.between(from, from.plus(Duration.ofHours(random.nextInt(500))));
     }
     if (random.nextBoolean()) {
@@ -334,13 +334,15 @@ class ClickModelTest {
     return random.nextInt(5) == 0 ? filter.ofVisitor(1 + random.nextInt(39)) : filter;
   }
 
-  private static Instant minute(Random random) {
-    return FIRST.plus(Duration.ofMinutes(random.nextInt(40 * 24 * 60)));
+  private static Instant time(Random random) {
+    return FIRST
+        .plus(Duration.ofMinutes(random.nextInt(40 * 24 * 60)))
+        .plusSeconds(random.nextBoolean() ? 0 : random.nextInt(60));
   }
 
   @SuppressWarnings("EnumOrdinal") // Picks a random constant.
   private static Periods periods(Random random) {
-    Instant from = minute(random);
+    Instant from = time(random);
     return Periods.of(
         Interval.values()[random.nextInt(Interval.values().length)],
         ZONES.get(random.nextInt(ZONES.size())),

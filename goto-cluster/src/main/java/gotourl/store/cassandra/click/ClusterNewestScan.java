@@ -13,7 +13,6 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.store.cassandra.click.BlockStore.Block;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +26,6 @@ import java.util.PriorityQueue;
  * the page is full, and holds only the page and one block.
  */
 final class ClusterNewestScan {
-
-  private static final long MINUTE = Duration.ofMinutes(1).toSeconds();
 
   private static final class Second {
     private int clicks;
@@ -146,17 +143,13 @@ final class ClusterNewestScan {
     return count;
   }
 
-  /**
-   * Returns the selected clicks of a block. As in statistics, times are rounded down to minutes.
-   */
   private List<Click> selected(Block block) {
     budget.advance(0);
     List<Click> clicks = new ArrayList<>();
     LinkBlock.read(
         block,
         click -> {
-          if (atAnyTime.has(click)
-              && time.of(click.time().getEpochSecond() / MINUTE * MINUTE) >= 0) {
+          if (atAnyTime.has(click) && time.of(click.time().getEpochSecond()) >= 0) {
             clicks.add(click);
           }
         });

@@ -270,8 +270,7 @@ final class ClusterStatisticsScan {
   }
 
   private void count(List<Report> covering, Click click, VisitorKind kind) {
-    // As in the embedded store, the time is rounded down to the minute.
-    long time = click.time().getEpochSecond() / 60 * 60;
+    long time = click.time().getEpochSecond();
     boolean matches = !filter.selectsByDetails() || filter.has(click);
     boolean isSelected = matches && audience.has(click.isBot());
     selectedClicks += isSelected ? 1 : 0;

@@ -25,6 +25,7 @@ import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
+import gotourl.support.ClickRangeContract;
 import gotourl.support.MemoryClicks;
 import gotourl.support.Seed;
 import java.io.IOException;
@@ -53,7 +54,7 @@ import org.junit.jupiter.api.Test;
  * simple in-memory list of the same clicks.
  */
 @SuppressWarnings("EnumOrdinal") // Ordinals only serve to pick random enum constants.
-abstract class ClusterClicksContract {
+abstract class ClusterClicksContract implements ClickRangeContract {
 
   private static final Instant FIRST = Instant.parse("2026-09-28T00:00:00Z");
   private static final List<ZoneId> ZONES =
@@ -127,6 +128,11 @@ abstract class ClusterClicksContract {
       }
       compare(servers.get(random.nextInt(2)).clicks(), random);
     }
+  }
+
+  @Override
+  public ClusterClicks storeWith(List<Click> clicks) throws IOException {
+    return share(clicks.toArray(Click[]::new));
   }
 
   private ClusterClicks share(Click... clicks) throws IOException {
