@@ -118,6 +118,47 @@ class LaunchScriptTest {
         .contains(" in " + dir.toRealPath() + " ");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Europe/Berlin                             | Europe/Berlin              | false
+          EST5EDT                                   | EST5EDT                    | false
+          JST-9                                     | JST-9                      | false
+          right/Europe/Berlin                       | Europe/Berlin              | false
+          :DIR/zoneinfo/Europe/Berlin               | Europe/Berlin              | false
+          DIR/zoneinfo/right/Europe/Berlin          | Europe/Berlin              | false
+          DIR/zoneinfo.default/Europe/Berlin        | Europe/Berlin              | false
+          :DIR/link                                 | Europe/Berlin              | false
+          :DIR/europe/Berlin                        | Europe/Berlin              | false
+          :DIR/localtime                            | unset                      | false
+          :DIR/copy                                 | :DIR/copy                  | true
+          CET-1CEST,M3.5.0,M10.5.0/3                | CET-1CEST,M3.5.0,M10.5.0/3 | true
+          """)
+  void javaGetsTheNameOfTheTimeZone(String given, String passed, boolean warns) throws Exception {
+    Path europe = Files.createDirectories(dir.resolve("zoneinfo/Europe"));
+    Files.createFile(europe.resolve("Berlin"));
+    Path posix = Files.createDirectories(dir.resolve("zoneinfo/posix/Europe"));
+    Files.createSymbolicLink(posix.resolve("Berlin"), Path.of("../../Europe/Berlin"));
+    Files.createSymbolicLink(dir.resolve("link"), Path.of("zoneinfo/posix/Europe/Berlin"));
+    Files.createSymbolicLink(dir.resolve("europe"), europe);
+    Files.createFile(dir.resolve("copy"));
+    Path localtime = Files.createFile(dir.resolve("localtime"));
+    Path script = tree.resolve("goto");
+    Files.writeString(
+        script, Files.readString(script).replace("/etc/localtime", "'" + localtime + "'"));
+    Path jdk = jdk("right", "25");
+    script(jdk.resolve("bin/java"), "echo \"${TZ-unset}\"");
+
+    List<String> prefix = List.of("env", "TZ=" + given.replace("DIR", dir.toString()));
+    try (GotoProcess launch = launch(prefix, jdk, dir, "stats")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all()).containsExactly(passed.replace("DIR", dir.toString()));
+      assertThat(launch.err().all()).hasSize(warns ? 1 : 0);
+    }
+  }
+
   @Test
   void bashRunsItByNameEvenIfTheScriptsAreNotExecutable() throws Exception {
     Files.delete(tree.resolve("target/goto.jar"));
