@@ -31,7 +31,11 @@ final class ResetClicksCommand extends RemoteCommand {
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     LinkPath link = LinkResolver.resolve(api, input.first());
-    requireCurrentCode(api, link);
+    // An API key without the scope "read" cannot see the link.
+    Optional<HttpReply> found = api.find(link.path(), 403, 404);
+    Map<String, @Nullable Object> fields =
+        found.isPresent() ? found.get().object() : new LinkedHashMap<>();
+    requireCurrentCode(link, fields);
     Map<String, List<String>> query = new LinkedHashMap<>();
     query.put("code", List.of(link.code()));
     link.domain().ifPresent(host -> query.put("domain", List.of(host)));
@@ -49,12 +53,20 @@ final class ResetClicksCommand extends RemoteCommand {
     }
     String name = link.domain().map(host -> host + "/").orElse("") + link.code();
     results.print(result, "deleted " + clicks + " of " + name + api.locationSuffix());
+    long imported = JsonTree.count(fields, "importedVisits");
+    if (imported > 0) {
+      results.note(
+          "The link's imported click total of " + StatsReport.grouped(imported) + " stays.");
+    }
+    if (fields.get("maxVisits") != null) {
+      results.note("Earlier visits still count toward the link's visit limit.");
+    }
   }
 
   /** For a previous code, the API would delete only the clicks from before the link's renaming. */
-  private static void requireCurrentCode(ApiClient api, LinkPath link) throws CommandException {
-    Optional<HttpReply> found = api.find(link.path(), 403, 404);
-    String current = found.isEmpty() ? "" : JsonTree.text(found.get().object(), "movedTo");
+  private static void requireCurrentCode(LinkPath link, Map<String, @Nullable Object> fields)
+      throws CommandException {
+    String current = JsonTree.text(fields, "movedTo");
     if (!current.isEmpty()) {
       throw new CommandException(
           "%s is an alias or a previous code of %s; reset the clicks of that link instead"

@@ -49,6 +49,23 @@ class ResetClicksCommandTest {
   }
 
   @Test
+  void saysWhatStaysOnlyIfTheLinkHasIt() {
+    assertThat(server.run("reset-clicks", "docs").err()).isEmpty();
+
+    server.run("edit", "docs", "-max-visits=5");
+    assertThat(server.run("reset-clicks", "docs").err())
+        .containsExactly("Earlier visits still count toward the link's visit limit.");
+
+    server.runWithInput("code,url,clicks\nold,https://example.org/,7\n", "import", "-");
+    assertThat(server.run("reset-clicks", "old").err())
+        .containsExactly("The link's imported click total of 7 stays.");
+
+    server.runWithInput(
+        "code,url,clicks\nold,https://example.org/,0\n", "import", "-", "-on-conflict=replace");
+    assertThat(server.run("reset-clicks", "old").err()).isEmpty();
+  }
+
+  @Test
   void leavesTheSameCodeInAnotherDomainAlone() {
     assertThat(server.run("reset-clicks", "shop.example/docs", "-json").line())
         .isEqualTo("{\"shortCode\":\"docs\",\"domain\":\"shop.example\",\"deleted\":0}");
