@@ -71,7 +71,7 @@ abstract class RemoteCommand implements Command, RemoteAction {
    */
   static String ifMatch(CommandInput input) throws CommandException {
     String version = input.last(IF_VERSION).orElse("");
-    if (!version.matches("[0-9]{0,10}")) {
+    if (input.has(IF_VERSION) && !version.matches("[0-9]{1,10}")) {
       throw CommandException.usageError(
           "-if-version: \"" + version + "\" is not a valid version number");
     }

@@ -76,7 +76,7 @@ final class RestoreCommand extends RemoteCommand {
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     String version = input.at(1);
-    if (!version.matches("[0-9]{0,10}")) {
+    if (input.arguments().size() > 1 && !version.matches("[0-9]{1,10}")) {
       throw CommandException.usageError(
           "\""
               + version

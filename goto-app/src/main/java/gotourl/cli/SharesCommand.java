@@ -111,7 +111,10 @@ final class SharesCommand extends RemoteCommandGroup {
     Map<String, Object> body = new LinkedHashMap<>();
     input.last(TAG).ifPresent(tag -> body.put("tag", tag));
     input.last(CAMPAIGN).ifPresent(campaign -> body.put("utmCampaign", campaign));
-    boolean hasLink = !input.at(1).isEmpty();
+    boolean hasLink = input.arguments().size() > 1;
+    if (hasLink && input.at(1).isEmpty()) {
+      throw CommandException.usageError("LINK must not be empty");
+    }
     int selections = body.size() + (hasLink ? 1 : 0);
     if (selections > 1
         || (selections == 0 && !input.has(DOMAIN) && !input.has(DOMAINS))

@@ -109,6 +109,11 @@ final class UsersCommand extends RemoteCommandGroup {
     if (input.all(GROUP.name()).size() > 1) {
       throw CommandException.usageError("\"goto users list\" takes only one -group");
     }
+    for (CommandOption filter : List.of(SEARCH, GROUP)) {
+      if (input.all(filter.name()).contains("")) {
+        throw CommandException.usageError("-" + filter.name() + " must not be empty");
+      }
+    }
     String group = input.last(GROUP).orElse("");
     UserLookup users = new UserLookup(api);
     String search = input.last(SEARCH).orElse("");
@@ -176,6 +181,9 @@ final class UsersCommand extends RemoteCommandGroup {
   private static void warnOfSimilarGroups(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     for (String typed : input.all(GROUP.name())) {
+      if (typed.isBlank()) {
+        continue;
+      }
       List<String> spellings =
           api.get("groups?search=" + ApiClient.segment(typed)).list("groups").stream()
               .map(group -> JsonTree.text(group, "name"))

@@ -563,6 +563,27 @@ class RemoteCommandTest {
     assertThat(result.err()).anyMatch(line -> line.contains("must not be empty"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "list -owner=",
+        "replace host example.org example.net -owner=",
+        "users list -group=",
+        "users list -search=",
+        "audit -actor=",
+        "shares add  -domain=DEFAULT",
+        "edit a -title=new -if-version=",
+        "restore a "
+      })
+  void anEmptyValueNeverSelectsMore(String command) {
+    server.run("add", URL, "-code=a");
+
+    var result = server.run(command.split(" ", -1));
+
+    assertThat(result.code()).isNotZero();
+    assertThat(result.err().getFirst()).containsPattern("must not be empty|not a valid version");
+  }
+
   @Test
   void sharesAreCreatedListedAndRevoked() throws CommandException {
     server.run("add", URL, "-code=a", "-tags=shop");

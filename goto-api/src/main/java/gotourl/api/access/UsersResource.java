@@ -99,8 +99,8 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
       faults.add(
           FieldError.shape(CURSOR.name(), "must be the value of next in a previous response"));
     }
+    String search = fold(RequestField.filter(query, SEARCH, faults));
     faults.throwIfAny();
-    String search = fold(query.getOrDefault(SEARCH, "").strip());
     String group = query.get(GROUP);
     List<User> found =
         users
@@ -141,8 +141,8 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
   ApiResponse listGroups(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> query = RequestField.texts(call, GROUP_PARAMETERS, faults);
+    String search = fold(RequestField.filter(query, GROUP_SEARCH, faults));
     faults.throwIfAny();
-    String search = fold(query.getOrDefault(GROUP_SEARCH, "").strip());
     NavigableMap<String, Integer> sizes = new TreeMap<>();
     users
         .all()

@@ -116,7 +116,7 @@ final class ClickQuery {
 
   private static boolean flag(String text) throws InvalidValueException {
     return switch (text) {
-      case "", "true" -> true;
+      case "true" -> true;
       case "false" -> false;
       case String _ -> throw InvalidValueException.shape("must be true or false");
     };

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Parses the ways in which a caller can name an owner, and words the errors. */
 record OwnerText(CallerAccess caller) {
 
+  static final String EMPTY = "must not be empty; use \"none\" for no owner";
+
   private static final String NONE = "none";
   private static final String ME = "me";
   private static final String MINE = "mine";
@@ -59,6 +61,9 @@ record OwnerText(CallerAccess caller) {
 
   /** Parses the owners that a list is filtered by. */
   Set<Owner> parseFilter(String text) throws InvalidValueException {
+    if (text.isEmpty()) {
+      throw InvalidValueException.shape(EMPTY);
+    }
     if (text.equals(MINE)) {
       requireUser(text);
       return caller.owners();

@@ -56,10 +56,10 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
   ApiResponse list(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
+    String search = RequestField.filter(given, SEARCH, faults);
     int limit = limit(given.get(LIMIT), faults);
     faults.throwIfAny();
-    List<OwnerDirectory.Entry> found =
-        call.access().directory().search(given.getOrDefault(SEARCH, ""), limit);
+    List<OwnerDirectory.Entry> found = call.access().directory().search(search, limit);
     return ApiResponse.json(200, Json.LIST, found);
   }
 
@@ -111,7 +111,7 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
   static final class Json {
     /** An empty value is rejected, because an unset variable in a script must not mean "none". */
     private static final JsonType<String> OWNER =
-        TEXT.check(text -> !text.isEmpty(), "must not be empty; use \"none\" for no owner");
+        TEXT.check(text -> !text.isEmpty(), OwnerText.EMPTY);
 
     private static final JsonField<String> FROM =
         JsonField.of(

@@ -105,6 +105,19 @@ public interface RequestField {
     return text.equals("true");
   }
 
+  /**
+   * Returns the value of a text filter, or an empty string if it is missing. An empty value is an
+   * error, because an unset shell variable would otherwise select everything.
+   */
+  static <P extends RequestField> String filter(
+      Map<P, String> texts, P parameter, FieldErrors faults) {
+    String text = texts.getOrDefault(parameter, "").strip();
+    if (text.isEmpty() && texts.containsKey(parameter)) {
+      faults.add(FieldError.shape(parameter.label(), "must not be empty"));
+    }
+    return text;
+  }
+
   static void requireOnce(boolean isFirst) throws InvalidValueException {
     if (!isFirst) {
       throw InvalidValueException.shape(REPEATED);

@@ -70,7 +70,9 @@ record AuditLogResource(AuditLog audit) {
       faults.add(
           FieldError.shape(CURSOR.name(), "must be the value of next in a previous response"));
     }
-    String action = query.getOrDefault(ACTION, "");
+    String actor = RequestField.filter(query, ACTOR, faults);
+    String target = RequestField.filter(query, TARGET, faults);
+    String action = RequestField.filter(query, ACTION, faults);
     if (!action.isEmpty() && !AuditAction.filters().contains(action)) {
       faults.add(
           FieldError.shape(
@@ -79,13 +81,7 @@ record AuditLogResource(AuditLog audit) {
     String first = bound(query, SINCE, faults).orElse(AuditIds.MIN);
     String end = bound(query, UNTIL, faults).orElse(AuditIds.MAX);
     faults.throwIfAny();
-    return new AuditQuery(
-        first,
-        AuditIds.min(cursor, end),
-        action,
-        query.getOrDefault(ACTOR, "").strip(),
-        query.getOrDefault(TARGET, "").strip(),
-        limit);
+    return new AuditQuery(first, AuditIds.min(cursor, end), action, actor, target, limit);
   }
 
   private static Optional<String> bound(Map<Spec, String> query, Spec time, FieldErrors faults) {

@@ -90,7 +90,11 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
                 throw ShlinkProblem.invalid("searchTerm", "is not valid: " + fault.message());
           });
     }
-    tagged(query, "tags").ifPresent(conditions::add);
+    Optional<LinkFilter.Tagged> tagged = tagged(query, "tags");
+    if (tagged.isEmpty() && query.hasArray("tags")) {
+      throw ShlinkProblem.invalid("tags", "must not be empty");
+    }
+    tagged.ifPresent(conditions::add);
     DateRange created = DateRange.of(query);
     if (!created.equals(DateRange.ALL_TIME)) {
       conditions.add(new LinkFilter.CreatedBetween(created.from(), created.until()));

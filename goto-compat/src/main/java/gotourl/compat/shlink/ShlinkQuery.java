@@ -30,6 +30,11 @@ record ShlinkQuery(List<Parameter> parameters) {
         .toList();
   }
 
+  /** Returns whether {@code name[]} or {@code name[0]} is present, even with a blank value. */
+  boolean hasArray(String name) {
+    return parameters.stream().anyMatch(parameter -> parameter.name().startsWith(name + "["));
+  }
+
   /** Returns whether a parameter is present with any value except {@code false} and {@code 0}. */
   boolean flag(String name) {
     return parameters.stream().anyMatch(parameter -> parameter.name().equals(name))

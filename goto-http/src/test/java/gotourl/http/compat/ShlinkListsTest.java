@@ -199,6 +199,7 @@ class ShlinkListsTest {
   @CsvSource({
     "short-urls?page=x, page",
     "short-urls?tagsMode=some, tagsMode",
+    "short-urls?tags[]=, tags",
     "short-urls?apiKeyName=app, apiKeyName",
     "short-urls?startDate=yesterday, startDate",
     "tags?orderBy=visits-ASC, orderBy",
