@@ -14,7 +14,6 @@ import gotourl.console.Terminal;
 import gotourl.link.LinkFilter;
 import gotourl.link.UnreachableException;
 import gotourl.link.url.UrlPolicy;
-import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
@@ -48,7 +47,8 @@ final class ExportCommand implements Command {
             + "server. Links that they cannot fully represent are listed on standard error. For"
             + " html-dir, FILE is a new or empty directory, or a .zip file.",
         "The source is the server (-server), the cluster (-store) or the data directory "
-            + "(-file, via its server if one is running). A server requires an"
+            + "(-file, via its server if one is running). If goto-data does not exist, the default is"
+            + " the server of the last goto login. A server requires an"
             + " API key, with the admin scope for -sensitive.",
         RemoteCommand.EXIT_CODES);
   }
@@ -76,7 +76,27 @@ final class ExportCommand implements Command {
     if (isSensitive && form != ExportFormat.GOTO) {
       throw CommandException.usageError("-sensitive requires -to goto");
     }
+    if (input.last(ExportOption.FORM.flag()).isEmpty()) {
+      refuseNameOfOtherFormat(input.first(), isSensitive);
+    }
     return new ExportOptions(form, isSensitive);
+  }
+
+  private static void refuseNameOfOtherFormat(String name, boolean isSensitive)
+      throws CommandException {
+    List<ExportFormat> formats = ExportFormat.ofFile(name);
+    if (!formats.isEmpty() && !formats.contains(ExportFormat.GOTO)) {
+      String choices =
+          formats.stream()
+              .map(each ->
+                  "-to " + each.word() + (each.containsClicks() ? " for clicks" : " for links"))
+              .collect(Collectors.joining(", "));
+      throw CommandException.usageError(
+          "the name \"%s\" does not match the default format, NDJSON; %s -to goto to write NDJSON anyway"
+              .formatted(
+                  name,
+                  isSensitive ? "use the extension .ndjson, or add" : "add " + choices + ", or"));
+    }
   }
 
   @Override
@@ -84,13 +104,12 @@ final class ExportCommand implements Command {
       throws CommandException {
     ExportOptions options = options(input);
     String name = input.first();
-    ServerLocator locator = new ServerLocator(configuration);
-    Optional<ServerAccess> server = locator.findForData();
+    Optional<ServerAccess> server = new ServerLocator(configuration).findForExport();
     if (server.isPresent()) {
       new RemoteExport(server.get(), options, ResultPrinter.of(terminal, input)).run(name);
       return ExitCode.DONE;
     }
-    try (OfflineData data = open(configuration, locator)) {
+    try (OfflineData data = OfflineData.openExisting(configuration)) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       var _ = ServerAssembly.hostLists(configuration, policy);
       Transfer transfer =
@@ -149,17 +168,5 @@ final class ExportCommand implements Command {
 
   static CommandException failed(Exception e) {
     return new CommandException("the export failed: " + e.getMessage(), e);
-  }
-
-  private static OfflineData open(Configuration configuration, ServerLocator locator)
-      throws CommandException {
-    try {
-      return OfflineData.openExisting(configuration);
-    } catch (CommandException e) {
-      if (!DataDirectory.isUnused(configuration)) {
-        throw e;
-      }
-      throw locator.loginHint().map(hint -> e.withAdvice("Alternatively, " + hint)).orElse(e);
-    }
   }
 }

@@ -61,7 +61,7 @@ final class ImportCommand implements Command {
             + "twice changes nothing.",
         "The destination is the server (-server), or else the data directory (-file, "
             + "via its server if one is running). A server requires an API key with the "
-            + "admin scope.",
+            + "admin scope. After goto login, an import needs -server or -file, unless goto-data exists.",
         "-from-data migrates a whole data directory into the cluster (-store). With "
             + "-follow, it keeps copying changes until the source server stops.",
         "Clicks are imported only for existing links, so import the links first.",
@@ -93,7 +93,7 @@ final class ImportCommand implements Command {
       throw CommandException.usageError("\"goto import\" requires FILE or -from-data DIR");
     }
     ImportOptions options = ImportCommandOptions.options(input);
-    Optional<ServerAccess> server = new ServerLocator(configuration).findForImport(terminal);
+    Optional<ServerAccess> server = new ServerLocator(configuration).findForImport();
     if (server.isPresent()) {
       new RemoteImport(server.get(), input, terminal).run(configuration);
       return ExitCode.DONE;

@@ -505,8 +505,7 @@ public enum Setting {
       "URL",
       "",
       "server to connect to, such as https://go.example. Defaults to the server running "
-          + "on the data directory, then to the last goto login (except for goto import and "
-          + "goto export)",
+          + "on the data directory, then to the last goto login (except for goto import)",
       EnumSet.of(CLIENT, SECRETS, IMPORT, EXPORT)),
   SECRET(
       "SECRET",

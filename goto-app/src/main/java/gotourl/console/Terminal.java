@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -191,17 +190,6 @@ public record Terminal(
       return typed == null ? "" : new String(typed);
     }
     return readLine(name);
-  }
-
-  /** Asks a question that has no safe default. */
-  public boolean confirm(String question) throws CommandException {
-    err.print(encodable(oneLine(question), err) + " [y/n] ");
-    err.flush();
-    return switch (readLine("answer").strip().toLowerCase(Locale.ROOT)) {
-      case "y", "yes" -> true;
-      case "n", "no" -> false;
-      default -> throw CommandException.usageError("nothing was changed; answer y or n");
-    };
   }
 
   private String readLine(String name) throws CommandException {

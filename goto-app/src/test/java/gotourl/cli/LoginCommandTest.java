@@ -19,8 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code goto login} and {@code goto logout}. */
 class LoginCommandTest {
@@ -106,36 +104,20 @@ class LoginCommandTest {
     assertThat(file()).hasContent("{\"https://go.example\":");
   }
 
-  @ParameterizedTest
-  @CsvSource({"y, 0, (at http://", "n, 0, (in goto-data)", "maybe, 2, answer y or n"})
-  void aTerminalIsAskedBeforeAnImportPassesOverTheLogin(String answer, int code, String result)
-      throws IOException {
-    run(newSecret("admin"), "login", server.url());
-
-    Output said =
-        CliTestServer.run(
-            80,
-            answer + "\n",
-            Map.of("XDG_CONFIG_HOME", dir.resolve("config").toString()),
-            "import",
-            "-dry-run",
-            links());
-
-    assertThat(said.code()).isEqualTo(code);
-    assertThat(said.toString()).contains(result);
-  }
-
   @Test
   @Tag("process")
   @Tag("slow")
-  void aScriptStillImportsLocallyButEachStepNamesTheLogin() throws Exception {
+  void anExportUsesTheLoginAndAnImportAsksWhereToGo() throws Exception {
     run(newSecret("admin"), "login", server.url());
     String advice = "-server " + server.url();
 
-    assertThat(inOwnDirectory(1, "export", "-")).contains("is not a directory", advice);
-    assertThat(inOwnDirectory(0, "import", links(), "-file=other")).doesNotContain(advice);
-    assertThat(inOwnDirectory(0, "import", links())).contains("warning", advice);
+    assertThat(inOwnDirectory(0, "export", "-")).contains("(at " + server.url() + ")");
+    assertThat(inOwnDirectory(2, "import", links())).contains(advice, "-file goto-data");
+    assertThat(dir.resolve("goto-data")).doesNotExist();
+
+    inOwnDirectory(0, "import", links(), "-file", "goto-data");
     assertThat(server.run("list").out()).isEmpty();
+    assertThat(inOwnDirectory(0, "export", "-")).contains("(in goto-data)");
     assertThat(inOwnDirectory(1, "list")).contains(advice);
   }
 

@@ -6,11 +6,11 @@ import gotourl.config.ClientSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.OperatingSystemUser;
-import gotourl.console.Terminal;
 import gotourl.link.url.BaseUrl;
 import gotourl.server.AdminApiKey;
 import gotourl.server.ServerEndpoint;
 import gotourl.server.ServerFile;
+import gotourl.text.Shell;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -94,38 +94,39 @@ public final class ServerLocator {
   }
 
   /**
-   * Works like {@link #findForData}, but does not let an import create the default directory
-   * without mentioning a saved login. Only a person's answer sends it there, so that scripts stay
-   * local.
+   * Works like {@link #findForData}, but uses the same server as other commands if there is no
+   * local data.
    */
-  public Optional<ServerAccess> findForImport(Terminal terminal) throws CommandException {
+  public Optional<ServerAccess> findForExport() throws CommandException {
     Optional<ServerAccess> server = findForData();
-    Optional<BaseUrl> login =
-        server.isPresent() || Files.exists(directory) ? Optional.empty() : unusedLogin();
-    if (login.isEmpty()) {
-      return server;
-    }
-    if (!terminal.isInteractive().getAsBoolean()) {
-      terminal.printError(
-          "goto: warning: this import uses the new local directory "
-              + directory
-              + "; "
-              + hint(login.get()));
-      return server;
-    }
-    String question =
-        "You are logged in to %s. Import there instead of into the new local directory %s?"
-            .formatted(login.get().url(), directory);
-    return terminal.confirm(question) ? Optional.of(loggedIn(login.get())) : server;
+    return server.isEmpty() && serverInsteadOfDirectory().isPresent()
+        ? Optional.of(find())
+        : server;
   }
 
-  /** Returns how to use a saved login instead of the default directory, if there is one. */
-  public Optional<String> loginHint() {
-    return unusedLogin().map(ServerLocator::hint);
+  /**
+   * Works like {@link #findForData}, but fails if other commands would use a server that was not
+   * named. A trial import must not reach that server, and a new directory would hide a saved login.
+   */
+  public Optional<ServerAccess> findForImport() throws CommandException {
+    Optional<ServerAccess> server = findForData();
+    Optional<String> other = server.isPresent() ? Optional.empty() : serverInsteadOfDirectory();
+    if (other.isPresent()) {
+      throw CommandException.usageError(
+          "specify where to import: add %s for the server that other commands use, or -file %s for a new local directory"
+              .formatted(other.get(), Shell.argument(directory.toString())));
+    }
+    return server;
   }
 
-  private static String hint(BaseUrl login) {
-    return "to use your saved login, add -server " + login.url();
+  /** Returns the flag for the server that is used because the default directory does not exist. */
+  private Optional<String> serverInsteadOfDirectory() {
+    if (client.isDirectoryGiven() || hasCluster || Files.exists(directory)) {
+      return Optional.empty();
+    }
+    return besideSecret()
+        .map(running -> "-file " + Shell.argument(running.directory().toAbsolutePath().toString()))
+        .or(() -> unusedLogin().map(login -> "-server " + login.url()));
   }
 
   private Optional<BaseUrl> unusedLogin() {
@@ -231,7 +232,8 @@ public final class ServerLocator {
 
   private ServerAccess unknown() {
     ServerEndpoint endpoint = new ServerEndpoint.Named(client.host());
-    Optional<String> hint = loginHint();
+    Optional<String> hint =
+        unusedLogin().map(login -> "to use your saved login, add -server " + login.url());
     boolean isWithheld = client.secret().isPresent();
     String remedy =
         isWithheld
