@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code goto export FILE}: exports the data of a data directory or a running server. */
@@ -37,8 +38,8 @@ final class ExportCommand implements Command {
         Setting.Use.EXPORT,
         "Exports all links or all clicks to a file.",
         "An existing FILE is replaced once the export is complete. Use a .gz name to "
-            + "compress it, or - for standard output. See docs/use/export.md for the "
-            + "formats.",
+            + "compress it, or - for standard output. A name with another format's extension, such "
+            + "as links.csv, requires -to. See docs/use/export.md for the formats.",
         "goto import can read the formats goto, csv, clicks and clicks-csv. The last two "
             + "contain only clicks, so import the links first. Without -sensitive, "
             + "password-protected links and API keys cannot be imported again.",
@@ -148,7 +149,7 @@ final class ExportCommand implements Command {
   }
 
   static boolean isZip(String name) {
-    return name.equals("-") || name.endsWith(".zip");
+    return name.equals("-") || ExportFormat.ofFile(name).contains(ExportFormat.HTML_DIR);
   }
 
   /** Writes the export, and returns whether it replaced an existing file. */

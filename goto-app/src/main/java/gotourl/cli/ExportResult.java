@@ -7,7 +7,6 @@ import gotourl.transfer.export.ExportFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExportResult {
 
-  private static final Pattern CSV_NAME = Pattern.compile(".*\\.csv(\\.gz)?");
-
   private ExportResult() {}
-
-  static boolean isCsv(String file) {
-    return CSV_NAME.matcher(file).matches();
-  }
 
   /**
    * Prints the result.
@@ -46,10 +39,6 @@ final class ExportResult {
               : Plural.of(count.getAsLong(), form.containsClicks() ? "click" : "link");
       String replaced = hasReplaced ? "; replaced the existing file" : "";
       terminal.printError(file + ": " + written + where + replaced);
-      if (form == ExportFormat.GOTO && isCsv(file)) {
-        terminal.printError(
-            "The file is in the goto format, not CSV. For a spreadsheet, use -to csv.");
-      }
       return;
     }
     Map<String, @Nullable Object> result = new LinkedHashMap<>();

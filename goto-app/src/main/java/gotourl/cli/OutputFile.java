@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,9 @@ final class OutputFile implements Closeable {
     OutputStream plain =
         new BufferedOutputStream(
             new ReportingStream(name, Channels.newOutputStream(channel)), BUFFER_BYTES);
-    return name.endsWith(".gz") ? new GZIPOutputStream(plain, BUFFER_BYTES) : plain;
+    return name.toLowerCase(Locale.ROOT).endsWith(".gz")
+        ? new GZIPOutputStream(plain, BUFFER_BYTES)
+        : plain;
   }
 
   OutputStream stream() {

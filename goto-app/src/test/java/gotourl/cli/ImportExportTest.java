@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code goto import} and {@code goto export} on data directories. */
 class ImportExportTest {
@@ -134,18 +136,47 @@ class ImportExportTest {
     assertThat(complained()).contains("goto: -dry-run cannot be combined with -from-data");
   }
 
-  /**
-   * An export to a file named {@code .csv} uses Goto's own format unless {@code -to csv} is given,
-   * as in all earlier releases. Switching to CSV would silently turn existing nightly exports into
-   * files from which the data cannot be fully restored.
-   */
-  @Test
-  void aFileNamedCsvGetsTheDefaultFormatAndAHint() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "x.csv, csv clicks-csv",
+    "X.CSV.GZ, csv clicks-csv",
+    "x.parquet, parquet",
+    "x.conf, nginx-map",
+    "site_redirects/_redirects, netlify",
+    "X.ZIP, html-dir",
+    "x.zip.gz, html-dir"
+  })
+  void aNameOfAnotherFormatIsRefusedWithAdviceThatWorks(String name, String formats)
+      throws Exception {
+    Files.createDirectory(dir.resolve("site_redirects"));
     run("import", rows().toString(), "-file", data("d"));
+    assertThat(run("export", data(name), "-file", data("d"))).isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(dir.resolve(name)).doesNotExist();
+
+    String advice = complained().getFirst();
+    for (String format : (formats + " goto").split(" ", -1)) {
+      assertThat(advice).contains("-to " + format);
+      assertThat(run("export", data(name), "-to", format, "-file", data("d"))).isZero();
+      assertThat(Files.readAllBytes(dir.resolve(name))[0] == 0x1f)
+          .as("is compressed")
+          .isEqualTo(name.matches("(?i).*gz"));
+    }
+  }
+
+  @Test
+  void aSensitiveExportIsOfferedOnlyItsOwnFormat() {
+    assertThat(run("export", data("x.csv"), "-sensitive")).isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(complained().getFirst()).contains("-to goto").doesNotContain("-to csv");
+  }
+
+  @Test
+  void anExportHasTheChosenFormatOrElseGotosOwn() throws Exception {
+    run("import", rows().toString(), "-file", data("d"));
+    for (String name : List.of("x.ndjson.gz", "x.json", "x.csv.ndjson", "csv", "no_redirects")) {
+      assertThat(run("export", data(name), "-file", data("d"))).as(name).isZero();
+    }
     String links = ": 1 link (in " + data("d") + ")";
-    String hint = "The file is in the goto format, not CSV. For a spreadsheet, use -to csv.";
-    assertThat(run("export", data("x.csv"), "-file", data("d"))).isEqualTo(ExitCode.DONE);
-    assertThat(complained()).containsExactly(data("x.csv") + links, hint);
+    assertThat(run("export", data("x.csv"), "-to", "goto", "-file", data("d"))).isZero();
     assertThat(Files.readString(dir.resolve("x.csv"))).startsWith("{");
 
     assertThat(run("export", data("x.csv"), "-to", "csv", "-file", data("d"))).isZero();

@@ -1,6 +1,8 @@
 package gotourl.transfer.export;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -50,6 +52,19 @@ public enum ExportFormat {
 
   public static Optional<ExportFormat> named(String word) {
     return Arrays.stream(values()).filter(format -> format.word.equals(word)).findFirst();
+  }
+
+  /** Returns the formats whose files have the extension of this path, apart from {@code .gz}. */
+  public static List<ExportFormat> ofFile(String path) {
+    String extension = extension(path.toLowerCase(Locale.ROOT).replaceFirst("\\.gz$", ""));
+    return Arrays.stream(values())
+        .filter(format -> extension(format.fileName).equals(extension))
+        .toList();
+  }
+
+  /** Returns the extension with its dot, or the whole file name if it has none. */
+  private static String extension(String path) {
+    return path.substring(Math.max(path.lastIndexOf('.'), path.lastIndexOf('/') + 1));
   }
 
   public static String names() {
