@@ -44,7 +44,8 @@ final class ServeCommand implements Command {
             + " the environment overrides the file.",
         "In a terminal it also prints a sign-in link for the dashboard. Run \"goto "
             + "signin\" to get a new one.",
-        "Exit codes: 0 stopped by SIGTERM or SIGINT, 1 could not start, 2 invalid command"
+        "Exit codes: 0 stopped by SIGTERM or SIGINT, 1 could not start, or stopped with an"
+            + " incomplete replica, 2 invalid command"
             + " line, 3 out of memory or internal error (restart the server).");
   }
 

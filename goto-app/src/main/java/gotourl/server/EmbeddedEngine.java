@@ -138,6 +138,11 @@ record EmbeddedEngine(
   }
 
   @Override
+  public boolean isReplicaIncomplete() {
+    return replica.isPresent() && replica.get().isIncomplete();
+  }
+
+  @Override
   public Certificates certificates(Configuration configuration) throws CommandException {
     return Certificates.of(configuration, links.domains());
   }

@@ -153,6 +153,10 @@ public final class ReplicaSetup implements AutoCloseable {
     return replicator().restartRequest();
   }
 
+  boolean isIncomplete() {
+    return replicator().isIncomplete();
+  }
+
   private String takeover() {
     return "another server has taken over the replica "
         + replica.location()

@@ -100,10 +100,14 @@ public final class RunningServer {
     return true;
   }
 
-  private synchronized void stop() {
+  private synchronized void stop() throws CommandException {
     isStopped = true;
     supervisor.stopping();
     close();
+    if (assembly().engine().isReplicaIncomplete()) {
+      throw new CommandException(
+          "stopped with an incomplete replica; keep the data directory, and start the server again to finish the upload");
+    }
   }
 
   private void assemble(InheritedSockets sockets) throws CommandException {

@@ -61,6 +61,9 @@ public final class ShutdownHook {
       LOG.log(Level.INFO, "stopping");
       running.close();
       LOG.log(Level.INFO, "stopped");
+    } catch (CommandException e) {
+      code = e.exitCode();
+      LOG.log(Level.ERROR, e.getMessage());
     } catch (Throwable t) {
       code = ExitCode.FAILED;
       LOG.log(Level.ERROR, "the shutdown failed; the data will be recovered at the next start", t);

@@ -82,6 +82,11 @@ public interface StorageEngine extends AutoCloseable {
     return new CompletableFuture<>();
   }
 
+  /** Returns whether closing the engine has left its replica without some of the data. */
+  default boolean isReplicaIncomplete() {
+    return false;
+  }
+
   /** Loads the stored certificates without ordering new ones. */
   Certificates certificates(Configuration configuration) throws CommandException;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts a server on an older snapshot, and mounts its replica only afterwards. */
+/** Starts and stops a server whose replica is not mounted. */
 @Tag("process")
 class RunningServerTest {
 
@@ -64,6 +64,25 @@ class RunningServerTest {
       assertThat(server.err().await(line -> line.matches("goto: .*|.*taken over.*")))
           .contains("blocklist");
       assertThat(server.exitCode()).isOne();
+    }
+  }
+
+  @Test
+  void aStopFailsOnlyIfTheReplicaLacksSomething() throws Exception {
+    Path data = directory.resolve("new");
+    String[] flags = {"-file=" + data, "-replica=" + replica};
+    try (GotoProcess server = GotoProcess.serve(directory, flags)) {
+      assertThat(server.terminate().exitCode()).isZero();
+    }
+    Files.move(replica, directory.resolve("unreachable"));
+    try (GotoProcess idle = GotoProcess.serve(directory, flags)) {
+      assertThat(idle.signal("TERM").exitCode()).as("%s", idle.err().all()).isZero();
+    }
+    try (GotoProcess server = GotoProcess.serve(directory, flags)) {
+      CliTestServer.run("", Map.of("GOTO_FILE", data.toString()), "add", "https://example.org/")
+          .line();
+      assertThat(server.signal("TERM").exitCode()).isOne();
+      assertThat(server.err().all()).anyMatch(line -> line.contains("did not finish"));
     }
   }
 

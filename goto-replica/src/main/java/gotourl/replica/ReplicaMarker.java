@@ -2,6 +2,7 @@ package gotourl.replica;
 
 import gotourl.crypto.Sha256;
 import gotourl.io.FileOwner;
+import gotourl.journal.BackupFile;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
@@ -197,6 +198,12 @@ public final class ReplicaMarker implements Closeable {
         && copied.origin.equals(state.origin())
         && position(name, offset) < Math.min(copied.position, end(state, true))
         && hasLastSegment();
+  }
+
+  /** Returns whether the replica is known to have all frames of a segment. */
+  synchronized boolean hasCopiedAll(BackupFile segment) {
+    return !JournalFiles.hasFrames(segment.size())
+        || (copied != null && position(segment.path(), segment.size()) <= copied.position);
   }
 
   /** Returns whether the replica is known to have no files yet. */

@@ -2,6 +2,7 @@ package gotourl.replica;
 
 import gotourl.journal.BackupFile;
 import gotourl.journal.FileDisk;
+import gotourl.journal.Journal;
 import gotourl.journal.JournalFiles;
 import gotourl.store.embedded.DataFiles;
 import gotourl.store.embedded.LastChange;
@@ -81,6 +82,18 @@ final class ReplicaWriter implements Closeable {
   /** Returns the time before which the replica has all clicks and audit events. */
   Instant othersTime() {
     return othersTime;
+  }
+
+  /**
+   * Returns whether the data directory has anything that has not been uploaded. It reads only local
+   * files, and may be called while an upload hangs.
+   */
+  boolean isBehind(ReplicaMarker marker) throws IOException {
+    try (JournalFiles files = new JournalFiles(FileDisk.openExisting(data))) {
+      return files.snapshot().all().stream()
+              .anyMatch(file -> Journal.isSegment(file.path()) && !marker.hasCopiedAll(file))
+          || DataFiles.haveChangedSince(data, othersTime);
+    }
   }
 
   /** Returns what this writer has uploaded so far. */

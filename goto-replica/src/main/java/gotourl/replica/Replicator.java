@@ -168,6 +168,7 @@ public final class Replicator implements AutoCloseable {
   private volatile List<String> damage = List.of();
   private volatile Role role = Role.WRITER;
   private volatile boolean isFinished;
+  private volatile boolean isIncomplete;
   private @Nullable ReplicaStart start;
   private Runnable refuseChanges = () -> {};
   private Runnable onSuperseded = () -> {};
@@ -266,6 +267,11 @@ public final class Replicator implements AutoCloseable {
   /** Returns whether the directory may still have to be compared with the replica. Thread-safe. */
   public boolean isUndecided() {
     return !writer.ownsReplica() && role != Role.SUPERSEDED;
+  }
+
+  /** Returns whether {@link #close} has left data that is only in the data directory. */
+  public boolean isIncomplete() {
+    return isIncomplete;
   }
 
   public Status status() {
@@ -439,6 +445,15 @@ public final class Replicator implements AutoCloseable {
     }
   }
 
+  private boolean isBehind() {
+    try {
+      return writer.isBehind(marker);
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot check what the replica lacks: " + Replica.reason(e));
+      return true;
+    }
+  }
+
   private static void await(CountDownLatch latch, Duration timeout) {
     try {
       var _ = latch.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -459,7 +474,8 @@ public final class Replicator implements AutoCloseable {
     try (marker) {
       if (linksThread.getState() != Thread.State.NEW) {
         linksThread.join(STOP_TIMEOUT);
-        if (!isFinished && role == Role.WRITER) {
+        isIncomplete = !isFinished && role == Role.WRITER && isBehind();
+        if (isIncomplete) {
           LOG.log(
               Level.WARNING,
               "the last upload to %s did not finish, so changes since %s and clicks since %s are only in the data directory"

@@ -60,6 +60,11 @@ public final class ClickBackupFiles implements StoreFiles {
     return files;
   }
 
+  /** Returns whether a file is a journal with only its header, which every start creates. */
+  public static boolean isEmptyJournal(BackupFile file) {
+    return file.path().startsWith(JOURNAL) && file.size() <= ClickJournal.MAGIC.length + 1;
+  }
+
   private void add(Disk disk, String directory, List<String> names, List<BackupFile> files)
       throws IOException {
     for (String name : names) {

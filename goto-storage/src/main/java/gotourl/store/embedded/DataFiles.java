@@ -9,7 +9,9 @@ import gotourl.store.audit.AuditBackupFiles;
 import gotourl.store.clicks.ClickBackupFiles;
 import gotourl.store.clicks.ClickDisks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,6 +41,17 @@ public final class DataFiles {
       files.addAll(store.list());
     }
     return files;
+  }
+
+  /** Returns whether a store has written any data after this time. */
+  public static boolean haveChangedSince(Path data, Instant time) throws IOException {
+    for (BackupFile file : list(data)) {
+      if (!ClickBackupFiles.isEmptyJournal(file)
+          && Files.getLastModifiedTime(data.resolve(file.path())).toInstant().isAfter(time)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns a companion that updates all stores in a mirror. */
