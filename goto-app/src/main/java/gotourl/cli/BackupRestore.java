@@ -18,6 +18,7 @@ import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
+import gotourl.server.AuditSetup;
 import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
 import gotourl.server.WebhookSetup;
@@ -170,7 +171,7 @@ final class BackupRestore {
       ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
       ImportTask importing =
           new Transfer(store, store.credentials(), policy, configuration.base())
-              .withAudit(OfflineData.trail(configuration, audit))
+              .withAudit(AuditSetup.forCommand(audit))
               .importing(
                   source.toString(),
                   isDryRun ? replacing.dry() : replacing,

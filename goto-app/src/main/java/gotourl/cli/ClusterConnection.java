@@ -10,6 +10,7 @@ import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.migration.ClusterRetry;
 import gotourl.store.cassandra.ranking.LinkGroups;
 import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.embedded.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -59,7 +60,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
             cluster.cacheTtl(),
             CACHE_BYTES,
             configuration.store().retention().age(),
-            configuration.store().retention().versions(),
+            Retention.FOREVER.versions(), // The next edit on a server drops surplus versions.
             cluster.visitLease());
     try {
       return ClusterRetry.call(() -> {

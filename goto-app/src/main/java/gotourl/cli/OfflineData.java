@@ -18,6 +18,7 @@ import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.webhook.WebhookStore;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +45,10 @@ record OfflineData(
   /** Opens the data for an import. A missing data directory is created, except by a dry run. */
   static OfflineData open(Configuration configuration, boolean isDryRun) throws CommandException {
     if (configuration.cluster().isPresent()) {
-      return inCluster(configuration, configuration.cluster().get());
+      // A cluster has no sweeps, so the import itself must leave out expired events.
+      return inCluster(
+          configuration,
+          events -> AuditSetup.log(configuration, events).by(AuditParty.COMMAND, ""));
     }
     if (!isDryRun || !DataDirectory.isUnused(configuration)) {
       Path directory = configuration.store().directory();
@@ -76,7 +80,7 @@ record OfflineData(
   /** Opens existing data for an export. The clicks of a data directory are opened read-only. */
   static OfflineData openExisting(Configuration configuration) throws CommandException {
     if (configuration.cluster().isPresent()) {
-      return inCluster(configuration, configuration.cluster().get());
+      return inCluster(configuration, AuditSetup::forCommand);
     }
     EmbeddedStore store = DataDirectory.openExisting(configuration);
     try {
@@ -100,7 +104,7 @@ record OfflineData(
         store,
         store.credentials(),
         clicks,
-        trail(configuration, files),
+        AuditSetup.forCommand(files),
         () -> WebhookFiles.in(directory),
         DataDirectory.locationSuffix(configuration.store().directory()),
         () -> {
@@ -112,8 +116,9 @@ record OfflineData(
         });
   }
 
-  private static OfflineData inCluster(Configuration configuration, ClusterSettings cluster)
-      throws CommandException {
+  private static OfflineData inCluster(
+      Configuration configuration, Function<AuditStore, AuditTrail> trail) throws CommandException {
+    ClusterSettings cluster = configuration.cluster().orElseThrow();
     TemporaryDirectory temporary = TemporaryDirectory.create("goto-clicks");
     try {
       ClusterConnection connection =
@@ -122,9 +127,7 @@ record OfflineData(
           connection.store(),
           connection.store().access().credentials(),
           connection.clicks(),
-          trail(
-              configuration,
-              connection.store().access().auditEvents(configuration.audit().retention())),
+          trail.apply(connection.store().access().auditEvents(configuration.audit().retention())),
           () -> new CassandraWebhooks(connection.store().session()),
           " (in " + cluster.address() + ")",
           () -> {
@@ -136,10 +139,6 @@ record OfflineData(
       temporary.close();
       throw e;
     }
-  }
-
-  static AuditTrail trail(Configuration configuration, AuditStore events) {
-    return AuditSetup.log(configuration, events).by(AuditParty.COMMAND, "");
   }
 
   @Override

@@ -56,8 +56,8 @@ final class ReplicaBackup {
       StoreBackup.requireLinks(source);
       AuditSetup.recordBackup(source, target.toString());
       TrustedClock trusted = TrustedClock.forScheduledCommand(source);
-      try (Replicator replicator =
-          Replicator.open(source, replica, configuration.replica().days(), trusted)) {
+      int days = ReplicaSetup.daysForCommand(configuration, source);
+      try (Replicator replicator = Replicator.open(source, replica, days, trusted)) {
         return replicator.copyOnce();
       }
     } catch (IOException e) {

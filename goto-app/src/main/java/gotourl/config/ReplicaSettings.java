@@ -26,7 +26,7 @@ public record ReplicaSettings(
     Optional<URI> endpoint,
     Map<String, String> variables) {
 
-  private static final int MAX_DAYS = 366;
+  public static final int MAX_DAYS = 366;
 
   private static final List<String> ENDPOINT_VARIABLES =
       List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");

@@ -385,12 +385,12 @@ public enum Setting {
       "DAYS",
       "90",
       "days to keep a link's earlier versions after its last change, from 0 to 36500",
-      EnumSet.of(SERVE, IMPORT, EXPORT, PURGE, SECRETS)),
+      EnumSet.of(SERVE, IMPORT, PURGE)),
   HISTORY_VERSIONS(
       "COUNT",
       "20",
       "number of earlier versions to keep for each link, from 0 to 1000",
-      EnumSet.of(SERVE, IMPORT, EXPORT, PURGE, SECRETS)),
+      EnumSet.of(SERVE, PURGE)),
   BIN_DAYS(
       "DAYS",
       "30",

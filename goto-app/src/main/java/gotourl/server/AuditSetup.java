@@ -4,6 +4,7 @@ import gotourl.audit.AuditAction;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.audit.AuditStore;
+import gotourl.audit.AuditTrail;
 import gotourl.config.Configuration;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
@@ -25,6 +26,11 @@ public final class AuditSetup {
     return new AuditLog(store, configuration.audit().retention(), InstantSource.system());
   }
 
+  /** Returns a command's access to the log, for which no event has expired. */
+  public static AuditTrail forCommand(AuditStore store) {
+    return new AuditLog(store, Duration.ZERO, InstantSource.system()).by(AuditParty.COMMAND, "");
+  }
+
   /** Returns a warning while events cannot be written. */
   static Optional<Check> check(AuditLog audit) {
     return audit.failure().map(message -> ServerHealth.check(CHECK, Verdict.WARN, message));
@@ -41,8 +47,7 @@ public final class AuditSetup {
   public static void recordBackup(Path source, String target) {
     if (SettingsAudit.hasBaseline(source)) {
       try (AuditFiles files = AuditFiles.in(source)) {
-        new AuditLog(files, Duration.ZERO, InstantSource.system())
-            .by(AuditParty.COMMAND, "")
+        forCommand(files)
             .record(AuditAction.DATA_BACKUP_STARTED, null, Map.of("directory", target));
       }
     }

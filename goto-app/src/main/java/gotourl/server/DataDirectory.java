@@ -10,6 +10,7 @@ import gotourl.replica.ReplicaLocation;
 import gotourl.replica.ReplicaMarker;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.OpenException;
+import gotourl.store.embedded.Retention;
 import gotourl.store.embedded.StoreOpener;
 import gotourl.text.Shell;
 import gotourl.transfer.Transfer;
@@ -30,12 +31,16 @@ public final class DataDirectory {
 
   private DataDirectory() {}
 
-  /** Opens the links in the data directory for exclusive use, creating the directory if needed. */
+  /**
+   * Opens the links in the data directory for exclusive use by a command, creating the directory if
+   * needed. No history expires while they are open.
+   */
   public static EmbeddedStore open(Configuration configuration) throws CommandException {
-    return open(configuration, TrustedClock.of(configuration.store().directory()));
+    return open(
+        configuration, Retention.FOREVER, TrustedClock.of(configuration.store().directory()));
   }
 
-  static EmbeddedStore open(Configuration configuration, TrustedClock trusted)
+  static EmbeddedStore open(Configuration configuration, Retention retention, TrustedClock trusted)
       throws CommandException {
     if (configuration.cluster().isPresent()) {
       throw new CommandException(
@@ -48,7 +53,8 @@ public final class DataDirectory {
     requireNotFile(directory);
     boolean isNew = Files.notExists(directory);
     try {
-      EmbeddedStore store = StoreOpener.open(configuration.store(), trusted);
+      EmbeddedStore store =
+          StoreOpener.open(configuration.store().withRetention(retention), trusted);
       if (store.hasAcceptedLoss()) {
         forgetReplicas(store, directory);
       }

@@ -25,6 +25,7 @@ import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.EmbeddedStore.StoreStatus;
+import gotourl.store.embedded.Retention;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.text.Plural;
 import gotourl.visitor.ShareSalt;
@@ -60,12 +61,13 @@ record EmbeddedEngine(
   static final String DAMAGE = "store:damage";
   static final String NEWER = "store:newer";
 
-  static EmbeddedEngine open(Configuration configuration) throws CommandException {
+  static EmbeddedEngine open(Configuration configuration, Retention history)
+      throws CommandException {
     Path directory = configuration.store().directory();
     AuditFiles files = AuditFiles.in(directory);
     TrustedClock trusted = TrustedClock.of(directory);
     return new EmbeddedEngine(
-        DataDirectory.open(configuration, trusted),
+        DataDirectory.open(configuration, history, trusted),
         directory,
         files,
         AuditSetup.log(configuration, files),
@@ -76,13 +78,14 @@ record EmbeddedEngine(
   /** Works like {@link #open}, but also restores from the configured replica. */
   static EmbeddedEngine openForServer(Configuration configuration) throws CommandException {
     Optional<ReplicaLocation> location = configuration.replica().location();
+    Retention history = configuration.store().retention();
     if (location.isEmpty()) {
-      return open(configuration);
+      return open(configuration, history);
     }
     ReplicaSetup replica = ReplicaSetup.prepare(configuration, location.get());
     EmbeddedEngine plain = null;
     try {
-      plain = open(configuration);
+      plain = open(configuration, history);
       replica.attach(plain.links, plain.trustedClock);
       return new EmbeddedEngine(
           plain.links,

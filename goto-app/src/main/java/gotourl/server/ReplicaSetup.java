@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.access.ApiKeyService;
 import gotourl.config.Configuration;
 import gotourl.config.ReplicaSettings;
+import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
@@ -82,6 +83,19 @@ public final class ReplicaSetup implements AutoCloseable {
     } catch (CommandException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * Returns how many days a command lets a replica keep its states. Without {@code -replica-days},
+   * that is the number which the directory's server used last, or the maximum if it is masked.
+   */
+  public static int daysForCommand(Configuration configuration, Path data) throws IOException {
+    boolean isGiven =
+        configuration.settings().stream().anyMatch(each -> each.setting() == Setting.REPLICA_DAYS);
+    return SettingsAudit.lastValue(data, Setting.REPLICA_DAYS)
+        .filter(_ -> !isGiven)
+        .map(days -> days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : ReplicaSettings.MAX_DAYS)
+        .orElse(configuration.replica().days());
   }
 
   /** Downloads what the data directory lacks. Call it before the directory is opened. */

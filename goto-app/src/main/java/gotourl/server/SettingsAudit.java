@@ -5,6 +5,7 @@ import gotourl.audit.AuditChange;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.config.AuditSettings;
+import gotourl.config.Setting;
 import gotourl.io.HostName;
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -38,6 +40,15 @@ record SettingsAudit(AuditLog audit, Path data) {
 
   static boolean hasBaseline(Path data) {
     return Files.exists(AuditFiles.directory(data).resolve(SETTINGS));
+  }
+
+  /** Returns the value that the server used last, or empty if that was the default. */
+  static Optional<String> lastValue(Path data, Setting setting) throws IOException {
+    return hasBaseline(data)
+        ? Optional.ofNullable(
+            parse(Files.readString(AuditFiles.directory(data).resolve(SETTINGS)))
+                .get(setting.key()))
+        : Optional.empty();
   }
 
   void compareSettings(SortedMap<String, String> values) {

@@ -16,6 +16,7 @@ import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.Ranking;
 import gotourl.metrics.Metrics;
 import gotourl.store.clicks.ServerClicks;
+import gotourl.store.embedded.Retention;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
@@ -34,11 +35,11 @@ import java.util.function.Supplier;
  */
 public interface StorageEngine extends AutoCloseable {
 
-  /** Opens the configured engine and locks the data directory. */
+  /** Opens the configured engine for a command, and locks the data directory. */
   static StorageEngine open(Configuration configuration) throws CommandException {
     return configuration.cluster().isPresent()
         ? ClusterEngine.open(configuration, configuration.cluster().get())
-        : EmbeddedEngine.open(configuration);
+        : EmbeddedEngine.open(configuration, Retention.FOREVER);
   }
 
   /** Like {@link #open}, but a cluster need not be reachable. Call {@link #start} next. */

@@ -105,7 +105,7 @@ class AuditCommandTest {
   }
 
   @Test
-  void anImportKeepsOldEventsWithTheSettingThatItsWarningNames() throws IOException {
+  void commandsLeaveTheExpiryOfOldEventsToTheServer() throws IOException {
     Files.writeString(
         dir.resolve("rows"),
         """
@@ -114,10 +114,10 @@ class AuditCommandTest {
         {"type":"end","links":0}
         """);
     run("import", path("rows"), "-file", path("data"));
-    assertThat(errors).contains("older than -audit-days: 1");
-
-    run("import", path("rows"), "-file", path("data"), "-audit-days", "0");
     assertThat(actions("data")).containsExactly("imported a", "audit.imported");
+
+    run("export", path("export"), "-sensitive", "-file", path("data"));
+    assertThat(dir.resolve("export")).content().contains("016000000000000000000000");
   }
 
   @Test

@@ -76,6 +76,22 @@ class PurgeCommandTest {
   }
 
   @Test
+  void otherLinksKeepTheirWholeHistory() throws Exception {
+    try (EmbeddedStore store = open()) {
+      store.add(key("wicked"), "https://wicked.example/").toCompletableFuture().join();
+      store.add(key("good"), "https://good.example/first").toCompletableFuture().join();
+      for (int i = 0; i < 40; i++) {
+        for (String code : List.of("good", "wicked")) {
+          String target = "https://" + code + ".example/" + i;
+          store.replace(key(code), LinkStore.ANY_VERSION, target).toCompletableFuture().join();
+        }
+      }
+    }
+    assertThat(purge("wicked")).isEqualTo(ExitCode.DONE);
+    assertThat(content()).doesNotContain("wicked").contains("good.example/first");
+  }
+
+  @Test
   void theSameCodeOfAnotherDomainStays() throws Exception {
     try (EmbeddedStore store = open()) {
       NamedDomain domain = domain(store, "d.example");

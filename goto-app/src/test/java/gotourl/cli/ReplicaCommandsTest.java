@@ -12,6 +12,8 @@ import gotourl.support.JsonTree;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -210,6 +212,26 @@ class ReplicaCommandsTest {
 
     assertThatThrownBy(() -> new CliTestServer(directory, settings))
         .hasMessageContaining("inside the data directory");
+  }
+
+  @Test
+  void aBackupKeepsAsManyEarlierStatesAsTheServerDoes() throws Exception {
+    Map<Setting, String> settings =
+        Map.of(Setting.HTTP, "127.0.0.1:0", Setting.REPLICA, replica, Setting.REPLICA_DAYS, "60");
+    new CliTestServer(directory.resolve("first"), settings).close();
+    Path states = Files.createDirectories(Path.of(replica, "states"));
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    for (int days = 1; days <= 40; days++) {
+      Files.copy(Path.of(replica, "goto-replica"), states.resolve("" + today.minusDays(days)));
+    }
+    Path oldest = states.resolve("" + today.minusDays(40));
+    String data = directory.resolve("first/data").toString();
+
+    succeed(run("backup", replica, "-file", data));
+    assertThat(oldest).exists();
+
+    succeed(run("backup", replica, "-file", data, "-replica-days", "14"));
+    assertThat(oldest).doesNotExist();
   }
 
   private CliTestServer start(String name) throws CommandException {

@@ -81,6 +81,10 @@ public final class EmbeddedStore implements LinkStore {
     public Options in(Path other) {
       return new Options(other, sync, maxSaveQueue, foldsCase, acceptLoss, retention, reuseIndex);
     }
+
+    public Options withRetention(Retention other) {
+      return new Options(directory, sync, maxSaveQueue, foldsCase, acceptLoss, other, reuseIndex);
+    }
   }
 
   private final StoreTables tables;

@@ -13,6 +13,10 @@ public record Retention(Duration age, int versions) {
   /** Keeps enough history to review and undo the changes of the last three months. */
   public static final Retention DEFAULT = new Retention(Duration.ofDays(90), 20);
 
+  /** Expires nothing. It is for commands, which do not know the server's settings. */
+  public static final Retention FOREVER =
+      new Retention(Duration.ofMillis(Long.MAX_VALUE), Integer.MAX_VALUE);
+
   /** Returns whether to keep a superseded link version, given the newest version and its time. */
   boolean keeps(int version, int newestVersion, long newestChangedMillis, long nowMillis) {
     return newestVersion - version <= versions && isRecent(newestChangedMillis, nowMillis);
