@@ -55,8 +55,7 @@ final class PurgeCommand implements Command {
             + "clicks. If it is interrupted, the server finishes the purge at its next start. "
             + "If a server is running on the data directory, it deletes the link immediately "
             + "and erases its data within minutes.",
-        "A purge does not affect backups created by goto backup. Other links keep their history, "
-            + "regardless of -history-days and -history-versions.",
+        "A purge does not affect backups created by goto backup.",
         "Exit codes: 0 purged, 1 link not found or other failure, 2 invalid command line.");
   }
 

@@ -384,13 +384,13 @@ public enum Setting {
   HISTORY_DAYS(
       "DAYS",
       "90",
-      "days to keep a link's earlier versions after its last change, from 0 to 36500",
-      EnumSet.of(SERVE, IMPORT, PURGE)),
+      "days to keep a link's earlier versions after its last change, from 0 to 36500. Only the server deletes them",
+      EnumSet.of(SERVE, IMPORT, EXPORT, PURGE, SECRETS)),
   HISTORY_VERSIONS(
       "COUNT",
       "20",
-      "number of earlier versions to keep for each link, from 0 to 1000",
-      EnumSet.of(SERVE, PURGE)),
+      "number of earlier versions to keep for each link, from 0 to 1000. Only the server deletes them",
+      EnumSet.of(SERVE, IMPORT, EXPORT, PURGE, SECRETS)),
   BIN_DAYS(
       "DAYS",
       "30",
