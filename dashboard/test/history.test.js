@@ -68,6 +68,21 @@ browserTest('an earlier version can be restored, and the restore can be undone',
   assert.equal((await server.call('GET', 'links/back')).longUrl, 'https://example.org/second');
 });
 
+browserTest('Undo is not offered if it could not take back all that a restore has done', async ({ page, server }) => {
+  const cases = { locked: { password: 'open sesame' }, hidden: { private: true }, trashed: {} };
+  for (const [shortCode, fields] of Object.entries(cases)) {
+    await server.add({ shortCode, longUrl: 'https://example.org/first', ...fields });
+    await (shortCode === 'trashed'
+      ? server.call('DELETE', `links/${shortCode}`)
+      : server.call('PATCH', `links/${shortCode}`, { password: null, private: false }));
+    await page.goto('about:blank');
+    await page.goto(`/-/#/link?code=${shortCode}&tab=history`);
+    await page.getByRole('button', { name: 'Restore version 1' }).click();
+    await page.getByText('Version 1 restored').waitFor();
+    assert.equal(await page.getByRole('button', { name: 'Undo' }).count(), 0, shortCode);
+  }
+});
+
 browserTest('a renamed link keeps its history', async ({ page, server }) => {
   await server.add({ shortCode: 'meun', longUrl: 'https://example.org/menu' });
   await server.call('PATCH', 'links/meun', { title: 'Menu' });

@@ -46,7 +46,9 @@ async function restore(link, version, restored, headers = {}) {
   restored(now);
   // An undo replaces the whole link, so it is refused if someone has changed the link since.
   const undo = () => restore(now, now.version - 1, restored, { 'If-Match': `"${now.version}"` });
-  toast(t.history.restored(version), now.version === link.version || !mayChange(now) ? {} : { undo });
+  // The undo is a restore too, which never removes a password, makes a link public or moves it to the trash.
+  const isReversible = now.hasPassword === link.hasPassword && now.private === link.private && link.state !== 'binned';
+  toast(t.history.restored(version), now.version !== link.version && isReversible && mayChange(now) ? { undo } : {});
 }
 
 /**

@@ -30,8 +30,7 @@ export const common = {
       action: 'Übernehmen',
     },
     warnings: {
-      'more-public':
-        'Der Link ist jetzt für mehr Besucher zugänglich. Prüfen Sie Status, Passwort, Zeitraum und Besuchslimit.',
+      'more-public': 'Der Link ist jetzt für mehr Besucher zugänglich. Prüfen Sie Status, Zeitraum und Besuchslimit.',
       'needs-countries': 'Regeln nach Land benötigen eine GeoIP-Datenbank.',
       'several-places':
         'Eine Stadt oder Region trifft nur als ganzer Name zu. Fügen Sie für mehrere Orte je eine eigene Regel hinzu.',

@@ -30,7 +30,7 @@ export const common = {
     },
     /** @type {Record<string, string>} The texts by the code in a Goto-Warning header. */
     warnings: {
-      'more-public': 'The link is now more public. Check its status, password, dates and visit limit.',
+      'more-public': 'The link is now more public. Check its status, dates and visit limit.',
       'needs-countries': 'Rules by country need a GeoIP database.',
       'several-places':
         'A city or region matches only as one whole name. For several places, add a separate rule for each.',

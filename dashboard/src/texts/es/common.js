@@ -32,8 +32,7 @@ export const common = {
       action: 'Ocupar',
     },
     warnings: {
-      'more-public':
-        'El enlace es ahora más accesible. Revisa su estado, su contraseña, sus fechas y su límite de visitas.',
+      'more-public': 'El enlace es ahora más accesible. Revisa su estado, sus fechas y su límite de visitas.',
       'needs-countries': 'Las reglas por país necesitan una base de datos GeoIP.',
       'several-places':
         'Una ciudad o región solo coincide como un nombre completo. Para varios lugares, añade una regla para cada uno.',

@@ -32,8 +32,7 @@ export const common = {
       action: 'Reprendre',
     },
     warnings: {
-      'more-public':
-        'Le lien est désormais plus accessible. Vérifiez son statut, son mot de passe, ses dates et sa limite de visites.',
+      'more-public': 'Le lien est désormais plus accessible. Vérifiez son statut, ses dates et sa limite de visites.',
       'needs-countries': 'Les règles par pays nécessitent une base de données GeoIP.',
       'several-places':
         'Une ville ou une région ne correspond que par son nom entier. Pour plusieurs lieux, ajoutez une règle par lieu.',

@@ -209,9 +209,31 @@ public final class LinkChangeService {
       return new NoSuchVersion();
     }
     Link earlier = page.links().getFirst();
-    LinkEdit change = LinkEdit.to(earlier.content(), author).restoringFromTrash();
-    return change(
-        Edited.class, key, versions, link -> edit(link, change, recheck(link, earlier.target())));
+    return change(Edited.class, key, versions, link -> restore(link, earlier.content(), author));
+  }
+
+  /**
+   * A version that was protected is never restored without a password. It gets the link's latest
+   * one, because its own may have been replaced after a leak.
+   */
+  private Edited restore(Link link, LinkContent earlier, int author) {
+    LinkSettings settings = earlier.settings();
+    if (settings.password().isPresent() && link.settings().password().isEmpty()) {
+      switch (new LinkHistory(access).list(link)) {
+        case LinkStore.Unlisted unlisted -> {
+          return unlisted;
+        }
+        case LinkStore.Page page ->
+            settings =
+                settings.withPassword(
+                    page.links().stream()
+                        .flatMap(version -> version.settings().password().stream())
+                        .findFirst()
+                        .or(settings::password));
+      }
+    }
+    LinkEdit change = LinkEdit.to(earlier.withSettings(settings), author).restoringFromTrash();
+    return edit(link, change, recheck(link, earlier.target()));
   }
 
   private Edited edit(Link link, LinkEdit change) {

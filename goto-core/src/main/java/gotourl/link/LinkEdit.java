@@ -77,7 +77,8 @@ public record LinkEdit(
 
   /**
    * Returns an edit that replaces all content except the owner, the other codes, the import
-   * baseline, {@code archived} and {@code movedTo}. A private link stays private.
+   * baseline, {@code archived} and {@code movedTo}. A private link stays private, and a link with a
+   * password keeps it.
    */
   static LinkEdit to(LinkContent content, int author) {
     return new LinkEdit(
@@ -86,6 +87,7 @@ public record LinkEdit(
             content
                 .settings()
                 .withMovedTo(old.movedTo())
+                .withPassword(old.password().or(content.settings()::password))
                 .withPrivate(old.isPrivate() || content.settings().isPrivate()),
         old ->
             content

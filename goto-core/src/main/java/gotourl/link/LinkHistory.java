@@ -39,8 +39,17 @@ final class LinkHistory {
           || page.links().stream().anyMatch(Link::isCurrentCode)) {
         return own;
       }
-      Listed all = await(store.history(link).derive(this::joinToShow));
+      Listed all = list(link);
       return all instanceof Page joined ? only(version, joined) : all;
+    } catch (UnreachableException e) {
+      return LinkStore.Unlisted.unreachable(e);
+    }
+  }
+
+  /** Returns the link's versions, newest first. */
+  Listed list(Link link) {
+    try {
+      return await(store.history(link).derive(this::joinToShow));
     } catch (UnreachableException e) {
       return LinkStore.Unlisted.unreachable(e);
     }

@@ -19,13 +19,17 @@ import gotourl.support.MemoryStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LinkServiceTest {
 
@@ -195,6 +199,31 @@ class LinkServiceTest {
     links.changes().edit(KEY, VersionMatch.ANY, to(B));
     Saved binned = (Saved) links.changes().restore(KEY, VersionMatch.ANY, 2, 1);
     assertThat(binned.link().content().hasSameContentAs(LinkContent.to(A))).isTrue();
+  }
+
+  /** Each letter is the password of a version, and a hyphen is a version without one. */
+  @ParameterizedTest
+  @CsvSource({"-a, a", "ab, b", "a-b, b", "a-, a", "ab-, b", "ab--, b", "-a-, -"})
+  void restoringTheFirstVersionNeitherRemovesAPasswordNorRevivesAReplacedOne(
+      String versions, char expected) {
+    Map<Character, PasswordHash> hashes =
+        Map.of(
+            'a', PasswordHash.of("a", new SecureRandom(), 1),
+            'b', PasswordHash.of("b", new SecureRandom(), 1));
+    for (int i = 0; i < versions.length(); i++) {
+      LinkContent content =
+          LinkContent.to(A + i)
+              .withSettings(
+                  LinkSettings.NONE.withPassword(
+                      Optional.ofNullable(hashes.get(versions.charAt(i)))));
+      var _ = i == 0 ? now(store.add(KEY, content)) : now(store.replace(KEY, i, content));
+    }
+
+    Saved restored = (Saved) links.changes().restore(KEY, VersionMatch.ANY, 1, 1);
+
+    assertThat(restored.link().target()).isEqualTo(A + 0);
+    assertThat(restored.link().settings().password())
+        .isEqualTo(Optional.ofNullable(hashes.get(expected)));
   }
 
   @Test

@@ -298,8 +298,10 @@ public final class LinkApi {
       linkChange("POST", LINK + "/history/{version}/restore", "restoreLink", "Restore a version")
           .describe(
               """
-              Saves the old content as a new version. If that removes a restriction, such as a \
-              password, the response has the warning more-public.\
+              Saves the old content as a new version. A private link stays private, and a link \
+              keeps its password. If it has none but the old version had one, it gets its latest \
+              password back. If the link is enabled again, or its dates or visit limit are relaxed, \
+              the response has the warning more-public.\
               """)
           .returns(200, "Link", ETAG, WARNING)
           .problems(Problem.REFUSED, Problem.CODE_TAKEN)

@@ -72,6 +72,7 @@ final class LinkHistoryResource {
 
   private static ApiResponse warnIfMorePublic(ApiResponse response, Link before, Link after) {
     Set<Restriction> lost = Restriction.lost(before.settings(), after.settings(), after.changed());
+    lost.remove(Restriction.TRASH); // That is what restoring a deleted link means.
     return lost.isEmpty()
         ? response
         : response.withWarning(

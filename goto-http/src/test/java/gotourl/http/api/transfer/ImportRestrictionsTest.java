@@ -221,12 +221,13 @@ class ImportRestrictionsTest {
   @Test
   void restoringAVersionReportsTheRestrictionsThatItRemoves() throws IOException {
     edit(PLANS, "'password': 'open sesame', 'maxVisits': 3, 'private': true");
+    admin.send("DELETE", API + PLANS, "");
 
     Reply restored = admin.send("POST", API + PLANS + "/history/1/restore", "");
 
-    assertThat(restored.json()).containsAllEntriesOf(Map.of("private", true, "hasPassword", false));
+    assertThat(restored.json()).containsAllEntriesOf(Map.of("private", true, "hasPassword", true));
     assertThat(restored.header("Goto-Warning"))
         .startsWith("more-public=")
-        .endsWith(": password, maxVisits\"");
+        .endsWith(": maxVisits\"");
   }
 }
