@@ -204,10 +204,8 @@ export const warningsOf = (/** @type {Response} */ { headers }) =>
 export const warningText = (/** @type {Warning} */ { code, message }) => t.common.warnings[code] ?? message;
 
 function showWarnings(/** @type {Warning[]} */ warnings) {
-  // The picker of days and hours shows what a time condition means, so its text cannot mislead.
-  const shown = warnings.filter(({ code }) => code !== 'ambiguous-hours');
-  if (shown.length > 0) {
-    toast(shown.map(warningText).join(' '));
+  if (warnings.length > 0) {
+    toast(warnings.map(warningText).join(' '));
   }
 }
 

@@ -7,6 +7,9 @@ export const DAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 /** Stands for the days of an incomplete row. */
 const NO_DAYS = 'none';
 
+/** The server requires these hours for a whole day before other hours, which could otherwise apply to it too. */
+const ALL_DAY = ' 00:00-24:00';
+
 /**
  * Returns one row for consecutive windows with the same hours. A space after a comma, which the server ignores, keeps
  * two rows apart while they are edited.
@@ -17,7 +20,8 @@ export function readHours(/** @type {string | null | undefined} */ value) {
   for (const window of (value ?? '').split(',')) {
     const [first = 0, last = first] = (window.match(/[a-z]+/g) ?? ['mon', 'sun']).map((name) => DAYS.indexOf(name));
     const days = [...DAYS.keys()].filter((day) => first >= 0 && (day - first + 7) % 7 <= (last - first + 7) % 7);
-    const [, from = '', until = ''] = /([\d:]*)-([\d:]*)$/.exec(window.replace('24:00', '00:00')) ?? [];
+    const [, from = '', until = ''] =
+      /([\d:]*)-([\d:]*)$/.exec(window.replace(ALL_DAY, '').replace('24:00', '00:00')) ?? [];
     const previous = rows.at(-1);
     if (previous?.from === from && previous.until === until && !window.startsWith(' ')) {
       previous.days.push(...days);
@@ -34,9 +38,11 @@ export const runsOf = (/** @type {number[]} */ days) =>
     .filter((day) => days.includes(day) && !days.includes(day - 1))
     .map((first) => [...new Set([first, DAYS.findIndex((_, day) => day >= first && !days.includes(day + 1))])]);
 
-function writeRow(/** @type {Hours} */ { days, from, until }) {
+/** @param {Hours} row @param {number} index @param {Hours[]} rows */
+function writeRow({ days, from, until }, index, rows) {
   const runs = days.length > 0 ? runsOf(days).map((run) => run.map((day) => DAYS[day]).join('-')) : [NO_DAYS];
-  return runs.map((run) => (from || until ? `${run} ${from}-${until}` : run)).join(',');
+  const allDay = rows.slice(index).some((row) => row.from) ? ALL_DAY : '';
+  return runs.map((run) => run + (from || until ? ` ${from}-${until}` : allDay)).join(',');
 }
 
 export const writeHours = (/** @type {Hours[]} */ rows) => rows.map(writeRow).join(', ');

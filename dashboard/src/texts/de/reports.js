@@ -116,8 +116,6 @@ export const CODES = {
     'Regeln nach Stadt oder Region treffen nur zu, wenn der Server in -geoip oder -geoip-url eine Städtedatenbank hat.',
   'several-places': () =>
     'Eine Stadt oder Region trifft nur als ganzer Name zu. Fügen Sie für mehrere Orte je eine eigene Regel hinzu.',
-  'ambiguous-hours': () =>
-    'In einer Zeitbedingung gelten Tage ohne Uhrzeit ganztägig und Uhrzeiten ohne Tag täglich. Geben Sie in jedem Zeitfenster beides an, etwa sat 10:00-14:00,sun 10:00-14:00.',
   'default-status': () => 'Regeln ohne Statuscode verwenden den Standard-Statuscode dieses Servers.',
   'expiry-start-of-day': (date) =>
     `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen zu Beginn dieses Tages ab.`,

@@ -106,8 +106,6 @@ const CODES = {
   'needs-cities': () => 'Rules by city or region match only if the server has a city database in -geoip or -geoip-url.',
   'several-places': () =>
     'A city or region matches only as one whole name. For several places, add a separate rule for each.',
-  'ambiguous-hours': () =>
-    'In a time condition, days without hours match all day, and hours without days match every day. Write both in each window, as in sat 10:00-14:00,sun 10:00-14:00.',
   'default-status': () => 'Rules without a status use this server’s default redirect status.',
   'expiry-start-of-day': (date) =>
     `Links with an expiry date but no time, such as ${quoted(date)}, expire at the start of that day.`,

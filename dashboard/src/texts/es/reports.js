@@ -111,8 +111,6 @@ export const CODES = {
     'Las reglas por ciudad o región solo coinciden si el servidor tiene una base de datos de ciudades en -geoip o -geoip-url.',
   'several-places': () =>
     'Una ciudad o región solo coincide como un nombre completo. Para varios lugares, añade una regla para cada uno.',
-  'ambiguous-hours': () =>
-    'En una condición horaria, los días sin horas abarcan todo el día, y las horas sin días, todos los días. Indica ambos en cada franja, como en sat 10:00-14:00,sun 10:00-14:00.',
   'default-status': () => 'Las reglas sin código de estado usan el predeterminado de este servidor.',
   'expiry-start-of-day': (date) =>
     `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al inicio de ese día.`,

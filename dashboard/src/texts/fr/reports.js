@@ -115,8 +115,6 @@ export const CODES = {
     'Les règles par ville ou région ne s’appliquent que si le serveur a une base de données de villes dans -geoip ou -geoip-url.',
   'several-places': () =>
     'Une ville ou une région ne correspond que par son nom entier. Pour plusieurs lieux, ajoutez une règle par lieu.',
-  'ambiguous-hours': () =>
-    'Dans une condition horaire, les jours sans heures valent toute la journée, et les heures sans jours valent tous les jours. Indiquez les deux dans chaque plage, comme dans sat 10:00-14:00,sun 10:00-14:00.',
   'default-status': () => 'Les règles sans code HTTP utilisent le code de redirection par défaut de ce serveur.',
   'expiry-start-of-day': (date) =>
     `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent au début de ce jour.`,

@@ -88,8 +88,6 @@ export const CODES = {
   'needs-countries': () => '仅当服务器设置了 -geoip、-geoip-url 或 -country-header 时，按国家/地区的规则才会匹配。',
   'needs-cities': () => '仅当服务器的 -geoip 或 -geoip-url 是城市数据库时，按城市或省/州的规则才会匹配。',
   'several-places': () => '城市或省/州只会作为一个完整名称进行匹配。如需多个地点，请为每个地点分别添加规则。',
-  'ambiguous-hours': () =>
-    '在时间条件中，未指定时段的日期会全天匹配，未指定日期的时段会每天匹配。请在每个时间段中同时写明两者，例如 sat 10:00-14:00,sun 10:00-14:00。',
   'default-status': () => '未指定状态码的规则会使用此服务器默认的跳转状态码。',
   'expiry-start-of-day': (date) => `过期日期不含时间（如${quoted(date)}）的链接会在当天开始时过期。`,
   'expiry-end-of-day': (date) => `过期日期不含时间（如${quoted(date)}）的链接会在当天结束时过期。`,

@@ -103,9 +103,9 @@ public final class UrlGuard {
           .countryWarning(texts)
           .filter(_ -> cities.isEmpty()) // A city database has the countries too.
           .ifPresent(text -> all.add(new Warning("needs-countries", "The link's " + text + ".")));
-      RuleWarnings entered = new RuleWarnings(rules, previousRules);
-      entered.severalPlaces().ifPresent(text -> all.add(new Warning("several-places", text)));
-      entered.ambiguousHours().ifPresent(text -> all.add(new Warning("ambiguous-hours", text)));
+      new RuleWarnings(rules, previousRules)
+          .severalPlaces()
+          .ifPresent(text -> all.add(new Warning("several-places", text)));
     }
     return all;
   }

@@ -18,60 +18,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the warnings about rules that a write of a link gets. */
 class RuleWarningsTest {
 
   private static final ConditionText GERMANY = new ConditionText("country", null, "DE");
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          mon-fri 09:00-12:00,13:00-17:00 | mon-fri 09:00-12:00 and every day 13:00-17:00 | mon-fri 09:00-12:00,mon-fri 13:00-17:00
-          Sat, Sun\u200310:00-14:00       | sat all day and sun 10:00-14:00               | sat 10:00-14:00,sun 10:00-14:00
-          mon,wed,fri 9:00-10:00,sun      | mon all day and wed all day and fri 9:00-10:00 and sun all day | mon 9:00-10:00,wed 9:00-10:00,fri 9:00-10:00,sun
-          sat,sun 8:00-9:00,20:00-21:00   | sat all day and sun 8:00-9:00 and every day 20:00-21:00 | sat 8:00-9:00,sat 20:00-21:00,sun 8:00-9:00,sun 20:00-21:00
-          """)
-  void openingHoursGetTheirReadingAndTheTextForTheOtherOne(
-      String typed, String reading, String other) {
-    assertThat(warnings(Rules.NONE, rules(time(typed))))
-        .containsExactly(
-            new Warning(
-                "ambiguous-hours",
-                "Rule 1 matches %s. To apply the hours to the listed days, write %s instead."
-                    .formatted(reading, other)));
-    assertThat(warnings(Rules.NONE, rules(time(other)))).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "mon-fri 11:00-14:30,sat",
-        "sat,sun",
-        "09:00-12:00,14:00-18:00",
-        "09:00-12:00,sat 14:00-18:00",
-        "mon-sun 09:00-12:00,14:00-18:00",
-        "mon-fri 09:00-12:00,mon-sun 13:00-17:00",
-        "sat 00:00-24:00,sun 10:00-14:00"
-      })
-  void clearHoursGetNoWarning(String typed) {
-    assertThat(warnings(Rules.NONE, rules(time(typed)))).isEmpty();
-  }
-
-  @Test
-  void aWarningStaysShortEnoughForAHeader() {
-    ConditionText longest = time("mon,".repeat(31) + "tue 1:00-2:00" + ",3:00-4:00".repeat(32));
-
-    assertThat(warnings(Rules.NONE, rules(longest, GERMANY, longest, longest)))
-        .singleElement()
-        .extracting(Warning::message)
-        .asString()
-        .hasSizeLessThan(300)
-        .endsWith(" Also check rule 3 and rule 4.");
-  }
 
   @ParameterizedTest
   @CsvSource(
@@ -95,15 +46,15 @@ class RuleWarningsTest {
 
   @Test
   void anEditWarnsOnlyOfTheConditionsThatItChanges() {
-    ConditionText hours = time("sat,sun 10:00-14:00");
-    ConditionText city = new ConditionText("city", null, "Burgdorf, Hanover");
-    Rules stored = ((Rules.Valid) RulesReader.read(rules(hours, city).texts())).rules();
+    ConditionText kept = new ConditionText("city", null, "Burgdorf, Hanover");
+    ConditionText added = new ConditionText("city", null, "Ulm, Bonn");
 
-    assertThat(rules(hours, city)).isEqualTo(stored).hasSameHashCodeAs(stored);
-    assertThat(warnings(stored, rules(city, hours, time("fri,sun 10:00-14:00"))))
+    assertThat(warnings(rules(kept), rules(GERMANY, kept, added, added)))
         .singleElement()
+        .extracting(Warning::message)
         .asString()
-        .contains("Rule 3 matches fri all day");
+        .startsWith("Rule 3 seems to list")
+        .endsWith(" Also check rule 4.");
   }
 
   @Test
@@ -138,10 +89,6 @@ class RuleWarningsTest {
     LinkContent content =
         LinkContent.to("http://a/").withSettings(LinkSettings.NONE.withRules(rules));
     return new Link(1, 1, Keys.key("menu"), content, Instant.EPOCH, Instant.EPOCH);
-  }
-
-  private static ConditionText time(String value) {
-    return new ConditionText("time", "UTC", value);
   }
 
   /** Returns one rule for each condition. */

@@ -8,18 +8,21 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState.LinkStates;
+import gotourl.link.LinkStore;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.CodeReference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rules;
 import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.text.Utf16;
+import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
@@ -168,6 +171,7 @@ final class LinkValidator {
   /** Limits {@link #parsedTags} to less than 1 MB. */
   private static final int MAX_PARSED_TAGS = 1_024;
 
+  private final LinkStore store;
   private final UrlPolicy policy;
   private final UrlPolicy chainPolicy;
   private final ImportDomains domains;
@@ -180,7 +184,8 @@ final class LinkValidator {
   private boolean pointsToThisServer;
 
   /** Creates a validator that reports the state of each link at the time {@code now}. */
-  LinkValidator(UrlPolicy policy, ImportDomains domains, Instant now) {
+  LinkValidator(LinkStore store, UrlPolicy policy, ImportDomains domains, Instant now) {
+    this.store = store;
     this.now = now;
     this.policy = policy;
     this.chainPolicy = policy.withOwnHosts(_ -> false);
@@ -202,7 +207,7 @@ final class LinkValidator {
 
   /** Returns a validator that accepts URLs on this server. */
   LinkValidator allowingChains() {
-    return new LinkValidator(chainPolicy, domains, now);
+    return new LinkValidator(store, chainPolicy, domains, now);
   }
 
   private UrlPolicy.Checked check(String url) {
@@ -230,7 +235,7 @@ final class LinkValidator {
             ? ""
             : accepted(link, "target", link.target(), checked);
     LinkMetadata metadata = metadata(named, key, link);
-    LinkSettings settings = settings(link);
+    LinkSettings settings = settings(key, link);
     if (isCopy) {
       String text = settings.movedTo().orElseThrow();
       Optional<String> current = otherCode(named, key, link, text);
@@ -476,7 +481,7 @@ final class LinkValidator {
     };
   }
 
-  private LinkSettings settings(SourceLink link) throws InvalidRowException {
+  private LinkSettings settings(LinkKey key, SourceLink link) throws InvalidRowException {
     if (link.settings().endsBeforeItBegins()) {
       throw refused(link, "validUntil must be after validSince", Code.DATE_ORDER.of());
     }
@@ -501,13 +506,24 @@ final class LinkValidator {
     if (link.rules().isEmpty()) {
       return settings;
     }
-    return switch (RulesReader.parse(link.rules(), this::check)) {
+    return switch (RulesReader.parse(
+        link.rules(), this::check, each -> isExisting(each, key, link))) {
       case Rules.Valid(Rules rules) -> settings.withRules(rules);
       case Rules.Invalid(List<RuleFault> faults) ->
           throw refused(
               link,
               QuotedText.escaped(faults.getFirst().place() + ": " + faults.getFirst().reason()));
     };
+  }
+
+  /**
+   * Returns whether a condition was saved in the Goto that has exported the row, or in this one.
+   */
+  private boolean isExisting(Condition condition, LinkKey key, SourceLink row) {
+    return row.origin().number() != ImportOrigin.NO_NUMBER
+        || BlockingReads.find(store, key)
+            .filter(link -> link.settings().rules().contains(condition))
+            .isPresent();
   }
 
   /** Returns the checked URL, or refuses the row because of the {@code text} in this field. */

@@ -68,17 +68,13 @@ final class RedirectChanges {
   }
 
   private void checkNotation(Row.Read row) {
-    // A link with a number is from an export, which shortens hours that were entered clearly.
+    // A link with a number is from an export, so its rules have been checked when they were saved.
     if (row.link().origin().number() == ImportOrigin.NO_NUMBER
         && RulesReader.parse(row.link().rules(), UrlPolicy.Accepted::new)
             instanceof Rules.Valid(Rules rules)) {
-      RuleWarnings entered = new RuleWarnings(rules, Rules.NONE);
-      entered
+      new RuleWarnings(rules, Rules.NONE)
           .severalPlaces()
           .ifPresent(text -> pipeline.warn(row.position(), text, Code.SEVERAL_PLACES.of()));
-      entered
-          .ambiguousHours()
-          .ifPresent(text -> pipeline.warn(row.position(), text, Code.AMBIGUOUS_HOURS.of()));
     }
   }
 

@@ -256,7 +256,7 @@ public final class Transfer {
         policy,
         options,
         domains,
-        new LinkValidator(policy, domains, now),
+        new LinkValidator(store, policy, domains, now),
         conflicts,
         pipeline,
         new ServerStateImport(store, credentials, pipeline, importAudit, options.dryRun()),

@@ -94,14 +94,19 @@ class LinkMergeTest {
   }
 
   @Test
-  void anImportWarnsOfTypedRulesThatMayMeanSomethingElse() throws Exception {
-    String hours = withRule("time','name':'UTC", "sat,sun 10:00-14:00");
-
+  void anImportWarnsOfAListOfPlaces() throws Exception {
     assertThat(load(UPDATE, withRule("city", "Ulm, Bonn")))
         .anyMatch(line -> line.startsWith("several-places"));
-    assertThat(load(UPDATE, hours)).anyMatch(line -> line.startsWith("ambiguous-hours"));
-    assertThat(load(UPDATE, hours.replace("'shortCode'", "'number':5,'shortCode'")))
-        .noneMatch(line -> line.startsWith("ambiguous-hours"));
+  }
+
+  @Test
+  void ambiguousHoursAreImportedOnlyFromAnExportOrIntoALinkThatHasThem() throws Exception {
+    String hours = withRule("time','name':'UTC", "sat,sun 10:00-14:00");
+
+    assertThat(load(UPDATE, hours)).containsExactly("refused");
+    load(UPDATE, hours.replace("'shortCode'", "'number':5,'shortCode'"));
+    assertThat(link("a").settings().rules().rules()).hasSize(1);
+    assertThat(load(REPLACE, hours.replace("http://a/", "http://c/"))).containsExactly("replaced");
   }
 
   private static String withRule(String type, String value) {

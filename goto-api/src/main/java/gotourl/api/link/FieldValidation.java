@@ -73,11 +73,12 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
    */
   private UrlPolicy.Checked check(String url, Predicate<Link> isUnchanged) {
     UrlPolicy.Checked checked = access.links().check(url);
-    boolean isRepeated =
-        checked instanceof UrlPolicy.Refused
-            && edited != null
-            && access.links().findUncached(edited).filter(isUnchanged).isPresent();
+    boolean isRepeated = checked instanceof UrlPolicy.Refused && editedLinkMatches(isUnchanged);
     return isRepeated ? new UrlPolicy.Accepted(url) : checked;
+  }
+
+  private boolean editedLinkMatches(Predicate<Link> test) {
+    return edited != null && access.links().findUncached(edited).filter(test).isPresent();
   }
 
   private static String accepted(UrlPolicy.Checked checked) throws InvalidValueException {
@@ -96,7 +97,10 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
   }
 
   Rules.Parsed rules(List<RuleText> texts) {
-    return RulesReader.parse(texts, this::checkOtherTarget);
+    return RulesReader.parse(
+        texts,
+        this::checkOtherTarget,
+        condition -> editedLinkMatches(link -> link.settings().rules().contains(condition)));
   }
 
   String expiredUrl(String url) throws InvalidValueException {

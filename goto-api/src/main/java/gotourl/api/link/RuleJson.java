@@ -61,7 +61,7 @@ final class RuleJson {
   private static final JsonObject<Rule> RULE =
       new JsonObject<Rule>()
           .field(LONG_URL, Rule::target)
-          .field(conditions(CONDITION.from(Condition::text)), Rule::conditions);
+          .field(conditions(CONDITION.from(Condition::unambiguousText)), Rule::conditions);
 
   static final JsonType<Rules> RULES = rules(RULE).from(Rules::rules);
 

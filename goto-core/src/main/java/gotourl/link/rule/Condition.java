@@ -155,8 +155,7 @@ public sealed interface Condition {
           case InMainLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case InCity(String name) -> Footprint.of(name);
           case InRegion(String name) -> Footprint.of(name);
-          case During(WeeklyHours hours) ->
-              Footprint.OBJECT * (3 + hours.windows().size()) + hours.ambiguity().length();
+          case During(WeeklyHours hours) -> Footprint.OBJECT * (3 + hours.windows().size());
           case InCountry(List<String> codes) -> Footprint.OBJECT * codes.size();
           case FromAddress(List<AddressBlock> blocks) -> Footprint.OBJECT * blocks.size();
           case WithParameter(String name, String value) ->
@@ -196,6 +195,17 @@ public sealed interface Condition {
           ConditionText.of(ConditionKind.DATE, end(from) + "/" + end(until));
       case OfShare(int basisPoints) -> ConditionText.of(ConditionKind.SHARE, percent(basisPoints));
     };
+  }
+
+  /**
+   * Returns a text form that is also accepted for a new condition, which {@link #text} may not be.
+   */
+  default ConditionText unambiguousText() {
+    ConditionText text = text();
+    return this instanceof During(WeeklyHours hours)
+            && OpeningHours.isAmbiguous(joined(hours.windows()), hours.windows())
+        ? new ConditionText(text.type(), text.name(), OpeningHours.fullText(hours.windows()))
+        : text;
   }
 
   /** The groups of releases that can read a condition. */

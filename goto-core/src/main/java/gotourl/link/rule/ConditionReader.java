@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Parses one condition and reports everything that is wrong with it. */
@@ -56,10 +57,13 @@ final class ConditionReader {
 
   private final BiConsumer<String, String> fault;
   private final boolean isStored;
+  private final Predicate<Condition> isExisting;
   private boolean faulty;
 
-  private ConditionReader(boolean isStored, BiConsumer<String, String> fault) {
+  private ConditionReader(
+      boolean isStored, Predicate<Condition> isExisting, BiConsumer<String, String> fault) {
     this.isStored = isStored;
+    this.isExisting = isExisting;
     this.fault = fault;
   }
 
@@ -70,8 +74,11 @@ final class ConditionReader {
    * @param fault receives the field ({@code type}, {@code name} or {@code value}) and the error
    */
   static @Nullable Condition read(
-      ConditionText text, boolean isStored, BiConsumer<String, String> fault) {
-    return new ConditionReader(isStored, fault).read(text);
+      ConditionText text,
+      boolean isStored,
+      Predicate<Condition> isExisting,
+      BiConsumer<String, String> fault) {
+    return new ConditionReader(isStored, isExisting, fault).read(text);
   }
 
   private void refuse(String part, String reason) {
@@ -154,15 +161,25 @@ final class ConditionReader {
 
   private Condition during(String zone, String value) {
     List<TimeWindow> windows = each(value, TimeWindow::parse);
-    String ambiguity = isStored || faulty ? "" : OpeningHours.ambiguity(value, windows);
+    Condition during = new Condition.During(new WeeklyHours(zone, zone(zone), windows));
+    if (!isStored
+        && !faulty
+        && OpeningHours.isAmbiguous(value, windows)
+        && !isExisting.test(during)) {
+      refuse("value", quoted(value) + " is ambiguous; " + OpeningHours.advice(value, windows));
+    }
+    return during;
+  }
+
+  private @Nullable ZoneId zone(String name) {
     try {
-      return new Condition.During(new WeeklyHours(zone, ZoneId.of(zone), windows, ambiguity));
+      return ZoneId.of(name);
     } catch (DateTimeException unknown) {
       if (!isStored) {
         refuse(
-            "name", quoted(zone) + " is not a known time zone; use a name such as Europe/Berlin");
+            "name", quoted(name) + " is not a known time zone; use a name such as Europe/Berlin");
       }
-      return new Condition.During(new WeeklyHours(zone, null, windows, ambiguity));
+      return null;
     }
   }
 

@@ -3,6 +3,7 @@ package gotourl.link.rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
  */
 final class OpeningHours {
 
-  /** The maximum number of windows that a warning spells out. It must fit into a header. */
+  /** The maximum number of windows that an error message spells out. */
   private static final int MAX_SHOWN = 21;
 
   /** A window as it was entered. Its days or its hours can be empty. */
@@ -24,36 +25,32 @@ final class OpeningHours {
     String text() {
       return (days + " " + hours).strip();
     }
-
-    String reading() {
-      return (days.isEmpty() ? "every day" : days) + " " + (hours.isEmpty() ? "all day" : hours);
-    }
   }
 
   private OpeningHours() {}
 
-  /**
-   * Returns the end of a warning that begins with the rule's name, or an empty string if both
-   * readings of this valid value are the same.
-   */
-  static String ambiguity(String value, List<TimeWindow> windows) {
-    List<Part> parts = Stream.of(value.split(",")).map(String::strip).map(Part::of).toList();
-    List<String> usual = usualReading(parts).stream().map(Part::text).toList();
-    if (usual.stream().map(TimeWindow::parse).toList().equals(windows)) {
-      return "";
-    }
-    return usual.size() > MAX_SHOWN
-        ? "matches all day where it has no hours, and every day where it has no days. To apply the hours to the listed days, write both between all commas."
-        : "matches %s. To apply the hours to the listed days, write %s instead."
-            .formatted(
-                String.join(" and ", parts.stream().map(Part::reading).toList()),
-                String.join(",", usual));
+  /** Returns whether a valid value has other windows if it is read as opening hours. */
+  static boolean isAmbiguous(String value, List<TimeWindow> windows) {
+    return !usualReading(value).stream().map(TimeWindow::parse).toList().equals(windows);
   }
 
-  /**
-   * Combines each complete window with the days directly before it and the hours directly after.
-   */
-  private static List<Part> usualReading(List<Part> parts) {
+  /** Tells how to write each reading of an ambiguous value. */
+  static String advice(String value, List<TimeWindow> windows) {
+    List<String> usual = usualReading(value);
+    return usual.size() > MAX_SHOWN
+        ? "write both the days and the hours between all commas, as in sat 00:00-24:00,sun 10:00-14:00"
+        : "write %s to apply the hours to the listed days, or %s to keep them separate"
+            .formatted(String.join(",", usual), fullText(windows));
+  }
+
+  /** Returns a value in which every window has both days and hours, so it is never ambiguous. */
+  static String fullText(List<TimeWindow> windows) {
+    return windows.stream().map(TimeWindow::fullText).collect(Collectors.joining(","));
+  }
+
+  /** Combines each list of days with the list of hours that follows it. */
+  private static List<String> usualReading(String value) {
+    List<Part> parts = Stream.of(value.split(",")).map(String::strip).map(Part::of).toList();
     List<Part> usual = new ArrayList<>();
     int next = 0;
     while (next < parts.size()) {
@@ -62,17 +59,18 @@ final class OpeningHours {
         next++;
       }
       Part last = parts.get(next++);
-      List<Part> days = parts.subList(first, next);
-      if (last.days.isEmpty() || last.hours.isEmpty()) {
-        usual.addAll(days);
+      List<Part> listed = parts.subList(first, next);
+      List<Part> days = listed.stream().filter(part -> !part.days.isEmpty()).toList();
+      if (days.isEmpty() || last.hours.isEmpty()) {
+        usual.addAll(listed);
         continue;
       }
       while (next < parts.size() && parts.get(next).days.isEmpty()) {
         next++;
       }
-      List<Part> hours = parts.subList(first + days.size() - 1, next);
+      List<Part> hours = parts.subList(first + listed.size() - 1, next);
       days.forEach(day -> hours.forEach(each -> usual.add(new Part(day.days, each.hours))));
     }
-    return usual;
+    return usual.stream().map(Part::text).toList();
   }
 }

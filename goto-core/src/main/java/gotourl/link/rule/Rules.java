@@ -60,6 +60,10 @@ public record Rules(List<Rule> rules) {
     return rules.stream().map(Rule::text).toList();
   }
 
+  public boolean contains(Condition condition) {
+    return rules.stream().anyMatch(rule -> rule.conditions().contains(condition));
+  }
+
   public boolean isEmpty() {
     return rules.isEmpty();
   }
@@ -154,7 +158,7 @@ public record Rules(List<Rule> rules) {
       for (Condition condition : rule.conditions()) {
         conditions.add(
             new Explanation.OfCondition(
-                condition.text(),
+                condition.unambiguousText(),
                 condition.holds(ranked, index),
                 condition.describeTestedValue(ranked, index)));
       }

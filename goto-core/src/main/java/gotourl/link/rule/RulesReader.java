@@ -12,6 +12,7 @@ import gotourl.link.url.UrlPolicy.Refused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +29,33 @@ public final class RulesReader {
   private static final int MAX_STORED_BYTES = MAX_UTF_8_BYTES * Rules.MAX_CHARS;
 
   private final Function<String, Checked> targetCheck;
+  private final Predicate<Condition> isExisting;
   private final boolean isStored;
   private final List<RuleFault> faults = new ArrayList<>();
 
-  private RulesReader(Function<String, Checked> targetCheck, boolean isStored) {
+  private RulesReader(
+      Function<String, Checked> targetCheck, Predicate<Condition> isExisting, boolean isStored) {
+    this.isExisting = isExisting;
     this.targetCheck = targetCheck;
     this.isStored = isStored;
   }
 
-  /** Parses the rules in a request and checks their targets with the given function. */
+  /** Parses new rules and checks their targets with the given function. */
   public static Parsed parse(List<RuleText> texts, Function<String, Checked> targetCheck) {
-    return new RulesReader(targetCheck, false).parse(texts);
+    return parse(texts, targetCheck, _ -> false);
+  }
+
+  /**
+   * Parses rules that may repeat stored conditions.
+   *
+   * @param isExisting whether a condition with {@linkplain OpeningHours ambiguous hours} has been
+   *     saved before, and is therefore accepted. It is called for no other condition.
+   */
+  public static Parsed parse(
+      List<RuleText> texts,
+      Function<String, Checked> targetCheck,
+      Predicate<Condition> isExisting) {
+    return new RulesReader(targetCheck, isExisting, false).parse(texts);
   }
 
   /**
@@ -46,12 +63,12 @@ public final class RulesReader {
    * Neither does the URL policy, because the chosen target is checked on every redirect anyway.
    */
   public static Parsed read(List<RuleText> texts) {
-    return new RulesReader(Accepted::new, true).parse(texts);
+    return new RulesReader(Accepted::new, _ -> true, true).parse(texts);
   }
 
   /** Returns whether rules with new targets are within the length limits of a request. */
   public static boolean fits(Rules rules) {
-    return new RulesReader(Accepted::new, false).parse(rules.texts()) instanceof Valid;
+    return parse(rules.texts(), Accepted::new, _ -> true) instanceof Valid;
   }
 
   private void refuse(String place, String reason) {
@@ -152,6 +169,7 @@ public final class RulesReader {
           ConditionReader.read(
               text.conditions().get(i),
               isStored,
+              isExisting,
               (part, reason) -> refuse(place, "conditions[" + at + "]." + part, reason));
       if (condition != null) {
         conditions.add(condition);

@@ -97,9 +97,20 @@ record TimeWindow(int firstDay, int days, int start, int minutes) {
   /** Returns the canonical text. It must never change, because {@link Rule#id} hashes it. */
   @Override
   public String toString() {
-    String names = DAYS.get(firstDay) + (days > 1 ? "-" + DAYS.get((firstDay + days - 1) % 7) : "");
-    String hours = time(start) + "-" + time((start + minutes - 1) % DAY + 1);
-    return minutes == DAY ? names : days == 7 ? hours : names + " " + hours;
+    return minutes == DAY ? dayNames() : days == 7 ? hours() : fullText();
+  }
+
+  /** Returns a text that has both the days and the hours. */
+  String fullText() {
+    return dayNames() + " " + hours();
+  }
+
+  private String dayNames() {
+    return DAYS.get(firstDay) + (days > 1 ? "-" + DAYS.get((firstDay + days - 1) % 7) : "");
+  }
+
+  private String hours() {
+    return time(start) + "-" + time((start + minutes - 1) % DAY + 1);
   }
 
   private static String time(int minute) {

@@ -14,26 +14,11 @@ import org.jspecify.annotations.Nullable;
  * The times at which the clocks of a zone show a time in one of these windows.
  *
  * @param zone null if this JDK lacks the stored zone, in which case no time matches
- * @param ambiguity the {@linkplain OpeningHours#ambiguity warning} about the entered text. It is
- *     not stored, so {@link #equals} ignores it.
  */
-record WeeklyHours(
-    String zoneName, @Nullable ZoneId zone, List<TimeWindow> windows, String ambiguity) {
+record WeeklyHours(String zoneName, @Nullable ZoneId zone, List<TimeWindow> windows) {
 
   /** The epoch began on a Thursday. */
   private static final int EPOCH_MINUTE = 3 * TimeWindow.DAY;
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof WeeklyHours hours
-        && zoneName.equals(hours.zoneName)
-        && windows.equals(hours.windows);
-  }
-
-  @Override
-  public int hashCode() {
-    return 31 * zoneName.hashCode() + windows.hashCode();
-  }
 
   boolean contains(Instant at) {
     if (zone == null) {

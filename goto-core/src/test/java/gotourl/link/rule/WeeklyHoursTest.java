@@ -123,6 +123,7 @@ class WeeklyHoursTest {
             ConditionReader.read(
                 new ConditionText("time", zone, value),
                 false,
+                _ -> false,
                 (part, reason) -> errors.add(part + ": " + reason)))
         .isNull();
     assertThat(errors).singleElement().asString().startsWith(error);
@@ -146,6 +147,7 @@ class WeeklyHoursTest {
   private static Condition.During stored(String zone, String value) {
     return (Condition.During)
         Objects.requireNonNull(
-            ConditionReader.read(new ConditionText("time", zone, value), true, (_, _) -> {}));
+            ConditionReader.read(
+                new ConditionText("time", zone, value), true, _ -> false, (_, _) -> {}));
   }
 }

@@ -194,7 +194,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     /** An ambiguous table could also be a {@code _redirects} file. */
     POSSIBLE_REDIRECTS_FILE,
     SEVERAL_PLACES,
-    AMBIGUOUS_HOURS,
     /** The values are ignored columns with UTM parameters that a target lacks. */
     IGNORED_UTM,
 

@@ -65,6 +65,34 @@ class ApiRulesTest {
   }
 
   @Test
+  void ambiguousHoursAreRefusedUnlessTheLinkHasThem() throws IOException {
+    String ambiguous = hours("sat,sun 10:00-14:00");
+    assertThat(make("[" + ambiguous + "]").errors())
+        .singleElement()
+        .asString()
+        .contains("rules[0].conditions[0].value", "sat 10:00-14:00,sun 10:00-14:00");
+    make("[" + hours("sat 00:00-24:00,sun 10:00-14:00") + "]");
+
+    String moved = "{\"rules\": [" + hours("mon") + "," + ambiguous + "]}";
+    assertThat(client.patch(DOCS, moved).status()).isEqualTo(200);
+    assertThat(client.patch(DOCS, moved.replace("14:00", "15:00")).problem()).isEqualTo("refused");
+  }
+
+  @Test
+  void hoursAreReturnedInAFormThatAnotherLinkAccepts() throws IOException {
+    String value = "sat 00:00-24:00,sun 10:00-14:00";
+
+    assertThat(make("[" + hours(value) + "]").response().body()).contains(value);
+  }
+
+  private static String hours(String value) {
+    return """
+    {"longUrl": "https://example.org/x", "conditions": [{"type": "time", "name": "UTC", "value": "%s"}]}
+    """
+        .formatted(value);
+  }
+
+  @Test
   void aRuleKeepsItsIdWhenItMovesAndALinkWithoutRulesHasNoIds() throws IOException {
     List<?> ids = (List<?>) requireNonNull(make(RULES).field("ruleIds"));
     assertThat(ids).hasSameSizeAs(client.get(DOCS).list("rules")).doesNotHaveDuplicates();
