@@ -42,13 +42,13 @@ browserTest(
     await rule.getByRole('button', { name: 'the device is' }).click();
     await rule.getByRole('checkbox', { name: 'an iPhone or iPad' }).check();
     await rule.getByRole('button', { name: 'Add condition' }).click();
-    await rule.getByLabel('Condition 2', { exact: true }).selectOption('the preferred language is');
-    await rule.getByRole('button', { name: 'the preferred language is' }).click();
+    await rule.getByLabel('Condition 2', { exact: true }).selectOption('a main language is');
+    await rule.getByRole('button', { name: 'a main language is' }).click();
     await rule.getByRole('searchbox').fill('germ');
     await rule.getByRole('searchbox').press('Enter');
-    await rule.getByRole('button', { name: 'the preferred language is German' }).waitFor();
+    await rule.getByRole('button', { name: 'a main language is German' }).waitFor();
     await rule.getByLabel('redirect to').fill('https://example.org/app');
-    assert.deepEqual(await save(fixture, 'sentence'), [RULE('app', IOS, { type: 'preferredLanguage', value: 'de' })]);
+    assert.deepEqual(await save(fixture, 'sentence'), [RULE('app', IOS, { type: 'mainLanguage', value: 'de' })]);
   },
 );
 
@@ -75,7 +75,7 @@ browserTest('days and hours are picked, and the tester shows the time in their z
   assert.equal(await page.locator('.hours').count(), 2);
 });
 
-browserTest('a list of cities gets a warning, but picked hours do not', async (fixture) => {
+browserTest('a list of cities gets a warning, and a whole day can come before other hours', async (fixture) => {
   const { page } = fixture;
   await open(fixture, 'weekend', [
     RULE('open', { type: 'time', name: 'UTC', value: 'sat' }, { type: 'city', value: 'Ulm' }),
@@ -85,7 +85,8 @@ browserTest('a list of cities gets a warning, but picked hours do not', async (f
   await page.getByLabel('from', { exact: true }).nth(1).fill('10:00');
   await page.getByLabel('until', { exact: true }).nth(1).fill('14:00');
   await page.getByPlaceholder('Munich').first().fill('Ulm, Bonn');
-  assert.match(JSON.stringify(await save(fixture, 'weekend')), /sat,sun 10:00-14:00/);
+  assert.match(JSON.stringify(await save(fixture, 'weekend')), /sat 00:00-24:00,sun 10:00-14:00/);
+  assert.equal(await page.getByLabel('from', { exact: true }).first().inputValue(), '');
   await page.getByText(/add a separate rule for each\.$/).waitFor();
 });
 
@@ -179,19 +180,19 @@ browserTest('"Test rules" shows where a visitor would be redirected, and which c
   const answer = page.getByRole('status').filter({ hasText: 'This visitor is redirected to' });
   await answer.getByText('https://example.org/own').waitFor();
   await answer.getByText('the browser does not accept this language').waitFor();
-  await page.getByRole('combobox', { name: 'Language' }).selectOption('German');
+  await page.getByRole('combobox', { name: /^Language/ }).selectOption('German');
   await answer.getByText('Rule 1 applies').waitFor();
   await eventually(() => answer.getByText('https://example.org/app').first().isVisible(), true);
 });
 
-browserTest('a language rule can be changed to the preferred language, which the tester ranks', async (fixture) => {
+browserTest('a link that ranks languages can get more such rules, which the tester ranks', async (fixture) => {
   const { page } = fixture;
   const prefers = (/** @type {string} */ value) => RULE(value, { type: 'preferredLanguage', value });
   await open(fixture, 'rank', [RULE('en', { type: 'language', value: 'en' }), prefers('fr')]);
   const typeOf = (/** @type {string} */ name) =>
     page.getByRole('group', { name }).getByLabel('Condition 1', { exact: true });
-  await typeOf('Rule 1').selectOption('the preferred language is');
-  assert.equal(await typeOf('Rule 2').locator('option[value="language"]').count(), 0);
+  await typeOf('Rule 1').selectOption('preferredLanguage');
+  await eventually(() => typeOf('Rule 2').locator('option[value="language"]').count(), 0);
   assert.deepEqual(await save(fixture, 'rank'), [prefers('en'), prefers('fr')]);
 
   await page.getByText('Test rules').click();
@@ -199,6 +200,20 @@ browserTest('a language rule can be changed to the preferred language, which the
   await page.getByRole('combobox', { name: 'Second language' }).selectOption('en');
   await page.getByText('the browser prefers the language of another rule').waitFor();
   await page.getByText('Rule 2 applies').waitFor();
+});
+
+browserTest('the tester weights a second language as browsers do', async (fixture) => {
+  const { page } = fixture;
+  const main = (/** @type {string} */ value) => RULE(value, { type: 'mainLanguage', value });
+  await open(fixture, 'main', [main('de'), main('fr-CH')]);
+  await page.getByText('Test rules').click();
+  assert.equal(await page.locator('option[value="preferredLanguage"]').count(), 0);
+  await page.getByRole('combobox', { name: /^Language/ }).selectOption('fr-CH');
+  await page.getByRole('combobox', { name: 'Second language' }).selectOption('de');
+  await page.getByText('Rule 2 applies').waitFor();
+  await page.getByText('not a main language of the browser').waitFor();
+  await page.getByRole('combobox', { name: /^Language/ }).selectOption('fr');
+  await page.getByText('Rule 1 applies').waitFor();
 });
 
 browserTest(

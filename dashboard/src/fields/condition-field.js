@@ -7,7 +7,7 @@ import { countries, languageOf, languages } from '../ui/names.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { choiceField } from './multi-select.js';
-import { endsOf, isAboutLanguage, isComplete, period, typesFor, valuesOf, withType } from './conditions.js';
+import { endsOf, isAboutLanguage, isComplete, period, valuesOf, withType } from './conditions.js';
 import { hoursField } from './hours-field.js';
 import { textOf } from './link-fields.js';
 import { browsers, devices, nameOf } from './names.js';
@@ -20,6 +20,7 @@ import { browsers, devices, nameOf } from './names.js';
  * @property {string} id
  * @property {number} number the position, starting at 1
  * @property {Condition} condition
+ * @property {Type[]} types the types that it can be given
  * @property {(how: (condition: Condition) => Condition) => void} change
  */
 
@@ -39,11 +40,11 @@ const toggled = (/** @type {string[]} */ values, /** @type {string} */ value) =>
 
 /** @param {Field} field */
 export function conditionField(field) {
-  const { id, number, condition, change } = field;
+  const { id, number, condition, types, change } = field;
   const { type } = condition;
   return html`<select aria-label=${t.rules.condition(number)} id=${id}
       @change=${(/** @type {Event} */ event) => change((now) => withType(now, /** @type {Type} */ (textOf(event))))}>
-      ${typesFor(condition).map((each) => html`<option value=${each} .selected=${live(each === type)}>${t.rules.conditions[each].label}</option>`)}
+      ${types.map((each) => html`<option value=${each} .selected=${live(each === type)}>${t.rules.conditions[each].label}</option>`)}
     </select>
     ${valueField(field)}
     <span>${t.rules.conditions[type].end || nothing}</span>

@@ -35,13 +35,15 @@ export const EMPTY = {
   address: { type: 'address', value: '' },
 };
 
-/** The types of new conditions. English as a "language" matches nearly every browser, and "mainLanguage" is for imports. */
+/** The types of new conditions. The other two for languages also match one that the browser accepts only as a fallback. */
 export const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter(
-  (type) => type !== 'language' && type !== 'mainLanguage',
+  (type) => type !== 'language' && type !== 'preferredLanguage',
 );
 
-/** Returns the types that a condition can be given, which include its own. */
-export const typesFor = (/** @type {Condition} */ { type }) => [...new Set([...types, type])];
+/** Returns the types that a condition can be given, which include those that the link's rules already use. */
+export const typesFor = (/** @type {Rule[]} */ rules) => [
+  ...new Set([...types, ...rules.flatMap(({ conditions }) => conditions.map(({ type }) => type))]),
+];
 
 export const isAboutLanguage = (/** @type {Condition} */ { type }) => /language$/i.test(type);
 

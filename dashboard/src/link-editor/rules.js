@@ -10,7 +10,7 @@ import { hasFeature } from '../api/session.js';
 import { t, withMarkup } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { conditionField } from '../fields/condition-field.js';
-import { EMPTY, isTarget, ruleText, types } from '../fields/conditions.js';
+import { EMPTY, isTarget, ruleText, types, typesFor } from '../fields/conditions.js';
 import { textOf } from '../fields/link-fields.js';
 import { isUnfinished } from '../fields/rules-draft.js';
 import { abTestTable } from '../fields/ab-test.js';
@@ -157,6 +157,7 @@ function ruleField(row, place, draft, notes) {
   const number = place + 1;
   /** @type {Change} */
   const change = (how) => draft.edit(row, how);
+  const offered = typesFor(draft.rows.map((each) => each.rule));
   const addCondition = () => {
     const unused = types.find((type) => !rule.conditions.some((each) => each.type === type)) ?? 'device';
     change(({ conditions }) => ({ conditions: [...conditions, EMPTY[unused]] }));
@@ -169,7 +170,7 @@ function ruleField(row, place, draft, notes) {
       <button type="button" class="bare" aria-label=${t.rules.remove(number)} @click=${() => removeRule(row, draft)}
         >${icon('bin')}</button>
     </div>
-    ${rule.conditions.map((condition, index) => conditionLine(row, condition, index, change))}
+    ${rule.conditions.map((condition, index) => conditionLine(row, condition, index, change, offered))}
     ${isAbTest(rule) && place > 0 ? html`<p class="hint">${t.rules.shareOfRest}</p>` : nothing}
     ${rule.conditions.length > 0 ? nothing : html`<p class="hint"><strong>${t.rules.missing.conditions}</strong></p>`}
     <button type="button" class="bare add-condition" id=${idOf(row, 'add')} ?disabled=${rule.conditions.length >= MAX_CONDITIONS}
@@ -189,8 +190,9 @@ function ruleField(row, place, draft, notes) {
  * @param {Condition} condition
  * @param {number} index
  * @param {Change} change
+ * @param {Condition['type'][]} offered
  */
-function conditionLine(row, condition, index, change) {
+function conditionLine(row, condition, index, change, offered) {
   const removeCondition = () => {
     change(({ conditions }) => ({ conditions: conditions.toSpliced(index, 1) }));
     focusOn(`#${idOf(row, 'add')}`);
@@ -204,6 +206,7 @@ function conditionLine(row, condition, index, change) {
       id: idOf(row, `condition-${index}`),
       number: index + 1,
       condition,
+      types: offered,
       change: (how) =>
         change(({ conditions }) => ({ conditions: conditions.map((each, at) => (at === index ? how(each) : each)) })),
     })}${placeWarning([condition])}</div>

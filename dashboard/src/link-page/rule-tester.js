@@ -45,13 +45,22 @@ let isOpen = false;
 const uses = (/** @type {import('../types.js').Rule[]} */ rules, /** @type {string} */ kind) =>
   rules.some(({ conditions }) => conditions.some((condition) => condition.type === kind));
 
+const usesLanguage = (/** @type {import('../types.js').Rule[]} */ rules) =>
+  rules.some(({ conditions }) => conditions.some(isAboutLanguage));
+
+/** Returns the header that Chrome sends for these languages. It adds de after de-CH, and lowers each weight by 0.1. */
+function acceptLanguage(/** @type {string[]} */ codes) {
+  const all = new Set(codes.filter(Boolean).flatMap((code) => [code, code.replace(/-.*/, '')]));
+  return [...all].map((code, index) => (index === 0 ? code : `${code};q=0.${10 - index}`)).join(',');
+}
+
 /** @param {Link} link */
 function visitorQuery({ domain, rules }) {
   const { browser, userAgent, lang, secondLang, country, query, at } = visitor;
   return {
     domain,
     ua: browser === OTHER ? userAgent : browser || navigator.userAgent,
-    lang: secondLang && uses(rules, 'preferredLanguage') ? `${lang},${secondLang};q=0.5` : lang,
+    lang: acceptLanguage(usesLanguage(rules) ? [lang, secondLang] : [lang]),
     country,
     region: visitor.region,
     city: visitor.city,
@@ -86,7 +95,7 @@ function form({ rules }) {
     ${choose('browser', texts.device, [['', texts.thisBrowser], ...BROWSERS, [OTHER, texts.otherBrowser]])}
     ${visitor.browser === OTHER ? type('userAgent', texts.userAgent) : nothing}
     ${choose('lang', texts.language, languageOptions)}
-    ${uses(rules, 'preferredLanguage') ? choose('secondLang', texts.secondLanguage, languageOptions) : nothing}
+    ${usesLanguage(rules) ? choose('secondLang', texts.secondLanguage, languageOptions) : nothing}
     ${choose('country', texts.country, [['', texts.anyCountry], ...countries()])}
     ${uses(rules, 'region') ? type('region', t.statistics.of.region) : nothing}
     ${uses(rules, 'city') ? type('city', t.statistics.of.city) : nothing}
@@ -179,10 +188,11 @@ function factText({ type: kind, holds, fact }) {
       return day < 0 ? fact : texts.is(`${dayName(day)} ${value}`);
     }
     case 'mainLanguage':
+      return holds ? texts.main : texts.notMain;
     case 'language':
       return holds ? texts.accepted : texts.notAccepted;
     case 'preferredLanguage':
-      return holds ? texts.preferred : value === 'rule' ? texts.outranked : texts.notAccepted;
+      return holds ? texts.accepted : value === 'rule' ? texts.outranked : texts.notAccepted;
     case 'query':
       return holds ? texts.found : texts.notFound;
     case 'share':

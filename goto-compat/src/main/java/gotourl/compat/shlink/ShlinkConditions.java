@@ -111,15 +111,17 @@ final class ShlinkConditions {
   }
 
   /**
-   * Goto has three conditions for languages. One that the link already has keeps its type, and a
-   * link that was imported from Shlink keeps Shlink's meaning for further ones.
+   * Goto has three conditions for languages. One that the link already has keeps its type. A new
+   * one has Shlink's meaning, unless it must be ranked against the link's preferred languages.
    */
   private static Object language(String language, List<Map<String, @Nullable Object>> current) {
-    boolean hasMain = current.stream().anyMatch(each -> "mainLanguage".equals(each.get("type")));
-    return Stream.of(own("language", language), own("preferredLanguage", language))
+    boolean isRanked =
+        current.stream().anyMatch(each -> "preferredLanguage".equals(each.get("type")));
+    return Stream.of("language", "preferredLanguage", "mainLanguage")
+        .map(type -> own(type, language))
         .filter(each -> current.stream().anyMatch(each::equals))
         .findFirst()
-        .orElse(own(hasMain ? "mainLanguage" : "preferredLanguage", language));
+        .orElse(own(isRanked ? "preferredLanguage" : "mainLanguage", language));
   }
 
   private static String singleValue(ShlinkBody condition) throws ApiException {

@@ -180,6 +180,20 @@ class ShlinkLinksTest {
   }
 
   @Test
+  void aNewLanguageRuleIgnoresFallbackLanguages() throws IOException {
+    admin.create("a");
+    String rules =
+        """
+        {'redirectRules': [{'longUrl': 'https://example.org/de', 'conditions': [
+          {'type': 'language', 'matchValue': 'de'}]}]}
+        """;
+
+    admin.send("POST", "short-urls/a/redirect-rules", rules).assertStatus(200);
+
+    assertThat(shlink.stored("a").settings().rules().texts().toString()).contains("mainLanguage");
+  }
+
+  @Test
   void savingTheRulesThatWereReadChangesNothing() throws IOException {
     admin.create("a");
     shlink.edit(
