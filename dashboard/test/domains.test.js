@@ -97,3 +97,13 @@ browserTest('a www. name keeps serving the default domain’s links', async ({ p
   await page.getByRole('heading', { name: 'Set up www.both.example' }).waitFor();
   assert.equal((await server.call('GET', 'domains/www.both.example')).useDefaultLinks, true);
 });
+
+browserTest('a CNAME record has an alternative, because the domain may be an apex', async ({ page }) => {
+  await page.route('**/api/v1/server', async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), baseUrl: 'https://go.example.org' } }),
+  );
+  await page.reload();
+  await add(page, 'brand.co.uk');
+  await page.getByText('CNAME', { exact: true }).waitFor();
+  await page.getByText('add an A record with the IP address of go.example.org instead').waitFor();
+});

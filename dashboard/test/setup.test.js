@@ -131,6 +131,16 @@ browserTest('the steps keep a typed port, and never have an invalid domain', asy
   }
 });
 
+browserTest('the steps for Compose have a hint about IPv6, also behind a proxy', async ({ page }) => {
+  await page.goto('/-/#/settings?part=server');
+  await page.getByRole('button', { name: 'Set up: Domain' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('A reverse proxy is in front').check();
+  await dialog.getByLabel('Docker Compose').check();
+  await dialog.getByText('GOTO_TRUST_PROXY').waitFor();
+  await dialog.getByText('Keep IPv6 addresses').waitFor();
+});
+
 browserTest('results from a database that was loaded after the page get its link', async ({ page }) => {
   const session = await (await page.request.get('/-/api/v1/session')).json();
   const features = { ...session.features, geoipDatabase: false, geoipAttribution: false };
@@ -251,6 +261,11 @@ test('a container trusts a proxy on its machine by a subnet, and closes its publ
     assert.match(text, /"127.0.0.1:3000:3000"\n.*GOTO_TRUST_PROXY: "(.*)"\n.*subnet: \1\n.*compose down/);
   }
   assert.doesNotMatch(steps(serverWith(), { ...choices, proxyAddress: '10.0.0.5' }).join(), /ports|subnet/);
+});
+
+test('the service finds its credentials without the specifier that needs systemd 251', () => {
+  const choices = { features: ['backups'], installation: 'service', storage: 'bucket', bucket: 'b', endpoint: '' };
+  assert.match(steps(serverWith(), choices).join('\n'), /_FILE=\/run\/credentials\/goto\.service\/aws$/m);
 });
 
 test('values are quoted for the shell and for Compose', () => {

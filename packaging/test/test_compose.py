@@ -43,11 +43,15 @@ class DockerGuideTest(unittest.TestCase):
             with self.subTest(example=example):
                 self.assertNotEqual(self.merge(example), original)
 
-    def test_proxy_example_trusts_its_network_and_replaces_the_public_port(self):
-        [project] = [self.merge(example) for example in self.EXAMPLES if "GOTO_TRUST_PROXY" in example]
-        server = project["services"]["goto"]
-        [network] = project["networks"]["default"]["ipam"]["config"]
-        self.assertEqual(server["environment"]["GOTO_TRUST_PROXY"], network["subnet"])
+    def test_proxy_examples_trust_all_their_subnets(self):
+        projects = [self.merge(example) for example in self.EXAMPLES if "GOTO_TRUST_PROXY" in example]
+        self.assertEqual(len(projects), 2)
+        for project in projects:
+            subnets = [network["subnet"] for network in project["networks"]["default"]["ipam"]["config"]]
+            self.assertEqual(project["services"]["goto"]["environment"]["GOTO_TRUST_PROXY"], ",".join(subnets))
+
+    def test_example_for_a_proxy_on_the_host_replaces_the_public_port(self):
+        [server] = [self.merge(example)["services"]["goto"] for example in self.EXAMPLES if "127.0.0.1" in example]
         [public] = load_services("compose.yaml")["goto"]["ports"]
         self.assertEqual([port for port in server["ports"] if port != public], [{**public, "host_ip": "127.0.0.1"}])
 

@@ -1,6 +1,6 @@
 // The DNS record that points a domain to this server.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { t } from '../texts.js';
 import { isLoopback } from '../urls/parse.js';
 
@@ -17,7 +17,8 @@ export function hostIn(/** @type {string} */ text) {
 }
 
 /**
- * Returns the record for a domain. A subdomain can use a CNAME, but an apex domain needs the server's IP address.
+ * Returns the record for a domain. A subdomain can use a CNAME, but an apex domain needs the server's IP address. An apex
+ * such as brand.co.uk looks like a subdomain, so `dnsStep` names the alternative.
  *
  * @param {string} domain
  * @param {string} server the server's public host
@@ -47,5 +48,6 @@ export function dnsStep(domain, server) {
       <div><dt>${texts.type}</dt><dd><code>${type}</code></dd></div>
       <div><dt>${texts.name}</dt><dd><code>${domain}</code></dd></div>
       <div><dt>${texts.value}</dt><dd>${value ? html`<code>${value}</code>` : description}</dd></div>
-    </dl>`;
+    </dl>
+    ${type === 'CNAME' && domain.includes('.') ? html`<p class="hint">${texts.apexAlternative(server)}</p>` : nothing}`;
 }

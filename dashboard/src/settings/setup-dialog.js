@@ -205,7 +205,7 @@ class Setup {
         ${isCommand ? html`<li>${texts.restart}${opensPorts ? html`<p class="hint">${texts.lowPorts}</p>` : nothing}</li>` : nothing}
         ${hasDomain ? html`<li class="domain-url">${texts.signInAt} <a href=${url} target="_blank" rel="noopener">${url}</a></li>` : nothing}
       </ol>
-      ${hasDomain && choices.installation === 'compose' && !choices.hasProxy ? html`<p class="hint">${texts.dockerIpv6}</p>` : nothing}`;
+      ${hasDomain && choices.installation === 'compose' ? html`<p class="hint">${texts.dockerIpv6}</p>` : nothing}`;
   }
 }
 

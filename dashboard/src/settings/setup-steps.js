@@ -130,7 +130,11 @@ function bucketSteps({ installation, region }) {
     {
       action: 'editUnit',
       place: 'systemctl edit goto',
-      lines: ['[Service]', `LoadCredential=aws:${CREDENTIALS}`, 'Environment=AWS_SHARED_CREDENTIALS_FILE=%d/aws'],
+      lines: [
+        '[Service]',
+        `LoadCredential=aws:${CREDENTIALS}`,
+        'Environment=AWS_SHARED_CREDENTIALS_FILE=/run/credentials/goto.service/aws',
+      ],
     },
     { action: 'runAsRoot', lines: [`chmod 600 ${CREDENTIALS}`] },
   ];

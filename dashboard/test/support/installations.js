@@ -120,7 +120,7 @@ export class Service extends Installation {
     const [file, dropIn] = Object.values(this.places);
     const unit = [source('packaging/goto.service'), ...dropIn].join('\n');
     const credentials = assignments(unit, /^LoadCredential=([\w-]+):(.*)$/gm);
-    const resolved = unit.replace(/%d\/([\w-]+)/g, (_, name) => credentials[name]);
+    const resolved = unit.replace(/\/run\/credentials\/goto\.service\/([\w-]+)/g, (_, name) => credentials[name]);
     const environment = assignments(resolved, /^Environment=(\w+)=(.*)$/gm);
     return this.run(['set -a', ...file, 'exec "$PROGRAM" serve'].join('\n'), { ...variables, ...environment });
   }

@@ -179,11 +179,11 @@ export const settings = {
       disable: 'Deaktivieren',
       disableTitle: (name) => `${name} deaktivieren?`,
       disableText:
-        'Der Benutzer wird abgemeldet. Seine API-Schlüssel und seine Einladung werden endgültig widerrufen. Seine Links bleiben erhalten. Von ihm geteilte Statistiken bleiben öffentlich, bis Sie sie unter „Geteilte Statistiken“ widerrufen.',
+        'Der Benutzer wird abgemeldet. Seine persönlichen API-Schlüssel und seine Einladung werden endgültig widerrufen. Schlüssel, die er unter „Einstellungen > API-Schlüssel“ erstellt hat, bleiben gültig. Seine Links bleiben erhalten. Von ihm geteilte Statistiken bleiben öffentlich, bis Sie sie unter „Geteilte Statistiken“ widerrufen.',
       disabled: (name) => `${name} deaktiviert.`,
       deleteTitle: (name) => `${name} endgültig löschen?`,
       deleteText:
-        'Der Benutzer und seine API-Schlüssel verlieren sofort den Zugriff. Seine Links bleiben erhalten. Von ihm geteilte Statistiken bleiben öffentlich, bis Sie sie unter „Geteilte Statistiken“ widerrufen.',
+        'Der Benutzer und seine persönlichen API-Schlüssel verlieren sofort den Zugriff. Schlüssel, die er unter „Einstellungen > API-Schlüssel“ erstellt hat, bleiben gültig. Seine Links bleiben erhalten. Von ihm geteilte Statistiken bleiben öffentlich, bis Sie sie unter „Geteilte Statistiken“ widerrufen.',
       deleted: (name) => `${name} gelöscht.`,
       deleteExternalText:
         'Beim nächsten Single Sign-on wird ein neuer Benutzer erstellt. Um die Person auszusperren, deaktivieren Sie den Benutzer.',
@@ -207,7 +207,7 @@ export const settings = {
       },
       resetTitle: (name) => `Passwort von ${name} zurücksetzen`,
       resetText:
-        'Sobald der Link verwendet wird, werden das bisherige Passwort, die Passkeys, Sitzungen und API-Schlüssel des Benutzers ungültig.',
+        'Sobald der Link verwendet wird, werden das bisherige Passwort, die Passkeys, Sitzungen und persönlichen API-Schlüssel des Benutzers ungültig.',
       revokeNow: 'Sofort widerrufen',
       revokeNowHint: 'Wählen Sie dies, wenn jemand anderes das Passwort kennen könnte.',
       createLink: 'Link erstellen',
@@ -366,6 +366,8 @@ export const settings = {
       value: 'Wert',
       serverAddress: 'die IP-Adresse dieses Servers',
       addressOf: (host) => `die IP-Adresse von ${host}`,
+      apexAlternative: (host) =>
+        `Ist dies die Domain, die Sie registriert haben, fügen Sie stattdessen einen A-Eintrag mit der IP-Adresse von ${host} hinzu.`,
       certificate: 'Fügen Sie die Domain Ihrem TLS-Zertifikat oder Reverse-Proxy hinzu.',
       ready: (domain) => `${domain} ist bereit`,
       test: 'Ausprobieren:',
@@ -571,7 +573,7 @@ export const settings = {
       restart:
         'Stoppen Sie den Server und starten Sie ihn im selben Verzeichnis neu. Verwenden Sie diese Einstellungen auch bei jedem späteren Start.',
       dockerIpv6:
-        'Hat die Domain einen AAAA-Eintrag, verbirgt Docker die IP-Adressen von IPv6-Besuchern. Abhilfe finden Sie unter „Keep IPv6 addresses“ in docs/run/docker.md.',
+        'Hat die Domain einen AAAA-Eintrag, kann Docker die IP-Adressen von IPv6-Besuchern verbergen. Abhilfe finden Sie unter „Keep IPv6 addresses“ in docs/run/docker.md.',
       lowPorts: 'Unter Linux brauchen die Ports 80 und 443 root oder CAP_NET_BIND_SERVICE.',
       signInAt: 'Ihre Kurzlinks und das Dashboard ziehen auf die neue Domain um. Melden Sie sich dort an:',
       copy: 'Kopieren',

@@ -174,11 +174,11 @@ export const settings = {
       disable: 'Disable',
       disableTitle: (/** @type {string} */ name) => `Disable ${name}?`,
       disableText:
-        'The user is signed out, and their API keys and invitation are permanently revoked. Their links are kept. Statistics that they have shared stay public until you revoke them under Shared statistics.',
+        'The user is signed out, and their personal API keys and invitation are permanently revoked. Keys that they created under Settings > API keys stay valid. Their links are kept. Statistics that they have shared stay public until you revoke them under Shared statistics.',
       disabled: (/** @type {string} */ name) => `${name} disabled.`,
       deleteTitle: (/** @type {string} */ name) => `Permanently delete ${name}?`,
       deleteText:
-        'The user and their API keys lose access immediately. Their links are kept. Statistics that they have shared stay public until you revoke them under Shared statistics.',
+        'The user and their personal API keys lose access immediately. Keys that they created under Settings > API keys stay valid. Their links are kept. Statistics that they have shared stay public until you revoke them under Shared statistics.',
       deleted: (/** @type {string} */ name) => `${name} deleted.`,
       deleteExternalText: 'Their next single sign-on creates a new user. To keep them out, disable the user instead.',
       groups: 'Groups',
@@ -199,13 +199,13 @@ export const settings = {
         proxy: 'This user’s role comes from the -user-scopes file, and their groups come from the proxy.',
       },
       resetTitle: (/** @type {string} */ name) => `Reset the password of ${name}`,
-      resetText: 'Using the link ends the user’s current password, passkeys, sessions and API keys.',
+      resetText: 'Using the link ends the user’s current password, passkeys, sessions and personal API keys.',
       revokeNow: 'Revoke them now',
       revokeNowHint: 'Select this if someone else may know the password.',
       createLink: 'Create link',
       removePassword: 'Remove password',
       removePasswordTitle: (/** @type {string} */ name) => `Remove the password of ${name}?`,
-      removePasswordText: 'The user’s password, passkeys, sessions and API keys are permanently revoked.',
+      removePasswordText: 'The user’s password, passkeys, sessions and personal API keys are permanently revoked.',
       passwordRemoved: 'Password removed.',
       ownWarning: 'This is your own account.',
     },
@@ -358,6 +358,8 @@ export const settings = {
       value: 'Value',
       serverAddress: 'the IP address of this server',
       addressOf: (/** @type {string} */ server) => `the IP address of ${server}`,
+      apexAlternative: (/** @type {string} */ server) =>
+        `If this is the domain that you have registered, add an A record with the IP address of ${server} instead.`,
       certificate: 'Add the domain to your TLS certificate or reverse proxy.',
       ready: (/** @type {string} */ domain) => `${domain} is ready`,
       test: 'Try it:',
@@ -560,7 +562,7 @@ export const settings = {
       restart:
         'Stop the server, and start it again from the same directory. Use these settings for every later start too.',
       dockerIpv6:
-        'If the domain has an AAAA record, Docker hides the IP addresses of IPv6 visitors. To keep them, see “Keep IPv6 addresses” in docs/run/docker.md.',
+        'If the domain has an AAAA record, Docker can hide the IP addresses of IPv6 visitors. To keep them, see “Keep IPv6 addresses” in docs/run/docker.md.',
       lowPorts: 'On Linux, ports 80 and 443 need root or CAP_NET_BIND_SERVICE.',
       signInAt: 'Your short links and the dashboard move to the new domain. Sign in there:',
       copy: 'Copy',

@@ -164,11 +164,11 @@ export const settings = {
       disable: 'Desactivar',
       disableTitle: (name) => `¿Desactivar a ${name}?`,
       disableText:
-        'Se cerrará la sesión del usuario y se revocarán definitivamente sus claves de API y su invitación. Sus enlaces se conservan. Las estadísticas que haya compartido seguirán siendo públicas hasta que las revoques en Estadísticas compartidas.',
+        'Se cerrará la sesión del usuario y se revocarán definitivamente sus claves de API personales y su invitación. Las claves que haya creado en Configuración > Claves de API seguirán siendo válidas. Sus enlaces se conservan. Las estadísticas que haya compartido seguirán siendo públicas hasta que las revoques en Estadísticas compartidas.',
       disabled: (name) => `Se ha desactivado a ${name}.`,
       deleteTitle: (name) => `¿Eliminar definitivamente a ${name}?`,
       deleteText:
-        'El usuario y sus claves de API perderán el acceso de inmediato. Sus enlaces se conservan. Las estadísticas que haya compartido seguirán siendo públicas hasta que las revoques en Estadísticas compartidas.',
+        'El usuario y sus claves de API personales perderán el acceso de inmediato. Las claves que haya creado en Configuración > Claves de API seguirán siendo válidas. Sus enlaces se conservan. Las estadísticas que haya compartido seguirán siendo públicas hasta que las revoques en Estadísticas compartidas.',
       deleted: (name) => `Se ha eliminado a ${name}.`,
       deleteExternalText:
         'Su próximo inicio de sesión único creará un usuario nuevo. Para impedirle el acceso, desactívalo en lugar de eliminarlo.',
@@ -188,14 +188,14 @@ export const settings = {
       },
       resetTitle: (name) => `Restablecer la contraseña de ${name}`,
       resetText:
-        'Al usar el enlace, se revocan la contraseña, las llaves de acceso, las sesiones y las claves de API actuales del usuario.',
+        'Al usar el enlace, se revocan la contraseña, las llaves de acceso, las sesiones y las claves de API personales actuales del usuario.',
       revokeNow: 'Revocarlas ahora',
       revokeNowHint: 'Marca esta opción si es posible que otra persona conozca la contraseña.',
       createLink: 'Crear enlace',
       removePassword: 'Quitar contraseña',
       removePasswordTitle: (name) => `¿Quitar la contraseña de ${name}?`,
       removePasswordText:
-        'Se revocarán definitivamente la contraseña, las llaves de acceso, las sesiones y las claves de API del usuario.',
+        'Se revocarán definitivamente la contraseña, las llaves de acceso, las sesiones y las claves de API personales del usuario.',
       passwordRemoved: 'Contraseña eliminada.',
       ownWarning: 'Esta es tu propia cuenta.',
     },
@@ -347,6 +347,8 @@ export const settings = {
       value: 'Valor',
       serverAddress: 'la dirección IP de este servidor',
       addressOf: (host) => `la dirección IP de ${host}`,
+      apexAlternative: (host) =>
+        `Si este es el dominio que has registrado, añade en su lugar un registro A con la dirección IP de ${host}.`,
       certificate: 'Añade el dominio a tu certificado TLS o a tu proxy inverso.',
       ready: (domain) => `${domain} está listo`,
       test: 'Pruébalo:',
@@ -548,7 +550,7 @@ export const settings = {
       restart:
         'Detén el servidor y vuelve a iniciarlo desde el mismo directorio. Usa también estas opciones en cada inicio posterior.',
       dockerIpv6:
-        'Si el dominio tiene un registro AAAA, Docker oculta las direcciones IP de los visitantes con IPv6. Para conservarlas, consulta «Keep IPv6 addresses» en docs/run/docker.md.',
+        'Si el dominio tiene un registro AAAA, Docker puede ocultar las direcciones IP de los visitantes con IPv6. Para conservarlas, consulta «Keep IPv6 addresses» en docs/run/docker.md.',
       lowPorts: 'En Linux, los puertos 80 y 443 requieren root o CAP_NET_BIND_SERVICE.',
       signInAt: 'Tus enlaces cortos y el panel pasan al nuevo dominio. Inicia sesión allí:',
       copy: 'Copiar',

@@ -165,11 +165,11 @@ export const settings = {
       disable: 'Désactiver',
       disableTitle: (name) => `Désactiver ${name} ?`,
       disableText:
-        'L’utilisateur est déconnecté, et ses clés API et son invitation sont définitivement révoquées. Ses liens sont conservés. Les statistiques qu’il a partagées restent publiques jusqu’à ce que vous les révoquiez dans Statistiques partagées.',
+        'L’utilisateur est déconnecté, et ses clés API personnelles et son invitation sont définitivement révoquées. Les clés qu’il a créées dans Paramètres > Clés API restent valides. Ses liens sont conservés. Les statistiques qu’il a partagées restent publiques jusqu’à ce que vous les révoquiez dans Statistiques partagées.',
       disabled: (name) => `Compte ${name} désactivé.`,
       deleteTitle: (name) => `Supprimer définitivement ${name} ?`,
       deleteText:
-        'L’utilisateur et ses clés API perdent immédiatement l’accès. Ses liens sont conservés. Les statistiques qu’il a partagées restent publiques jusqu’à ce que vous les révoquiez dans Statistiques partagées.',
+        'L’utilisateur et ses clés API personnelles perdent immédiatement l’accès. Les clés qu’il a créées dans Paramètres > Clés API restent valides. Ses liens sont conservés. Les statistiques qu’il a partagées restent publiques jusqu’à ce que vous les révoquiez dans Statistiques partagées.',
       deleted: (name) => `Compte ${name} supprimé.`,
       deleteExternalText:
         'Sa prochaine connexion par authentification unique créera un nouvel utilisateur. Pour lui interdire l’accès, désactivez-le plutôt.',
@@ -189,7 +189,7 @@ export const settings = {
       },
       resetTitle: (name) => `Réinitialiser le mot de passe pour ${name}`,
       resetText:
-        'L’utilisation du lien révoque le mot de passe actuel, les clés d’accès, les sessions et les clés API de l’utilisateur.',
+        'L’utilisation du lien révoque le mot de passe actuel, les clés d’accès, les sessions et les clés API personnelles de l’utilisateur.',
       revokeNow: 'Les révoquer maintenant',
       revokeNowHint: 'Cochez cette case si quelqu’un d’autre risque de connaître le mot de passe.',
       createLink: 'Créer le lien',
@@ -349,6 +349,8 @@ export const settings = {
       value: 'Valeur',
       serverAddress: 'l’adresse IP de ce serveur',
       addressOf: (host) => `l’adresse IP de ${host}`,
+      apexAlternative: (host) =>
+        `S’il s’agit du domaine que vous avez enregistré, ajoutez plutôt un enregistrement A avec l’adresse IP de ${host}.`,
       certificate: 'Ajoutez le domaine à votre certificat TLS ou à votre proxy inverse.',
       ready: (domain) => `${domain} est prêt`,
       test: 'Essayez :',
@@ -552,7 +554,7 @@ export const settings = {
       restart:
         'Arrêtez le serveur, puis redémarrez-le depuis le même répertoire. Utilisez aussi ces paramètres à chaque démarrage ultérieur.',
       dockerIpv6:
-        'Si le domaine a un enregistrement AAAA, Docker masque les adresses IP des visiteurs en IPv6. Pour les conserver, consultez « Keep IPv6 addresses » dans docs/run/docker.md.',
+        'Si le domaine a un enregistrement AAAA, Docker peut masquer les adresses IP des visiteurs en IPv6. Pour les conserver, consultez « Keep IPv6 addresses » dans docs/run/docker.md.',
       lowPorts: 'Sous Linux, les ports 80 et 443 nécessitent root ou CAP_NET_BIND_SERVICE.',
       signInAt: 'Vos liens courts et le tableau de bord passent sur le nouveau domaine. Connectez-vous ici :',
       copy: 'Copier',

@@ -162,11 +162,11 @@ export const settings = {
       disable: '無効化',
       disableTitle: (name) => `${name} を無効にしますか？`,
       disableText:
-        'このユーザーはログアウトされ、APIキーと招待は完全に取り消されます。リンクは残ります。このユーザーが共有した統計は、「統計の共有」で取り消すまで公開されたままです。',
+        'このユーザーはログアウトされ、個人用APIキーと招待は完全に取り消されます。このユーザーが「設定 > APIキー」で作成したキーは有効なままです。リンクは残ります。このユーザーが共有した統計は、「統計の共有」で取り消すまで公開されたままです。',
       disabled: (name) => `${name} を無効にしました。`,
       deleteTitle: (name) => `${name} を完全に削除しますか？`,
       deleteText:
-        'このユーザーとそのAPIキーは、すぐにアクセスできなくなります。リンクは残ります。このユーザーが共有した統計は、「統計の共有」で取り消すまで公開されたままです。',
+        'このユーザーとその個人用APIキーは、すぐにアクセスできなくなります。このユーザーが「設定 > APIキー」で作成したキーは有効なままです。リンクは残ります。このユーザーが共有した統計は、「統計の共有」で取り消すまで公開されたままです。',
       deleted: (name) => `${name} を削除しました。`,
       deleteExternalText:
         '次回のシングルサインオンで新しいユーザーが作成されます。アクセスを禁止するには、削除せずに無効にしてください。',
@@ -185,13 +185,14 @@ export const settings = {
         proxy: 'このユーザーのロールは -user-scopes のファイルから、グループはプロキシから取得されます。',
       },
       resetTitle: (name) => `${name} のパスワードを再設定`,
-      resetText: 'リンクを使用すると、このユーザーの現在のパスワード、パスキー、セッション、APIキーは無効になります。',
+      resetText:
+        'リンクを使用すると、このユーザーの現在のパスワード、パスキー、セッション、個人用APIキーは無効になります。',
       revokeNow: '今すぐ取り消す',
       revokeNowHint: 'パスワードが第三者に知られている可能性がある場合に選択してください。',
       createLink: 'リンクを作成',
       removePassword: 'パスワードを削除',
       removePasswordTitle: (name) => `${name} のパスワードを削除しますか？`,
-      removePasswordText: 'このユーザーのパスワード、パスキー、セッション、APIキーは完全に取り消されます。',
+      removePasswordText: 'このユーザーのパスワード、パスキー、セッション、個人用APIキーは完全に取り消されます。',
       passwordRemoved: 'パスワードを削除しました。',
       ownWarning: 'これはご自身のアカウントです。',
     },
@@ -340,6 +341,8 @@ export const settings = {
       value: '値',
       serverAddress: 'このサーバーのIPアドレス',
       addressOf: (host) => `${host} のIPアドレス`,
+      apexAlternative: (host) =>
+        `これが登録したドメインそのものである場合は、代わりに ${host} のIPアドレスでAレコードを追加してください。`,
       certificate: 'TLS証明書またはリバースプロキシにドメインを追加してください。',
       ready: (domain) => `${domain} の準備ができました`,
       test: '動作確認：',
@@ -536,7 +539,7 @@ export const settings = {
       },
       restart: 'サーバーを停止し、同じディレクトリから再度起動してください。以降の起動でも毎回この設定を使用します。',
       dockerIpv6:
-        'ドメインにAAAAレコードがある場合、DockerはIPv6の訪問者のIPアドレスを隠します。保持するには、docs/run/docker.md の「Keep IPv6 addresses」を参照してください。',
+        'ドメインにAAAAレコードがある場合、DockerはIPv6の訪問者のIPアドレスを隠すことがあります。保持するには、docs/run/docker.md の「Keep IPv6 addresses」を参照してください。',
       lowPorts: 'Linuxでは、ポート80と443にrootまたはCAP_NET_BIND_SERVICEが必要です。',
       signInAt: '短縮リンクとダッシュボードは新しいドメインに移ります。こちらでログインしてください：',
       copy: 'コピー',

@@ -39,7 +39,8 @@ final class UsersCommand extends RemoteCommandGroup {
           "limit the user to these domains (DEFAULT for the default domain; '' in an edit for all)");
   private static final CommandOption REVOKE =
       CommandOption.flag(
-          "revoke", "immediately revoke the user's password, passkeys, sessions and API keys");
+          "revoke",
+          "immediately revoke the user's password, passkeys, sessions and personal API keys");
   private static final CommandOption RECONNECT =
       CommandOption.flag(
           "reconnect",
@@ -80,7 +81,7 @@ final class UsersCommand extends RemoteCommandGroup {
             "signout USER: ends all sessions of a user. Their API keys keep working.",
             this::signOut)
         .add(
-            "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
+            "disable USER: blocks a user, and permanently ends their sessions, personal API keys and invitation.",
             setDisabled(true))
         .add("enable USER: lets a disabled user sign in again.", setDisabled(false))
         .add(

@@ -236,8 +236,8 @@ public final class AccessApi {
       userChange("PATCH", USER, "editUser", "Update, disable or enable a user")
           .describe(
               """
-              A new role or limit on domains applies to the user's sessions and API keys within \
-              one second. A new email address ends the invitation.\
+              A new role or limit on domains applies to the user's sessions and personal API keys \
+              within one second. A new email address ends the invitation.\
               """)
           .body(Content.mergePatch("UserChange"))
           .returns(200, "User")
@@ -245,7 +245,7 @@ public final class AccessApi {
           .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
           .handler((api, call) -> users(api, call).edit(call, call.variable("number")));
       userChange("DELETE", USER, "deleteUser", "Delete a user")
-          .describe("This ends the user's sessions and API keys. Their links are kept.")
+          .describe("This ends the user's sessions and personal API keys. Their links are kept.")
           .returns(204)
           .audit(AuditAction.USER_DELETED, AuditSubject.USER)
           .handler((api, call) -> api.users.delete(call.variable("number")));

@@ -75,13 +75,13 @@ final class UserJson {
       JsonField.of(
           "disabled",
           FLAG,
-          "Disabling a user ends their sessions, API keys and invitation. Enabling the user does not bring them back.");
+          "Disabling a user ends their sessions, personal API keys and invitation. Enabling the user does not bring them back.");
 
   static final JsonField<Boolean> HAS_PASSWORD =
       JsonField.of(
           "hasPassword",
           FLAG.check(has -> !has, "can only be set to false; create a link to set a password"),
-          "Only false is allowed. It revokes the user's password, passkeys, sessions, API keys and invitation.");
+          "Only false is allowed. It revokes the user's password, passkeys, sessions, personal API keys and invitation.");
 
   static final JsonObject<RequestValues> NEW_USER =
       JsonObject.request(

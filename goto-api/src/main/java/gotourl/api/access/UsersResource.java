@@ -74,7 +74,7 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
   private static final Spec MODE =
       new Spec(
           "mode",
-          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin of all domains. reconnect is like revoke, but also removes their OpenID Connect identity and invites them as if they were new. For a user who has only single sign-on, keep and revoke are refused.",
+          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and personal API keys. recover does the same, enables the user and makes them an admin of all domains. reconnect is like revoke, but also removes their OpenID Connect identity and invites them as if they were new. For a user who has only single sign-on, keep and revoke are refused.",
           JsonType.oneOf(List.of(Reset.values()), UsersResource::label).withDefault("keep"));
 
   static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT, CURSOR, GROUP);
