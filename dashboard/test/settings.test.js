@@ -432,7 +432,7 @@ browserTest('a running job shows its progress, and can be stopped', async ({ pag
     message: null,
   };
   let done = 0;
-  await page.route('**/api/v1/jobs?*', (route) => route.fulfill({ json: { jobs: [{ ...job, done: (done += 10) }] } }));
+  await page.route('**/api/v1/jobs', (route) => route.fulfill({ json: { jobs: [{ ...job, done: (done += 10) }] } }));
   await page.route('**/api/v1/jobs/7', (route) => {
     assert.equal(route.request().method(), 'DELETE');
     job.state = 'cancelled';

@@ -57,7 +57,7 @@ class ReplaceDialog {
 
   async show() {
     void this.#attempt(async () => {
-      this.#recent = (await get('jobs', { replacements: true })).jobs.filter(
+      this.#recent = (await get('jobs')).jobs.filter(
         (/** @type {Job} */ job) => job.replacement && !job.dryRun,
       );
     });

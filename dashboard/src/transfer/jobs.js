@@ -22,8 +22,10 @@ const SHOWN = 5;
 
 const POLL_MILLIS = 1_000;
 
-/** @type {Remote<Job[]>} */
-export const jobs = new Remote(async () => (await get('jobs', { replacements: true })).jobs);
+/** All jobs except large reports, which the statistics show themselves. @type {Remote<Job[]>} */
+export const jobs = new Remote(async () =>
+  (await get('jobs')).jobs.filter((/** @type {Job} */ { kind }) => kind !== 'report'),
+);
 
 /** Runs when all jobs have ended. It is null while no page shows jobs. @type {(() => void) | null} */
 let listener = null;

@@ -103,7 +103,7 @@ public final class ImportChecks {
     try (SourceFile input = SourceFile.of(new ByteArrayInputStream(file));
         Source source = input.source(format, TextOptions.DEFAULT)) {
       List<Row> rows = Rows.of(source);
-      assertThat(rows).filteredOn(Row.Refusal.class::isInstance).isEmpty();
+      assertThat(rows).doesNotHaveAnyElementsOfTypes(Row.Unreadable.class, Row.UnreadableClick.class);
       return rows;
     }
   }

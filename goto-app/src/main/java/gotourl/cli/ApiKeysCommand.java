@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -122,11 +121,6 @@ final class ApiKeysCommand implements Command {
 
   private static Action remote(RemoteAction action) {
     return action::connectAndExecute;
-  }
-
-  @Override
-  public Optional<Setting> ignoredOfServerAndFile(CommandInput input) {
-    return Optional.of(input.at(0).equals("reset") ? Setting.SERVER : Setting.FILE);
   }
 
   @Override

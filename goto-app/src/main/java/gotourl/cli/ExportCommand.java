@@ -55,11 +55,6 @@ final class ExportCommand implements Command {
   }
 
   @Override
-  public Optional<Setting> ignoredOfServerAndFile(CommandInput input) {
-    return Optional.of(Setting.FILE);
-  }
-
-  @Override
   public List<CommandOption> options() {
     return Stream.concat(
             ExportOption.ALL.stream().map(CommandOption::of), Stream.of(ResultPrinter.JSON))

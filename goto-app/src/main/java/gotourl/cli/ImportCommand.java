@@ -74,11 +74,6 @@ final class ImportCommand implements Command {
   }
 
   @Override
-  public Optional<Setting> ignoredOfServerAndFile(CommandInput input) {
-    return Optional.of(Setting.FILE);
-  }
-
-  @Override
   public List<CommandOption> options() {
     return ImportCommandOptions.ALL;
   }

@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +76,7 @@ final class JobsCommand extends RemoteCommand {
           "-undo requires a job ID and cannot be combined with -cancel");
     }
     if (input.isEmpty()) {
-      results.print(list(api), reply -> lines(reply.list("jobs")));
+      results.print(api.get("jobs"), reply -> lines(reply.list("jobs")));
       return;
     }
     String path = "jobs/" + ApiClient.segment(input.first());
@@ -100,17 +99,6 @@ final class JobsCommand extends RemoteCommand {
     }
     HttpReply reply = input.isOn(CANCEL) ? api.delete(path, "") : api.get(path);
     results.print(reply, answer -> lines(List.of(answer.object())));
-  }
-
-  /** Lists as many kinds of jobs as the server knows. Older servers reject the parameters. */
-  private static HttpReply list(ApiClient api) throws CommandException {
-    for (String query : List.of("?replacements=true&reports=true", "?replacements=true")) {
-      Optional<HttpReply> reply = api.find("jobs" + query, 400);
-      if (reply.isPresent()) {
-        return reply.get();
-      }
-    }
-    return api.get("jobs");
   }
 
   private static List<String> lines(List<Map<String, @Nullable Object>> jobs) {

@@ -9,7 +9,6 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.console.Terminal.OutputException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -117,7 +116,7 @@ public final class Main {
 
   private static int configure(
       Terminal terminal, Map<String, String> environment, CommandLineParser.Run run) {
-    Configuration.Loaded loaded = Configuration.load(flags(terminal, run), environment);
+    Configuration.Loaded loaded = Configuration.load(run.flags(), environment);
     loaded.warnings().forEach(warning -> terminal.printError(PREFIX + warning));
     return switch (loaded) {
       case Configuration.Invalid invalid ->
@@ -128,27 +127,6 @@ public final class Main {
         yield run(terminal, valid.configuration(), run);
       }
     };
-  }
-
-  /**
-   * Returns the flags to use. If both -server and -file are set and the command ignores one of
-   * them, that flag is dropped with a warning.
-   */
-  private static Map<Setting, String> flags(Terminal terminal, CommandLineParser.Run run) {
-    Map<Setting, String> flags = new LinkedHashMap<>(run.flags());
-    if (flags.containsKey(Setting.SERVER) && flags.containsKey(Setting.FILE)) {
-      run.command()
-          .ignoredOfServerAndFile(run.input())
-          .ifPresent(ignored -> {
-            flags.remove(ignored);
-            Setting used = ignored == Setting.FILE ? Setting.SERVER : Setting.FILE;
-            terminal.printError(
-                PREFIX
-                    + "warning: -%s is ignored because -%s is set"
-                        .formatted(ignored.key(), used.key()));
-          });
-    }
-    return flags;
   }
 
   private static int run(

@@ -46,10 +46,7 @@ record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter re
     }
   }
 
-  /**
-   * Prints what the export format could not represent. The list comes from the job's report, which
-   * older servers show only to admins.
-   */
+  /** Prints what the export format could not represent, as the job's report lists it. */
   private void printOmissions(ApiClient api, String job) {
     try {
       api.download(

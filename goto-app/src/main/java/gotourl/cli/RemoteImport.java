@@ -17,7 +17,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,27 +39,16 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
    * changes nothing.
    */
   private void relay(RemoteToExport relay) throws CommandException {
-    boolean writesRefused = readsRefusedRows();
     try (TemporaryDirectory temporary = TemporaryDirectory.create("goto-import")) {
       Path tempFile = temporary.path().resolve("links.ndjson");
       try (Progress progress = Progress.of(terminal, relay::links);
           OutputStream out = new BufferedOutputStream(Files.newOutputStream(tempFile))) {
-        relay.run(out, writesRefused, row -> ImportCommand.printRow(row, false, terminal));
+        relay.run(out, row -> ImportCommand.printRow(row, false, terminal));
         progress.end();
       }
       upload(tempFile.toString());
     } catch (IOException e) {
       throw new CommandException("reading " + input.first() + " failed: " + e.getMessage(), e);
-    }
-  }
-
-  /** Returns whether the server knows the rows for rejected links, which version 0.5.0 added. */
-  private boolean readsRefusedRows() throws CommandException {
-    try (ServerClient server = new ServerClient(access)) {
-      // The first release lacks this route. A key that cannot read it is reported by the upload.
-      Optional<HttpReply> reply = ApiClient.of(server).find("server", 403, 404);
-      return reply.isPresent()
-          && !JsonTree.text(reply.get().object(), "version").matches("0\\.[0-4]\\..*");
     }
   }
 

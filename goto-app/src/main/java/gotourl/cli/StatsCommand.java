@@ -2,7 +2,6 @@ package gotourl.cli;
 
 import gotourl.cli.ColumnChart.Characters;
 import gotourl.cli.client.ApiClient;
-import gotourl.cli.client.HttpReply;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
@@ -67,15 +66,11 @@ final class StatsCommand extends RemoteCommand {
   /** The default number of rows per table, chosen so that all tables fit on one screen. */
   private static final int DEFAULT_ROWS = 5;
 
-  /** The dimensions by which the clicks of a single link are broken down by default. */
-  private static final String BY_OF_A_LINK = "referrer,country,browser,system,device";
-
-  private static final String BY_OF_ALL = "link,referrer,country";
-
-  /** The default breakdowns that follow the others. Older servers do not have them. */
-  private static final String BY_ORIGIN = "source,channel,utmCampaign";
-
-  private static final String BY_ORIGIN_OF_ORPHANS = BY_ORIGIN + ",path";
+  // The dimensions by which the clicks are broken down by default.
+  private static final String BY_OF_A_LINK =
+      "referrer,country,browser,system,device,source,channel,utmCampaign";
+  private static final String BY_OF_ALL = "link,referrer,country,source,channel,utmCampaign";
+  private static final String BY_OF_ORPHANS = BY_OF_ALL + ",path";
 
   @Override
   public boolean accepts(CommandInput input) {
@@ -108,14 +103,14 @@ final class StatsCommand extends RemoteCommand {
     Map<String, List<String>> parameters = new LinkedHashMap<>();
     StatsPeriod period = new StatsPeriod(InstantSource.system(), ZoneId.systemDefault());
     parameters.putAll(period.read(input, results.terminal()));
-    parameters.put(BY.name(), List.of(input.isEmpty() ? BY_OF_ALL : BY_OF_A_LINK));
+    parameters.put(BY.name(), List.of(defaultBreakdowns(input)));
     parameters.putAll(input.query(List.of(BY, TOP, BOTS)));
     parameters.putAll(only(input));
     String subject = subject(api, input, parameters);
     StatsRequest request =
         new StatsRequest(api, results, input.isOn(EXACT), LockSupport::parkNanos);
     results.print(
-        input.has(BY) ? request.send(parameters) : defaultStatistics(request, parameters),
+        request.send(parameters),
         reply -> {
           StatsResponse response = StatsResponse.of(reply);
           Map<String, @Nullable Object> link = link(api, parameters);
@@ -220,23 +215,11 @@ final class StatsCommand extends RemoteCommand {
         + (filters.isEmpty() ? "" : " (only " + String.join(" and ", filters) + ")");
   }
 
-  /**
-   * Requests the default breakdowns. If the server rejects the request, it is repeated without
-   * those that an older server does not know. Any other mistake is then reported.
-   */
-  private static HttpReply defaultStatistics(
-      StatsRequest request, Map<String, List<String>> parameters) throws CommandException {
-    String added = parameters.containsKey(ORPHANS.name()) ? BY_ORIGIN_OF_ORPHANS : BY_ORIGIN;
-    Map<String, List<String>> extended = new LinkedHashMap<>(parameters);
-    extended.computeIfPresent(BY.name(), (_, by) -> List.of(by.getFirst() + "," + added));
-    try {
-      return request.send(extended);
-    } catch (CommandException failure) {
-      if (failure.httpStatus() != 400) {
-        throw failure;
-      }
-      return request.send(parameters);
+  private static String defaultBreakdowns(CommandInput input) throws CommandException {
+    if (input.isOn(ORPHANS)) {
+      return BY_OF_ORPHANS;
     }
+    return input.isEmpty() ? BY_OF_ALL : BY_OF_A_LINK;
   }
 
   /**
@@ -261,9 +244,7 @@ final class StatsCommand extends RemoteCommand {
         return api.get(ApiClient.STATS + "/destinations" + ApiClient.query(selection)).object();
       }
     } catch (CommandException failure) {
-      if (failure.httpStatus() != 404) { // Older servers do not have this route.
-        results.note("Earlier destinations are not shown: " + failure.getMessage());
-      }
+      results.note("Earlier destinations are not shown: " + failure.getMessage());
     }
     return new LinkedHashMap<>();
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
 
-  /** Reads a link, which has no rule IDs on an older server, and its {@code stats/destinations}. */
+  /** Reads a link and its {@code stats/destinations}. */
   static StatsLabels of(
       Map<String, @Nullable Object> link, Map<String, @Nullable Object> destinations) {
     Map<String, String> targets = new HashMap<>();

@@ -113,7 +113,7 @@ record StatsReport(
     if (response.counts().clicks() > 0) {
       chart(response, lines);
       tables(response, lines);
-      response.visitors().ifPresent(visitors -> visitors(visitors, lines));
+      visitors(response.visitors(), lines);
     }
     return characters == Characters.ASCII
         ? lines.stream().map(line -> line.replace(Columns.ELLIPSIS, "~")).toList()

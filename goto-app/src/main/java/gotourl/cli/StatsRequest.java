@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +37,6 @@ record StatsRequest(ApiClient api, ResultPrinter results, boolean isExact, LongC
       if (failure.httpStatus() == 501 && isExact) {
         return runJob(query);
       }
-      if (failure.httpStatus() == 404) {
-        requireRoute(ApiClient.STATS, "has no click statistics");
-      }
       throw failure.httpStatus() == 501 ? failure.withAdvice(ADVICE) : failure;
     }
     if (reply.object().get("estimate") instanceof String estimate) {
@@ -48,8 +44,6 @@ record StatsRequest(ApiClient api, ResultPrinter results, boolean isExact, LongC
         return runJob(query);
       }
       results.note("The counts are an estimate: " + reason(estimate) + ". " + ADVICE);
-    } else if (isExact && !parameters.containsKey("code") && isCluster()) {
-      requireJobs(); // An older cluster does not mark its estimates.
     }
     return reply;
   }
@@ -63,31 +57,11 @@ record StatsRequest(ApiClient api, ResultPrinter results, boolean isExact, LongC
     };
   }
 
-  private boolean isCluster() throws CommandException {
-    Optional<HttpReply> session = api.find("session", 403, 404);
-    return session.isPresent() && session.get().object().containsKey("cluster");
-  }
-
-  private void requireJobs() throws CommandException {
-    requireRoute(JOB, "does not support -exact in a cluster; upgrade it, or select one link");
-  }
-
-  /** Asks the OpenAPI document, because a 404 can mean either an old server or a missing scope. */
-  private void requireRoute(String path, String lack) throws CommandException {
-    if (!(api.get("openapi.json").object().get("paths") instanceof Map<?, ?> paths
-        && paths.containsKey("/" + path))) {
-      throw new CommandException(api.root() + " runs an older version of Goto that " + lack);
-    }
-  }
-
   private HttpReply runJob(String query) throws CommandException {
     for (int retries = 0; ; retries++) {
       try {
         return readJob(query);
       } catch (CommandException failure) {
-        if (failure.httpStatus() == 404) {
-          requireJobs();
-        }
         if (failure.httpStatus() != 503 || retries == MAX_WAIT.dividedBy(RETRY_DELAY)) {
           throw failure;
         }

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param compared the counts to compare with the previous range
  * @param trend the compared parts of both ranges, if either is shortened
  * @param before the counts for the previous range, or for its compared part if there is a trend
- * @param visitors empty if the server is too old to report them
  * @param by the most frequent values of each dimension, keyed by its API name
  */
 record StatsResponse(
@@ -34,7 +33,7 @@ record StatsResponse(
     Counts compared,
     Optional<Trend> trend,
     Optional<Counts> before,
-    Optional<Visitors> visitors,
+    Visitors visitors,
     List<Period> periods,
     Map<String, Breakdown> by) {
 
@@ -74,18 +73,9 @@ record StatsResponse(
 
   static StatsResponse of(HttpReply reply) throws CommandException {
     Map<String, @Nullable Object> response = reply.object();
-    // Servers up to 0.6.0 have only trend, which they omit if they compare the whole ranges.
-    Map<String, @Nullable Object> trend =
-        response.get(response.containsKey("comparison") ? "comparison" : "trend")
-                instanceof Map<?, ?> both
-            ? JsonTree.members(both)
-            : response;
-    Map<String, @Nullable Object> compared =
-        trend.get("current") instanceof Map<?, ?> part ? JsonTree.members(part) : response;
-    Optional<Map<String, @Nullable Object>> previous =
-        trend.get("previous") instanceof Map<?, ?> part
-            ? Optional.of(JsonTree.members(part))
-            : Optional.empty();
+    Map<String, @Nullable Object> comparison = member(response, "comparison");
+    Map<String, @Nullable Object> compared = member(comparison, "current");
+    Map<String, @Nullable Object> previous = member(comparison, "previous");
     try {
       return new StatsResponse(
           time(response, "from"),
@@ -94,15 +84,16 @@ record StatsResponse(
           JsonTree.text(response, "interval"),
           counts(response),
           counts(compared),
-          previous
-              .filter(part ->
-                  isShortened(compared, response) || isShortened(part, response.get("previous")))
-              .map(part -> trend(compared, part)),
+          isShortened(compared, response) || isShortened(previous, member(response, "previous"))
+              ? Optional.of(trend(compared, previous))
+              : Optional.empty(),
           // Right after the start of a range, there is nothing to compare yet.
-          previous
-              .filter(_ -> time(compared, "from").isBefore(time(compared, "to")))
-              .map(StatsResponse::counts),
-          visitors(response),
+          time(compared, "from").isBefore(time(compared, "to"))
+              ? Optional.of(counts(previous))
+              : Optional.empty(),
+          new Visitors(
+              JsonTree.count(response, "clicksWithoutVisitor"),
+              Boolean.TRUE.equals(response.get("visitorsEstimated"))),
           periods(response),
           breakdowns(response));
     } catch (DateTimeException | NumberFormatException e) {
@@ -111,8 +102,14 @@ record StatsResponse(
     }
   }
 
-  private static boolean isShortened(Map<String, @Nullable Object> part, @Nullable Object whole) {
-    return whole instanceof Map<?, ?> range && !Objects.equals(part.get("to"), range.get("to"));
+  private static Map<String, @Nullable Object> member(
+      Map<String, @Nullable Object> object, String name) {
+    return object.get(name) instanceof Map<?, ?> member ? JsonTree.members(member) : Map.of();
+  }
+
+  private static boolean isShortened(
+      Map<String, @Nullable Object> part, Map<String, @Nullable Object> whole) {
+    return !Objects.equals(part.get("to"), whole.get("to"));
   }
 
   private static Trend trend(
@@ -124,15 +121,7 @@ record StatsResponse(
     return new Counts(
         JsonTree.count(response, "clicks"),
         JsonTree.count(response, "bots"),
-        // Older servers report only the sum of the periods.
-        JsonTree.count(
-            response, response.containsKey("uniqueVisitors") ? "uniqueVisitors" : "visitors"));
-  }
-
-  private static Optional<Visitors> visitors(Map<String, @Nullable Object> response) {
-    return response.get("visitorsEstimated") instanceof Boolean isEstimated
-        ? Optional.of(new Visitors(JsonTree.count(response, "clicksWithoutVisitor"), isEstimated))
-        : Optional.empty();
+        JsonTree.count(response, "uniqueVisitors"));
   }
 
   private static List<Period> periods(Map<String, @Nullable Object> response) {

@@ -176,7 +176,14 @@ class CommandLineParserTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-file -sequential", "-file --http=:1", "-file verify", "-file --"})
+  @ValueSource(
+      strings = {
+        "-file -sequential",
+        "-file --http=:1",
+        "-file verify",
+        "-file domains",
+        "-file --"
+      })
   void aKnownFlagOrCommandIsNotTakenAsAValue(String words) {
     assertThat(invalid(words.split(" ")).errors()).containsExactly("-file requires a value");
   }
@@ -227,13 +234,6 @@ class CommandLineParserTest {
       assertThat(invalid.topic()).isEmpty();
     }
     assertThat(invalid("nonsense").errors()).containsExactly("unknown command \"nonsense\"");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"keys", "domains", "compare", "replace", "dismiss"})
-  void theNameOfALaterCommandIsStillAValue(String word) {
-    assertThat(run("-name", word).flags()).containsEntry(Setting.NAME, word);
-    assertThat(run("-file", word, "list").flags()).containsEntry(Setting.FILE, word);
   }
 
   @Test

@@ -16,7 +16,6 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -196,36 +195,6 @@ class CommandsWithRunningServerTest {
         assertThat(said.err()).as("and where the help is").hasSize(2);
       }
       assertThat(server.run("get", "live").code()).isZero();
-    }
-  }
-
-  @Test
-  void importExportAndSecretsAcceptServerWithFileAsInTheFirstRelease() throws Exception {
-    Path row =
-        Files.writeString(
-            dir.resolve("row.ndjson"), "{\"shortCode\":\"new\",\"longUrl\":\"http://a/\"}\n");
-    Path export = dir.resolve("export.ndjson");
-    Path other = dir.resolve("other");
-    try (CliTestServer server = new CliTestServer(dir)) {
-      for (List<String> command :
-          List.of(
-              List.of("import", row.toString()),
-              List.of("export", export.toString()),
-              List.of("secrets"))) {
-        List<String> words = new ArrayList<>(command);
-        words.addAll(List.of("-server", server.url(), "-file", other.toString()));
-        Output said = server.run(words.toArray(String[]::new));
-        assertThat(said.code()).as("%s: %s", command, said.err()).isZero();
-        assertThat(said.err()).contains("goto: warning: -file is ignored because -server is set");
-      }
-      assertThat(export).content().contains("\"new\"");
-      assertThat(other).doesNotExist();
-
-      assertThat(server.run("import", row.toString(), "-file", other.toString()).code()).isZero();
-      Output reset = server.run("secrets", "reset", "-server", server.url(), "-file", "" + other);
-      assertThat(reset.code()).isZero();
-      assertThat(reset.err()).contains("goto: warning: -server is ignored because -file is set");
-      assertThat(other.resolve("admin-secret")).exists();
     }
   }
 

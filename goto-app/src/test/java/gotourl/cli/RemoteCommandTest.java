@@ -381,7 +381,7 @@ class RemoteCommandTest {
     assertThat(server.runAs(creates, "list").err()).containsExactly(needs + "read scope");
     assertThat(server.runAs(creates, "get", "docs").err()).containsExactly(needs + "read scope");
     assertThat(server.runAs(creates, "secrets").err()).containsExactly(needs + "admin scope");
-    assertThat(server.runAs(creates, "jobs").err()).containsExactly(needs + "admin scope");
+    assertThat(server.runAs(creates, "jobs").err()).containsExactly(needs + "read scope");
     assertThat(server.runAs(reads, "add", URL).err()).containsExactly(needs + "create scope");
     assertThat(server.runAs(reads, "rm", "docs").err()).containsExactly(needs + "write scope");
     assertThat(server.runAs(reads, "get", "none").err())

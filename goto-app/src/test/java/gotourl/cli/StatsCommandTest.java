@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,25 +35,35 @@ class StatsCommandTest {
                   .formatted(day, day == 9 ? 1_200 : day * 10))
           .collect(Collectors.joining(","));
 
+  private static final String WHOLE_RANGES =
+      """
+      "comparison":{"current":{"from":"2026-12-01T00:00:00+01:00","to":"2026-12-15T00:00:00+01:00",\
+      "clicks":2160,"bots":56,"uniqueVisitors":800},\
+      "previous":{"from":"2026-11-17T00:00:00+01:00","to":"2026-12-01T00:00:00+01:00",\
+      "clicks":1800,"bots":0,"uniqueVisitors":1000}}\
+      """;
+
   private static final String ANSWER =
       """
       {"from":"2026-12-01T00:00:00+01:00","to":"2026-12-15T00:00:00+01:00","zone":"Europe/Berlin",\
-      "interval":"day","clicks":2160,"bots":56,"visitors":800,\
-      "previous":{"from":"2026-11-17T00:00:00+01:00","to":"2026-12-01T00:00:00+01:00",\
-      "clicks":1800,"bots":0,"visitors":1000},\
-      "periods":[%s],\
+      "interval":"day","clicks":2160,"bots":56,"uniqueVisitors":800,\
+      "clicksWithoutVisitor":0,"visitorsEstimated":false,\
+      "previous":{"from":"2026-11-17T00:00:00+01:00","to":"2026-12-01T00:00:00+01:00"},\
+      %s,"periods":[%s],\
       "by":{"referrer":{"values":[{"value":"","clicks":1500},{"value":"news.example","clicks":600}],\
       "others":60},\
       "country":{"values":[{"value":"DE","clicks":2155},{"value":"","clicks":5}],"others":0},\
       "device":{"values":[{"value":"mobile","clicks":2160}],"others":0}}}\
       """
-          .formatted(PERIODS);
+          .formatted(WHOLE_RANGES, PERIODS);
 
   private static final String NO_CLICKS =
       """
       {"from":"2026-12-01T00:00:00+01:00","to":"2026-12-02T00:00:00+01:00","zone":"Europe/Berlin",\
-      "interval":"hour","clicks":0,"bots":0,"visitors":0,\
-      "previous":{"clicks":0,"bots":0,"visitors":0},\
+      "interval":"hour","clicks":0,"bots":0,"uniqueVisitors":0,\
+      "previous":{"from":"2026-11-30T00:00:00+01:00","to":"2026-12-01T00:00:00+01:00"},\
+      "comparison":{"current":{"from":"2026-12-01T00:00:00+01:00","to":"2026-12-02T00:00:00+01:00"},\
+      "previous":{"from":"2026-11-30T00:00:00+01:00","to":"2026-12-01T00:00:00+01:00"}},\
       "periods":[{"from":"2026-12-01T00:00:00+01:00","clicks":0}],\
       "by":{"referrer":{"values":[],"others":0}}}\
       """;
@@ -112,21 +121,17 @@ class StatsCommandTest {
               (others)                      60    3%
 
               Devices
-              mobile                     2,160  100%\
+              mobile                     2,160  100%
+
+              Each visitor is counted once per UTC day.\
               """);
     }
   }
 
-  /**
-   * Returns the sample statistics response {@code ANSWER}, extended by the fields for unique
-   * visitors and by the given breakdowns (clicks grouped by country, browser and so on).
-   */
+  /** Returns the sample response with these additional breakdowns. */
   private static String answerWith(String... breakdowns) {
-    return ANSWER
-        .replace(
-            "\"visitors\":800,",
-            "\"visitors\":800,\"uniqueVisitors\":812,\"clicksWithoutVisitor\":0,\"visitorsEstimated\":false,")
-        .replaceFirst("}}$", Matcher.quoteReplacement("," + String.join(",", breakdowns) + "}}"));
+    return ANSWER.replaceFirst(
+        "}}$", Matcher.quoteReplacement("," + String.join(",", breakdowns) + "}}"));
   }
 
   /** Returns a breakdown in which all clicks have the same value. */
@@ -138,7 +143,8 @@ class StatsCommandTest {
   private static List<String> report(String answer, String... words) {
     String link = "{\"rules\":[{\"longUrl\":\"https://a.example/\"}],\"ruleIds\":[\"0a1b2c3d\"]}";
     try (FakeStatistics server =
-        FakeStatistics.start(SECRET, Map.of("/stats", answer, "/links/docs", link))) {
+        FakeStatistics.start(
+            SECRET, Map.of("/stats", answer, "/links/docs", link, "/stats/destinations", "{}"))) {
       Output output = exchange(server, words);
       assertThat(output.err()).isEmpty();
       return output.out();
@@ -146,19 +152,14 @@ class StatsCommandTest {
   }
 
   @Test
-  void sourcesAndVisitorsAreAppendedAfterTheExistingReportLines() {
-    List<String> expected = new ArrayList<>(report(ANSWER, "stats", "docs"));
-    expected.set(3, "  812  visitors          -19%  1,000 before");
-    expected.addAll(
-        List.of(
-            "",
-            "Sources                                   Channels",
-            "Facebook                   2,160  100%    social                     2,160  100%",
-            "",
-            "Each visitor is counted once per UTC day."));
+  void sourcesAndChannelsAreShown() {
     String answer =
         answerWith(by("source", "Facebook"), by("channel", "social"), by("utmCampaign", ""));
-    assertThat(report(answer, "stats", "docs")).isEqualTo(expected);
+    assertThat(report(answer, "stats", "docs"))
+        .containsSequence(
+            "Sources                                   Channels",
+            "Facebook                   2,160  100%    social                     2,160  100%")
+        .noneMatch(line -> line.contains("UTM campaigns"));
   }
 
   @Test
@@ -243,22 +244,22 @@ class StatsCommandTest {
         .endsWith("The counts may be too low, because a day had more than 256 campaigns.");
   }
 
-  /** Returns the sample response with a trend whose ranges end at the given local times. */
-  private static String withTrend(String end, int clicks, String previousEnd) {
-    String trend =
+  /** Returns the sample response with a comparison whose ranges end at the given local times. */
+  private static String comparing(String end, int clicks, String previousEnd) {
+    String comparison =
         """
-        "trend":{"current":{"from":"2026-12-01T00:00:00+01:00","to":"%s:00+01:00",\
-        "clicks":%d,"bots":56,"visitors":800},\
+        "comparison":{"current":{"from":"2026-12-01T00:00:00+01:00","to":"%s:00+01:00",\
+        "clicks":%d,"bots":56,"uniqueVisitors":800},\
         "previous":{"from":"2026-11-17T00:00:00+01:00","to":"%s:00+01:00",\
-        "clicks":2100,"bots":0,"visitors":400}},"periods"\
+        "clicks":2100,"bots":0,"uniqueVisitors":400}}\
         """
             .formatted(end, clicks, previousEnd);
-    return ANSWER.replace("\"periods\"", trend);
+    return ANSWER.replace(WHOLE_RANGES, comparison);
   }
 
   @Test
   void aShortenedRangeShowsTheCountsAndTimesThatAreCompared() {
-    assertThat(report(withTrend("2026-12-14T09:00", 2100, "2026-11-30T09:00"), "stats"))
+    assertThat(report(comparing("2026-12-14T09:00", 2100, "2026-11-30T09:00"), "stats"))
         .containsSequence(
             "2,160  clicks by people    +0%  2,100 vs. 2,100 before",
             "  800  visitors          +100%              400 before",
@@ -269,7 +270,7 @@ class StatsCommandTest {
 
   @Test
   void aShortenedPreviousRangeIsNamed() {
-    assertThat(report(withTrend("2026-12-15T00:00", 2160, "2026-11-29T00:00"), "stats"))
+    assertThat(report(comparing("2026-12-15T00:00", 2160, "2026-11-29T00:00"), "stats"))
         .contains(
             "2,160  clicks by people    +3%  2,100 before",
             "Changes compare 2026-12-01 to 2026-12-14 with 2026-11-17 to 2026-11-28.");
@@ -277,8 +278,7 @@ class StatsCommandTest {
 
   @Test
   void theServerChoosesWhatIsCompared() {
-    String whole =
-        withTrend("2026-12-15T00:00", 2160, "2026-12-01T00:00").replace("trend", "comparison");
+    String whole = comparing("2026-12-15T00:00", 2160, "2026-12-01T00:00");
     String both = whole.replace("\"periods\"", "\"trend\":{},\"periods\"");
 
     assertThat(report(both, "stats"))
@@ -288,7 +288,7 @@ class StatsCommandTest {
 
   @Test
   void nothingIsComparedBeforeAnyTimeHasElapsed() {
-    assertThat(report(withTrend("2026-12-01T00:00", 0, "2026-11-17T00:00"), "stats"))
+    assertThat(report(comparing("2026-12-01T00:00", 0, "2026-11-17T00:00"), "stats"))
         .contains("2,160  clicks by people")
         .noneMatch(line -> line.startsWith("Changes"));
   }
@@ -307,7 +307,7 @@ class StatsCommandTest {
             new StatsResponse.Counts(189, 0, 75),
             Optional.empty(),
             Optional.of(before),
-            Optional.empty(),
+            new StatsResponse.Visitors(0, false),
             List.of(),
             Map.of());
     StatsReport report =
@@ -321,7 +321,7 @@ class StatsCommandTest {
             30,
             ColumnChart.Characters.ASCII);
     assertThat(report.lines(response))
-        .endsWith(
+        .containsSequence(
             "245  clicks by people  +210%",
             "  189 vs. 61 before", "100  visitors           +50%", "  75 vs. 50 before");
   }
@@ -355,15 +355,6 @@ class StatsCommandTest {
         .singleElement()
         .asString()
         .containsIgnoringCase("source");
-  }
-
-  @Test
-  void aServerWithoutSourcesStillGivesTheDefaultReport() {
-    try (FakeStatistics server = answering(ANSWER).withoutBreakdown("source")) {
-      assertThat(exchange(server, "stats", "docs").out())
-          .isEqualTo(report(ANSWER, "stats", "docs"));
-      assertThat(exchange(server, "stats", "-by=source").code()).isEqualTo(ExitCode.FAILED);
-    }
   }
 
   @Test
@@ -448,37 +439,19 @@ class StatsCommandTest {
     }
     List<String> lines = out.toString(StandardCharsets.US_ASCII).lines().toList();
     assertThat(lines)
-        .hasSize(26)
+        .hasSize(28)
         .noneMatch(line -> line.contains("\\u"))
         .contains("1,200 +                                        ####")
         .contains("      |.... .... .... .... .... .... :::: :::: #### :::: :::: :::: :::: ::::");
   }
 
   @Test
-  void reportsThatAnOlderServerCountsNoClicks() {
-    Map<String, String> older = Map.of("/openapi.json", "{\"paths\":{\"/links\":{}}}");
-    try (FakeStatistics server = FakeStatistics.start(SECRET, older)) {
-      Output said = exchange(server, "stats", "docs");
-      assertThat(said.code()).isEqualTo(ExitCode.FAILED);
-      assertThat(said.out()).isEmpty();
-      assertThat(said.err())
-          .containsExactly(
-              "goto: "
-                  + server.url()
-                  + " runs an older version of Goto that has no click statistics");
-    }
-  }
-
-  @Test
   void aMissingReadScopeOrLinkIsReported() {
-    String description = "{\"paths\":{\"/stats\":{}}}";
-    Map<String, String> hidden = Map.of("/openapi.json", description);
-    try (FakeStatistics server = FakeStatistics.start(SECRET, hidden)) {
+    try (FakeStatistics server = FakeStatistics.start(SECRET, Map.of())) {
       assertThat(exchange(server, "stats").err())
           .containsExactly("goto: permission denied: this requires an API key with the read scope");
     }
-    Map<String, String> missing =
-        Map.of("/openapi.json", description, "/stats", "There is no such link.");
+    Map<String, String> missing = Map.of("/stats", "There is no such link.");
     try (FakeStatistics server = FakeStatistics.start(SECRET, missing)) {
       assertThat(exchange(server, "stats", "dosc").err())
           .containsExactly("goto: There is no such link.");

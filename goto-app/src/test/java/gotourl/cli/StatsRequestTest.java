@@ -38,7 +38,11 @@ class StatsRequestTest {
   private static final ApiKey KEY = ApiKey.random(new Random(5));
   private static final String SECRET = KEY.reveal();
   private static final String RANGE =
-      "{\"from\":\"2026-12-01T00:00:00Z\",\"to\":\"2026-12-02T00:00:00Z\",\"zone\":\"UTC\",";
+      """
+      {"from":"2026-12-01T00:00:00Z","to":"2026-12-02T00:00:00Z","zone":"UTC","comparison":{\
+      "current":{"from":"2026-12-01T00:00:00Z","to":"2026-12-02T00:00:00Z"},\
+      "previous":{"from":"2026-11-30T00:00:00Z","to":"2026-12-01T00:00:00Z"}},\
+      """;
   private static final String EXACT = RANGE + "\"clicks\":0}";
   private static final String ESTIMATE = RANGE + "\"clicks\":0,\"estimate\":\"deleted-links\"}";
   private static final String TOO_LARGE = "{\"status\":501,\"detail\":\"Too many links.\"}";
@@ -73,19 +77,11 @@ class StatsRequestTest {
         .isEqualTo(server.asked().getFirst().replace("stats?", "stats/job?"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"{}", "{\"cluster\":true}"})
-  void anExactAnswerNeedsNoJob(String session) {
-    answers.putAll(
-        Map.of(
-            "/stats",
-            EXACT,
-            "/session",
-            session,
-            "/openapi.json",
-            "{\"paths\":{\"/stats/job\":{}}}"));
+  @Test
+  void anExactAnswerNeedsNoJob() {
+    answers.put("/stats", EXACT);
     assertThat(run("stats", "-exact", "-json").out()).containsExactly(EXACT);
-    assertThat(server.asked()).noneMatch(path -> path.contains("job"));
+    assertThat(server.asked()).hasSize(1);
   }
 
   @Test
@@ -101,15 +97,6 @@ class StatsRequestTest {
     answers.put("/stats", EXACT);
     assertThat(estimated.out()).isEqualTo(run("stats").out());
     assertThat(server.asked()).hasSize(3);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {EXACT, TOO_LARGE})
-  void anOlderClusterIsNotTakenToBeExact(String answer) {
-    answers.remove("/stats/job");
-    answers.putAll(
-        Map.of("/stats", answer, "/session", "{\"cluster\":true}", "/openapi.json", "{}"));
-    assertFails(run("stats", "-exact"), ExitCode.FAILED, "does not support -exact");
   }
 
   @Test

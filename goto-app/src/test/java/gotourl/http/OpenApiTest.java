@@ -819,7 +819,7 @@ class OpenApiTest {
       all.send("POST", path, body, "Content-Type: text/plain");
       all.send("POST", path, body, "Expect: x");
     }
-    all.get("/-/api/v1/jobs?replacements=true&reports=true");
+    all.get("/-/api/v1/jobs");
     Setup unreachable =
         Setup.USUAL.around(store ->
             new ForwardingStore(store) {

@@ -1,8 +1,6 @@
 package gotourl.support;
 
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A fake Goto server for statistics. It has a fixed response for each path, and returns 404 for all
@@ -20,8 +18,6 @@ public final class FakeStatistics extends FakeApi {
   public static final String NOTHING_HERE = "There is nothing here, or nothing for this secret.";
 
   private final Map<String, String> answers;
-
-  private final Set<String> unknownBreakdowns = ConcurrentHashMap.newKeySet();
 
   private FakeStatistics(String secret, Map<String, String> answers) {
     super("/-/api/v1", "Authorization", "Bearer " + secret);
@@ -45,17 +41,8 @@ public final class FakeStatistics extends FakeApi {
     return base().resolve("/").toString().replaceFirst("/$", "");
   }
 
-  /** Rejects requests for this breakdown, as an older server does. */
-  public FakeStatistics withoutBreakdown(String name) {
-    unknownBreakdowns.add(name);
-    return this;
-  }
-
   @Override
   protected Reply answer(String relative, Map<String, String> query) {
-    if (unknownBreakdowns.stream().anyMatch(query.getOrDefault("by", "")::contains)) {
-      return new Reply(400, PROBLEM, "{\"type\":\"urn:goto:problem:invalid\",\"status\":400}");
-    }
     String answer = answers.getOrDefault(relative, NOTHING_HERE);
     if (answer.startsWith("{\"status\":")) {
       return new Reply(Integer.parseInt(answer.split("[:,}]", 3)[1]), PROBLEM, answer);

@@ -36,15 +36,12 @@ public final class RemoteToExport {
   }
 
   /**
-   * Converts all rows, and passes the warnings to {@code left}.
+   * Converts all rows, including those that the import will refuse, and reports the warnings.
    *
-   * @param writesRefused whether the export includes the rows that the import will refuse.
-   *     Otherwise they are passed to {@code left} too.
    * @throws IOException if the server does not respond or its response is invalid; the message says
    *     what to do
    */
-  public void run(OutputStream out, boolean writesRefused, Consumer<RowReport> left)
-      throws IOException {
+  public void run(OutputStream out, Consumer<RowReport> warnings) throws IOException {
     ExportWriter writer = new ExportWriter(out, true);
     try (RemoteSource source = instance.open(visitsAsClicks, pause)) {
       for (Row row = source.next(); row != null; row = source.next()) {
@@ -56,12 +53,10 @@ public final class RemoteToExport {
           case Row.OfClick(RowPosition _, SourceClick visit) -> writer.visit(visit);
           case Row.OfDomain(RowPosition _, SourceDomain domain) -> writer.domain(domain);
           case Row.OfTag(RowPosition _, String name) -> writer.tag(name);
-          case Row.Refusal refused when !writesRefused ->
-              left.accept(new RowReport(refused.position(), "", Outcome.REFUSED, refused::reason));
           case Row.Unreadable refused -> writer.refused(refused.reason(), refused.link());
           case Row.UnreadableClick refused -> writer.refusedVisit(refused.reason());
           case Row.Warning(RowPosition place, String words, Diagnostic _) ->
-              left.accept(new RowReport(place, "", Outcome.WARNING, () -> words));
+              warnings.accept(new RowReport(place, "", Outcome.WARNING, () -> words));
           case Row.OfStore _,
               Row.Changed _,
               Row.OfGenerator _,

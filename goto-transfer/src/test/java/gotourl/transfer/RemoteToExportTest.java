@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +78,7 @@ class RemoteToExportTest {
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
     RemoteToExport relay = new RemoteToExport(instance(), true, reading.pauses::add);
 
-    relay.run(rows, true, row -> left.add(row.toString()));
+    relay.run(rows, row -> left.add(row.toString()));
 
     assertThat(relay.links()).isEqualTo(300);
     assertThat(left).isEmpty();
@@ -103,7 +102,7 @@ class RemoteToExportTest {
             + "{\"type\":\"nearest-station\",\"matchKey\":null,\"matchValue\":\"Ulm\"}]}]");
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
     new RemoteToExport(instance(), true, reading.pauses::add)
-        .run(rows, true, row -> left.add(row.toString()));
+        .run(rows, row -> left.add(row.toString()));
     List<String> reported = new ArrayList<>();
     Report report =
         new Transfer(new MemoryStore(), new MemoryCredentials(), POLICY, BASE)
@@ -117,30 +116,12 @@ class RemoteToExportTest {
   }
 
   @Test
-  void refusedLinksAndVisitsCanBeLeftOutOfTheExport() throws IOException {
-    reading.shlink.add(
-        FakeShlink.Link.of("never", "https://example.org", ShlinkFixture.later(1))
-            .with("meta", "{\"maxVisits\":0}"));
-    reading.shlink.addOrphanVisits(
-        List.of(FakeShlink.Visit.at(OffsetDateTime.parse("1960-01-01T00:00:00Z"))));
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-
-    new RemoteToExport(instance(), true, reading.pauses::add)
-        .run(rows, false, row -> left.add(row.toString()));
-
-    assertThat(left).hasSize(2);
-    assertThat(left.getFirst()).contains("\"never\"", "a visit limit of 0");
-    assertThat(left.getLast()).contains("1960");
-    assertThat(rows.toString(StandardCharsets.UTF_8)).doesNotContain("refused", "never");
-  }
-
-  @Test
   void aDroppedConnectionIsAnErrorThatOmitsTheApiKey() {
     reading.shlink.add(FakeShlink.Link.of("a", "https://example.org", ShlinkFixture.later(1)));
     reading.shlink.fail(_ -> Fault.CUT);
     assertThatThrownBy(() ->
             new RemoteToExport(instance(), true, reading.pauses::add)
-                .run(new ByteArrayOutputStream(), true, row -> {}))
+                .run(new ByteArrayOutputStream(), row -> {}))
         .isInstanceOf(IOException.class)
         .message()
         .doesNotContain(ShlinkFixture.KEY);

@@ -195,7 +195,7 @@ record StatisticsResponse(
               "True if a cluster may need a job to filter or list these clicks, because of over 1,000 links.")
           .optional("comparison", COMPARISON, view -> view.result.comparison)
           .doc(
-              "The totals that the dashboard and goto stats compare: both whole ranges if this one has ended, or else the same as trend. Servers up to 0.6.0 omit it.")
+              "The totals that the dashboard and goto stats compare: both whole ranges if this one has ended, or else the same as trend.")
           .optional("estimate", TEXT.from(Estimate::apiName), view -> view.source.estimate())
           .doc(Estimate.DESCRIPTION)
           .optional("totalsOnly", FLAG, view -> view.source.isTotalsOnly() ? true : null)

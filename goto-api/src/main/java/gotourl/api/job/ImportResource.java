@@ -30,7 +30,6 @@ final class ImportResource {
           "application/sql",
           "application/gzip");
 
-  /** A header rather than a parameter, because older servers reject unknown parameters. */
   static final Spec RESTORE =
       new Spec(
           "Goto-Restore",

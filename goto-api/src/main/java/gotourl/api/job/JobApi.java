@@ -119,12 +119,10 @@ public final class JobApi {
               run at once on each server, and an admin can start a third if neither is an admin's. \
               The server keeps 50 exports, 50 replacements, 50 reports and 50 other jobs. To make \
               room for an export, a replacement or a report, it deletes the oldest one of the \
-              caller who has the most.\
+              caller who has the most.\s\
               """
-                  + OWN_REPLACEMENTS)
+                  + OWN_EXPORTS)
           .needs(READ)
-          .pathGuard((_, call) -> JobsResource.requireList(call))
-          .query(JobsResource.REPLACEMENTS, JobsResource.REPORTS)
           .returns(200, "JobList")
           .handler((api, call) -> api.jobs.list(call));
       route("GET", "/jobs/{id}", "showJob", "Get the progress or result of a job")

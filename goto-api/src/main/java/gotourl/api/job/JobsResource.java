@@ -6,16 +6,11 @@ import gotourl.api.endpoint.CallerJobs;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
-import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
-import gotourl.api.message.RequestField;
-import gotourl.api.message.RequestField.Spec;
 import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
-import gotourl.json.JsonType;
 import gotourl.link.UnreachableException;
 import gotourl.transfer.JobCaller;
 import gotourl.transfer.JobSummary;
@@ -41,15 +36,6 @@ final class JobsResource {
   /** The retry delay while another job is running. Jobs take seconds to minutes. */
   private static final int RETRY_SECONDS = 10;
 
-  static final Spec REPLACEMENTS =
-      new Spec(
-          "replacements",
-          "Includes replacements and their undos. With it, callers who have the read and write scopes get their own.",
-          JsonType.FLAG.withDefault(false));
-
-  static final Spec REPORTS =
-      new Spec("reports", "Includes the jobs of large reports.", JsonType.FLAG.withDefault(false));
-
   private final Jobs jobs;
   private final Transfer transfer;
 
@@ -67,17 +53,6 @@ final class JobsResource {
     return call.access().jobs().caller(call.caller()::hasAccess);
   }
 
-  /** Throws 404 unless the caller is an admin, or asks for replacements and can run them. */
-  static void requireList(RoutedCall call) throws ApiException {
-    CallerAccess access = call.access();
-    List<ApiRequest.Parameter> given = call.parameters();
-    boolean wantsOwn =
-        given != null && given.contains(new ApiRequest.Parameter(REPLACEMENTS.name(), "true"));
-    if (!access.allows(Scope.ADMIN) && !(wantsOwn && access.allows(Scope.WRITE))) {
-      throw AccessDenied.notFound();
-    }
-  }
-
   /** Throws 404 unless the caller is an admin, or the job is the caller's own replacement. */
   void requireUndo(RoutedCall call) throws ApiException {
     CallerAccess access = call.access();
@@ -87,21 +62,8 @@ final class JobsResource {
     }
   }
 
-  /** Lists the later kinds only on request, because released clients may reject them. */
-  ApiResponse list(RoutedCall call) throws ApiException, IOException {
-    FieldErrors faults = new FieldErrors();
-    var texts = RequestField.texts(call, List.of(REPLACEMENTS, REPORTS), faults);
-    boolean withReplacements = RequestField.flag(texts, REPLACEMENTS, faults);
-    boolean withReports = RequestField.flag(texts, REPORTS, faults);
-    CallerAccess access = call.access();
-    faults.throwIfAny();
-    List<JobSummary> listed =
-        jobs.all().stream()
-            .filter(job -> withReplacements || !job.isReplacement())
-            .filter(job -> withReports || job.kind() != JobSummary.Kind.REPORT)
-            .filter(job -> access.allows(Scope.ADMIN) || job.kind() != JobSummary.Kind.EXPORT)
-            .filter(access.jobs()::sees)
-            .toList();
+  ApiResponse list(RoutedCall call) throws IOException {
+    List<JobSummary> listed = jobs.all().stream().filter(call.access().jobs()::sees).toList();
     return ApiResponse.json(200, JobJson.LIST, listed);
   }
 

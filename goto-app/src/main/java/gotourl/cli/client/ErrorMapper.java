@@ -174,6 +174,7 @@ public final class ErrorMapper {
       case "tags" -> "read scope and no domain restrictions";
       case "shares" -> "read and write scopes";
       case "domains" -> (reads ? "read" : "admin") + " scope";
+      case "jobs" -> (path.equals("jobs") ? "read" : "admin") + " scope";
       default -> "admin scope";
     };
   }

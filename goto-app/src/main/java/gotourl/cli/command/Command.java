@@ -5,7 +5,6 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A command, such as {@code goto add}. */
@@ -37,15 +36,6 @@ public interface Command {
   default List<CommandOption> flags() {
     Stream<Setting> settings = info().settings().stream().filter(setting -> !setting.isSecret());
     return Stream.concat(options().stream(), settings.map(CommandOption::of)).toList();
-  }
-
-  /**
-   * Returns the flag to ignore if both {@code -server} and {@code -file} are on the command line.
-   * By default, giving both flags is a usage error, but commands that accepted both in version
-   * 0.1.0 continue to accept them.
-   */
-  default Optional<Setting> ignoredOfServerAndFile(CommandInput input) {
-    return Optional.empty();
   }
 
   /**

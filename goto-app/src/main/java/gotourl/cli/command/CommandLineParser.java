@@ -34,16 +34,6 @@ public final class CommandLineParser {
   private static final Map<String, String> SWITCH_VALUES =
       Map.of("on", "true", "true", "true", "off", "false", "false", "false");
 
-  /**
-   * The commands of version 0.3.0. Never add one, because released scripts can use it as a value.
-   */
-  private static final List<String> NEVER_VALUES =
-      List.of(
-          ("add audit backup cluster completion delete dump edit export get help history import jobs"
-                  + " list login logout ls purge qr remove restore rm secrets serve shares signin stats tags"
-                  + " users utm verify version webhooks")
-              .split(" "));
-
   public sealed interface Parsed {}
 
   /** A command to run. The values of a repeated list setting are joined by commas. */
@@ -250,12 +240,12 @@ public final class CommandLineParser {
   }
 
   /**
-   * Returns whether a word can be the value of a flag. A known flag is never a value. One of {@link
-   * #NEVER_VALUES} is a value only after the command itself has been parsed.
+   * Returns whether a word can be the value of a flag. A known flag is never a value. A command's
+   * name is a value only after the command itself has been parsed.
    */
   private boolean isValue(String word) {
     if (!isFlag(word)) {
-      return !name.isEmpty() || !NEVER_VALUES.contains(word);
+      return !name.isEmpty() || !isCommand(word);
     }
     String flag = word.split("=", 2)[0];
     return !word.equals(END_OF_FLAGS)

@@ -184,7 +184,7 @@ public final class Comparison {
     List<Simulation> simulations = Simulation.of(api, batch.stream().map(Probe::url).toList());
     List<Future<Finding>> results = new ArrayList<>();
     for (int i = batch.size() - 1; i >= 0 && urls.areLeftovers(); i--) {
-      if (!simulations.get(i).mayBeImported()) {
+      if (!simulations.get(i).isImported()) {
         simulations.remove(i);
         batch.remove(i);
       }
@@ -194,7 +194,7 @@ public final class Comparison {
       hosts.putIfAbsent(here.domain(), probe.link().domain());
       if (!here.link().isEmpty()) {
         hosts.putIfAbsent(here.linkDomain(), probe.link().domain());
-        hasImportedRow |= here.mayBeImported();
+        hasImportedRow |= here.isImported();
         reached.add(here.text("shortUrl"));
       }
       if (!unknownHere.containsKey(probe.base())) {

@@ -40,7 +40,7 @@ public record Simulation(
     String domain,
     String code,
     boolean isAvailable,
-    boolean mayBeImported,
+    boolean isImported,
     Map<String, @Nullable Object> link) {
 
   public static List<Simulation> of(ApiClient api, List<RequestUrl> urls) throws CommandException {
@@ -56,13 +56,13 @@ public record Simulation(
               JsonTree.text(json, "domain"),
               JsonTree.text(json, "shortCode"),
               Boolean.TRUE.equals(json.get("available")),
-              !Boolean.FALSE.equals(json.get("imported")), // Version 0.5.0 does not tell.
+              Boolean.TRUE.equals(json.get("imported")),
               json.get("link") instanceof Map<?, ?> link ? JsonTree.members(link) : Map.of()));
     }
     return all;
   }
 
-  /** Returns why the server would not accept one of these targets, if it says so. */
+  /** Returns why the server would not accept one of these targets. */
   static Optional<String> refusal(ApiClient api, List<String> targets) throws CommandException {
     // Truncating a target that is too long anyway keeps the request within the API's limit.
     List<String> sent =
@@ -70,17 +70,10 @@ public record Simulation(
             .map(each -> Utf16.truncate(each, UrlPolicy.MAX_TARGET_LENGTH + 1))
             .toList();
     Map<String, List<String>> body = Map.of("urls", List.of(), "targets", sent);
-    try {
-      return api.sendJson("POST", "simulations", body).object().get("targetErrors")
-              instanceof List<?> errors
-          ? errors.stream().map(String::valueOf).filter(error -> !error.isEmpty()).findFirst()
-          : Optional.empty();
-    } catch (CommandException e) {
-      if (e.httpStatus() == 400) {
-        return Optional.empty(); // Version 0.4.0 cannot check targets, and rejects the field.
-      }
-      throw e;
-    }
+    return api.sendJson("POST", "simulations", body).object().get("targetErrors")
+            instanceof List<?> errors
+        ? errors.stream().map(String::valueOf).filter(error -> !error.isEmpty()).findFirst()
+        : Optional.empty();
   }
 
   String text(String field) {

@@ -240,16 +240,13 @@ class ApiReportJobsTest {
   }
 
   @Test
-  void reportsAreListedOnRequestAndOnlyForTheirAuthorsAndAdmins() throws IOException {
+  void reportsAreListedOnlyForTheirAuthorsAndAdmins() throws IOException {
     ApiClient writer = new ApiClient(server, secrets.of(Scope.READ, Scope.WRITE));
     shop.get(STATS);
     writer.get(STATS);
-    assertThat(admin.get(API + "jobs").list("jobs")).isEmpty();
-    assertThat(writer.get(API + "jobs?replacements=true").list("jobs")).isEmpty();
-    assertThat(column(admin.get(API + "jobs?reports=true"), "jobs", "id"))
-        .containsExactly("2", "1");
-    assertThat(column(writer.get(API + "jobs?replacements=true&reports=true"), "jobs", "id"))
-        .containsExactly("2");
+    assertThat(column(admin.get(API + "jobs"), "jobs", "id")).containsExactly("2", "1");
+    assertThat(column(writer.get(API + "jobs"), "jobs", "id")).containsExactly("2");
+    assertThat(column(shop.get(API + "jobs"), "jobs", "id")).containsExactly("1");
     assertThat(shop.get(FIRST_JOB).json()).containsEntry("kind", "report");
     assertThat(writer.get(FIRST_JOB).status()).isEqualTo(404);
     assertThat(writer.delete(FIRST_JOB).status()).isEqualTo(404);

@@ -63,12 +63,7 @@ public sealed interface Row {
    */
   record OfClick(RowPosition position, SourceClick click) implements Row {}
 
-  /** A row that the import refuses. */
-  sealed interface Refusal extends Row {
-    String reason();
-  }
-
-  record UnreadableClick(RowPosition position, String reason) implements Refusal {}
+  record UnreadableClick(RowPosition position, String reason) implements Row {}
 
   /** A domain. Its links follow later in the source. */
   record OfDomain(RowPosition position, SourceDomain domain) implements Row {}
@@ -118,7 +113,7 @@ public sealed interface Row {
    */
   record Unreadable(
       RowPosition position, String reason, Diagnostic diagnostic, Optional<SourceLink> link)
-      implements Refusal {
+      implements Row {
 
     public Unreadable(RowPosition position, String reason, Diagnostic diagnostic) {
       this(position, reason, diagnostic, Optional.empty());

@@ -334,7 +334,7 @@ class PastVisitsImportTest {
     reading.shlink.visit(
         "a", "", List.of(new Visit(later(7), "https://x.example/", CHROME, "FR", false, "", "")));
     ByteArrayOutputStream relayed = new ByteArrayOutputStream();
-    new RemoteToExport(shlink(), true).run(relayed, true, row -> reports.add(row.toString()));
+    new RemoteToExport(shlink(), true).run(relayed, row -> reports.add(row.toString()));
 
     Report report =
         transfer(ImportOptions.DEFAULT).run(new ByteArrayInputStream(relayed.toByteArray()));

@@ -525,7 +525,7 @@ public class LimitedUsersTest {
             "stats?orphans=true",
             "stats/job?by=link,tag,utmCampaign",
             "clicks/job?format=csv",
-            "jobs?replacements=true&reports=true"));
+            "jobs"));
     for (ExportFormat format : ExportFormat.values()) {
       paths.add("export?form=" + format.word());
       assertThat(ada.get(paths.getLast()).status()).as(format.word()).isEqualTo(200);

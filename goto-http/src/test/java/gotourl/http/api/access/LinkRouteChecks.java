@@ -492,17 +492,18 @@ public final class LinkRouteChecks {
     admin.patch(kind.path(), "{'enabled': true}");
   }
 
-  /**
-   * Checks that Ada can read the job for her own export, and that she can list jobs or read another
-   * caller's job only if she is an admin.
-   */
+  /** Checks that Ada can list and read her own export, and another caller's only as an admin. */
   private void jobs() throws IOException {
     String own = ada.get("export").header("Location").replace("/-/api/v1/", "");
     String other = admin.get("export").header("Location").replace("/-/api/v1/", "");
-    for (String path : List.of("jobs", other, other + "/report", own, own + "/report")) {
-      assertThat(ada.get(path).status())
-          .as(path)
-          .isEqualTo(team.role.equals("admin") || path.startsWith(own) ? 200 : 404);
+    List<String> listed =
+        ada.get("jobs").list("jobs").stream().map(job -> "jobs/" + job.get("id")).toList();
+    for (String job : List.of(other, own)) {
+      boolean isVisible = team.role.equals("admin") || job.equals(own);
+      assertThat(listed.contains(job)).as(job).isEqualTo(isVisible);
+      for (String path : List.of(job, job + "/report")) {
+        assertThat(ada.get(path).status()).as(path).isEqualTo(isVisible ? 200 : 404);
+      }
     }
   }
 }

@@ -150,7 +150,7 @@ class RoutePermissionsTest {
       PATCH /domains/{name}                               | admin
       DELETE /domains/{name}                              | admin
       POST /import                                        | admin
-      GET /jobs                                           | admin
+      GET /jobs                                           | read
       GET /jobs/{id}                                      | admin     |           | jobs/1
       DELETE /jobs/{id}                                   | admin     |           | jobs/1
       GET /jobs/{id}/report                               | admin     |           | jobs/1/report

@@ -181,8 +181,7 @@ public class ApiReplacementTest {
     assertThat(admin.get("links/all").response().body()).doesNotContain("new.test");
     undo(admin, undo);
     assertThat(target("all")).isEqualTo("https://new.test/a");
-    assertThat(admin.get("jobs").list("jobs")).as("for released clients").isEmpty();
-    assertThat(column(admin.get("jobs?replacements=true"), "jobs", "kind"))
+    assertThat(column(admin.get("jobs"), "jobs", "kind"))
         .containsExactly("undo", "undo", "replace");
   }
 
@@ -337,7 +336,7 @@ public class ApiReplacementTest {
     assertCounts(job, 2, 0);
     assertThat(job.field("done")).isEqualTo(2L);
     assertThat(team.stored("own").author()).isEqualTo(team.user(TestAccounts.ADA).number());
-    assertThat(team.ada.get("jobs?replacements=true").list("jobs")).hasSize(1);
+    assertThat(team.ada.get("jobs").list("jobs")).hasSize(1);
     assertThat(team.ada.get(path(job) + "/report").status()).isEqualTo(200);
     assertThat(team.ada.get(path(admins)).status()).isEqualTo(404);
     assertThat(team.ada.post(path(admins) + "/undo", "").status()).isEqualTo(404);

@@ -224,7 +224,7 @@ class ApiTransferTest {
     assertThat(reader.get(EXPORT + "?sensitive=true").status()).isEqualTo(403);
     assertThat(reader.get(EXPORT).response().body()).doesNotContain("\"generator\"", "\"hash\"");
     assertThat(admin.get(EXPORT + "?sensitive=true").response().body()).contains("\"generator\"");
-    for (String path : List.of(API + "jobs", API + "jobs/1", API + "jobs/1/report")) {
+    for (String path : List.of(API + "jobs/1", API + "jobs/1/report")) {
       assertThat(reader.get(path).status()).as(path).isEqualTo(404);
     }
     for (Scope scope : Set.of(Scope.CREATE, Scope.WRITE, Scope.READ)) {
