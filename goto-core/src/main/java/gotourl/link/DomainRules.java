@@ -206,8 +206,8 @@ public final class DomainRules {
   }
 
   /**
-   * Returns the content as a store must save it under this key. Older releases do not know private
-   * domains, so each link in one is withheld from them. An alias only refers to its link.
+   * Returns the content as a store must save it under this key. Each version records whether its
+   * domain was private, which a cluster's shares rely on. An alias only refers to its link.
    */
   public static LinkContent toSave(DomainList domains, LinkKey key, LinkContent content) {
     LinkSettings settings = content.settings();

@@ -19,8 +19,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
 /**
- * Saves the existing links of a domain again after it has become private or public, so that older
- * releases see them as {@link DomainRules#toSave} requires. This release does not depend on it.
+ * Saves the existing links of a domain again after it has become private or public, so that each
+ * link's history records the change (see {@link DomainRules#toSave}). Redirects do not depend on
+ * this, but a cluster's shares need it to leave out the clicks that a link got while it was
+ * private.
  *
  * <p>A request updates only the first links, and the server's cleanup thread does the rest. A
  * document named {@code withholding/DOMAIN/IS_PRIVATE/PASS} marks each unfinished pass. Links that

@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param template the target for requests with a path after the short code
  * @param isPrivate whether only signed-in visitors may follow the link
  * @param isWithheldForDomain whether this version was saved in a private domain. Only the store
- *     sets it, and its only effect is that older releases see the link as disabled.
+ *     sets it. A cluster's shares rely on it to leave out the clicks of private links.
  * @param movedTo a {@link CodeReference} to the link's current code, if this is a previous code. An
  *     enabled previous code is served with that link's settings ({@link LinkStore#peekCurrent}).
  */
@@ -190,11 +190,6 @@ public record LinkSettings(
   /** Returns whether this version is marked private, or was saved in a private domain. */
   public boolean isSavedAsPrivate() {
     return isPrivate || isWithheldForDomain;
-  }
-
-  /** Returns whether older versions of Goto must see the link as disabled. */
-  public boolean mustBeWithheld() {
-    return isSavedAsPrivate() || rules.mustBeWithheld();
   }
 
   public boolean hasSamePathsAs(LinkSettings other) {

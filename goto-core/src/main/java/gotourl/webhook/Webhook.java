@@ -37,7 +37,6 @@ public record Webhook(
 
   private static final JsonField<String> URL = StoredFields.text("url");
   private static final JsonField<String> DESCRIPTION = StoredFields.text("description");
-  private static final JsonField<String> FULL_DESCRIPTION = StoredFields.text("fullDescription");
   private static final JsonField<List<String>> EVENTS = StoredFields.texts("events");
   private static final JsonField<List<String>> DOMAINS = StoredFields.texts("domains");
   private static final JsonField<List<String>> TAGS = StoredFields.texts("tags");
@@ -48,19 +47,19 @@ public record Webhook(
   private static final JsonField<Instant> PREVIOUS_EXPIRES =
       JsonField.of("previousSecretExpiresAt", JsonType.TIME);
   private static final JsonField<String> INSTALLATION = StoredFields.text("installation");
-  private static final JsonField<String> SENDER = StoredFields.text("sender");
   private static final JsonField<String> FORMAT = StoredFields.text("format");
   private static final JsonField<String> HEADER_NAME = StoredFields.text("headerName");
   private static final JsonField<String> HEADER_VALUE = StoredFields.text("headerValue");
   private static final JsonField<Instant> CREATED = JsonField.of("createdAt", JsonType.TIME);
 
+  // Only releases up to 0.8.0 wrote these two, which override DESCRIPTION and INSTALLATION.
+  private static final JsonField<String> FULL_DESCRIPTION = StoredFields.text("fullDescription");
+  private static final JsonField<String> SENDER = StoredFields.text("sender");
+
   private static final JsonObject<WebhookSettings> SETTINGS =
       new JsonObject<WebhookSettings>()
           .field(URL, WebhookSettings::url)
-          .field(DESCRIPTION, Webhook::shortDescription)
-          .optional(
-              FULL_DESCRIPTION,
-              each -> shortDescription(each).equals(each.description()) ? null : each.description())
+          .field(DESCRIPTION, WebhookSettings::description)
           .field(
               EVENTS, each -> each.events().stream().sorted().map(WebhookEventType::label).toList())
           .field(DOMAINS, each -> each.domains().stream().sorted().toList())
@@ -82,8 +81,7 @@ public record Webhook(
           .optional(
               PREVIOUS_EXPIRES,
               webhook -> webhook.previousSecret.map(PreviousSecret::expires).orElse(null))
-          .field(INSTALLATION, webhook -> webhook.pausesOlderVersions() ? "" : webhook.installation)
-          .optional(SENDER, webhook -> webhook.pausesOlderVersions() ? webhook.installation : null)
+          .field(INSTALLATION, Webhook::installation)
           .field(CREATED, Webhook::created);
 
   /** A replaced secret, which still signs requests so that the receiver has time to switch. */
@@ -94,23 +92,6 @@ public record Webhook(
   /** Returns whether this is a document that Goto could have saved for a webhook. */
   public static boolean isWellFormed(String name, String body) {
     return parse(name, body).isPresent();
-  }
-
-  /** Version 0.3.0 ignores a webhook whose description exceeds the limit in UTF-16 units. */
-  private static String shortDescription(WebhookSettings settings) {
-    String text = settings.description();
-    int end = WebhookSettings.MAX_DESCRIPTION_LENGTH;
-    return text.length() <= end
-        ? text
-        : text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end);
-  }
-
-  /**
-   * Version 0.3.0 would send JSON without the header. It holds the events instead if the stored
-   * installation is not its own, so the real one is stored under another name.
-   */
-  private boolean pausesOlderVersions() {
-    return settings.format().isChat() || settings.header().isPresent();
   }
 
   Webhook withSettings(WebhookSettings other) {

@@ -79,7 +79,7 @@ public abstract class AliasContract extends LinkStoreContract {
   }
 
   @Test
-  void theLinksOfAPrivateDomainAreWithheldButStayActive() {
+  void theLinksOfAPrivateDomainAreSavedAsPrivateAndStayActive() {
     NamedDomain domain =
         ((Domains.Saved) await(store.domains().create("team.example", false, Fallbacks.NONE)))
             .domain();
@@ -96,7 +96,7 @@ public abstract class AliasContract extends LinkStoreContract {
             .update(domain.number(), old -> old.withOptions(DomainOptions.NONE.withPrivate(true))));
     assertThat(service.changes().withholding().update(domain.number())).isEmpty();
     await(store.add(after, content));
-    assertThat(await(store.find(after)).orElseThrow().settings().mustBeWithheld()).isTrue();
+    assertThat(await(store.find(after)).orElseThrow().settings().isSavedAsPrivate()).isTrue();
     await(store.move(after, 1, renamed, content, true));
 
     LinkFilter active =
@@ -106,7 +106,7 @@ public abstract class AliasContract extends LinkStoreContract {
             store.list(ListRequest.first(ListRequest.Order.OLDEST, 10).withFilter(active)).join();
     assertThat(page.links()).extracting(Link::key).containsExactly(before, renamed);
     assertThat(page.links())
-        .allMatch(link -> link.settings().mustBeWithheld() && !link.settings().isPrivate());
+        .allMatch(link -> link.settings().isSavedAsPrivate() && !link.settings().isPrivate());
   }
 
   @Test

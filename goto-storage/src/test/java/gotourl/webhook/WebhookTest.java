@@ -92,18 +92,14 @@ class WebhookTest {
   }
 
   @Test
-  void olderVersionsSeeAWebhookWithAFormatOrHeaderAsPaused() {
+  void aFormatAndAHeaderAreStored() {
     for (WebhookSettings settings :
         List.of(
             settings("/").withDelivery(WebhookFormat.TEAMS, SecretHeader.NONE),
             settings("/").withDelivery(WebhookFormat.JSON, new SecretHeader("X-Key", "hush")))) {
       Webhook webhook = webhook(settings);
-      assertThat(StoredFields.parse(webhook.body())).containsEntry("installation", "");
       assertThat(Webhook.parse(webhook.documentName(), webhook.body())).hasValue(webhook);
     }
-    assertThat(StoredFields.parse(webhook(settings("/")).body()))
-        .containsEntry("installation", "here")
-        .doesNotContainKeys("sender", "format", "headerName", "headerValue");
   }
 
   @Test
@@ -115,20 +111,21 @@ class WebhookTest {
   }
 
   @Test
-  void aLongDescriptionIsAlsoStoredInAFormThatEarlierVersionsAccept() {
+  void theFullDescriptionAndTheSenderThatAReleaseHasStoredAreRead() {
     String description = "a" + "😀".repeat(WebhookSettings.MAX_DESCRIPTION_LENGTH - 1);
-    Webhook webhook =
-        webhook(
-            new WebhookSettings(
-                "http://a.example/",
-                description,
-                WebhookEventType.DEFAULTS,
-                Set.of(),
-                Set.of(),
-                true));
+    String stored =
+        """
+        {"url":"http://a.example/","description":"%s","fullDescription":"%s",\
+        "events":["link.created"],"domains":[],"tags":[],"enabled":true,"format":"teams",\
+        "gone":false,"secret":"%s","installation":"","sender":"here",\
+        "createdAt":"2026-01-31T12:00:00.000Z"}\
+        """
+            .formatted("a" + "😀".repeat(99), description, SECRET.reveal());
 
-    assertThat(StoredFields.parse(webhook.body()))
-        .containsEntry("description", "a" + "😀".repeat(99));
+    Webhook webhook = Webhook.parse("webhook/0123456789ab", stored).orElseThrow();
+
+    assertThat(webhook.settings().description()).isEqualTo(description);
+    assertThat(webhook.installation()).isEqualTo("here");
     assertThat(Webhook.parse(webhook.documentName(), webhook.body())).hasValue(webhook);
   }
 

@@ -11,6 +11,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.code.DomainKey;
+import gotourl.link.domain.DomainOptions;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -175,6 +176,23 @@ class OwnerImportTest {
 
     assertThat(link().metadata().owner()).isEqualTo(Owner.ofGroup("Support"));
     assertThat(link().settings().isPrivate()).isFalse();
+  }
+
+  /** Releases up to 0.8.0 repeated a private domain without its newer options. */
+  @Test
+  void aRepeatedPrivateDomainKeepsTheOptionsOfItsFirstLine() throws IOException {
+    run(
+        """
+        {"type":"domain","name":"team.example","privateDomain":true,"brandName":"Club","noIndex":true}
+        {"type":"domain","name":"team.example","privateDomain":true,"brandName":"Club"}
+        {"type":"domain","name":"team.example","privateDomain":true}
+        """,
+        REPLACE);
+
+    assertThat(store.domains().current().named("team.example").orElseThrow().options())
+        .returns(true, DomainOptions::isPrivate)
+        .returns(true, DomainOptions::hasBrand)
+        .returns(true, DomainOptions::noIndex);
   }
 
   @Test

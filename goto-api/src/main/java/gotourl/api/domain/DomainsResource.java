@@ -174,7 +174,7 @@ final class DomainsResource {
         .update(domain.number())
         .map(failure ->
             StoreFailures.outcomeUnknown(
-                "the domain's links were not all updated for older versions: " + failure.message(),
+                "the domain's links were not all updated: " + failure.message(),
                 "Repeat the request.",
                 failure.retryAfter()))
         .orElseGet(() -> shown(200, domain));

@@ -276,7 +276,9 @@ final class LinkPartition {
       batch.addStatement(
           historyVersions == 0 || history.isZero()
               ? trace(before, before.version(), seen.claim())
-              : insert(seen, before, seen.claim(), TimeToLive.seconds(history, Instant.now())));
+              : LinkRowCodec.deletingWithheldCells(
+                  insert(seen, before, seen.claim(), TimeToLive.seconds(history, Instant.now())),
+                  before.settings()));
     }
     int dropped = next.version() - 1 - historyVersions;
     if (dropped > 0) {

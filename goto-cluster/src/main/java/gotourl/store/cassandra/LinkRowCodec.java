@@ -74,20 +74,29 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
   }
 
   private void write(BoundStatementBuilder row, LinkSettings settings) {
-    boolean withholdsRules = settings.rules().mustBeWithheld();
-    set(row, "disabled", !settings.enabled() || settings.mustBeWithheld());
-    set(row, "withheld_enabled", settings.enabled() && settings.mustBeWithheld());
+    set(row, "disabled", !settings.enabled());
     set(row, "withheld_private_domain", settings.isWithheldForDomain());
     set(row, "binned", settings.trashed());
     set(row, "x_undone", settings.isUndone());
     settings.password().ifPresent(hash -> row.setString("password", hash.text()));
     if (!settings.rules().isEmpty()) {
       row.setList(
-          withholdsRules ? "withheld_rules" : "rules",
-          settings.rules().texts().stream().map(this::rule).toList(),
-          UdtValue.class);
+          "rules", settings.rules().texts().stream().map(this::rule).toList(), UdtValue.class);
     }
     settings.movedTo().ifPresent(code -> row.setString("moved_to", code));
+  }
+
+  /**
+   * Makes an insert that overwrites a version delete the cells in which releases up to 0.8.0 have
+   * withheld it. They would otherwise remain after the other cells have expired.
+   */
+  static BoundStatement deletingWithheldCells(BoundStatement row, LinkSettings settings) {
+    if (settings.rules().isEmpty() && !settings.isSavedAsPrivate()) {
+      return row;
+    }
+    return row.setBoolean("disabled", !settings.enabled())
+        .setToNull("withheld_enabled")
+        .setToNull("withheld_rules");
   }
 
   private static void set(BoundStatementBuilder row, String column, boolean value) {
@@ -147,7 +156,10 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
                 .orElse(Lineage.NONE));
   }
 
-  /** Reads the settings that {@link LinkColumns} does not cover. */
+  /**
+   * Reads the settings that {@link LinkColumns} does not cover. Only releases up to 0.8.0 wrote
+   * {@code withheld_enabled} and {@code withheld_rules}.
+   */
   private static LinkSettings settings(Row row, LinkKey key) {
     return LinkSettings.NONE
         .withEnabled(!row.getBoolean("disabled") || row.getBoolean("withheld_enabled"))

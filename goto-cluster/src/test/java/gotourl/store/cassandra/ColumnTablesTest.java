@@ -17,7 +17,6 @@ import gotourl.store.cassandra.DomainColumns.Column;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.support.SampleDomains;
 import gotourl.support.SampleLinkFields;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,41 +60,6 @@ class ColumnTablesTest {
     UserDefinedTypeBuilder type = new UserDefinedTypeBuilder("test", "links");
     LinkColumns.NAMES.values().forEach(name -> type.withField(name, typeInSchema("links", name)));
     return type.build().newValue();
-  }
-
-  /** Returns the names of the columns that these schema versions define for a table. */
-  private static List<String> columns(String table, List<List<String>> versions) {
-    Pattern column = Pattern.compile("(?:[(,]|ADD IF NOT EXISTS)\\s*([a-z_0-9]+) [a-z]");
-    return versions.stream()
-        .flatMap(List::stream)
-        .filter(Pattern.compile("TABLE (IF NOT EXISTS )?" + table + " ").asPredicate())
-        .flatMap(statement -> column.matcher(statement).results().map(found -> found.group(1)))
-        .toList();
-  }
-
-  /**
-   * During a rolling upgrade, servers up to 0.4.0 read the result of {@code SELECT *} by position.
-   * Cassandra sorts the columns by name, so a new column that sorts before an existing column would
-   * shift the existing column's position.
-   */
-  @Test
-  void columnsThatAreAddedAfterVersion4SortAfterAllEarlierOnes() {
-    List<List<String>> versions = Schema.versions();
-    for (int added = 4; added < versions.size(); added++) {
-      for (String statement : versions.get(added)) {
-        if (statement.startsWith("ALTER TABLE ") && !statement.contains(" WITH ")) {
-          String table = statement.split(" ", -1)[2];
-          String last = Collections.max(columns(table, versions.subList(0, added)));
-          assertThat(columns(table, List.of(List.of(statement))))
-              .as(statement)
-              .isNotEmpty()
-              .allSatisfy(name -> assertThat(name).isGreaterThan(last));
-          if (!table.equals("sequences")) { // All releases name the columns that they read from it.
-            assertThat(statement).as("static columns come first").doesNotContain("STATIC");
-          }
-        }
-      }
-    }
   }
 
   @Test

@@ -88,26 +88,37 @@ class LinkPartitionTest {
   }
 
   @Test
-  void olderServersSeeALinkWithAPreferredLanguageAsDisabledAndWithoutRules() {
+  void aVersionThatAReleaseHasWithheldIsReadAndLaterExpiresWhole() {
     RuleText rule =
         new RuleText("http://b/", List.of(new ConditionText("preferredLanguage", null, "de")));
     Rules rules = ((Rules.Valid) RulesReader.read(List.of(rule))).rules();
-    Instant now = Instant.ofEpochSecond(1_798_000_000);
     for (boolean enabled : new boolean[] {true, false}) {
-      LinkContent content =
-          LinkContent.to("http://a/")
-              .withSettings(LinkSettings.NONE.withEnabled(enabled).withRules(rules));
-      Link link = new Link(1, 1, key("withheld-" + enabled), content, now, now);
+      LinkSettings settings = LinkSettings.NONE.withEnabled(enabled).withRules(rules);
+      Link next = link("withheld-" + enabled, 1, 2);
+      LinkContent content = LinkContent.to("http://a/").withSettings(settings);
+      Link link = new Link(1, 1, next.key(), content, next.created(), next.changed());
       assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+      String where = " WHERE domain = 0 AND code = ? AND number = 1 AND version = 1";
+      keyspace.session.run(
+          SimpleStatement.newInstance(
+              """
+              UPDATE links SET disabled = true, withheld_enabled = ?, rules = null, withheld_rules =
+                [{target: 'http://b/', conditions: [{type: 'preferredLanguage', value: 'de'}]}]
+              """
+                  + where,
+              enabled ? true : null,
+              link.key().code()));
+      LinkKeyState seen = links.read(link.key());
+      assertThat(seen.link()).isEqualTo(link);
 
-      assertThat(links.read(link.key()).link()).isEqualTo(link);
+      assertThat(links.replace(seen, link, next, 0, UUID.randomUUID())).isTrue();
+
+      assertThat(links.versions(link.key(), 1)).containsExactly(next, link);
+      String select = "SELECT TTL(disabled), withheld_enabled, withheld_rules FROM links";
       assertThat(
-              keyspace.session.run(
-                  SimpleStatement.newInstance(
-                      "SELECT disabled, rules FROM links WHERE domain = 0 AND code = ?",
-                      link.key().code())))
+              keyspace.session.run(SimpleStatement.newInstance(select + where, link.key().code())))
           .singleElement()
-          .matches(row -> row.getBoolean("disabled") && row.isNull("rules"));
+          .matches(row -> row.getInt(0) > 0 && row.isNull(1) && row.isNull(2));
     }
   }
 

@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The optional features of a domain. Stores keep them apart from the rest of the domain, so that a
- * release without these features still serves the domain's links.
+ * The optional features of a domain. Stores keep them apart from the rest of the domain.
  *
- * @param unknownTemplate the target for unknown paths. {@link Fallbacks#unknown} takes precedence,
- *     because an older release can set that without clearing the template.
+ * @param unknownTemplate the target for unknown paths. {@link Fallbacks#unknown} takes precedence
+ *     if stored data has both.
  * @param ignoresSeparators whether lookups ignore hyphens and underscores in custom codes
  * @param isPrivate whether only signed-in visitors may follow the domain's links
  * @param files the content of each file that the domain serves
@@ -70,19 +69,6 @@ public record DomainOptions(
         || texts.containsKey(DomainOption.BRAND_LOGO)
         || texts.containsKey(DomainOption.BRAND_COLOR)
         || texts.containsKey(DomainOption.BRAND_TEXT);
-  }
-
-  /**
-   * Returns these options without the newest that are set, because a release ignores a record with
-   * an option that it does not know. Version 0.5.0 lacks the headers, and 0.3.0 also lacks the
-   * texts and the default links. The result is empty if 0.3.0 knows all that are set.
-   */
-  public Optional<DomainOptions> forEarlierRelease() {
-    DomainOptions earlier =
-        hasRedirectHeaders()
-            ? withNoReferrer(false).withNoIndex(false)
-            : withUsesDefaultLinks(false).withTexts(Map.of());
-    return earlier.equals(this) ? Optional.empty() : Optional.of(earlier);
   }
 
   public DomainOptions withFile(AppLinkFile file, Optional<String> content) {

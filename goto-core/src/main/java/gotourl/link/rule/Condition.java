@@ -208,29 +208,6 @@ public sealed interface Condition {
         : text;
   }
 
-  /** The groups of releases that can read a condition. */
-  enum Readers {
-    ALL,
-    AFTER_0_2,
-    AFTER_0_6
-  }
-
-  default Readers readers() {
-    return switch (this) {
-      case OnDevice _,
-          InBrowser _,
-          InLanguage _,
-          InCountry _,
-          FromAddress _,
-          WithParameter _,
-          Between _,
-          OfShare _ ->
-          Readers.ALL;
-      case PrefersLanguage _ -> Readers.AFTER_0_2;
-      case InMainLanguage _, InCity _, InRegion _, During _ -> Readers.AFTER_0_6;
-    };
-  }
-
   /** Returns the values of {@link ConditionText#type}. */
   static List<String> types() {
     return ConditionKind.labels();

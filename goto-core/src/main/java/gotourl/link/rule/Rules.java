@@ -72,23 +72,11 @@ public record Rules(List<Rule> rules) {
   public boolean needsSchema8() {
     return rules.stream()
         .flatMap(rule -> rule.conditions().stream())
-        .anyMatch(each -> each.readers() == Condition.Readers.AFTER_0_6);
-  }
-
-  /**
-   * Returns whether a condition is unknown to releases up to 0.2.0. They fall back to an earlier
-   * version of a link whose rules they cannot parse, so a store must hide these rules from them and
-   * present the link as disabled.
-   */
-  public boolean mustBeWithheld() {
-    for (Rule rule : rules) {
-      for (Condition condition : rule.conditions()) {
-        if (condition.readers() != Condition.Readers.ALL) {
-          return true;
-        }
-      }
-    }
-    return false;
+        .anyMatch(each ->
+            each instanceof Condition.InMainLanguage
+                || each instanceof Condition.InCity
+                || each instanceof Condition.InRegion
+                || each instanceof Condition.During);
   }
 
   /** Returns the index of the first matching rule, or empty if none matches. */

@@ -357,20 +357,15 @@ class RulesTest {
   }
 
   @Test
-  void newerConditionsAreWithheldFromOlderReleases() {
-    Rule old = new Rule("https://example.org/", List.of(new Condition.InLanguage(List.of())));
-    Rule newer =
-        new Rule("https://example.org/", List.of(new Condition.PrefersLanguage(List.of())));
-
-    assertThat(new Rules(List.of(old)).mustBeWithheld()).isFalse();
-    assertThat(new Rules(List.of(old, newer)).mustBeWithheld()).isTrue();
+  void theConditionsOfSchema8AreRecognized() {
+    assertThat(rules(rule(page("a"), on("preferredLanguage", "de"))).needsSchema8()).isFalse();
     assertThat(
             List.of(
                 on("city", "Ulm"),
                 on("region", "Bavaria"),
                 on("mainLanguage", "de"),
                 new ConditionText("time", "UTC", "sat")))
-        .allMatch(each -> rules(rule(page("a"), each)).mustBeWithheld());
+        .allMatch(each -> rules(rule(page("a"), each)).needsSchema8());
   }
 
   @Test

@@ -214,8 +214,7 @@ public class PrivateLinksTest {
   }
 
   @Test
-  void theLinksOfAPrivateDomainAreWithheldFromOlderReleasesUntilItIsPublicAgain()
-      throws IOException {
+  void theLinksOfAPrivateDomainAreSavedAsPrivateUntilItIsPublicAgain() throws IOException {
     create("before", "");
     create("trashed", "");
     admin.delete("links/trashed");
@@ -227,32 +226,32 @@ public class PrivateLinksTest {
     assertThat(admin.post("links/before/history/1/restore", "").status()).isEqualTo(200);
 
     List<String> codes = List.of("before", "after", "renamed");
-    assertThat(codes).allMatch(code -> stored(code).settings().mustBeWithheld());
-    assertThat(stored("trashed").settings().mustBeWithheld()).isTrue();
+    assertThat(codes).allMatch(code -> stored(code).settings().isSavedAsPrivate());
+    assertThat(stored("trashed").settings().isSavedAsPrivate()).isTrue();
     assertThat(admin.get("links/after").json())
         .containsEntry("private", false)
         .containsEntry("enabled", true);
 
     setDefaultDomain("'private': false");
     for (String code : codes) {
-      assertThat(stored(code).settings().mustBeWithheld()).isFalse();
+      assertThat(stored(code).settings().isSavedAsPrivate()).isFalse();
       assertThat(server.get("/" + code).status()).isEqualTo(302);
     }
     assertThat(server.get("/plans").status()).isEqualTo(401);
-    assertThat(stored("plans").settings().mustBeWithheld()).isTrue();
+    assertThat(stored("plans").settings().isSavedAsPrivate()).isTrue();
   }
 
   @Test
   void repeatingTheRequestCompletesAnInterruptedChangeAndThenChangesNothing() throws IOException {
     create("open", "");
     makeDefaultDomainPrivateWithoutUpdatingLinks();
-    assertThat(stored("open").settings().mustBeWithheld()).isFalse();
+    assertThat(stored("open").settings().isSavedAsPrivate()).isFalse();
 
     setDefaultDomain("'private': true");
     setDefaultDomain("'private': true");
     admin.patch("links/open", "{'longUrl': '%s'}".formatted(TARGET));
 
-    assertThat(stored("open").settings().mustBeWithheld()).isTrue();
+    assertThat(stored("open").settings().isSavedAsPrivate()).isTrue();
     assertThat(stored("open").version()).isEqualTo(2);
   }
 

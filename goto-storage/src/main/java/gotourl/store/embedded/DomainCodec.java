@@ -33,13 +33,11 @@ final class DomainCodec {
 
   static final int SET = 13;
   static final int REMOVED = 14;
-  static final int OPTIONS = 17;
+  static final int OPTIONS = 21;
 
-  /** The kind for options of which version 0.3.0 does not know all. It has the same layout. */
-  static final int LATER_OPTIONS = 20;
-
-  /** The kind for options with redirect headers, which 0.5.0 lacks. It has the same layout. */
-  static final int HEADER_OPTIONS = 21;
+  // Releases up to 0.8.0 also wrote options as these kinds, which have the same layout.
+  static final int BASIC_OPTIONS = 17;
+  static final int BRAND_OPTIONS = 20;
 
   /** The minimum size of a removal frame: checksum, length, kind, time and number. */
   static final int MIN_FRAME_BYTES = 4 + 1 + 1 + 1 + 1;
@@ -50,7 +48,7 @@ final class DomainCodec {
   private static final Layout FALLBACKS = Layout.of(true, FOLDS_CASE << 1);
   private static final Layout OTHER_OPTIONS = Layout.of(false, 1);
 
-  /** The texts that a frame always has. Unset ones after them are left out for older releases. */
+  /** The texts that a frame always has. Unset ones after them are left out. */
   private static final int MIN_TEXTS = 3;
 
   /** An upper bound for the size of a payload, excluding its strings. */
@@ -62,8 +60,8 @@ final class DomainCodec {
     return kind == SET
         || kind == REMOVED
         || kind == OPTIONS
-        || kind == LATER_OPTIONS
-        || kind == HEADER_OPTIONS;
+        || kind == BASIC_OPTIONS
+        || kind == BRAND_OPTIONS;
   }
 
   static int maxBytes() {
@@ -91,10 +89,7 @@ final class DomainCodec {
       }
       case JournalRecord.DomainOptionsSet(int _, DomainOptions options, Instant _) -> {
         encode(out, options);
-        if (options.hasRedirectHeaders()) {
-          yield HEADER_OPTIONS;
-        }
-        yield options.forEarlierRelease().isEmpty() ? OPTIONS : LATER_OPTIONS;
+        yield OPTIONS;
       }
       case JournalRecord.DomainRemoved _ -> REMOVED;
     };
@@ -122,7 +117,7 @@ final class DomainCodec {
     JournalRecord.OfDomain record =
         switch (kind) {
           case SET -> new JournalRecord.DomainSet(decodeSet(in, (int) number), time);
-          case OPTIONS, LATER_OPTIONS, HEADER_OPTIONS ->
+          case OPTIONS, BASIC_OPTIONS, BRAND_OPTIONS ->
               new JournalRecord.DomainOptionsSet((int) number, decodeOptions(in), time);
           default -> new JournalRecord.DomainRemoved((int) number, time);
         };

@@ -51,9 +51,7 @@ final class DomainRecordWriter extends TableRecordWriter<DomainTable, JournalRec
       }
       DomainOptions options = domain.options();
       if (!options.equals(before.map(NamedDomain::options).orElse(DomainOptions.NONE))) {
-        new JournalRecord.DomainOptionsSet(domain.number(), options, now.get())
-            .forAllReleases()
-            .forEach(record -> appendTwice(batch, record));
+        appendTwice(batch, new JournalRecord.DomainOptionsSet(domain.number(), options, now.get()));
       }
     }
     return outcome;

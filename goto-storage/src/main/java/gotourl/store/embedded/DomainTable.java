@@ -104,7 +104,7 @@ final class DomainTable implements AuxiliaryTable<DomainTable, JournalRecord.OfD
   /** Returns records that rebuild this table. The caller must prevent concurrent writes. */
   List<JournalRecord.OfDomain> records() {
     List<JournalRecord.OfDomain> records = new ArrayList<>(byNumber.values());
-    options.values().forEach(set -> records.addAll(set.forAllReleases()));
+    records.addAll(options.values());
     DomainTable rebuilt = new DomainTable();
     records.forEach(rebuilt::apply);
     records.addAll(usedUpBeyond(rebuilt, Instant.EPOCH));
@@ -126,13 +126,9 @@ final class DomainTable implements AuxiliaryTable<DomainTable, JournalRecord.OfD
       case JournalRecord.DomainSet set ->
           // Read nextNumber before byNumber, because the writer thread updates nextNumber last.
           set.number() >= nextNumber || set.equals(byNumber.get(set.number()));
-      case JournalRecord.DomainOptionsSet set -> set.number() >= nextNumber || isCurrent(set);
+      case JournalRecord.DomainOptionsSet set ->
+          set.number() >= nextNumber || set.equals(options.get(set.number()));
       case JournalRecord.DomainRemoved _ -> true;
     };
-  }
-
-  private boolean isCurrent(JournalRecord.DomainOptionsSet set) {
-    JournalRecord.DomainOptionsSet newest = options.get(set.number());
-    return newest != null && newest.forAllReleases().contains(set);
   }
 }

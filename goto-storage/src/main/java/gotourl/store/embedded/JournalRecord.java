@@ -8,8 +8,6 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.NamedDomain;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -158,22 +156,7 @@ sealed interface JournalRecord {
   }
 
   /** Replaces the options of a domain, which a {@link DomainSet} does not include. */
-  record DomainOptionsSet(int number, DomainOptions options, Instant time) implements OfDomain {
-
-    /**
-     * Returns the records to write. If an earlier release would ignore this one, it is preceded by
-     * one with the options that it knows, so that a private domain stays private after a downgrade.
-     */
-    List<DomainOptionsSet> forAllReleases() {
-      List<DomainOptionsSet> records = new ArrayList<>();
-      options
-          .forEarlierRelease()
-          .ifPresent(
-              known -> records.addAll(new DomainOptionsSet(number, known, time).forAllReleases()));
-      records.add(this);
-      return records;
-    }
-  }
+  record DomainOptionsSet(int number, DomainOptions options, Instant time) implements OfDomain {}
 
   /** Records that a domain was removed. Its number is not reused. */
   record DomainRemoved(int number, Instant time) implements OfDomain {}

@@ -32,7 +32,7 @@ import java.util.zip.CRC32C;
 /**
  * Encodes and decodes the optional fields of a link as a sequence of {@code tag varint | length
  * varint | value}. Known fields come first, sorted by tag. Fields from a newer version are
- * preserved after them, so that a downgrade loses nothing. However, a link with an unknown
+ * preserved after them, so that an edit loses nothing. However, a link with an unknown
  * must-understand field cannot be decoded and is not served.
  *
  * <p>The domain field is part of the key and is handled by {@link DomainField}.
@@ -77,7 +77,7 @@ record LinkFrameCodec(
 
   /**
    * A renamed link's new code, stored in the frame of its previous code. The disabled flag is
-   * always set too, so that Goto versions that do not know this field see a disabled link.
+   * always set too, and the field has no effect without it.
    */
   static final int MOVED_TO = 18;
 
@@ -87,8 +87,6 @@ record LinkFrameCodec(
   private static final int PREVIEW_DESCRIPTION = 21;
   private static final int PREVIEW_IMAGE = 22;
 
-  // Older versions may ignore these two. They then serve the code alone correctly, and treat longer
-  // paths as unknown.
   private static final int EXTRA_PATH = 23;
   private static final int TEMPLATE = 24;
 
@@ -100,8 +98,8 @@ record LinkFrameCodec(
   static final int OWNER = 26;
 
   /**
-   * Marks a private link, with a byte that is 1 if the link is enabled. The disabled flag is always
-   * set too, so that Goto versions that do not know this field see a disabled link.
+   * Marks a private link, with a byte that is 1 if the link is enabled. The byte overrides the
+   * disabled flag, which releases up to 0.8.0 set in every private link.
    */
   private static final int PRIVATE = 27;
 
@@ -115,22 +113,19 @@ record LinkFrameCodec(
   static final int HEIR = 31;
 
   /**
-   * Replaces {@link #RULES} for rules that {@linkplain Rules#mustBeWithheld must be withheld}, and
-   * starts with a byte that is 1 if the link is enabled. The disabled flag is always set too,
-   * because the first release ignores must-understand fields.
+   * Replaces {@link #RULES} in some frames of releases up to 0.8.0, and is only read. It starts
+   * with a byte that is 1 if the link is enabled, which overrides the disabled flag.
    */
   private static final int WITHHELD_RULES = 40;
 
-  /** Marks a link that an undo has moved to the trash. Older versions may ignore it. */
+  /** Marks a link that an undo has moved to the trash. */
   private static final int UNDONE = 65;
 
   private static final int IMPORT_BASELINE = 66;
 
-  /** Marks an archived link. Older versions may ignore it. */
+  /** Marks an archived link. */
   static final int ARCHIVED = 67;
 
-  // Older versions may ignore these two. They then redirect without a button, and treat an expired
-  // link like any other.
   private static final int CONFIRM_VISIT = 68;
   private static final int EXPIRED_URL = 69;
 
@@ -256,8 +251,7 @@ record LinkFrameCodec(
   }
 
   private byte[] rules() {
-    byte[] rules = settings.rules().isEmpty() ? NO_BYTES : RulesCodec.write(settings.rules());
-    return settings.rules().mustBeWithheld() ? afterEnabled(rules) : rules;
+    return settings.rules().isEmpty() ? NO_BYTES : RulesCodec.write(settings.rules());
   }
 
   byte[] write() {
@@ -288,8 +282,7 @@ record LinkFrameCodec(
       writeNumber(out, MAX_VISITS, settings.maxVisits());
     }
     writeText(out, PASSWORD, password());
-    boolean withholdsRules = settings.rules().mustBeWithheld();
-    writeBytes(out, RULES, withholdsRules ? NO_BYTES : rules);
+    writeBytes(out, RULES, rules);
     TagField.write(out, tags);
     if (metadata.importedVisits() != 0) {
       writeNumber(out, IMPORTED_VISITS, metadata.importedVisits());
@@ -312,7 +305,6 @@ record LinkFrameCodec(
         out, IN_PRIVATE_DOMAIN, settings.isWithheldForDomain() ? afterEnabled(NO_BYTES) : NO_BYTES);
     metadata.fetchedTitle().ifPresent(title -> writeBytes(out, FETCHED_TITLE, title.toBytes()));
     writeBytes(out, LINEAGE, lineage.toBytes());
-    writeBytes(out, WITHHELD_RULES, withholdsRules ? rules : NO_BYTES);
     writeBytes(out, UNDONE, settings.isUndone() ? new byte[] {1} : NO_BYTES);
     writeBytes(out, IMPORT_BASELINE, metadata.baseline().toBytes());
     writeBytes(out, ARCHIVED, metadata.archived() ? new byte[] {1} : NO_BYTES);
@@ -384,7 +376,6 @@ record LinkFrameCodec(
 
   private int flags() {
     return (settings.enabled() && settings.isCurrentCode() ? 0 : DISABLED)
-        | (settings.mustBeWithheld() ? DISABLED : 0)
         | (settings.trashed() ? TRASHED : 0)
         | (settings.forwardsQuery() ? FORWARDS_QUERY : 0)
         | (settings.crawlable() ? CRAWLABLE : 0);

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -95,6 +96,27 @@ class DomainsTest {
       assertThatThrownBy(() -> AuxiliaryCodec.decode(epoch, kind, longer))
           .isInstanceOf(MalformedRecordException.class);
     }
+  }
+
+  @Test
+  void theLastOfTheOptionFramesThatAReleaseWroteTogetherWins() {
+    DomainTable table = new DomainTable();
+    table.apply(
+        new JournalRecord.DomainSet(
+            new NamedDomain(new DomainKey(1, false), "d.example", Fallbacks.NONE), clock.now));
+    NamedDomain basic = NamedDomain.BLANK.withOptions(DomainOptions.NONE.withPrivate(true));
+    DomainOptions branded = DomainOption.BRAND_NAME.set(basic, "C").options();
+
+    // Each payload has the time 0, the domain 1, the flags and the texts.
+    assertThat(apply(table, 17, "000102000000")).isEqualTo(basic.options());
+    assertThat(apply(table, 20, "0001020000000143")).isEqualTo(branded);
+    assertThat(apply(table, 21, "0001120000000143")).isEqualTo(branded.withNoIndex(true));
+  }
+
+  private static DomainOptions apply(DomainTable table, int kind, String payload) {
+    ByteBuffer in = ByteBuffer.wrap(HexFormat.of().parseHex(payload));
+    table.apply((JournalRecord.OfDomain) AuxiliaryCodec.decode(0, kind, in));
+    return table.current().of(1).orElseThrow().options();
   }
 
   @Test
@@ -296,10 +318,8 @@ class DomainsTest {
     }
     var _ = store.domains().update(domain.number(), old -> old.withOptions(ALL_OPTIONS));
     compact(store);
-    assertThat(frames(DomainCodec.SET)).as("older releases read only these").isEqualTo(2);
-    assertThat(frames(DomainCodec.OPTIONS)).as("version 0.3.0 reads these too").isEqualTo(4);
-    assertThat(frames(DomainCodec.LATER_OPTIONS)).as("version 0.5.0 reads these too").isEqualTo(4);
-    assertThat(frames(DomainCodec.HEADER_OPTIONS)).isEqualTo(4);
+    assertThat(frames(DomainCodec.SET)).isEqualTo(2);
+    assertThat(frames(DomainCodec.OPTIONS)).isEqualTo(4);
     store.close();
 
     for (boolean checkpoint : new boolean[] {true, false}) {

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests downgrades. Data from a newer version is served if this version understands it. Otherwise
- * it is left unchanged, and is not reported as damage.
+ * Tests data from a newer version, which is served if this version understands it. Otherwise it is
+ * left unchanged, and is not reported as damage.
  */
 class NewerVersionTest {
 

@@ -144,22 +144,43 @@ class RecordCodecTest {
   }
 
   @Test
-  void olderVersionsSeeALinkWithAPreferredLanguageAsDisabledAndWithoutRules() {
+  void rulesThatAReleaseHasWithheldAreReadAndThenWrittenAsOrdinaryRules() {
     RuleText rule =
         new RuleText("http://b/", List.of(new ConditionText("preferredLanguage", null, "de")));
     Rules rules = ((Rules.Valid) RulesReader.read(List.of(rule))).rules();
+    String stored = "\1\11http://b/\1\21preferredLanguage\0\3de";
     for (boolean enabled : new boolean[] {true, false}) {
+      // The flags say "disabled", and field 40 has 35 bytes.
+      byte[] fields = ascii("\2\1\1\50\43" + (enabled ? "\1" : "\0") + stored);
       LinkSettings settings = LinkSettings.NONE.withEnabled(enabled).withRules(rules);
-      LinkContent content = LinkContent.to("http://a/").withSettings(settings);
-      byte[] fields = LinkFrameCodec.of(content, Lineage.NONE, LinkFrameCodec.NO_BYTES).write();
 
-      assertThat(fields).startsWith(2, 1, 1, 40, fields.length - 5, enabled ? 1 : 0);
-      assertThat(LinkFrameCodec.read(fields, 0, fields.length).settings()).isEqualTo(settings);
+      LinkFrameCodec read = LinkFrameCodec.read(fields, 0, fields.length);
+
+      assertThat(read.settings()).isEqualTo(settings);
+      assertThat(read.write()).isEqualTo(ascii((enabled ? "" : "\2\1\1") + "\15\42" + stored));
       // Goto 0.1.0 sees this link as disabled. If a user enables it there, that version removes the
       // flags field, which is the first three bytes. The link must then be read as enabled, with
       // its rules intact.
       assertThat(LinkFrameCodec.read(fields, 3, fields.length - 3).settings())
           .isEqualTo(settings.withEnabled(true));
+    }
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void aPrivateLinkThatAReleaseHasFlaggedAsDisabledKeepsItsState() {
+    for (boolean enabled : new boolean[] {true, false}) {
+      LinkSettings settings = LinkSettings.NONE.withEnabled(enabled);
+      byte[] marked = {2, 1, 1, 27, 1, (byte) (enabled ? 1 : 0)};
+      byte[] inDomain = {2, 1, 1, 28, 1, (byte) (enabled ? 1 : 0)};
+
+      assertThat(LinkFrameCodec.read(marked, 0, marked.length).settings())
+          .isEqualTo(settings.withIsPrivate(true));
+      assertThat(LinkFrameCodec.read(inDomain, 0, inDomain.length).settings())
+          .isEqualTo(settings.withWithheldForDomain(true));
     }
   }
 

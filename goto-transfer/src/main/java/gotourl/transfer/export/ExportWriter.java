@@ -30,7 +30,6 @@ import gotourl.link.TagName;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Documents;
 import gotourl.link.domain.DomainOption;
-import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition.ConditionText;
@@ -254,11 +253,6 @@ public final class ExportWriter {
       options.compute(option, (_, _) -> option.get(domain));
     }
     domain(new SourceDomain(domain.name(), domain.domain().foldsCase(), options));
-    // A release rejects a line with a later option, and would then create a public domain.
-    DomainOptions known = domain.options().forEarlierRelease().orElse(null);
-    if (domain.isPrivate() && known != null) {
-      domain(domain.withOptions(known));
-    }
   }
 
   /** Writes a domain that was read from another product. */
