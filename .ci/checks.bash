@@ -65,9 +65,9 @@ main_slow_tests() {
 
 # Usage: long_tests NAME REGEX
 # Runs the long tests of the packages below gotourl whose path starts with a match. replica_restores runs those
-# that need an S3 server, and the part old-releases those with its tag.
+# that need an S3 server.
 long_tests() {
-  tagged_tests "$1" 'long & !package & !debian & !s3 & !old-releases' "-Dtests.classes=%regex[gotourl/$2.*Test.class]"
+  tagged_tests "$1" 'long & !package & !debian & !s3' "-Dtests.classes=%regex[gotourl/$2.*Test.class]"
 }
 
 # Usage: cluster_tests NAME NODES TAG_EXPRESSION

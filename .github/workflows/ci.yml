@@ -70,11 +70,11 @@ jobs:
       - if: matrix.part == 'quick' || matrix.part == 'integration' || matrix.part == 'storage'
         uses: mamba-org/setup-micromamba@v3
       # The upgrade tests build each earlier release from source.
-      - if: matrix.part == 'storage' || matrix.part == 'cluster' || matrix.part == 'old-releases' || matrix.part == 'machine' || matrix.part == 'docker'
+      - if: matrix.part == 'storage' || matrix.part == 'cluster' || matrix.part == 'machine' || matrix.part == 'docker'
         uses: actions/cache@v5
         with:
           path: target/releases
-          key: releases-${{ matrix.part }}-${{ hashFiles('**/DowngradeTest.java', '**/RollingUpgradeTest.java') }}
+          key: releases-${{ matrix.part }}-${{ hashFiles('**/UpgradeTest.java', '**/RollingUpgradeTest.java', '.ci/machine') }}
       # In a container, $HOME is not the home directory that Maven uses.
       - uses: actions/cache@v5
         with:

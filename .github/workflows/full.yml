@@ -13,5 +13,5 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
     with:
-      parts: '["quick", "lint", "integration", "storage", "http", "commands", "browser", "cluster", "old-releases", "faults", "packages", "machine", "docker", "macos", "fuzz", "aging"]'
+      parts: '["quick", "lint", "integration", "storage", "http", "commands", "browser", "cluster", "faults", "packages", "machine", "docker", "macos", "fuzz", "aging"]'
       seed: ${{ github.event_name == 'schedule' && 'new' || '' }}

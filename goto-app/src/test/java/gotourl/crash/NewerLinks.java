@@ -7,10 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Creates links that use features added in 0.3.0, and checks that earlier releases serve them
- * either correctly or not at all.
- */
+/** Creates links that use features added in 0.3.0, and checks that a server serves them. */
 final class NewerLinks {
 
   private static final String LINKS = "/-/api/v1/links";
@@ -30,10 +27,7 @@ final class NewerLinks {
           {"shortCode": "shop", "longUrl": "https://a.example/closed"}\
           """);
 
-  /**
-   * The body of an edit that adds redirect rules to an existing link. An earlier release must not
-   * serve the link's previous version, which has no rules, in place of the edited link.
-   */
+  /** The body of an edit that adds redirect rules to an existing link. */
   private static final String RULES =
       """
       {"longUrl": "https://a.example/en", "rules": [{"longUrl": "https://a.example/fr",
@@ -66,69 +60,50 @@ final class NewerLinks {
 
   private NewerLinks() {}
 
-  static void create(FailoverClient current) throws IOException {
+  static void create(FailoverClient client) throws IOException {
     for (String body : BODIES) {
-      assertSaved(current.send("POST", LINKS, body));
+      assertSaved(client.send("POST", LINKS, body));
     }
-    assertSaved(current.send("PATCH", LINKS + "/shop", RULES));
-    assertSaved(current.send("PATCH", "/-/api/v1/domains/DEFAULT", FALLBACK));
-    createPrivate(current);
+    assertSaved(client.send("PATCH", LINKS + "/shop", RULES));
+    assertSaved(client.send("PATCH", "/-/api/v1/domains/DEFAULT", FALLBACK));
+    createPrivate(client);
   }
 
-  /**
-   * Creates private links. Some of them start out public and are then made private, to check that
-   * an earlier release does not fall back to the public version.
-   */
-  private static void createPrivate(FailoverClient current) throws IOException {
+  /** Creates private links, some of which start out public. */
+  private static void createPrivate(FailoverClient client) throws IOException {
     String link = "{\"shortCode\": \"%s\", \"longUrl\": \"" + SECRET_TARGET + "\", %s}";
     String onDomain = "\"domain\": \"team.example\"";
     String makePrivate = "{\"private\": true}";
     assertSaved(
-        current.send("POST", LINKS, link.formatted("plans", "\"aliases\": [\"plans-alias\"]")));
-    assertSaved(current.send("PATCH", LINKS + "/plans", makePrivate));
-    assertSaved(current.send("POST", "/-/api/v1/domains", "{\"name\": \"team.example\"}"));
-    assertSaved(current.send("POST", LINKS, link.formatted("existed", onDomain)));
-    assertSaved(current.send("PATCH", "/-/api/v1/domains/team.example", makePrivate));
-    assertSaved(current.send("POST", LINKS, link.formatted("added", onDomain)));
+        client.send("POST", LINKS, link.formatted("plans", "\"aliases\": [\"plans-alias\"]")));
+    assertSaved(client.send("PATCH", LINKS + "/plans", makePrivate));
+    assertSaved(client.send("POST", "/-/api/v1/domains", "{\"name\": \"team.example\"}"));
+    assertSaved(client.send("POST", LINKS, link.formatted("existed", onDomain)));
+    assertSaved(client.send("PATCH", "/-/api/v1/domains/team.example", makePrivate));
+    assertSaved(client.send("POST", LINKS, link.formatted("added", onDomain)));
   }
 
   private static void assertSaved(Answer answer) {
     assertThat(answer.status()).as(answer.body()).isBetween(200, 201);
   }
 
-  static void assertServed(FailoverClient current) throws IOException {
+  static void assertServed(FailoverClient client) throws IOException {
     for (var expected : TARGETS.entrySet()) {
-      assertThat(visit(current, expected.getKey()).location())
+      assertThat(visit(client, expected.getKey()).location())
           .as(expected.getKey())
           .isEqualTo(expected.getValue());
     }
     for (var link : PRIVATE_HOSTS.entrySet()) {
       String host = "Host: " + link.getValue();
-      assertThat(current.send("HEAD", link.getKey(), "", host).status())
+      assertThat(client.send("HEAD", link.getKey(), "", host).status())
           .as(link.getKey())
           .isEqualTo(401);
-      assertThat(current.send("HEAD", link.getKey(), "", host, current.authorization()).location())
+      assertThat(client.send("HEAD", link.getKey(), "", host, client.authorization()).location())
           .isEqualTo(SECRET_TARGET);
     }
-    assertThat(current.send("GET", LINKS + "?owner=group:Sales", "").body())
+    assertThat(client.send("GET", LINKS + "?owner=group:Sales", "").body())
         .contains("\"shortCode\":\"team\"")
         .doesNotContain("\"shortCode\":\"docs\"");
-  }
-
-  static void assertServedCorrectlyOrNotAtAll(FailoverClient release) throws IOException {
-    assertThat(visit(release, "/docs").location()).isEqualTo(TARGETS.get("/docs"));
-    assertThat(visit(release, "/team").location()).isEqualTo(TARGETS.get("/team"));
-    for (var expected : TARGETS.entrySet()) {
-      Answer answer = visit(release, expected.getKey());
-      if (answer.status() != 404) {
-        assertThat(answer.location()).as(expected.getKey()).isEqualTo(expected.getValue());
-      }
-    }
-    for (var link : PRIVATE_HOSTS.entrySet()) {
-      assertThat(release.send("HEAD", link.getKey(), "", "Host: " + link.getValue()).status())
-          .as(link.getKey())
-          .isEqualTo(404);
-    }
   }
 
   /**

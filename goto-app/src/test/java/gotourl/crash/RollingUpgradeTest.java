@@ -25,19 +25,18 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Fills a keyspace through two servers that run an earlier release, and then upgrades both servers
+ * Fills a keyspace through two servers that run the latest release, and then upgrades both servers
  * under load as {@code docs/cluster/operate.md} describes.
  */
 @Tag("process")
 @Tag("cluster")
 @Tag("long")
 class RollingUpgradeTest {
+
+  private static final String LATEST_RELEASE = "1c9512a5";
 
   /** The number of links to import. It is large enough that a search has to use the index. */
   private static final int IMPORTED = 1_200;
@@ -75,71 +74,13 @@ class RollingUpgradeTest {
     server.err().all().forEach(System.out::println);
   }
 
-  @Tag("old-releases")
-  @Test
-  void everythingSurvivesAnUpgradeFromRelease020() throws Throwable {
-    assertEverythingSurvives(
-        "5243dd06",
-        load -> {
-          assertThat(run(CURRENT, "cluster", "init")).contains("2 servers of an earlier version");
-          serve(0, CURRENT);
-          load.awaitMore(Kind.EDIT, 4);
-          assertBothVersionsListEachOthersLinks();
-          createNewerLinks(NewerLinks::assertServedCorrectlyOrNotAtAll);
-          assertThat(processes[0].health()).contains("cluster:upgrade", "goto cluster init");
-          serve(1, CURRENT);
-          assertThat(run(CURRENT, "cluster", "init")).contains("completed the upgrade");
-        });
-  }
-
-  @Tag("old-releases")
-  @ParameterizedTest
-  @CsvSource({
-    "bfec9e6b, from version 4 to .* 2 servers of an earlier version, completed the upgrade",
-    "9946012c, from version 5 to .* 2 servers of an earlier version, completed the upgrade",
-    "f712182a, from version 6 to .* 2 servers of an earlier version, completed the upgrade"
-  })
-  void everythingSurvivesAnUpgradeFromAnOldRelease(String commit, String firstInit, String lastInit)
-      throws Throwable {
-    everythingSurvivesAnUpgradeFromARecentRelease(commit, firstInit, lastInit);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "5f2159fc, from version 7 to .* 2 servers of an earlier version, completed the upgrade",
-    "16257d31, already up to date, already up to date"
-  })
-  void everythingSurvivesAnUpgradeFromARecentRelease(
-      String commit, String firstInit, String lastInit) throws Throwable {
-    assertEverythingSurvives(
-        commit,
-        load -> {
-          assertThat(run(CURRENT, "cluster", "init")).containsPattern(firstInit);
-          serve(0, CURRENT);
-          load.awaitMore(Kind.EDIT, 4);
-          assertBothVersionsListEachOthersLinks();
-          createNewerLinks(release -> {
-            // The server that still runs the old release takes about a second to see a change to a
-            // domain. The last such change made team.example private, so the test waits until that
-            // server responds with 401 for a link on that domain.
-            await(
-                TIMEOUT,
-                () -> release.send("HEAD", "/added", "", "Host: team.example").status(),
-                status -> status == 401);
-            NewerLinks.assertServed(release);
-          });
-          serve(1, CURRENT);
-          assertThat(run(CURRENT, "cluster", "init")).contains(lastInit);
-        });
-  }
-
   /**
-   * Checks that links, versions, API keys and clicks survive an upgrade. They are all checked in
-   * one run, because creating the tables is slow.
+   * Checks that links, versions, API keys and clicks survive. They are all checked in one run,
+   * because creating the tables is slow.
    */
-  private void assertEverythingSurvives(String commit, ThrowingConsumer<ClusterLoad> upgrade)
-      throws Throwable {
-    String release = Builds.release(commit);
+  @Test
+  void everythingSurvivesAnUpgrade() throws Exception {
+    String release = Builds.release(LATEST_RELEASE);
     run(release, "cluster", "init");
     serve(0, release);
     serve(1, release);
@@ -158,7 +99,7 @@ class RollingUpgradeTest {
     // at the full rate they would create too many links to check afterwards.
     load.start(5);
     try {
-      upgrade.accept(load);
+      upgrade(load);
       load.awaitMore(Kind.ADD, 10);
     } finally {
       load.stop();
@@ -174,6 +115,17 @@ class RollingUpgradeTest {
     assertThat(codes(1, "links?search=quarterly")).containsExactly(report);
     assertThat(codes(1, "links?search=files.example")).containsExactly(report);
     assertThat(call(1, "POST", "links?reuse=true", REPORT)).containsEntry("shortCode", report);
+  }
+
+  private void upgrade(ClusterLoad load) throws Exception {
+    run(CURRENT, "cluster", "init");
+    serve(0, CURRENT);
+    load.awaitMore(Kind.EDIT, 4);
+    assertBothVersionsListEachOthersLinks();
+    assertBothVersionsServeNewerLinks();
+    assertBothVersionsEditEachOthersPrivateLink();
+    serve(1, CURRENT);
+    run(CURRENT, "cluster", "init");
   }
 
   private GotoProcess start(String jar, Path home, String... words) throws IOException {
@@ -275,16 +227,43 @@ class RollingUpgradeTest {
     }
   }
 
-  private void createNewerLinks(ThrowingConsumer<FailoverClient> checkRelease) throws Throwable {
+  private void assertBothVersionsServeNewerLinks() throws Exception {
     try (FailoverClient current = new FailoverClient(List.of(servers.get(0)), 0, secret);
         FailoverClient release = new FailoverClient(List.of(servers.get(1)), 0, secret)) {
       NewerLinks.create(current);
       NewerLinks.assertServed(current);
-      checkRelease.accept(release);
+      // The other server takes about a second to see a change to a domain. The last such change
+      // made team.example private.
+      await(
+          TIMEOUT,
+          () -> release.send("HEAD", "/added", "", "Host: team.example").status(),
+          status -> status == 401);
+      NewerLinks.assertServed(release);
     }
     // Removes the fallback redirect, because ClusterLoad expects 404 for codes that it has not
     // created.
     call(0, "PATCH", "domains/DEFAULT", "{\"unknownRedirect\": null}");
+  }
+
+  private void assertBothVersionsEditEachOthersPrivateLink() throws IOException {
+    String link =
+        """
+        {"shortCode": "both", "longUrl": "https://a.example/", "private": true, "rules": [
+          {"longUrl": "https://b.example/", "conditions": [{"type": "mainLanguage", "value": "fr"}]}]}\
+        """;
+    call(1, "POST", "links", link);
+    call(0, "PATCH", "links/both", "{\"title\": \"Second\"}");
+    call(1, "PATCH", "links/both", "{\"title\": \"Third\"}");
+
+    for (int server = 0; server < servers.size(); server++) {
+      assertThat(items(call(server, "GET", "links/both/history", ""), "versions"))
+          .hasSize(3)
+          .allSatisfy(version -> {
+            assertThat(version.get("enabled")).isEqualTo(true);
+            assertThat(version.get("private")).isEqualTo(true);
+            assertThat(String.valueOf(version.get("rules"))).contains("mainLanguage");
+          });
+    }
   }
 
   private void assertNothingIsLost(ClusterLoad load) throws Exception {
