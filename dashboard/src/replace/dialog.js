@@ -57,9 +57,7 @@ class ReplaceDialog {
 
   async show() {
     void this.#attempt(async () => {
-      this.#recent = (await get('jobs')).jobs.filter(
-        (/** @type {Job} */ job) => job.replacement && !job.dryRun,
-      );
+      this.#recent = (await get('jobs')).jobs.filter((/** @type {Job} */ job) => job.replacement && !job.dryRun);
     });
     await openDialog(
       t.links.replace,
