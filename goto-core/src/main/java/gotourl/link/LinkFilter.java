@@ -327,7 +327,7 @@ public record LinkFilter(List<Condition> conditions) {
     return conditions.stream().anyMatch(type::isInstance);
   }
 
-  LinkFilter without(Class<? extends Condition> type) {
+  public LinkFilter without(Class<? extends Condition> type) {
     return new LinkFilter(conditions.stream().filter(each -> !type.isInstance(each)).toList());
   }
 

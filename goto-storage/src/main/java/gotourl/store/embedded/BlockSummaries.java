@@ -2,7 +2,9 @@ package gotourl.store.embedded;
 
 import gotourl.store.embedded.index.NumberIndex;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Consumer;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Caches the link count and the range of creation times for each block of link numbers. With these,
  * counting all links reads none of them, and sorting by creation time reads only the blocks that
  * can contribute to the page. The cache takes about 60 bytes per block, or 6 MB for 100 million
- * links, plus 170 bytes for each block that has links with accents. Thread-safe.
+ * links, plus 170 bytes for each block that has links with accents, and 8 bytes for each tag of a
+ * block's aliases and previous codes. Thread-safe.
  *
  * <p>The writer never updates a summary. It only increments a revision when a link changes, and the
  * next reader summarizes that block again. Adding a link costs nothing, because it only makes the
@@ -49,6 +52,7 @@ final class BlockSummaries {
    *
    * @param untrashed the number of links outside the trash
    * @param archived how many of those are archived
+   * @param otherCodes how many of those outside the trash are aliases or previous codes
    * @param severalCodes a bit for each {@link #NUMBERS_PER_BIT} numbers, which is set if one of
    *     them belongs to a link with several codes
    * @param accented the links that may have accents, relative to {@code first}. It is never
@@ -60,6 +64,7 @@ final class BlockSummaries {
       int revision,
       int untrashed,
       int archived,
+      OtherCodeCounts otherCodes,
       long oldestMillis,
       long newestMillis,
       long severalCodes,
@@ -152,6 +157,20 @@ final class BlockSummaries {
     return summary;
   }
 
+  /**
+   * Counts the aliases and previous codes outside the trash by tag number. Returns empty if too
+   * many blocks have no summary yet.
+   */
+  Optional<Map<Integer, Long>> otherCodesByTag() {
+    Map<Integer, Long> counts = new HashMap<>();
+    Walk walk = walk(null);
+    for (int i = 0; i < WARM_UP_BLOCKS && walk.hasNext(); i++) {
+      walk.step(block ->
+          block.otherCodes.forEachTag((tag, count) -> counts.merge(tag, (long) count, Long::sum)));
+    }
+    return walk.hasNext() ? Optional.empty() : Optional.of(counts);
+  }
+
   /** Summarizes some blocks of a large store in advance. Only one thread may call this. */
   void warmUp() {
     if (numbers.end() - warmEnd > MAX_COLD_NUMBERS) {
@@ -222,6 +241,7 @@ final class BlockSummaries {
     private Summary summarize(int count, int revision, BitSet selected) {
       int untrashed = 0;
       int archived = 0;
+      OtherCodeCounts.Builder otherCodes = new OtherCodeCounts.Builder();
       long severalCodes = 0;
       BitSet accented = new BitSet(0);
       long oldest = Long.MAX_VALUE;
@@ -233,6 +253,7 @@ final class BlockSummaries {
           if (!links.isTrashed()) {
             untrashed++;
             archived += links.isArchived() ? 1 : 0;
+            links.addTo(otherCodes);
           }
           severalCodes |= links.mayShareItsLink() ? 1L << (i / NUMBERS_PER_BIT) : 0;
           if (links.mayHaveAccents()) {
@@ -248,6 +269,7 @@ final class BlockSummaries {
           revision,
           untrashed,
           archived,
+          otherCodes.build(),
           oldest,
           newest,
           severalCodes,

@@ -9,8 +9,10 @@ import gotourl.store.embedded.ScanLoop.Search;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /** Counts the links that pass a filter. It decodes only the links whose frames leave doubt. */
 final class CountScan implements Search {
@@ -28,7 +30,7 @@ final class CountScan implements Search {
   private final BlockSummaries.Walk walk;
   private final LinkFilter filter;
   private final FrameFilter frameFilter;
-  private final boolean usesSummaries;
+  private final Optional<ToLongFunction<Summary>> summarized;
   private final BlockScan blocks;
   private final LongSupplier nanos;
 
@@ -46,9 +48,25 @@ final class CountScan implements Search {
     this.walk = summaries.walk(source.preselection(filter));
     this.filter = filter;
     this.frameFilter = FrameFilter.of(filter, source.tags());
-    this.usesSummaries = filter.isCountedByTotals();
+    this.summarized = summarized(filter, source.tags());
     this.blocks = new BlockScan(source, filter);
     this.nanos = nanos;
+  }
+
+  /** Returns how to get a block's count from its summary, or empty if its links must be read. */
+  private static Optional<ToLongFunction<Summary>> summarized(LinkFilter filter, TagTable tags) {
+    LinkFilter rest = filter.without(LinkFilter.OtherCode.class);
+    if (!filter.has(LinkFilter.OtherCode.class)) {
+      return filter.isCountedByTotals()
+          ? Optional.of(block -> filter.countByTotals(block.untrashed(), block.archived()))
+          : Optional.empty();
+    }
+    return rest.isCountedByTotals()
+        ? Optional.of(
+            block -> rest.countByTotals(block.otherCodes().untrashed, block.otherCodes().archived))
+        : rest.countedTag()
+            .flatMap(tags::number)
+            .map(tag -> block -> block.otherCodes().withTag(tag));
   }
 
   @Override
@@ -72,8 +90,8 @@ final class CountScan implements Search {
   }
 
   private void visit(Summary block) {
-    if (usesSummaries) {
-      count += filter.countByTotals(block.untrashed(), block.archived());
+    if (summarized.isPresent()) {
+      count += summarized.get().applyAsLong(block);
     } else if (!block.isEmpty()
         && frameFilter.overlaps(block.oldestMillis(), block.newestMillis())) {
       unscanned.add(block);

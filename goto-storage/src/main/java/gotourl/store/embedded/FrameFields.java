@@ -5,6 +5,7 @@ import gotourl.io.Varint;
 import gotourl.link.code.Accents;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /**
  * Reads the parts of a {@link LinkFrame} that filters test. Unlike {@link LinkFrameCodec}, it does
@@ -134,6 +135,13 @@ final class FrameFields {
       }
     }
     return false;
+  }
+
+  void forEachTag(IntConsumer numbers) {
+    in.position(tagsAt);
+    while (in.position() < tagsEnd) {
+      numbers.accept((int) Varint.read(in));
+    }
   }
 
   /** Returns how many of these sorted tag numbers the link has. */

@@ -94,6 +94,13 @@ final class NumberedLinks {
     return fields.read(frame, payloadBytes()) && fields.isArchived();
   }
 
+  /** Adds the record that was read last to the counts. */
+  void addTo(OtherCodeCounts.Builder counts) {
+    if (fields.read(frame, payloadBytes())) {
+      counts.add(fields);
+    }
+  }
+
   /** Returns whether the record that was read last may belong to a link with several codes. */
   boolean mayShareItsLink() {
     return !fields.read(frame, payloadBytes()) || fields.isOtherCode() || frame.hasSeveralCodes();

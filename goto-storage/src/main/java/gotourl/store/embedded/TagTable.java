@@ -194,8 +194,16 @@ final class TagTable {
 
   /** Returns all tags, sorted by name. */
   List<Tag> all() {
-    return byNumber.values().stream()
-        .map(tag -> new Tag(tag.name, tag.links))
+    return allWithout(Map.of());
+  }
+
+  /** Works like {@link #all}, but subtracts these counts, which are given by tag number. */
+  List<Tag> allWithout(Map<Integer, Long> links) {
+    return byNumber.entrySet().stream()
+        .map(each ->
+            new Tag(
+                each.getValue().name,
+                Math.max(0, each.getValue().links - links.getOrDefault(each.getKey(), 0L))))
         .sorted(Comparator.comparing(Tag::name, TagName.ORDER))
         .toList();
   }

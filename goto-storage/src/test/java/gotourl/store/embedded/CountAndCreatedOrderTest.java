@@ -26,8 +26,10 @@ import gotourl.support.RandomLinks;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
@@ -127,6 +129,35 @@ class CountAndCreatedOrderTest {
         assertThat(finish(store.searches().countSearch(LinkFilter.PRIMARY_CODES, () -> 0)).total())
             .contains(new Total(LINKS, true));
       }
+    }
+  }
+
+  @Test
+  void otherCodesAreCountedWithoutReadingThem() {
+    fill(times("ascending"));
+    for (int i = 0; i < LINKS; i += 50) {
+      var _ = store.move(key("k" + i), LinkStore.ANY_VERSION, key("m" + i), some.content(), true);
+      saveAll();
+    }
+    List<Link> links = SimStore.links(store);
+    LinkFilter listed = UNTRASHED.and(LinkFilter.PRIMARY_CODES);
+    LinkFilter others = UNTRASHED.and(LinkFilter.OTHER_CODES);
+    List<LinkFilter> filters =
+        new ArrayList<>(List.of(others, others.and(LinkFilter.of(new LinkFilter.Archived(false)))));
+
+    assertThat(store.tags().counted(listed).orElseThrow())
+        .isNotEmpty()
+        .allSatisfy(tag -> {
+          LinkFilter tagged = LinkFilter.of(new LinkFilter.Tagged(Set.of(tag.name()), false));
+          assertThat(tag.links())
+              .isEqualTo(links.stream().filter(listed.and(tagged)::passes).count());
+          filters.add(others.and(tagged));
+        });
+    for (LinkFilter filter : filters) {
+      Search count = store.searches().countSearch(filter, () -> 0);
+      assertThat(steps(count)).isEqualTo(1);
+      assertThat(((LinkStore.Page) count.page()).total())
+          .contains(new Total(links.stream().filter(filter::passes).count(), true));
     }
   }
 
