@@ -36,7 +36,7 @@ const found = new Remote(async () => {
   const search = text.trim();
   const [lookup, page] = await Promise.all([
     search ? get('lookup', { text: search, domain }) : null,
-    get('links', { search, domain, state: 'active', order: 'visits', limit: LIMIT, groupCodes: true }),
+    get('links', { search, domain, state: 'active', order: 'visits', limit: LIMIT, partialUrl: true }),
   ]);
   const matches = lookup?.matches ?? [];
   const listed = page.links.map((each) => ({ url: each.shortUrl, link: each }));

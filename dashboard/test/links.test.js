@@ -253,7 +253,7 @@ browserTest('rows do not wait for the total, and a short list does not ask for i
   await row(page, 'page-2999').waitFor();
   await eventually(
     async () => held.map((route) => new URL(route.request().url()).search),
-    ['?search=page-&groupCodes=true&total=true&limit=1'],
+    ['?search=page-&partialUrl=true&total=true&limit=1'],
   );
   const answer = await (await held[0]?.fetch())?.json();
   assert.ok(IS_CLUSTER ? answer.total <= COUNT : answer.total === COUNT && answer.totalExact);

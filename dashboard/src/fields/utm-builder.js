@@ -29,7 +29,7 @@ const RECENT_LINKS = 200;
 
 /** @type {Remote<UtmValues[]>} */
 const recentValues = new Remote(async () =>
-  (await get('links', { limit: RECENT_LINKS, groupCodes: true })).links.map((/** @type {Api.Link} */ link) =>
+  (await get('links', { limit: RECENT_LINKS })).links.map((/** @type {Api.Link} */ link) =>
     utmOf(link.longUrl),
   ),
 );

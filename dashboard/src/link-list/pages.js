@@ -226,7 +226,7 @@ async function checkArchive() {
 
 /** Puts the new links of the list's domain on top, the last one first. Only the server can apply other filters. */
 export function addLinks(/** @type {Link[]} */ added) {
-  if ([...requested].some((pair) => !/^(order|groupCodes|domain)=|^archived=false/.test(pair.join('=')))) {
+  if ([...requested].some((pair) => !/^(order|domain)=|^archived=false/.test(pair.join('=')))) {
     reloadPages().catch(toastError);
     return;
   }

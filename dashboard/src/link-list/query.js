@@ -50,9 +50,8 @@ export function listQuery(query) {
   } else if (!wanted.has('order')) {
     wanted.set('order', DEFAULT_ORDER);
   }
-  // An alias or previous code can be in the trash on its own, and needs a row there.
-  if (!/binned|moved/.test(wanted.get('state') ?? '')) {
-    wanted.set('groupCodes', 'true');
+  if (wanted.has('search')) {
+    wanted.set('partialUrl', 'true');
   }
   // Only the default list and "My links" hide archived links. A search or another filter finds them.
   if (FILTERS.every((name) => !wanted.has(name) || (name === 'owner' && wanted.get(name) === 'mine'))) {

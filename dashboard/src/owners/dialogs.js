@@ -81,7 +81,7 @@ class Handover {
       throw new InvalidField('to', t.owners.sameOwner);
     }
     try {
-      const { total = 0 } = await get('links', { owner: from.value, total: true, limit: 1, groupCodes: true });
+      const { total = 0 } = await get('links', { owner: from.value, total: true, limit: 1 });
       this.total = this.changed + total;
       for (let isDone = false; !isDone && !this.isStopped;) {
         redraw();

@@ -12,7 +12,7 @@ import { Declined } from './form.js';
 /** Returns true if in doubt. An inactive link counts, because it can still have a destination. */
 const hasPublicLinks = async (/** @type {Api.Domain} */ domain) =>
   !domain.private &&
-  get('links', { domain: domain.name, limit: 100 }).then(
+  get('links', { domain: domain.name, limit: 100, groupCodes: false }).then(
     ({ links, next }) => !!next || links.some((link) => !link.private),
     () => true,
   );

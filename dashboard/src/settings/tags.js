@@ -31,7 +31,7 @@ let search = '';
 /** @type {Remote<Found>} */
 const tags = new Remote(async () => {
   const wanted = search.trim();
-  return { ...(await get('tags', { search: wanted, limit: SHOWN, groupCodes: true })), wanted };
+  return { ...(await get('tags', { search: wanted, limit: SHOWN })), wanted };
 });
 
 const setName = (/** @type {string} */ from, /** @type {string} */ to) =>

@@ -80,7 +80,7 @@ export function createPicker({ id, label, pick, isOffered, first = [], staysOpen
     request = new AbortController();
     const { signal } = request;
     try {
-      const query = { search: typed?.trim(), domain: selectedDomain(), limit: MAX_LINKS, groupCodes: true };
+      const query = { search: typed?.trim(), domain: selectedDomain(), limit: MAX_LINKS, partialUrl: true };
       const { links } = await get('links', query, signal);
       found = links.map((link) => ({ code: link.shortCode, domain: link.domain, link }));
       error = '';

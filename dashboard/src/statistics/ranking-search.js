@@ -21,7 +21,7 @@ const plainUrl = (/** @type {string} */ url) => unaccented(url).replace(/^https?
 /** Returns the keys of the rows of the links that a text finds. */
 async function findLinks(/** @type {string} */ search, /** @type {string | undefined} */ domain) {
   const [{ links }, lookup] = await Promise.all([
-    get('links', { search, domain, limit: LARGEST_PAGE, groupCodes: true }),
+    get('links', { search, domain, limit: LARGEST_PAGE, partialUrl: true }),
     // This adds the link that redirects if it is beyond that page. It rejects a text that is too long for a code.
     get('lookup', { text: search, domain }).catch(() => null),
   ]);

@@ -524,7 +524,7 @@ class OpenApiTest {
       ApiClient all = new ApiClient(shared, secrets.of(Scope.ADMIN), file);
       all.get("/-/api/v1/session");
       all.get(LINKS + "?order=created");
-      all.get(LINKS + "?search=x");
+      all.get(LINKS + "?search=x&partialUrl=true");
       assertThat(all.get("/-/api/v1/tags?groupCodes=true").json())
           .containsEntry("linksExact", false);
       String several = "?tag=x&domain=DEFAULT";

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 
 /** Checks that every list, count and report shows each link once, with all its clicks. */
 record CountChecks(Server server, Model model) {
-  private static final String LIST = "links?groupCodes=true&total=true&limit=1000";
+  private static final String LIST = "links?total=true&limit=1000";
 
   /** Checks the numbers of links, which do not depend on clicks. */
   void checkLinkCounts() {
     checkList("", _ -> true);
     Map<String, Integer> listed = new TreeMap<>();
-    for (Json tag : server.get("tags?groupCodes=true").objects("tags")) {
+    for (Json tag : server.get("tags").objects("tags")) {
       listed.put(tag.text("name"), tag.number("links"));
     }
     Map<String, Integer> expected = new TreeMap<>();

@@ -81,15 +81,17 @@ record LinkChecks(Server server, Model model) {
    */
   private void checkCodes() {
     Map<String, Json> rows = new TreeMap<>();
-    for (Json row : server.get("links?limit=1000&state=" + ALL_STATES).objects("links")) {
+    for (Json row :
+        server.get("links?groupCodes=false&limit=1000&state=" + ALL_STATES).objects("links")) {
       rows.put(row.text("shortUrl"), row);
     }
     expect("the listed codes", rows.keySet(), shortUrls(model.urls()));
     for (ModelLink link : model.links) {
       checkLink(link, Objects.requireNonNull(rows.get(link.url.shortUrl())));
       for (Url other : link.otherCodes.keySet()) {
-        String movedTo = Objects.requireNonNull(rows.get(other.shortUrl())).text("movedTo");
-        expect("movedTo of " + other, movedTo, reference(other, link.url));
+        Json row = Objects.requireNonNull(rows.get(other.shortUrl()));
+        expect("movedTo of " + other, row.text("movedTo"), reference(other, link.url));
+        expect("the target of " + other, row.text("longUrl"), link.content().target());
       }
     }
   }

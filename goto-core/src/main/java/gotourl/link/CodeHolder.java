@@ -45,6 +45,19 @@ public record CodeHolder(Link record, Link link) {
         && !imported.settings().trashed();
   }
 
+  /**
+   * Returns the record as users see it, which must never be saved. An alias or previous code has
+   * the current target and settings of its link. It keeps its own metadata, and can be disabled or
+   * in the trash on its own.
+   */
+  public Link shown(DomainList domains) {
+    if (!isOtherCode()) {
+      return record;
+    }
+    LinkSettings settings = visitedSettings(domains).withOwnValuesOf(record.settings());
+    return record.withContent(record.content().withTarget(link.target()).withSettings(settings));
+  }
+
   /** Returns the settings that apply to visitors of the code. */
   public LinkSettings visitedSettings(DomainList domains) {
     LinkSettings own = record.settings();

@@ -50,7 +50,7 @@ public final class CreatedPage {
         || (links.size() > 1 && bytes - links.last().footprint() >= request.maxBytes())) {
       Link displaced = links.removeLast();
       bytes -= displaced.footprint();
-      end = positionOf(displaced);
+      end = Cursor.after(Order.CREATED, displaced);
     }
   }
 
@@ -58,10 +58,8 @@ public final class CreatedPage {
   public Page page() {
     return new Page(
         List.copyOf(links),
-        end.equals(END) ? Optional.empty() : Optional.of(positionOf(links.last())));
-  }
-
-  private static Cursor positionOf(Link link) {
-    return new Cursor(Order.CREATED, link.number(), link.created().toEpochMilli());
+        end.equals(END)
+            ? Optional.empty()
+            : Optional.of(Cursor.after(Order.CREATED, links.last())));
   }
 }

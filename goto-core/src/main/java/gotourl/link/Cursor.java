@@ -55,6 +55,15 @@ public record Cursor(Order order, long number, long createdMillis) {
     };
   }
 
+  /** Returns the position of the page that follows this link. */
+  static Cursor after(Order order, Link link) {
+    return switch (order) {
+      case NEWEST -> new Cursor(order, link.number());
+      case OLDEST -> new Cursor(order, link.number() + 1);
+      case CREATED -> new Cursor(order, link.number(), link.created().toEpochMilli());
+    };
+  }
+
   public sealed interface Parsed {}
 
   public record Valid(Cursor cursor) implements Parsed {}

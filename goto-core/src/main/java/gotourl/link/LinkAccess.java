@@ -3,9 +3,11 @@ package gotourl.link;
 import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.link.LinkStore.Page;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.OwnerRules;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The links that one caller may see and change. This is the one place where an alias or previous
@@ -62,6 +64,12 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
   private Link asCodeOf(Link link, Link alias) {
     Link owned = alias.withOwner(link.owner());
     return canRead(owned) ? owned : owned.withTags(link.metadata().tags());
+  }
+
+  /** See {@link CodeHolder#shown}. A link that the caller may not see contributes nothing. */
+  Link shown(Link record, Function<LinkKey, Optional<Link>> find) {
+    return CodeHolder.of(record, key -> find.apply(key).filter(this::canRead))
+        .shown(store.domains().current());
   }
 
   /** Removes the aliases and previous codes of hidden links from a page that passed the filter. */

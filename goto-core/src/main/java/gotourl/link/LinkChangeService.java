@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Saved;
@@ -124,16 +125,28 @@ public final class LinkChangeService {
    * and {@code trashed} settings.
    */
   public Edited edit(LinkKey key, VersionMatch versions, LinkEdit change) {
-    if (change.target().isEmpty()) {
-      return change(Edited.class, key, versions, link -> edit(link, change));
-    }
-    String url = change.target().get();
-    UrlPolicy.Checked target = policy.check(url);
+    Optional<UrlPolicy.Checked> target = change.target().map(policy::check);
     return change(
         Edited.class,
         key,
         versions,
-        link -> url.equals(link.target()) ? edit(link, change) : edit(link, change, target));
+        link -> {
+          if (!link.isCurrentCode() && change.code().isEmpty()) {
+            return editOtherCode(link, change);
+          }
+          return target.isEmpty() || change.target().equals(Optional.of(link.target()))
+              ? edit(link, change)
+              : edit(link, change, target.get());
+        });
+  }
+
+  /** Edits an alias or previous code. The edit may repeat the values that the code shows. */
+  private Edited editOtherCode(Link code, LinkEdit change) {
+    Link shown = access.shown(code, awaiting(store::findLatest));
+    LinkContent wanted = change.of(shown.content());
+    return isAllowedForPreviousCode(shown, wanted)
+        ? edit(code, change.withOwnValues(wanted.settings()))
+        : new HasMoved(code);
   }
 
   private Edited edit(Link link, LinkEdit change, UrlPolicy.Checked target) {

@@ -111,6 +111,12 @@ public record LinkEdit(
     return new LinkEdit(target, settings, metadata, author, code, others);
   }
 
+  /** Returns a copy for an alias or previous code, which takes only its own values of these. */
+  LinkEdit withOwnValues(LinkSettings wanted) {
+    return new LinkEdit(
+        Optional.empty(), old -> old.withOwnValuesOf(wanted), metadata, author, code, aliases);
+  }
+
   LinkContent of(LinkContent content) {
     return new LinkContent(
         target.orElse(content.target()),

@@ -1,9 +1,11 @@
 package gotourl.link;
 
 import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.click.GroupHistory;
 import gotourl.link.LinkState.LinkStates;
+import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -13,6 +15,8 @@ import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.OwnerRules;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -265,23 +269,40 @@ public final class LinkService {
     return !access.filter().isEmpty();
   }
 
-  /**
-   * Works like {@link #list}, but leaves out the aliases and previous codes that match a text only
-   * by an outdated copy of their link's target.
-   */
-  public PendingPage search(ListRequest request) {
-    LinkFilter filter = request.filter();
-    return filter.has(TextFilter.class)
-        ? list(request).derive((page, _) -> page.retain(listed -> unlessOutdated(listed, filter)))
-        : list(request);
+  /** Returns a record that this service has found as users see it. See {@link CodeHolder#shown}. */
+  public Link shown(Link record) {
+    return access.shown(record, awaiting(store::find));
   }
 
-  private Optional<Link> unlessOutdated(Link listed, LinkFilter filter) {
-    String target = linkOf(listed).target();
-    boolean matches =
-        target.equals(listed.target())
-            || filter.passes(listed.withContent(listed.content().withTarget(target)));
-    return matches ? Optional.of(listed) : Optional.empty();
+  /**
+   * Works like {@link #list}, but returns the records as they are {@linkplain #shown shown}. It
+   * leaves out the aliases and previous codes that match a text only by an outdated copy of their
+   * link's target.
+   */
+  public PendingPage search(ListRequest request) {
+    return request.filter().has(LinkFilter.PrimaryCode.class)
+        ? list(request)
+        : list(request).derive((page, _) -> shown(page, request));
+  }
+
+  /** Reads each missing link once, and ends the page early if the links make it too large. */
+  private Page shown(Page page, ListRequest request) {
+    Map<LinkKey, Optional<Link>> known = new HashMap<>();
+    page.links().forEach(link -> known.put(link.key(), Optional.of(link)));
+    List<Link> rows = new ArrayList<>();
+    long bytes = 0;
+    for (Link listed : page.links()) {
+      if (bytes >= request.maxBytes()) {
+        Cursor next = Cursor.after(request.from().order(), rows.getLast());
+        return new Page(rows, Optional.of(next), page.total(), page.isSearchExact());
+      }
+      Link row = access.shown(listed, key -> known.computeIfAbsent(key, awaiting(store::find)));
+      if (row.target().equals(listed.target()) || request.filter().passes(row)) {
+        rows.add(row);
+        bytes += row.footprint();
+      }
+    }
+    return new Page(rows, page.next(), page.total(), page.isSearchExact());
   }
 
   /** Starts a walk over the accessible links that pass a filter. */

@@ -147,6 +147,16 @@ public record LinkSettings(
     return movedTo.isEmpty();
   }
 
+  /** Returns a copy with the settings that an alias or previous code has of its own. */
+  public LinkSettings withOwnValuesOf(LinkSettings code) {
+    return with()
+        .enabled(code.enabled)
+        .trashed(code.trashed)
+        .isUndone(code.isUndone)
+        .movedTo(code.movedTo)
+        .build();
+  }
+
   public boolean hasVisitLimit() {
     return maxVisits != NO_VISIT_LIMIT;
   }

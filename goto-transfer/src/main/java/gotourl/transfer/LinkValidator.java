@@ -235,7 +235,9 @@ final class LinkValidator {
             ? ""
             : accepted(link, "target", link.target(), checked);
     LinkMetadata metadata = metadata(named, key, link);
-    LinkSettings settings = settings(key, link);
+    // Its row may also show the settings of its link, which only the link stores.
+    LinkSettings settings =
+        isCopy ? LinkSettings.NONE.withOwnValuesOf(link.settings()) : settings(key, link);
     if (isCopy) {
       String text = settings.movedTo().orElseThrow();
       Optional<String> current = otherCode(named, key, link, text);
@@ -272,7 +274,7 @@ final class LinkValidator {
     return new Valid(
         key,
         content,
-        link.origin(),
+        isCopy ? link.origin().withVisits(0) : link.origin(),
         false,
         link.access().isExplicitlyPublic(),
         link.isForwardingAssumed(),

@@ -179,8 +179,8 @@ public final class LinkApi {
               """
               Repeat with the returned cursor until "next" is null. Earlier pages can be short or \
               empty, because a page ends early when a search takes long or after about 2 MiB of \
-              links. A link that exists throughout appears on exactly one page, except that a \
-              click can move it to an earlier page when sorting by clicks.\
+              links. A link that exists throughout appears on exactly one page, unless the list \
+              is sorted by clicks or visits.\
               """)
           .needs(READ)
           .query(ListParameter.values())
@@ -212,7 +212,8 @@ public final class LinkApi {
               The ETag is the link's version, and weak ETags never match. State, visits, clicks \
               and tag names can change without a new version, so a link with dates, maxVisits, \
               tags or clicks never returns 304. Neither does any link on a server that checks for \
-              broken links. An alias or a previous code is returned as itself, with movedTo.\
+              broken links. An alias or a previous code is returned with movedTo and with its link's \
+              current target and redirect settings, and never returns 304.\
               """)
           .needs(READ)
           .query(ListParameter.DAYS, ListParameter.ZONE)

@@ -57,11 +57,12 @@ final class LinkResource {
 
   /**
    * Returns whether the response depends only on the link's version, and not on time, visits, tags,
-   * names of users, clicks or link checks.
+   * names of users, clicks, link checks or the link of an alias or previous code.
    */
   private boolean dependsOnVersionAlone(Link link, BrokenLinks brokenLinks) {
     LinkSettings settings = link.settings();
     return !brokenLinks.isEnabled()
+        && link.isCurrentCode()
         && settings.validSince().isEmpty()
         && settings.validUntil().isEmpty()
         && !settings.hasVisitLimit()

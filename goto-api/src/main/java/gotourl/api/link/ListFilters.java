@@ -5,7 +5,6 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.RequestField;
 import gotourl.link.ListRequest;
 import gotourl.link.ShortUrls;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -24,14 +23,7 @@ public record ListFilters(ShortUrls urls) {
   public static final List<RequestField> PARAMETERS =
       List.copyOf(EnumSet.complementOf(NOT_FILTERS));
 
-  public static final List<RequestField> WITH_CURSOR = withCursor();
-
-  /** Generated clients take parameters in order, so the cursor keeps its released position. */
-  private static List<RequestField> withCursor() {
-    List<RequestField> parameters = new ArrayList<>(PARAMETERS);
-    parameters.add(parameters.indexOf(ListParameter.GROUP_CODES), ListParameter.CURSOR);
-    return List.copyOf(parameters);
-  }
+  public static final RequestField CURSOR = ListParameter.CURSOR;
 
   /** Returns the filter and the position in the order "newest". */
   public ListRequest read(RoutedCall call) throws ApiException {

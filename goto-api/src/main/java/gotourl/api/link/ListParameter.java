@@ -41,6 +41,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
           + "and renamed links. \"clicks\" sorts by clicks without bots, highest first, and "
           + "\"visits\" also counts importedVisits. In those two orders, links with a count of 0 "
           + "come last, newest first. If a cluster sorts only the top links, orderExact is false. "
+          + "A link whose clicks change between two pages can be missed or repeated, so use \"oldest\" for a complete list. "
           + "\"visits\" is slower, because each page reads all links. \"created\" returns 503 if a "
           + "page takes more than five seconds, which can happen with tens of millions of links.",
       JsonType.oneOf("newest", "oldest", "clicks", "visits", "created").withDefault("newest")),
@@ -49,7 +50,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       (text, query) -> query.search = search(text),
       "Filters by words, in any order and ignoring case and accents. Each word must be in a link's shortCode, "
           + "longUrl, title, note or tags, or be its short URL. Tags match by a part of their name. "
-          + "A link also matches if the text redirects to it or, with groupCodes, is the beginning of its short URL. More than "
+          + "A link also matches if the text redirects to it. More than "
           + TextFilter.MAX_WORDS
           + " different words are matched as one phrase. See searchExact for the limits of a cluster.",
       JsonType.text(1, TextFilter.MAX_CHARS)),
@@ -126,9 +127,10 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
   GROUP_CODES(
       "groupCodes",
       (text, query) -> query.groupsCodes = flag(text),
-      "If true, each link is listed and counted once. Its aliases and previous codes are left out, "
-          + "and a search for one of them finds the link. Lists by clicks or visits always work this way.",
-      JsonType.FLAG.withDefault(false)),
+      "If true, each link is listed and counted once, and a search for one of its aliases or previous codes finds the link. "
+          + "If false, each code has its own row. That is the default if state includes moved or binned, "
+          + "because a code can be in these states on its own. Lists by clicks or visits are always grouped.",
+      JsonType.FLAG.withDefault(true)),
   ARCHIVED(
       "archived",
       (text, query) -> query.simpleConditions.add(new LinkFilter.Archived(flag(text))),
@@ -145,7 +147,13 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       ListParameter::readTargetHost,
       "Selects the links whose longUrl, rule, template or expiredUrl is on this host or a subdomain. "
           + "If the value is a URL, only its host is used. Aliases and previous codes are left out.",
-      JsonType.TEXT);
+      JsonType.TEXT),
+  PARTIAL_URL(
+      "partialUrl",
+      (text, query) -> query.completesUrls = flag(text),
+      "If true, a search text that redirects to no link also matches the short URLs that begin with it. "
+          + "This suits a search as you type.",
+      JsonType.FLAG.withDefault(false));
 
   static final int DEFAULT_LIMIT = 100;
 

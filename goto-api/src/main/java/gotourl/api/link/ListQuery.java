@@ -49,7 +49,8 @@ final class ListQuery {
   Instant createdBefore = Instant.MAX;
   Set<LinkState> states = Set.of();
   boolean wantsTotal;
-  boolean groupsCodes;
+  @Nullable Boolean groupsCodes;
+  boolean completesUrls;
   @Nullable Boolean isBroken;
   @Nullable String owner;
 
@@ -161,10 +162,17 @@ final class ListQuery {
         });
   }
 
+  /** Returns whether each link has one row. A code can be moved or in the trash on its own. */
+  boolean isGrouped() {
+    return groupsCodes == null
+        ? !states.contains(LinkState.MOVED) && !states.contains(LinkState.BINNED)
+        : groupsCodes;
+  }
+
   /** Builds the filter. Links in the trash are excluded unless the state parameter selects them. */
   private LinkFilter filter(LinkService links, Optional<NamedDomain> named, ShortUrls urls) {
     List<LinkFilter.Condition> conditions = new ArrayList<>();
-    boolean isGrouped = groupsCodes || rankedBy != null;
+    boolean isGrouped = isGrouped() || rankedBy != null;
     if (isGrouped) {
       conditions.add(new LinkFilter.PrimaryCode());
     }
@@ -176,7 +184,7 @@ final class ListQuery {
               .extend(
                   isGrouped ? text.withOtherCodes(links.restrictions()) : text,
                   named,
-                  groupsCodes));
+                  completesUrls));
     }
     if (codePrefix != null) {
       conditions.add(new LinkFilter.WithPrefix(codePrefix));

@@ -93,7 +93,8 @@ final class ResultMapper {
   /** Prepares links for a response of any API, without what the caller may not see. */
   List<LinkView> views(List<Link> links, Optional<ClickDays> days, CallerAccess access) {
     List<Link> shown = links.stream().map(access::shown).toList();
-    LinkValues values = new LinkValues(urls, states.get(), codeNames(access));
+    LinkValues values =
+        new LinkValues(urls, states.get(), codeNames(access), access.links()::linkOf);
     return LinkView.of(shown, values, access.links(), brokenLinks, owners, totals, days);
   }
 
@@ -365,7 +366,8 @@ final class ResultMapper {
   }
 
   private ApiResponse shown(int status, Link link, Optional<ClickDays> days, CallerAccess access) {
-    LinkView view = views(List.of(link), days, access).getFirst();
+    Link shown = access.mayRead() ? access.links().shown(link) : link;
+    LinkView view = views(List.of(shown), days, access).getFirst();
     ApiResponse response = ApiResponse.json(status, LinkJson.LINK.toBytes(view));
     // Click counts change while the link's version stays the same, so a cached response would be
     // stale.

@@ -40,7 +40,11 @@ record SimulationResource(ResultMapper mapper) {
     RequestValues request = ContentTypes.read(call, ContentTypes.JSON, Json.REQUEST);
     List<RequestUrl> urls = request.get(Json.URLS);
     List<SimulatedVisit> visits = urls.stream().map(call::simulate).toList();
-    List<Link> links = visits.stream().flatMap(visit -> visit.link().stream()).toList();
+    List<Link> links =
+        visits.stream()
+            .flatMap(visit -> visit.link().stream())
+            .map(call.access().links()::shown)
+            .toList();
     Iterator<LinkView> views = mapper.views(links, Optional.empty(), call.access()).iterator();
     List<Result> results =
         visits.stream()

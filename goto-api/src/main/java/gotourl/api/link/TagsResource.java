@@ -61,7 +61,7 @@ final class TagsResource {
     faults.throwIfAny();
     TextFilter search = query.search;
     AccessibleTags.Counted visible =
-        call.access().tags().list(query.groupsCodes, StepCancellation.ofSearches(call));
+        call.access().tags().list(query.isGrouped(), StepCancellation.ofSearches(call));
     List<Tag> rest =
         visible.tags().stream()
             .filter(tag -> search == null || search.isIn(tag.name()))
@@ -202,7 +202,7 @@ final class TagsResource {
             .field(ApiTypes.NEXT, TagPage::next)
             .optional("linksExact", JsonType.FLAG, page -> page.isExact ? null : false)
             .doc(
-                "Present and false if groupCodes found too many aliases and previous codes to read, so that the counts still include some of them.")
+                "Present and false if there are too many aliases and previous codes to read, so that the counts still include some of them.")
             .named("TagPage");
     static final JsonObject<RequestValues> CHANGE =
         JsonObject.request(AS_SENT, NAME).named("TagChange");

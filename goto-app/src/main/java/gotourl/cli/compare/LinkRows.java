@@ -49,7 +49,8 @@ public interface LinkRows {
   static LinkRows ofDomain(
       ApiClient api, String domain, String host, Predicate<Map<String, ?>> isWanted) {
     Map<String, List<String>> filters =
-        Map.of("domain", List.of(domain), "order", List.of("oldest"));
+        Map.of(
+            "domain", List.of(domain), "order", List.of("oldest"), "groupCodes", List.of("false"));
     return visitor -> {
       AtomicLong count = new AtomicLong();
       var _ =

@@ -287,7 +287,13 @@ class SchemaUpgradeTest {
   private void assertResponses(ReleasedKeyspace released, GotoProcess server) throws Exception {
     assertThat(released.responses()).isNotEmpty();
     for (Entry answer : released.responses()) {
-      assertContains(answer.name(), get(server, answer.name()), JsonTree.parse(answer.json()));
+      // The releases listed and counted every code.
+      String path =
+          answer
+              .name()
+              .replaceFirst("^(links|tags)(\\?|$)", "$1?groupCodes=false&")
+              .replaceFirst("&$", "");
+      assertContains(path, get(server, path), JsonTree.parse(answer.json()));
     }
   }
 
@@ -321,7 +327,14 @@ class SchemaUpgradeTest {
   private static void assertContains(
       String path, @Nullable Object actual, @Nullable Object expected) {
     if (actual instanceof Map<?, ?> fields && expected instanceof Map<?, ?> wanted) {
-      wanted.forEach((name, value) -> assertContains(path + "/" + name, fields.get(name), value));
+      // The releases showed an alias or previous code without these settings of its link.
+      List<String> ofLink =
+          wanted.get("movedTo") == null ? List.of() : List.of("maxVisits", "extraPath");
+      wanted.forEach((name, value) -> {
+        if (!ofLink.contains(String.valueOf(name))) {
+          assertContains(path + "/" + name, fields.get(name), value);
+        }
+      });
     } else if (actual instanceof List<?> items && expected instanceof List<?> wanted) {
       assertThat(items).as(path).hasSameSizeAs(wanted);
       for (int i = 0; i < wanted.size(); i++) {

@@ -60,11 +60,7 @@ public enum LinkField {
       Access.EDIT_OPTION,
       "The domain to move the link to, or DEFAULT for the default domain. The previous short URL becomes a previous code."),
   SHORT_URL("shortUrl", STRING, Access.READ_ONLY, "The full short URL."),
-  LONG_URL(
-      "longUrl",
-      text(1, 8192),
-      Access.REQUIRED,
-      "The target URL. For an alias or a previous code, this is the target at the time it became one."),
+  LONG_URL("longUrl", text(1, 8192), Access.REQUIRED, "The target URL."),
   DOMAIN(
       "domain",
       STRING,
@@ -174,7 +170,7 @@ public enum LinkField {
       "movedTo",
       STRING,
       Access.READ_ONLY_OR_NULL,
-      "The link's current code if this is an alias or a previous code, and otherwise null. A code in another domain is written as DOMAIN:CODE."),
+      "The link's current code if this is an alias or a previous code, and otherwise null. A code in another domain is written as DOMAIN:CODE. Such a code shows the current longUrl and redirect settings of its link, but has its own enabled and state."),
   FORMER_CODES(
       "formerCodes",
       list(LinkMetadata.MAX_PREVIOUS_CODES),

@@ -10,14 +10,20 @@ import gotourl.link.TagName;
 import gotourl.link.code.CodeReference;
 import gotourl.link.rule.Rule;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of stored links, including the computed ones. */
-public record LinkValues(ShortUrls urls, LinkStates states, CodeNames codes) {
+/**
+ * Reads the fields of links, including the computed ones.
+ *
+ * @param linkOf finds the link of an alias or previous code, and returns any other link unchanged
+ */
+public record LinkValues(
+    ShortUrls urls, LinkStates states, CodeNames codes, UnaryOperator<Link> linkOf) {
 
-  /** Creates an instance for a reader who may see all domains. */
+  /** Creates an instance for a reader who may see all domains, and reads only current codes. */
   public LinkValues(ShortUrls urls, LinkStates states) {
-    this(urls, states, new CodeNames(number -> urls.domains().current().of(number)));
+    this(urls, states, new CodeNames(number -> urls.domains().current().of(number)), link -> link);
   }
 
   /**
@@ -38,8 +44,10 @@ public record LinkValues(ShortUrls urls, LinkStates states, CodeNames codes) {
       case CREATED_AT -> link.created();
       case CHANGED_AT -> link.changed();
       case STATE -> states.of(link).label();
-      case VISITS_COUNTED ->
-          unless(LinkStore.VISITS_UNKNOWN, states.visits().applyAsInt(link.number()));
+      case VISITS_COUNTED -> {
+        Link counted = link.settings().hasVisitLimit() ? linkOf.apply(link) : link;
+        yield unless(LinkStore.VISITS_UNKNOWN, states.visits().applyAsInt(counted.number()));
+      }
       case MOVED_TO -> codes.movedTo(link).orElse(null);
       case FORMER_CODES -> inOwnDomain(link);
       case ALL_FORMER_CODES -> {

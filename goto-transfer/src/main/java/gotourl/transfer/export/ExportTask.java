@@ -7,6 +7,7 @@ import gotourl.access.CredentialStore;
 import gotourl.access.StoredCredential;
 import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
+import gotourl.link.CodeHolder;
 import gotourl.link.CodeNames;
 import gotourl.link.DomainMoveRules;
 import gotourl.link.Link;
@@ -48,6 +49,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
@@ -160,13 +162,13 @@ public final class ExportTask {
       throws IOException {
     switch (options.format()) {
       case GOTO -> everything(out, options.isSensitive());
-      case CSV ->
-          as(
-              new CsvLinkWriter(
-                  out, new LinkValues(urls, states(), codeNames()), clickTotals(), omissions));
+      case CSV -> {
+        LinkValues values = new LinkValues(urls, states(), codeNames(), this::countedAs);
+        as(new CsvLinkWriter(out, values, clickTotals(), omissions), this::shown);
+      }
       case CLICKS -> asClicks(ClickWriter.lines(out), omissions);
       case CLICKS_CSV -> asClicks(ClickWriter.csv(out), omissions);
-      case PARQUET -> as(new ParquetLinks(out, this::countedAs));
+      case PARQUET -> as(new ParquetLinks(out, this::countedAs), this::shown);
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
       case HTML_DIR -> {
@@ -286,6 +288,10 @@ public final class ExportTask {
    * becomes a separate link.
    */
   private void asStatic(FormatWriter writer) throws IOException {
+    as(writer, this::current);
+  }
+
+  private void as(FormatWriter writer, UnaryOperator<Link> conversion) throws IOException {
     ExportedLinks all = exportedLinks();
     links.set(
         writer.write(
@@ -297,7 +303,7 @@ public final class ExportTask {
 
               @Override
               public void forEach(Each each) throws IOException {
-                all.forEach((link, domain) -> each.link(current(link), domain));
+                all.forEach((link, domain) -> each.link(conversion.apply(link), domain));
               }
             }));
   }
@@ -313,6 +319,15 @@ public final class ExportTask {
             .filter(now -> !isPartial() || filter.passes(now))
             .map(now -> link.withContent(now.content()))
             .orElse(link);
+  }
+
+  /** See {@link CodeHolder#shown}. A link outside a partial export contributes nothing. */
+  private Link shown(Link record) {
+    return CodeHolder.of(
+            record,
+            key ->
+                BlockingReads.find(store, key).filter(link -> !isPartial() || filter.passes(link)))
+        .shown(store.domains().current());
   }
 
   /** Returns the link whose statistics include the clicks on this link or previous code. */

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
  * Writes links as a Parquet file. Click files contain only link numbers, so queries join them with
  * this file to get the codes.
  *
- * <p>For an alias or a previous code, {@code current_link}, {@code owner} and {@code visibility}
- * are those of its link. {@code visibility} is {@code public} or {@code private}.
+ * <p>For an alias or a previous code, {@code current_link}, {@code owner}, the target and the
+ * settings are those of its link. {@code visibility} is {@code public} or {@code private}.
  */
 final class ParquetLinks implements FormatWriter {
 

@@ -101,10 +101,10 @@ public final class CsvLinkWriter implements FormatWriter {
 
   private void write(SpreadsheetWriter rows, Link link) throws IOException {
     rows.write(COLUMNS.stream().map(column -> cell(column, link)).toList());
-    if (link.settings().password().isPresent()) {
+    if (link.isCurrentCode() && link.settings().password().isPresent()) {
       omissions.accept(named(link) + "its password was not exported");
     }
-    if (!link.settings().rules().isEmpty()) {
+    if (link.isCurrentCode() && !link.settings().rules().isEmpty()) {
       omissions.accept(named(link) + "its rules were not exported");
     }
   }

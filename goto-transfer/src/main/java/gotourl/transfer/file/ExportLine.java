@@ -346,7 +346,7 @@ final class ExportLine {
     }
     return switch (type) {
       case LINK ->
-          hasPassword && settings.password().isEmpty()
+          hasPassword && settings.password().isEmpty() && settings.isCurrentCode()
               ? withoutPassword()
               : new Row.Read(place, link());
       case ExportNames.REFUSED -> refused();

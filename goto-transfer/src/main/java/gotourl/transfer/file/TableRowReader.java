@@ -248,7 +248,7 @@ final class TableRowReader {
   private String readCell(
       TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
       throws InvalidRowException {
-    if (column.getValue() >= row.cells().size()) {
+    if (column.getValue() >= row.cells().size() || isNotNeeded(column.getKey(), row, head)) {
       return "";
     }
     int index = column.getValue();
@@ -267,6 +267,14 @@ final class TableRowReader {
     String cell = cell(row, column.getKey(), link.cellIndex, head, link);
     read(column.getKey(), cell, link);
     return cell;
+  }
+
+  /** The row of an alias or previous code shows its link's password and rules, but has none. */
+  private static boolean isNotNeeded(TableColumn column, TableRow row, TableHeader head) {
+    Integer movedTo = head.indexes().get(TableColumn.MOVED_TO);
+    return (column == TableColumn.HAS_PASSWORD || column == TableColumn.RULES)
+        && movedTo != null
+        && !row.url(movedTo).isEmpty();
   }
 
   /** Returns whether text among short URLs is a code. It never overrules the column of codes. */

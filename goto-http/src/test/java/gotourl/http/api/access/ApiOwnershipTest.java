@@ -234,11 +234,12 @@ public class ApiOwnershipTest {
     team.admin.patch("links/old", "{'aliases': ['alias']}");
 
     team.admin.patch("links/old", "{'shortCode': 'new', 'owner': '%s'}".formatted(ADA));
-    assertThat(codes(team.ada.get("links"))).containsExactlyInAnyOrder("old", "new", "alias");
+    assertThat(codes(team.ada.get("links?groupCodes=false")))
+        .containsExactlyInAnyOrder("old", "new", "alias");
     assertThat(give(team.ada, "alias", BOB).problem()).isEqualTo("moved");
 
     give(team.ada, "new", BOB);
-    assertThat(codes(team.ada.get("links"))).isEmpty();
+    assertThat(codes(team.ada.get("links?groupCodes=false"))).isEmpty();
     assertThat(team.ada.delete("links/alias").status()).isEqualTo(404);
   }
 

@@ -50,11 +50,12 @@ class CallerLimitsTest {
     shlink.edit("d", "{'tags': ['old', 'print']}");
 
     shlink.edit("sale", "{'tags': ['agency']}");
-    assertThat(codes(agency.get("links"))).containsExactlyInAnyOrder("sale", "draft", "d");
+    assertThat(codes(agency.get("links?groupCodes=false")))
+        .containsExactlyInAnyOrder("sale", "draft", "d");
     assertThat(admin.get("links/d").field("tags")).isEqualTo(List.of("agency", "print"));
 
     shlink.edit("sale", "{'tags': ['inhouse'], 'shortCode': 'launch'}");
-    Reply page = agency.get("links?total=true");
+    Reply page = agency.get("links?groupCodes=false&total=true");
     assertThat(codes(page)).isEmpty();
     assertThat(page.field("total")).isEqualTo(0L);
   }
@@ -65,7 +66,7 @@ class CallerLimitsTest {
     admin.post("links", LINK.formatted(", 'shortCode': 'launch', 'aliases': ['draft']"));
     shlink.edit("draft", "{'tags': ['agency', 'secret']}");
 
-    assertThat(codes(key(AGENCY).get("links"))).containsExactly("own");
+    assertThat(codes(key(AGENCY).get("links?groupCodes=false"))).containsExactly("own");
     TestShlink.Client client = shlink.key(AGENCY);
     assertThat(client.get("short-urls").at("shortUrls.pagination.totalItems")).isEqualTo(1);
     assertThat(client.get("tags").at("tags.data")).isEqualTo(List.of("agency"));

@@ -55,7 +55,7 @@ public class ApiAliasTest {
     assertThat(server.get("/d/api").one("Location")).isEqualTo("https://example.org/v2/api");
     assertThat(server.get("/help").one("Location")).isEqualTo("https://example.org/v2");
     assertThat(server.get("/docs").status()).isEqualTo(404);
-    assertThat(client.get(LINKS + "?search=help").list("links"))
+    assertThat(client.get(LINKS + "?groupCodes=false&search=help").list("links"))
         .singleElement()
         .extracting("movedTo")
         .isEqualTo("docs");
@@ -115,7 +115,7 @@ public class ApiAliasTest {
         .contains("at most 10");
     assertThat(refusal("'aliases': ['a'], 'shortCode': 'new'")).contains("two separate changes");
     assertThat(client.patch(LINKS + "/old", json("'aliases': ['a']")).problem()).isEqualTo("moved");
-    assertThat(client.get(LINKS).list("links")).hasSize(2);
+    assertThat(client.get(LINKS + "?groupCodes=false").list("links")).hasSize(2);
   }
 
   private String refusal(String members) throws IOException {

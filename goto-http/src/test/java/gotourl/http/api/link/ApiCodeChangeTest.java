@@ -177,7 +177,7 @@ public class ApiCodeChangeTest {
     Reply again = client.post(body, "Idempotency-Key: once");
     assertThat(again.header("Idempotent-Replayed")).isEqualTo("true");
     assertThat(again.field("shortCode")).isEqualTo(first.field("shortCode"));
-    assertThat(client.get(LINKS).list("links")).hasSize(2);
+    assertThat(client.get(LINKS).list("links")).hasSize(1);
   }
 
   @Test

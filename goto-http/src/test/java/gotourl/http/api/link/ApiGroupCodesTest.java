@@ -9,7 +9,11 @@ import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,21 +64,111 @@ public class ApiGroupCodesTest {
     admin.patch("links/lunch", "{'enabled': false}");
 
     for (String query : List.of("order=newest", "order=created", "tag=food", "domain=DEFAULT")) {
-      assertThat(codes("groupCodes=true&" + query)).containsExactly("menu", "plain");
+      assertThat(codes(query)).containsExactly("menu", "plain");
     }
-    assertThat(codes("groupCodes=true&domain=shop.example")).isEmpty();
-    assertThat(codes("groupCodes=true&state=disabled")).isEmpty();
+    assertThat(codes("domain=shop.example")).isEmpty();
+    assertThat(codes("state=disabled")).isEmpty();
     assertThat(codes("groupCodes=false")).hasSize(5);
+  }
+
+  @Test
+  void theStatesOfOtherCodesListThem() throws IOException {
+    admin.delete("links/card");
+
+    assertThat(codes("state=moved")).containsExactly("lunch", "flyer");
+    assertThat(codes("state=binned")).containsExactly("card");
+    assertThat(codes("state=binned&groupCodes=true")).isEmpty();
+  }
+
+  @Test
+  void anotherCodeShowsTheCurrentTargetAndRestrictionsOfItsLink() throws IOException {
+    admin.patch("links/menu", "{'maxVisits': 5}");
+    accounts.anonymous().page("/menu");
+    admin.patch("links/menu", "{'longUrl': 'https://new.test/', 'private': true, 'password': 'x'}");
+
+    List<Map<String, @Nullable Object>> shown =
+        new ArrayList<>(admin.get("links?groupCodes=false&state=moved").list("links"));
+    shown.add(admin.get("links/flyer?domain=shop.example").json());
+    shown.add(admin.patch("links/lunch", "{'enabled': false}").json());
+    assertThat(shown)
+        .extracting("longUrl", "private", "hasPassword", "maxVisits", "visitsCounted")
+        .hasSize(5)
+        .containsOnly(tuple("https://new.test/", true, true, 5L, 1L));
+    assertThat(shown.getLast()).containsEntry("enabled", false).containsEntry("movedTo", "menu");
+  }
+
+  @Test
+  void aPreviousCodeOfALinkInAPrivateDomainIsPrivate() throws IOException {
+    admin.patch("links/plain", "{'newDomain': 'shop.example'}");
+    admin.patch("domains/shop.example", "{'private': true}");
+
+    assertThat(admin.get("links/plain").field("private")).isEqualTo(true);
+  }
+
+  @Test
+  void aCachedAliasIsOutdatedByAnEditOfItsLink() throws IOException {
+    admin.post("links", "{'shortCode': 'a', 'longUrl': 'https://old.test/', 'aliases': ['b']}");
+    Caller caching = admin.with("If-None-Match: " + admin.get("links/b").header("ETag"));
+    admin.patch("links/a", "{'longUrl': 'https://new.test/'}");
+
+    assertThat(caching.get("links/b").field("longUrl")).isEqualTo("https://new.test/");
+  }
+
+  @Test
+  void anEditOfAnAliasMayRepeatTheValuesThatItShowsButNotChangeThem() throws IOException {
+    admin.patch("links/menu", "{'longUrl': 'https://new.test/', 'private': true}");
+
+    String repeated = "{'longUrl': 'https://new.test/', 'private': true, 'enabled': false}";
+    assertThat(admin.patch("links/lunch", repeated).field("state")).isEqualTo("disabled");
+    assertThat(admin.patch("links/lunch", "{'private': false}").status()).isEqualTo(409);
+    assertThat(admin.patch("links/lunch", "{'longUrl': 'https://old.test/'}").status())
+        .isEqualTo(409);
+  }
+
+  @Test
+  void aPreviousCodeRevealsNothingOfALinkThatTheCallerMayNotSee() throws IOException {
+    String key = "{'name': 'a', 'scopes': ['read', 'write'], 'domains': ['shop.example']}";
+    Caller limited = accounts.withKey(admin.post("secrets", key));
+    admin.patch("links/menu", "{'longUrl': 'https://new.test/'}");
+
+    assertThat(limited.get("links/flyer?domain=shop.example").status()).isEqualTo(404);
+    assertThat(limited.patch("links/flyer?domain=shop.example", "{}").status()).isEqualTo(404);
+    assertThat(limited.get("links?groupCodes=false").list("links")).isEmpty();
+  }
+
+  @Test
+  void theValuesThatAliasesShowCountTowardsTheSizeOfAPage() throws IOException {
+    String target = "https://long.test/" + "x".repeat(8_000);
+    for (int i = 0; i < 30; i++) {
+      String aliases = "'N0','N1','N2','N3','N4','N5','N6','N7','N8','N9'".replace("N", i + "-");
+      admin.post(
+          "links",
+          "{'shortCode': 'c%d', 'longUrl': 'https://a.test/', 'aliases': [%s]}"
+              .formatted(i, aliases));
+      admin.patch("links/c" + i, "{'longUrl': '" + target + "'}");
+    }
+
+    for (String order : List.of("newest", "oldest", "created")) {
+      String list = "links?state=moved&limit=1000&order=" + order;
+      Reply first = admin.get(list);
+      Reply second = admin.get(list + "&cursor=" + first.field("next"));
+      assertThat(Stream.concat(first.list("links").stream(), second.list("links").stream()))
+          .extracting("shortCode")
+          .hasSize(303)
+          .doesNotHaveDuplicates();
+    }
   }
 
   @Test
   void tagsCountALinkOnce() throws IOException {
     admin.delete("links/card");
 
-    assertThat(admin.get("tags?groupCodes=true").list("tags"))
+    assertThat(admin.get("tags").list("tags"))
         .extracting("name", "links")
         .containsExactly(tuple("food", 2L));
-    assertThat(admin.get("tags").list("tags")).extracting("links").containsExactly(4L);
+    assertThat(admin.get("tags?groupCodes=false").list("tags"))
+        .extracting("links")
+        .containsExactly(4L);
   }
 
   @Test
@@ -82,10 +176,10 @@ public class ApiGroupCodesTest {
     String oldUrl = String.valueOf(admin.get("links/flyer?domain=shop.example").field("shortUrl"));
 
     for (String text : List.of("menu", "LUN", "/card/", "flyer", "lunch%20old.test", oldUrl)) {
-      assertThat(codes("groupCodes=true&search=" + text)).as(text).containsExactly("menu");
+      assertThat(codes("search=" + text)).as(text).containsExactly("menu");
     }
-    assertThat(codes("groupCodes=true&search=" + oldUrl.replace("flyer", "card"))).isEmpty();
-    assertThat(codes("search=lunch")).containsExactly("lunch");
+    assertThat(codes("search=" + oldUrl.replace("flyer", "card"))).isEmpty();
+    assertThat(codes("groupCodes=false&search=lunch")).containsExactly("lunch");
   }
 
   @Test
@@ -93,18 +187,19 @@ public class ApiGroupCodesTest {
     Reply key = admin.post("secrets", "{'name': 'a', 'scopes': ['read'], 'domains': ['DEFAULT']}");
     ApiClient limited = new ApiClient(accounts.server(), String.valueOf(key.field("secret")));
 
-    assertThat(limited.get(LINKS + "?groupCodes=true&search=card").list("links")).hasSize(1);
-    assertThat(limited.get(LINKS + "?groupCodes=true&search=flyer").list("links")).isEmpty();
+    assertThat(limited.get(LINKS + "?search=card").list("links")).hasSize(1);
+    assertThat(limited.get(LINKS + "?search=flyer").list("links")).isEmpty();
   }
 
   @Test
   void otherCodesDoNotMatchATargetThatTheirLinkNoLongerHas() throws IOException {
-    assertThat(codes("search=old.test")).containsExactly("lunch", "menu", "card", "flyer");
+    assertThat(codes("groupCodes=false&search=old.test"))
+        .containsExactly("lunch", "menu", "card", "flyer");
 
     admin.patch("links/menu", "{'longUrl': 'https://new.test/'}");
 
-    assertThat(codes("search=old.test")).isEmpty();
-    assertThat(codes("search=lunch")).containsExactly("lunch");
+    assertThat(codes("groupCodes=false&search=old.test")).isEmpty();
+    assertThat(codes("groupCodes=false&search=lunch")).containsExactly("lunch");
   }
 
   @Test

@@ -93,7 +93,7 @@ public class SearchSpellingsTest {
   }
 
   @Test
-  void theBeginningOfAShortUrlMatchesOnlyWithGroupCodes() throws IOException {
+  void theBeginningOfAShortUrlMatchesOnlyOnRequest() throws IOException {
     for (String text : List.of("http://goto.example/org-c", "goto.example/org-c", "goto.example")) {
       assertThat(found(admin, text)).contains("org-chart");
       for (String order : List.of("newest", "visits")) {
@@ -149,7 +149,7 @@ public class SearchSpellingsTest {
   }
 
   private static List<String> found(ApiClient client, String text) throws IOException {
-    return client.get(LINKS + "?groupCodes=true&search=" + encode(text)).list("links").stream()
+    return client.get(LINKS + "?partialUrl=true&search=" + encode(text)).list("links").stream()
         .map(link -> String.valueOf(link.get("shortCode")))
         .toList();
   }

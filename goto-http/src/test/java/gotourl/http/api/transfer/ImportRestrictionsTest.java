@@ -27,6 +27,7 @@ class ImportRestrictionsTest {
 
   private static final String API = "/-/api/v1/";
   private static final String PLANS = "links/plans";
+  private static final String KEEP = "onConflict=keep";
   private static final String REPLACE = "onConflict=replace";
   private static final String PLAIN_ROW = "code,url\nplans,https://example.org/\n";
 
@@ -58,6 +59,55 @@ class ImportRestrictionsTest {
   private Reply startImport(String file, String query) throws IOException {
     return admin.send(
         "POST", API + "import?" + query, file, "Content-Type: application/octet-stream");
+  }
+
+  @Test
+  void aCsvExportShowsTheValuesOfALinkInTheRowsOfItsOtherCodes() throws IOException {
+    edit(PLANS, "'aliases': ['next']");
+    edit(PLANS, "'shortCode': 'roadmap'");
+    edit("links/roadmap", "'longUrl': 'https://new.test/', 'private': true, 'maxVisits': 77");
+
+    assertThat(download("export?form=csv").lines().skip(1))
+        .hasSize(3)
+        .allSatisfy(row -> assertThat(row).contains(",https://new.test/,", ",77,", ",true,"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"csv", "goto"})
+  void anExportWithOtherCodesRestoresTheSameLinks(String format) throws IOException {
+    edit(PLANS, "'aliases': ['next', 'a/b/c/d/e/f']");
+    edit(PLANS, "'shortCode': 'roadmap'");
+    edit("links/next", "'enabled': false");
+    edit(
+        "links/roadmap",
+        "'longUrl': 'https://new.test/', 'private': true, 'maxVisits': 7, 'extraPath': 'append'");
+    String file = download("export?form=" + format);
+    String before = download("export?form=csv");
+
+    for (String mode : List.of(KEEP, REPLACE, "onConflict=update")) {
+      assertThat(importWarnings(file, mode)).isEmpty();
+      assertThat(download("export?form=csv")).as(mode).isEqualTo(before);
+    }
+    admin.delete(API + "links/roadmap?purge=true");
+    assertThat(importWarnings(file, KEEP)).isEmpty();
+    assertThat(download("export?form=csv").lines())
+        .containsExactlyInAnyOrderElementsOf(before.lines().toList());
+    assertThat(download("export").lines().filter(row -> row.contains("movedTo")))
+        .hasSize(3)
+        .noneMatch(row -> row.contains("private") || row.contains("maxVisits"));
+  }
+
+  @Test
+  void theRowOfAPreviousCodeDoesNotNeedThePasswordOfItsLink() throws IOException {
+    edit(PLANS, "'shortCode': 'roadmap', 'password': 'secret'");
+    // The user accepts that the link loses its password.
+    String file =
+        download("export?form=csv").replaceFirst("(?m)^(roadmap,.*),,true,", "$1,,false,");
+    admin.delete(API + "links/roadmap?purge=true");
+
+    importWarnings(file, KEEP);
+
+    assertThat(admin.get(API + PLANS).field("movedTo")).isEqualTo("roadmap");
   }
 
   /** Returns the warnings of an import, which must be the same as those of its dry run. */
