@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** {@code goto audit}: lists the audit log of a running server. */
 final class AuditCommand extends RemoteCommand {
 
-  private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_PAGE = 200;
 
   private static final CommandOption ACTION =
@@ -33,7 +32,10 @@ final class AuditCommand extends RemoteCommand {
   private static final CommandOption UNTIL =
       new CommandOption("until", "TIME", "only events before this time");
   private static final CommandOption LIMIT =
-      new CommandOption("limit", "COUNT", "maximum number of events, or \"all\" (default: 100)");
+      new CommandOption(
+          "limit",
+          "COUNT",
+          "maximum number of events, or \"all\" (default: 100 for a table on a terminal, otherwise all)");
   private static final CommandOption CURSOR =
       new CommandOption("cursor", "CURSOR", "continue an earlier listing");
 
@@ -55,7 +57,7 @@ final class AuditCommand extends RemoteCommand {
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    int limit = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
+    int limit = LimitOption.read(input, LIMIT, results.isTextOnTerminal());
     HttpReply last =
         api.readPages(
             "audit-log",

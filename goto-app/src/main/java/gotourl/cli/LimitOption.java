@@ -7,11 +7,14 @@ import gotourl.console.CommandException;
 /** Parses the {@code -limit} option of commands that print pages of results. */
 final class LimitOption {
 
+  private static final String DEFAULT_FOR_PEOPLE = "100";
+
   private LimitOption() {}
 
-  static int read(CommandInput input, CommandOption option, int defaultLimit)
+  /** Returns the limit. Only people get a default one, because a script needs every row. */
+  static int read(CommandInput input, CommandOption option, boolean isForPeople)
       throws CommandException {
-    String text = input.last(option).orElse(Integer.toString(defaultLimit));
+    String text = input.last(option).orElse(isForPeople ? DEFAULT_FOR_PEOPLE : "all");
     if (text.equals("all")) {
       return Integer.MAX_VALUE;
     }

@@ -34,13 +34,19 @@ final class ListCommand extends RemoteCommand {
       "only the top links are sorted, and the others follow newest first; "
           + "use a filter such as -tag for an exact order";
 
-  private static final int DEFAULT_LIMIT = 100;
-
   /** The server's maximum page size. */
   private static final int MAX_PAGE = 1_000;
 
   private static final CommandOption LIMIT =
-      new CommandOption("limit", "COUNT", "maximum number of links, or \"all\" (default: 100)");
+      new CommandOption(
+          "limit",
+          "COUNT",
+          "maximum number of links, or \"all\" (default: 100 for a table on a terminal, otherwise all)");
+
+  static final CommandOption GROUP_CODES =
+      CommandOption.flag(
+          "group-codes",
+          "list and count each link once (default); add \"off\" to include each alias and previous code");
 
   /**
    * The query parameter that selects a page. Its value is the {@code next} field of the previous
@@ -69,13 +75,18 @@ final class ListCommand extends RemoteCommand {
               + "links keep), clicks (most clicks first, excluding bots), or visits (like clicks, "
               + "but including imported visits)");
 
+  private static final CommandOption STATE =
+      new CommandOption(
+          "state",
+          "LIST",
+          "only links in these comma-separated states: active, disabled, scheduled, "
+              + "expired, used-up, moved or trash");
+
   private static final CommandOption COUNT =
       CommandOption.flag("count", "print only the number of matching links");
 
   private static final CommandOption URLS =
-      CommandOption.flag(
-          "urls",
-          "print only the short URLs, without aliases and previous codes, as input for goto edit -");
+      CommandOption.flag("urls", "print only the short URLs, as input for goto edit -");
 
   private static final CommandOption BROKEN =
       CommandOption.flag("broken", "only links whose target has failed several checks");
@@ -111,11 +122,7 @@ final class ListCommand extends RemoteCommand {
             "search",
             "TEXT",
             "only links whose short code, target, title, note or tags contain all of these words"),
-        new CommandOption(
-            "state",
-            "LIST",
-            "only links in these comma-separated states: active, disabled, scheduled, "
-                + "expired, used-up, moved or trash"),
+        STATE,
         new CommandOption(
             "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),
         new CommandOption(
@@ -149,36 +156,37 @@ final class ListCommand extends RemoteCommand {
   public List<CommandOption> ownOptions() {
     return Stream.concat(
             filters().stream(),
-            Stream.of(
-                MINE,
-                AUTHOR,
-                BROKEN,
-                ARCHIVED,
-                ANONYMOUS,
-                LIMIT,
-                COUNT,
-                URLS,
-                GroupCodesOption.OPTION))
+            Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED, ANONYMOUS, LIMIT, COUNT, URLS, GROUP_CODES))
         .toList();
   }
 
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    int limit = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
+    boolean isForPeople = results.isTextOnTerminal() && !input.isOn(URLS);
+    int limit = LimitOption.read(input, LIMIT, isForPeople);
     Map<String, List<String>> parameters = parameters(api, input, results.terminal());
-    // These states ask for aliases and previous codes, which can be in the trash on their own.
-    boolean selectsCodes =
-        parameters.getOrDefault("state", List.of()).stream()
-            .anyMatch(states -> states.contains("moved") || states.contains("binned"));
-    if (!selectsCodes || input.has(GroupCodesOption.OPTION)) {
-      parameters.putAll(GroupCodesOption.read(api, input, results));
+    // A command that reads the URLs from the trash would fail on the codes of a link that it has
+    // already deleted.
+    if (input.isOn(URLS) && input.last(STATE).filter(list -> list.contains("moved")).isEmpty()) {
+      parameters.put(GROUP_CODES.apiName(), List.of("true"));
+    }
+    parameters.putAll(grouping(input));
+    if (isForPeople) {
+      parameters.put("partialUrl", List.of("true"));
     }
     if (input.isOn(COUNT)) {
       printCount(api, parameters, results);
     } else {
       printLinks(api, parameters, input, limit, results);
     }
+  }
+
+  /** Returns the query parameter for {@link #GROUP_CODES}, or none if the option is not given. */
+  static Map<String, List<String>> grouping(CommandInput input) throws CommandException {
+    return input.has(GROUP_CODES)
+        ? Map.of(GROUP_CODES.apiName(), List.of(String.valueOf(input.isOn(GROUP_CODES))))
+        : Map.of();
   }
 
   static Map<String, List<String>> parameters(ApiClient api, CommandInput input, Terminal terminal)
@@ -239,7 +247,8 @@ final class ListCommand extends RemoteCommand {
       throws CommandException {
     String order = input.last(ORDER).orElse("");
     boolean printsUrls = input.isOn(URLS);
-    boolean isGrouped = parameters.containsKey(GroupCodesOption.OPTION.apiName());
+    // Scripts rely on a single code in the first column.
+    boolean namesOtherCodes = results.isTextOnTerminal();
     Set<String> notes = new HashSet<>();
     HttpReply last =
         api.readPages(
@@ -253,7 +262,10 @@ final class ListCommand extends RemoteCommand {
               List<Map<String, @Nullable Object>> links = JsonTree.objects(members.get("links"));
               results.print(
                   page,
-                  _ -> printsUrls ? urls(links) : results.lines(table(links, order, isGrouped)));
+                  _ ->
+                      printsUrls
+                          ? urls(links)
+                          : results.lines(table(links, order, namesOtherCodes)));
               if (order.equals(BY_CLICKS)
                   && links.stream().anyMatch(link -> importedVisits(link) > 0)) {
                 notes.add(IMPORTED_VISITS);
@@ -275,10 +287,7 @@ final class ListCommand extends RemoteCommand {
   }
 
   private static List<String> urls(List<Map<String, @Nullable Object>> links) {
-    return links.stream()
-        .filter(link -> link.get("movedTo") == null)
-        .map(link -> JsonTree.text(link, "shortUrl"))
-        .toList();
+    return links.stream().map(link -> JsonTree.text(link, "shortUrl")).toList();
   }
 
   /**
@@ -306,14 +315,14 @@ final class ListCommand extends RemoteCommand {
    * because scripts rely on the default columns.
    */
   private static Columns table(
-      List<Map<String, @Nullable Object>> links, String order, boolean isGrouped) {
+      List<Map<String, @Nullable Object>> links, String order, boolean namesOtherCodes) {
     boolean hasClicks = order.equals(BY_CLICKS) || order.equals(BY_VISITS);
     Columns columns = new Columns();
     int widest = links.stream().mapToInt(link -> clicks(link, order).length()).max().orElse(0);
     for (Map<String, @Nullable Object> link : links) {
       List<String> cells =
           List.of(
-              JsonTree.text(link, "shortCode") + (isGrouped ? otherCodes(link) : ""),
+              JsonTree.text(link, "shortCode") + (namesOtherCodes ? otherCodes(link) : ""),
               Columns.date(link.get("createdAt")),
               JsonTree.text(link, "state"),
               link.get("movedTo") == null

@@ -66,7 +66,7 @@ final class QrCommand extends RemoteCommand {
         "qr LINK",
         "Shows a link's QR code or saves it to a file.",
         GetCommand.LINK,
-        "With -zip, LINK can be - to read one link per line from standard input, such as the output of \"goto list -urls -limit all\".");
+        "With -zip, LINK can be - to read one link per line from standard input, such as the output of \"goto list -urls\".");
   }
 
   @Override

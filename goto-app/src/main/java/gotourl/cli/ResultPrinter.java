@@ -52,6 +52,11 @@ record ResultPrinter(Terminal terminal, boolean json) {
     return terminal.isInteractive().getAsBoolean() ? Plural.of(count, "link") : count + " links";
   }
 
+  /** Returns whether a person reads the result, and not a script. */
+  boolean isTextOnTerminal() {
+    return !json && terminal.isInteractive().getAsBoolean();
+  }
+
   /** Prints a remark on standard error, except in JSON mode. */
   void note(String text) {
     if (!json) {
