@@ -103,7 +103,8 @@ public final class ImportChecks {
     try (SourceFile input = SourceFile.of(new ByteArrayInputStream(file));
         Source source = input.source(format, TextOptions.DEFAULT)) {
       List<Row> rows = Rows.of(source);
-      assertThat(rows).doesNotHaveAnyElementsOfTypes(Row.Unreadable.class, Row.UnreadableClick.class);
+      assertThat(rows)
+          .doesNotHaveAnyElementsOfTypes(Row.Unreadable.class, Row.UnreadableClick.class);
       return rows;
     }
   }
