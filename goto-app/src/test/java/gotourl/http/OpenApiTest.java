@@ -740,15 +740,15 @@ class OpenApiTest {
   private void useTags(ApiClient all, ApiClient reader, ApiClient writer, ApiClient stranger)
       throws IOException {
     String tags = "/-/api/v1/tags";
-    String x = tags + "/x";
+    String w = tags + "/w";
     String y = "{\"name\": \"y\"}";
-    all.post("{\"longUrl\":\"https://example.org/\", \"tags\": [\"x\", \"z\"]}");
+    all.post("{\"longUrl\":\"https://example.org/\", \"tags\": [\"w\", \"x\", \"z\"]}");
     all.get(LINKS + "?tag=x&tag=z&tagsMode=all");
     for (ApiClient client : List.of(reader, stranger)) {
       client.get(tags + "?limit=1");
       client.get(tags + "?x=1");
-      client.patch(x, y);
-      client.delete(x);
+      client.patch(w, y);
+      client.delete(w);
       client.delete(tags + "/none");
     }
     writer.get(tags);
@@ -762,23 +762,23 @@ class OpenApiTest {
     all.send("POST", "/-/api/v1/hosts/*.org/disable", "");
     all.send("POST", hosts, "", "Expect: x");
     for (String body : new String[] {"{", "{\"x\": 1}", "{\"name\": \"\"}", "{\"name\": \"z\"}"}) {
-      all.patch(x, body);
+      all.patch(w, body);
     }
-    all.send("PATCH", x, y, "Content-Type: text/plain");
-    all.send("PATCH", x, " ".repeat(70_000), "Content-Type: application/json");
+    all.send("PATCH", w, y, "Content-Type: text/plain");
+    all.send("PATCH", w, " ".repeat(70_000), "Content-Type: application/json");
     for (String method : new String[] {"GET", "PATCH", "DELETE"}) {
-      all.send(method, method.equals("GET") ? tags : x, y, "Expect: x");
+      all.send(method, method.equals("GET") ? tags : w, y, "Expect: x");
     }
     server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9)));
-    all.patch(x, y);
-    all.delete(x);
+    all.patch(w, y);
+    all.delete(w);
     all.send("POST", hosts, "");
     server.store().refuseWith(null);
     all.send("POST", hosts, "");
-    all.delete(x + "?x=1");
-    writer.patch(x, y);
-    all.patch(tags + "/y", "{\"name\": \"x\"}");
-    all.delete(x);
+    all.delete(w + "?x=1");
+    writer.patch(w, y);
+    all.patch(tags + "/y", "{\"name\": \"w\"}");
+    all.delete(w);
   }
 
   private void useSimulations(ApiClient all, ApiClient stranger) throws IOException {

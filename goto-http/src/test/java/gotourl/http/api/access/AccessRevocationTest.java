@@ -120,7 +120,10 @@ class AccessRevocationTest {
                 TestServer.post(API + "session", "application/json", body, SAME_ORIGIN));
         yield "Cookie: " + created.one("Set-Cookie").replaceFirst(";.*", "");
       }
-      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_REVOKED -> "Remote-User: ada";
+      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_REVOKED -> {
+        server.remoteUsers().permit(TestScopes.of("ada = editor"));
+        yield "Remote-User: ada";
+      }
     };
   }
 

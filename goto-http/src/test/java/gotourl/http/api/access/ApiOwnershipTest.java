@@ -8,6 +8,7 @@ import static gotourl.http.fixture.TestTeam.column;
 import static gotourl.http.fixture.TestTeam.nextEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.TestScopes;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.RawClient;
@@ -278,6 +279,7 @@ public class ApiOwnershipTest {
     TestTeam team = new TestTeam(accounts, RESTRICTED);
     String named = "{'shortCode': 'old', 'longUrl': 'https://example.org/old'}";
     team.admin.post("links", named);
+    accounts.server().remoteUsers().permit(TestScopes.of("* = editor"));
     Caller proxyUser = accounts.throughProxy("grace", "");
 
     for (String body : new String[] {named, "{'longUrl': 'https://example.org/old'}"}) {

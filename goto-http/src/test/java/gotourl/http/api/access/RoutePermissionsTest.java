@@ -57,7 +57,7 @@ class RoutePermissionsTest {
       personal member            | MEMBER read-all
       personal member restricted | MEMBER
       personal editor            | EDITOR
-      proxy editor               | person EDITOR
+      proxy member               | person MEMBER read-all
       user viewer limited        | person read list-tags export
       user member limited        | person MEMBER
       user editor limited        | person MEMBER hand-over orphans

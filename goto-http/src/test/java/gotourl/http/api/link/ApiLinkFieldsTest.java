@@ -106,14 +106,14 @@ class ApiLinkFieldsTest {
     edit(LinkField.EXPIRED_URL, "\"https://example.org/over\"");
     edit(LinkField.SHORT_CODE, "\"guide\"");
 
-    assertThat(total("archived=true")).isEqualTo("3");
-    assertThat(total("archived=true&groupCodes=true")).isEqualTo("1");
-    assertThat(total("archived=false")).isEqualTo("0");
+    assertThat(total("archived=true&groupCodes=false")).isEqualTo("3");
+    assertThat(total("archived=true")).isEqualTo("1");
+    assertThat(total("archived=false&groupCodes=false")).isEqualTo("0");
     assertThat(total("groupCodes=true")).isEqualTo("1");
     assertThat(client.patch(LINKS + "/manual", "{\"archived\": false}").status()).isEqualTo(409);
 
     client.patch(LINKS + "/guide", "{\"archived\": false}");
-    assertThat(total("archived=false")).isEqualTo("3");
+    assertThat(total("archived=false&groupCodes=false")).isEqualTo("3");
   }
 
   private String total(String query) throws IOException {
