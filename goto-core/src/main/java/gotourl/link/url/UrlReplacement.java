@@ -5,9 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces a host, a prefix or a text in a stored URL. If the new value contains the old one, what
- * already has the new value stays, so that a replacement can be repeated. The result is not
- * validated. Instances are immutable.
+ * Replaces a host, a prefix or a text in a stored URL. The result is not validated. Instances are
+ * immutable.
  */
 public sealed interface UrlReplacement {
 
@@ -86,7 +85,8 @@ public sealed interface UrlReplacement {
 
   /**
    * Replaces the beginning of a URL. A match ends with a whole path segment or query parameter, so
-   * {@code /docs} does not match {@code /docs-old}.
+   * {@code /docs} does not match {@code /docs-old}. If the new prefix is below the old one, the
+   * URLs that are already there stay.
    */
   final class OfPrefix implements UrlReplacement {
 
@@ -155,31 +155,10 @@ public sealed interface UrlReplacement {
 
     /** {@code from} must not be empty. */
     public OfText(String from, String to) {
-      // The alternatives outside the group consume what the search must skip as a whole.
-      String done = to.contains(from) ? asWholeWords(to, from) + "|" : "";
-      this.inUrl = Pattern.compile(done + "(" + spellings(from) + ")|%\\p{XDigit}{2}");
+      // The other alternatives consume what the search must skip as a whole.
+      this.inUrl = Pattern.compile("(" + spellings(from) + ")|%\\p{XDigit}{2}");
       this.inTemplate = Pattern.compile(inUrl + "|" + UrlTemplate.PLACEHOLDER);
       this.to = PercentEncoding.OPAQUE.encode(to);
-    }
-
-    /**
-     * Returns a regular expression for {@code to}, in which the text that it adds to {@code from}
-     * is not part of a longer word or number. For example, /blog/entry does not have /blog/en.
-     */
-    private static String asWholeWords(String to, String from) {
-      return (to.startsWith(from) ? "" : "(?<!" + sameWord(to.charAt(0)) + ")")
-          + spellings(to)
-          + (to.endsWith(from) ? "" : "(?!" + sameWord(to.charAt(to.length() - 1)) + ")");
-    }
-
-    /**
-     * Returns a regular expression for a character that continues the word or number of this one.
-     */
-    private static String sameWord(char edge) {
-      if (Character.isDigit(edge)) {
-        return "[0-9]";
-      }
-      return Character.isLetter(edge) ? "[A-Za-z]" : "(?!)";
     }
 
     @Override

@@ -116,21 +116,11 @@ class UrlReplacementTest {
           https://a.test      | https://a.test/é/      | https://a.test/x?q        | https://a.test/%C3%A9/x?q
           https://a.test/x    | https://a.test/x?p=2   | https://a.test/x?q        | https://a.test/x?p=2&q
           https://a.test/v1/x | https://a.test/v1      | https://a.test/v1/x/y     | https://a.test/v1/y
-          a.test              | www.a.test             | //a.test/?u=www.a.test    | //www.a.test/?u=www.a.test
-          a.test              | www.a.test             | //awww.a.test/            | //awww.www.a.test/
-          /blog               | /blog/en               | /blog/entry               | /blog/en/entry
-          /docs               | /docs/v2               | /docs/v20                 | /docs/v2/v20
-          docs                | new-docs               | /docsets                  | /new-docsets
-          item                | items                  | /item42                   | /items42
-          caf                 | café                   | /caf/caf%c3%a9            | /caf%C3%A9/caf%c3%a9
           """)
-  void whatAlreadyHasTheNewValueIsNotReplacedAgain(
-      String from, String to, String url, String result) {
+  void aUrlThatAlreadyHasTheNewPrefixStays(String from, String to, String url, String result) {
     UrlReplacement replacement =
-        from.startsWith("https:")
-            ? new UrlReplacement.OfPrefix(
-                WebUrl.normalize(from).orElseThrow(), WebUrl.normalize(to).orElseThrow())
-            : new UrlReplacement.OfText(from, to);
+        new UrlReplacement.OfPrefix(
+            WebUrl.normalize(from).orElseThrow(), WebUrl.normalize(to).orElseThrow());
     check(replacement, url, result);
     check(replacement, result, "=");
   }
