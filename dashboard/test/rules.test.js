@@ -191,6 +191,10 @@ browserTest('a link that ranks languages can get more such rules, which the test
   await open(fixture, 'rank', [RULE('en', { type: 'language', value: 'en' }), prefers('fr')]);
   const typeOf = (/** @type {string} */ name) =>
     page.getByRole('group', { name }).getByLabel('Condition 1', { exact: true });
+  assert.equal(
+    await typeOf('Rule 2').locator('option[value$="anguage"]').first().getAttribute('value'),
+    'preferredLanguage',
+  );
   await typeOf('Rule 1').selectOption('preferredLanguage');
   await eventually(() => typeOf('Rule 2').locator('option[value="language"]').count(), 0);
   assert.deepEqual(await save(fixture, 'rank'), [prefers('en'), prefers('fr')]);

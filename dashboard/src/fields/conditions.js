@@ -36,14 +36,20 @@ export const EMPTY = {
 };
 
 /** The types of new conditions. The other two for languages also match one that the browser accepts only as a fallback. */
-export const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter(
+const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter(
   (type) => type !== 'language' && type !== 'preferredLanguage',
 );
 
-/** Returns the types that a condition can be given, which include those that the link's rules already use. */
-export const typesFor = (/** @type {Rule[]} */ rules) => [
-  ...new Set([...types, ...rules.flatMap(({ conditions }) => conditions.map(({ type }) => type))]),
-];
+/**
+ * Returns the types that a condition can be given, which include those that the link's rules already use. A link that
+ * ranks its languages offers that type first, because a visitor's fallback language would win over an unranked rule.
+ */
+export function typesFor(/** @type {Rule[]} */ rules) {
+  const used = rules.flatMap(({ conditions }) => conditions.map(({ type }) => type));
+  const isRanked = used.includes('preferredLanguage');
+  const usual = types.map((type) => (isRanked && type === 'mainLanguage' ? 'preferredLanguage' : type));
+  return [...new Set([...usual, ...types, ...used])];
+}
 
 export const isAboutLanguage = (/** @type {Condition} */ { type }) => /language$/i.test(type);
 

@@ -10,7 +10,7 @@ import { hasFeature } from '../api/session.js';
 import { t, withMarkup } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { conditionField } from '../fields/condition-field.js';
-import { EMPTY, isTarget, ruleText, types, typesFor } from '../fields/conditions.js';
+import { EMPTY, isTarget, ruleText, typesFor } from '../fields/conditions.js';
 import { textOf } from '../fields/link-fields.js';
 import { isUnfinished } from '../fields/rules-draft.js';
 import { abTestTable } from '../fields/ab-test.js';
@@ -159,7 +159,7 @@ function ruleField(row, place, draft, notes) {
   const change = (how) => draft.edit(row, how);
   const offered = typesFor(draft.rows.map((each) => each.rule));
   const addCondition = () => {
-    const unused = types.find((type) => !rule.conditions.some((each) => each.type === type)) ?? 'device';
+    const unused = offered.find((type) => !rule.conditions.some((each) => each.type === type)) ?? 'device';
     change(({ conditions }) => ({ conditions: [...conditions, EMPTY[unused]] }));
     focusOn(`#${idOf(row, `condition-${rule.conditions.length}`)}`);
   };
