@@ -83,6 +83,13 @@ browserTest('Undo is not offered if it could not take back all that a restore ha
   }
 });
 
+browserTest('a restore says that the link keeps its password', async (fixture) => {
+  const { page } = fixture;
+  await open(fixture, 'guarded', { password: 'open sesame' });
+  await page.getByRole('button', { name: 'Restore version 1' }).click();
+  await page.getByText('Version 1 restored. The link keeps its password.').waitFor();
+});
+
 browserTest('a renamed link keeps its history', async ({ page, server }) => {
   await server.add({ shortCode: 'meun', longUrl: 'https://example.org/menu' });
   await server.call('PATCH', 'links/meun', { title: 'Menu' });

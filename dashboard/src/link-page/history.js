@@ -48,7 +48,8 @@ async function restore(link, version, restored, headers = {}) {
   const undo = () => restore(now, now.version - 1, restored, { 'If-Match': `"${now.version}"` });
   // The undo is a restore too, which never removes a password, makes a link public or moves it to the trash.
   const isReversible = now.hasPassword === link.hasPassword && now.private === link.private && link.state !== 'binned';
-  toast(t.history.restored(version), now.version !== link.version && isReversible && mayChange(now) ? { undo } : {});
+  const text = t.history.restored(version) + (link.hasPassword ? ` ${t.history.keepsPassword}` : '');
+  toast(text, now.version !== link.version && isReversible && mayChange(now) ? { undo } : {});
 }
 
 /**

@@ -380,6 +380,7 @@ export const link = {
     order: 'Reihenfolge der Regeln geändert',
     restoreVersion: (version) => `Version ${version} wiederherstellen`,
     restored: (version) => `Version ${version} wiederhergestellt.`,
+    keepsPassword: 'Der Link behält sein Passwort.',
     showAll: (count) => `Alle ${count} Versionen anzeigen`,
     trashed: 'In den Papierkorb verschoben',
     untrashed: 'Aus dem Papierkorb wiederhergestellt',

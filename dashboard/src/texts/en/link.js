@@ -375,6 +375,7 @@ export const link = {
     order: 'Rules reordered',
     restoreVersion: (/** @type {number} */ version) => `Restore version ${version}`,
     restored: (/** @type {number} */ version) => `Version ${version} restored.`,
+    keepsPassword: 'The link keeps its password.',
     showAll: (/** @type {number} */ count) => `Show all ${count} versions`,
     trashed: 'Moved to the trash',
     untrashed: 'Restored from the trash',

@@ -378,6 +378,7 @@ export const link = {
     order: 'Reglas reordenadas',
     restoreVersion: (n) => `Restaurar la versión ${n}`,
     restored: (n) => `Versión ${n} restaurada.`,
+    keepsPassword: 'El enlace conserva su contraseña.',
     showAll: (n) => `Mostrar las ${n} versiones`,
     trashed: 'Movido a la papelera',
     untrashed: 'Restaurado de la papelera',

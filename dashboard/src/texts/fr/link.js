@@ -382,6 +382,7 @@ export const link = {
     order: 'Règles réordonnées',
     restoreVersion: (n) => `Restaurer la version ${n}`,
     restored: (n) => `Version ${n} restaurée.`,
+    keepsPassword: 'Le lien conserve son mot de passe.',
     showAll: (n) => `Afficher les ${n} versions`,
     trashed: 'Placé dans la corbeille',
     untrashed: 'Restauré depuis la corbeille',

@@ -373,6 +373,7 @@ export const link = {
     order: 'ルールの順序を変更',
     restoreVersion: (n) => `バージョン${n}を復元`,
     restored: (n) => `バージョン${n}を復元しました。`,
+    keepsPassword: 'リンクのパスワードは変更されません。',
     showAll: (n) => `${n}件のバージョンをすべて表示`,
     trashed: 'ゴミ箱に移動',
     untrashed: 'ゴミ箱から復元',

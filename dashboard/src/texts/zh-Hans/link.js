@@ -360,6 +360,7 @@ export const link = {
     order: '已调整规则顺序',
     restoreVersion: (n) => `恢复版本 ${n}`,
     restored: (n) => `已恢复版本 ${n}。`,
+    keepsPassword: '链接的密码保持不变。',
     showAll: (n) => `显示全部 ${n} 个版本`,
     trashed: '已移至回收站',
     untrashed: '已从回收站恢复',
