@@ -265,6 +265,9 @@ export const names = {
 const range = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 const timeRange = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
 
+/** A day starts at 01:00 if daylight saving time skips its midnight. */
+const isStartOfDay = (/** @type {string} */ time) => wallClock(time) <= wallClock(`${time.slice(0, 10)}T00:00:00`);
+
 /**
  * Formats a period, as in "24 Nov – 23 Dec 2026". It has times unless it consists of whole days.
  *
@@ -272,6 +275,6 @@ const timeRange = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeSty
  * @param {string} until the exclusive end
  */
 export const rangeName = (from, until) =>
-  [from, until].every((time) => time.includes('T00:00:00'))
+  [from, until].every(isStartOfDay)
     ? range.formatRange(wallClock(from), new Date(wallClock(until).getTime() - 1))
     : timeRange.formatRange(wallClock(from), wallClock(until));
