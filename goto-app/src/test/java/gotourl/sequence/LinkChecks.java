@@ -66,6 +66,9 @@ record LinkChecks(Server server, Model model) {
    */
   private static String target(ModelLink link, int visitor, String response) {
     Content content = link.content();
+    if (content.maxVisits() > 0) {
+      return "200"; // A probe uses no visit, so it gets the neutral page.
+    }
     if (content.variant().isEmpty()) {
       return content.target();
     }
