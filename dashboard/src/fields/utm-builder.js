@@ -29,9 +29,7 @@ const RECENT_LINKS = 200;
 
 /** @type {Remote<UtmValues[]>} */
 const recentValues = new Remote(async () =>
-  (await get('links', { limit: RECENT_LINKS })).links.map((/** @type {Api.Link} */ link) =>
-    utmOf(link.longUrl),
-  ),
+  (await get('links', { limit: RECENT_LINKS })).links.map((/** @type {Api.Link} */ link) => utmOf(link.longUrl)),
 );
 
 /** Loads the suggestions when the focus enters the builder. */

@@ -20,7 +20,8 @@ const TYPES = {
   'too-many-domains': 'Die Höchstzahl an Domains ist erreicht. Entfernen Sie zuerst eine Domain.',
   'domain-in-use': 'Die Domain hat noch Links. Löschen Sie diese zuerst endgültig, auch die im Papierkorb.',
   'tag-taken': 'Es gibt bereits einen Tag mit diesem Namen.',
-  'tag-in-use': 'Ein API-Schlüssel ist auf den alten oder den neuen Namen beschränkt. Ein Admin muss ihn zuerst widerrufen oder durch einen Schlüssel für beide Namen ersetzen.',
+  'tag-in-use':
+    'Ein API-Schlüssel ist auf den alten oder den neuen Namen beschränkt. Ein Admin muss ihn zuerst widerrufen oder durch einen Schlüssel für beide Namen ersetzen.',
   'too-many-secrets': 'Die Höchstzahl an API-Schlüsseln ist erreicht. Widerrufen Sie zuerst einen Schlüssel.',
   'email-taken': 'Ein anderer Benutzer hat bereits diese E-Mail-Adresse.',
   'user-disabled': 'Der Benutzer ist deaktiviert. Aktivieren Sie ihn zuerst.',

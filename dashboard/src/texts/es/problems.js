@@ -45,7 +45,8 @@ export const problems = {
       'domain-in-use':
         'El dominio aún tiene enlaces. Primero elimínalos definitivamente, incluidos los de la papelera.',
       'tag-taken': 'Ya existe una etiqueta con este nombre.',
-      'tag-in-use': 'Hay una clave de API limitada al nombre antiguo o al nuevo. Un administrador debe revocarla primero o sustituirla por una clave para ambos nombres.',
+      'tag-in-use':
+        'Hay una clave de API limitada al nombre antiguo o al nuevo. Un administrador debe revocarla primero o sustituirla por una clave para ambos nombres.',
       'too-many-secrets': 'Se ha alcanzado el máximo de claves de API. Revoca una primero.',
       'email-taken': 'Otro usuario ya tiene este correo electrónico.',
       'user-disabled': 'El usuario está desactivado. Actívalo primero.',

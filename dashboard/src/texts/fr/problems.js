@@ -45,7 +45,8 @@ export const problems = {
       'domain-in-use':
         'Le domaine contient encore des liens. Supprimez-les d’abord définitivement, y compris ceux de la corbeille.',
       'tag-taken': 'Un tag porte déjà ce nom.',
-      'tag-in-use': 'Une clé API est limitée à l’ancien ou au nouveau nom. Un administrateur doit d’abord la révoquer ou la remplacer par une clé pour les deux noms.',
+      'tag-in-use':
+        'Une clé API est limitée à l’ancien ou au nouveau nom. Un administrateur doit d’abord la révoquer ou la remplacer par une clé pour les deux noms.',
       'too-many-secrets': 'Le nombre maximal de clés API est atteint. Révoquez-en d’abord une.',
       'no-room':
         'Il n’y a plus de place pour d’autres partages, modèles UTM ou webhooks. Supprimez ceux qui ne servent plus.',

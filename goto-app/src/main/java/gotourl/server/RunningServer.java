@@ -106,7 +106,7 @@ public final class RunningServer {
     close();
     if (assembly().engine().isReplicaIncomplete()) {
       throw new CommandException(
-          "stopped with an incomplete replica; keep the data directory, and start the server again to finish the upload");
+          "stopped before the replica was known to be complete; keep the data directory, and start the server again to finish the upload");
     }
   }
 

@@ -88,7 +88,7 @@ public final class DomainWarnings {
     return hasPublicDefaultLinks()
         ? warning(
             HIDES_DEFAULT_LINKS,
-            "The links of the default domain no longer work on %s. If you have published any there, turn on useDefaultLinks (goto domains edit %1$s -use-default-links), or move them (goto list -domain DEFAULT -limit all -urls | goto edit - -to-domain %1$s)."
+            "The links of the default domain no longer work on %s. If you have published any there, turn on useDefaultLinks (goto domains edit %1$s -use-default-links), or move them (goto list -domain DEFAULT -urls | goto edit - -to-domain %1$s)."
                 .formatted(host))
         : Optional.empty();
   }
