@@ -87,6 +87,7 @@ function show(/** @type {URLSearchParams} */ query) {
 function leavesResult(/** @type {URLSearchParams} */ wanted) {
   const [before, after] = [new URLSearchParams(shown ?? ''), new URLSearchParams(wanted)];
   before.delete('search');
+  before.delete('partialUrl');
   // A list hides archived links only while there is no search.
   for (const query of [before, after]) {
     query.delete('archived', 'false');
