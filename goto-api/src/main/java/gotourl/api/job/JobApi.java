@@ -119,9 +119,9 @@ public final class JobApi {
               run at once on each server, and an admin can start a third if neither is an admin's. \
               The server keeps 50 exports, 50 replacements, 50 reports and 50 other jobs. To make \
               room for an export, a replacement or a report, it deletes the oldest one of the \
-              caller who has the most.\s\
+              caller who has the most. %s\
               """
-                  + OWN_EXPORTS)
+                  .formatted(OWN_EXPORTS))
           .needs(READ)
           .returns(200, "JobList")
           .handler((api, call) -> api.jobs.list(call));
