@@ -130,8 +130,8 @@ final class CodeOperations {
   }
 
   /**
-   * Makes a link private. The server must refuse if the URL uses an alias or a previous code,
-   * because such a code has no privacy setting of its own.
+   * Makes a link private. An alias or a previous code has no privacy setting of its own, so the
+   * server must refuse its URL, unless that code already shows the link as private.
    */
   record MakePrivate(Url url) implements Operation {
     @Override
@@ -141,8 +141,15 @@ final class CodeOperations {
 
     @Override
     public boolean apply(Model model) {
-      return model.current(url).equals(url.stored())
-          && new Edit(url, Change.privacy(true)).apply(model);
+      Url current = model.current(url);
+      if (current.equals(url.stored())) {
+        return new Edit(url, Change.privacy(true)).apply(model);
+      }
+      return model
+          .find(url)
+          .filter(link ->
+              current.domain() == url.domain() ? link.content().isPrivate() : model.isPrivate(link))
+          .isPresent();
     }
 
     @Override
