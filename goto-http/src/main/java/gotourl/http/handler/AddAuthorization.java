@@ -139,6 +139,16 @@ final class AddAuthorization {
     return result;
   }
 
+  /**
+   * Returns whether a request has nothing that could identify its sender, which is quick to see.
+   */
+  boolean isPlainlyAnonymous(Request request) {
+    return request.header(HttpHeaderNames.AUTHORIZATION).isEmpty()
+        && request.form().secret().isEmpty()
+        && (cookies == null
+            || (cookies.token(request).isEmpty() && cookies.user(request).isEmpty()));
+  }
+
   private static boolean hasSecret(Request request) {
     return hasSecretInHeader(request) || !request.form().secret().isEmpty();
   }

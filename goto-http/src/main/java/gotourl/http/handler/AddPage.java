@@ -181,6 +181,9 @@ final class AddPage {
     if (authorization.needsSecret(request)) {
       return addAs(request, entry, authorization.authorize(request), began);
     }
+    if (authorization.isPlainlyAnonymous(request)) {
+      return addAnonymously(request, entry, began);
+    }
     Optional<CreationAuthorization.Result> caller = authorization.authorizeIfKnown(request);
     if (caller.isPresent()) {
       return addAs(request, entry, caller.get(), began);

@@ -5,7 +5,9 @@ import gotourl.http.proxy.Peer;
 import gotourl.link.domain.DomainName;
 import gotourl.link.url.UrlPolicy;
 import gotourl.visitor.IpAddressParser;
+import io.netty.util.AsciiString;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,30 +22,42 @@ final class LocalRequests {
   private static final Pattern FORWARDED_NAME =
       Pattern.compile("\\b(?:for|host)=\"?([^\";,]*)", Pattern.CASE_INSENSITIVE);
 
+  /** The headers that list hosts or clients, apart from Forwarded. */
+  private static final List<AsciiString> LISTS =
+      Stream.concat(Stream.of("Host", "X-Forwarded-Host"), Peer.FORWARDING_HEADERS.stream())
+          .filter(name -> !name.equals(Peer.FORWARDED))
+          .map(AsciiString::cached)
+          .toList();
+
   private LocalRequests() {}
 
   static boolean includes(Request request) {
     InetAddress client = request.client().address();
-    return (client == null || client.isLoopbackAddress())
-        && Stream.concat(Stream.of("Host", "X-Forwarded-Host"), Peer.FORWARDING_HEADERS.stream())
-            .flatMap(header -> names(header, request.header(header)))
-            .allMatch(name -> isLoopback(name.strip()));
+    if (client != null && !client.isLoopbackAddress()) {
+      return false;
+    }
+    for (AsciiString header : LISTS) {
+      String list = request.header(header);
+      if (!list.isEmpty() && !areLoopback(list)) {
+        return false;
+      }
+    }
+    String forwarded = request.header(Peer.FORWARDED);
+    return forwarded.isEmpty()
+        || FORWARDED_NAME.matcher(forwarded).results().allMatch(name -> isLoopback(name.group(1)));
   }
 
-  private static Stream<String> names(String header, String value) {
-    if (value.isEmpty()) {
-      return Stream.empty();
-    }
-    return header.equals(Peer.FORWARDED)
-        ? FORWARDED_NAME.matcher(value).results().map(name -> name.group(1))
-        : Stream.of(value.split(",", -1));
+  private static boolean areLoopback(String list) {
+    return list.indexOf(',') < 0
+        ? isLoopback(list)
+        : Stream.of(list.split(",", -1)).allMatch(name -> isLoopback(name.strip()));
   }
 
   /** Returns whether an IP address or a host name, with or without a port, is this machine. */
   private static boolean isLoopback(String name) {
-    InetAddress address = IpAddressParser.parseWithPort(name);
-    return address == null
-        ? UrlPolicy.isLoopback(DomainName.ofAuthority(name))
-        : address.isLoopbackAddress();
+    String host = DomainName.ofAuthority(name);
+    InetAddress dotted = IpAddressParser.parseDotted(host);
+    InetAddress address = dotted == null ? IpAddressParser.parseWithPort(name) : dotted;
+    return address == null ? UrlPolicy.isLoopback(host) : address.isLoopbackAddress();
   }
 }
