@@ -85,7 +85,7 @@ final class AddAuthorization {
     return domains.current().ofDefault().isPrivate()
         || switch (mode) {
           case OPEN -> false;
-          case LOCAL -> !LocalRequests.includes(request);
+          case LOCAL -> !request.isLocal();
           case SECRET, OFF -> true;
         };
   }

@@ -48,6 +48,7 @@ public final class Request implements HeaderLookup {
   private final Peer peer;
   private byte[] body = NO_BODY;
   private @Nullable Form form;
+  private @Nullable Boolean isLocal;
   private boolean isSimulated;
 
   private Request(
@@ -267,6 +268,14 @@ public final class Request implements HeaderLookup {
   /** Returns the client, as reported by a trusted proxy if there is one. */
   public ClientAddress client() {
     return peer.client(this::header);
+  }
+
+  /** Returns whether the request comes from this machine. See {@link LocalRequests}. */
+  public boolean isLocal() {
+    if (isLocal == null) {
+      isLocal = LocalRequests.includes(this);
+    }
+    return isLocal;
   }
 
   /** Returns the user signed in by a trusted proxy, even if the request is cross-site. */

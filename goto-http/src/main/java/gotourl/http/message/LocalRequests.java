@@ -1,6 +1,5 @@
-package gotourl.http.handler;
+package gotourl.http.message;
 
-import gotourl.http.message.Request;
 import gotourl.http.proxy.Peer;
 import gotourl.link.domain.DomainName;
 import gotourl.link.url.UrlPolicy;
