@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.ExitCode;
+import gotourl.support.Eventually;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +32,9 @@ class ResetClicksCommandTest {
   }
 
   private void assertClicks(int count) {
-    assertThat(server.run("get", "docs", "-json").line()).contains("\"total\":" + count);
+    // A redirect does not wait for its click to be recorded.
+    Eventually.untilAsserted(
+        () -> assertThat(server.run("get", "docs", "-json").line()).contains("\"total\":" + count));
   }
 
   private Output resetWith(String scope) {
