@@ -105,6 +105,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 
@@ -231,7 +232,7 @@ class GeneratedClientTest {
     Files.delete(file);
 
     JobsApi jobs = new JobsApi(admin);
-    Job listed = jobs.listJobs(null, null).getJobs().getFirst();
+    Job listed = jobs.listJobs().getJobs().getFirst();
     assertThat(jobs.showJob(listed.getId().toString()).getKind()).isEqualTo(Job.KindEnum.EXPORT);
   }
 }
