@@ -22,6 +22,7 @@ import gotourl.transfer.ImportTask;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.RowReport;
+import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.TransferException;
 import gotourl.transfer.remote.RemoteInstance;
 import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
@@ -118,7 +119,15 @@ final class ImportCommand implements Command {
               .withAudit(data.audit())
               // This command does not open the GeoIP database, so it always says what cities need.
               .withPlaces(new KnownPlaces(configuration.knowsCountries(), () -> false));
-      ImportTask importing = transfer.importing(name, options, row -> printRow(row, rows, rowsTo));
+      ImportTask importing =
+          transfer.importing(
+              name,
+              options,
+              row ->
+                  printRow(
+                      row,
+                      rows || (options.dryRun() && row.outcome() == Outcome.REPLACED),
+                      rowsTo));
       try (Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         Report report =
             OfflineImport.run(

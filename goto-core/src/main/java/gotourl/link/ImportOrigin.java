@@ -70,6 +70,10 @@ public record ImportOrigin(
     return new ImportOrigin(number, version, Optional.of(time), changed, visits, previousCodes);
   }
 
+  public ImportOrigin withPreviousCodes(List<String> codes) {
+    return new ImportOrigin(number, version, created, changed, visits, codes);
+  }
+
   public ImportOrigin withVisits(int count) {
     return new ImportOrigin(number, version, created, changed, count, previousCodes);
   }

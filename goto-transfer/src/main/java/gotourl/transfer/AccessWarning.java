@@ -108,6 +108,28 @@ record AccessWarning(String message, Diagnostic diagnostic) {
         Code.STAYS_PRIVATE.of(code));
   }
 
+  /** Warns that a row is from before the last change of a link, which keeps these fields. */
+  static AccessWarning outdated(String code, List<LinkField> kept) {
+    List<String> names = kept.stream().map(LinkField::label).toList();
+    return new AccessWarning(
+        QuotedText.code(code)
+            + " was changed after this row was exported, and gets the row's values"
+            + (names.isEmpty() ? "" : ", except for: " + String.join(", ", names)),
+        new Diagnostic(Code.OUTDATED_ROW, Stream.concat(Stream.of(code), names.stream()).toList()));
+  }
+
+  /** Warns that a link keeps aliases that its row omits. Returns no warning if there are none. */
+  static List<AccessWarning> aliasesKept(String code, List<String> aliases) {
+    return aliases.isEmpty()
+        ? List.of()
+        : List.of(
+            new AccessWarning(
+                "%s keeps the aliases %s, because an import never deletes a short URL; edit the link to remove them"
+                    .formatted(QuotedText.code(code), QuotedText.of(String.join(" ", aliases))),
+                new Diagnostic(
+                    Code.ALIAS_KEPT, Stream.concat(Stream.of(code), aliases.stream()).toList())));
+  }
+
   static AccessWarning domainStaysPublic(String name) {
     return new AccessWarning(
         "domain "

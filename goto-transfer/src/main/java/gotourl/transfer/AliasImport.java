@@ -14,6 +14,7 @@ import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SeenCodes;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.model.SourceLink.SourceName;
+import gotourl.transfer.model.StatedFields;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -195,9 +196,8 @@ final class AliasImport implements AutoCloseable {
         key,
         link.content().movedTo(key.referenceTo(link.key()), true),
         link.origin().created().map(ImportOrigin::at).orElse(ImportOrigin.LOCAL),
-        false,
-        link.isExplicitlyPublic(),
-        link.isForwardingAssumed(),
+        0,
+        StatedFields.WHOLE,
         link.details().asAliasOf(link.key().code()),
         key);
   }

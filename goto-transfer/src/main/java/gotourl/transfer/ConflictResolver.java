@@ -22,6 +22,7 @@ import gotourl.transfer.Settled.Done;
 import gotourl.transfer.Settled.NotSaved;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.SeenCodes;
@@ -72,12 +73,12 @@ final class ConflictResolver implements AutoCloseable {
   /** The shares of links from before the import, by the creation time of their link. */
   private final Map<Instant, List<Share>> shares = new HashMap<>();
 
-  ConflictResolver(LinkStore store, ImportOptions options, Instant now) {
+  ConflictResolver(LinkStore store, ImportOptions options, ImportedTotals totals, Instant now) {
     this.states = new LinkStates(now, _ -> 0);
     this.store = store;
     this.onConflict = options.onConflict();
     this.access = new AccessComparison(store);
-    this.planner = new ReplacementPlanner(store, states, onConflict);
+    this.planner = new ReplacementPlanner(store, states, totals, onConflict);
     for (Share share : Share.all(store.documents())) {
       if (share.subject() instanceof Share.OfLink shared) {
         shares.computeIfAbsent(shared.created(), _ -> new ArrayList<>()).add(share);
@@ -104,8 +105,23 @@ final class ConflictResolver implements AutoCloseable {
     }
   }
 
+  /** Decides what becomes of a row that withholds values, and so cannot create a link. */
+  Write decideForExisting(LinkValidator.Valid link) {
+    try {
+      return await(store.find(link.key()))
+          .map(record -> decide(link, record))
+          .orElseGet(() -> take(link, new Slot(link.key(), Optional.empty()), fresh(link)));
+    } catch (UnreachableException e) {
+      return new Nothing(new NotSaved(Unsaved.unreachable(e), fresh(link)));
+    }
+  }
+
   /** Gives the row a code that is free, or whose holder gives way. */
   private Write take(LinkValidator.Valid link, Slot slot, Done intended) {
+    Optional<InvalidRowException> withheld = link.stated().withheld().values().stream().findFirst();
+    if (withheld.isPresent()) {
+      return new Nothing(Done.refused(withheld.get()));
+    }
     CodeHolder holder = slot.holder.orElse(null);
     // Deleting the code would also remove it from the link that it is meant for.
     return holder != null
@@ -212,7 +228,10 @@ final class ConflictResolver implements AutoCloseable {
   }
 
   private List<AccessWarning> keepingWarnings(LinkValidator.Valid link, CodeHolder holder) {
-    LinkSettings settings = link.content().settings();
+    LinkSettings settings =
+        holder.isOtherCode()
+            ? link.content().settings()
+            : planner.statedSettings(link, holder.record());
     List<AccessWarning> missing = access.ofKeeping(holder.record(), settings);
     return !holder.link().settings().equals(LinkSettings.NONE) && isSame(link, holder)
         ? AccessWarning.concat(missing, access.ofEnding(holder.record(), settings))
@@ -306,12 +325,15 @@ final class ConflictResolver implements AutoCloseable {
   private Write keep(LinkValidator.Valid link, CodeHolder holder, List<AccessWarning> warnings) {
     Link existing = holder.record();
     long others = link.content().metadata().importedVisits();
-    if (!link.hasVisitsAsClicks() || existing.metadata().importedVisits() <= others) {
-      return new Nothing(same(holder).with(warnings));
+    LinkContent content = existing.content();
+    if (link.visitsAsClicks() > 0) {
+      long total = Math.min(others, existing.metadata().importedVisits());
+      content = content.withMetadata(existing.metadata().withImportedVisits(total));
+      content = ImportedTotals.noteVisits(link, existing, content);
     }
-    LinkContent smaller =
-        existing.content().withMetadata(existing.metadata().withImportedVisits(others));
-    return new Replace(holder, smaller, Done.SAME.with(warnings));
+    return content.equals(existing.content())
+        ? new Nothing(same(holder).with(warnings))
+        : new Replace(holder, content, Done.SAME.with(warnings));
   }
 
   private Done notSaved(LinkValidator.Valid link, CodeHolder holder) {

@@ -69,6 +69,9 @@ final class FieldChecksums {
 
   private static final String MAIN_LANGUAGE = "mainLanguage";
 
+  /** The number of the entry that holds a count of visits instead of a checksum. */
+  private static final byte PAST_VISITS = (byte) 255;
+
   private static final int ROW_BYTES = Short.BYTES;
   private static final int FIELD_BYTES = 1 + Integer.BYTES;
 
@@ -115,6 +118,23 @@ final class FieldChecksums {
       }
     }
     return ImportBaseline.read(out.flip());
+  }
+
+  /** Returns how many of the source's visits were imported as clicks. */
+  static int pastVisits(ImportBaseline baseline) {
+    int at = baseline.size() - FIELD_BYTES;
+    ByteBuffer in = ByteBuffer.wrap(baseline.toBytes());
+    return at > ROW_BYTES && in.get(at) == PAST_VISITS ? in.getInt(at + 1) : 0;
+  }
+
+  /** Sets that number. A link that was not imported keeps having no baseline. */
+  static ImportBaseline withPastVisits(ImportBaseline baseline, int count) {
+    if (baseline.isNone() || count == 0) {
+      return baseline;
+    }
+    byte[] fields = baseline(baseline, of(baseline)).toBytes();
+    ByteBuffer out = ByteBuffer.allocate(fields.length + FIELD_BYTES);
+    return ImportBaseline.read(out.put(fields).put(PAST_VISITS).putInt(count).flip());
   }
 
   /** Decodes a baseline. Skips the fields that a newer version has added. */

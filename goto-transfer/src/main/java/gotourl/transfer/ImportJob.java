@@ -39,7 +39,13 @@ final class ImportJob implements Jobs.Work {
             new JobReport(store.beginReport(job.id()), allRows, JobReport.MAX_BYTES);
         UndoLog changes = store.beginUndoLog(job.id(), job.begun(), transfer.nextNumber())) {
       ImportTask begun =
-          transfer.importing(name, options, report::add, author, changes, job.begun());
+          transfer.importing(
+              name,
+              options,
+              row -> report.add(row, options.dryRun()),
+              author,
+              changes,
+              job.begun());
       importing = begun;
       if (isCancelled) {
         begun.cancel();

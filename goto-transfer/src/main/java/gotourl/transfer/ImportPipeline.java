@@ -292,9 +292,9 @@ final class ImportPipeline implements AutoCloseable {
       }
     }
     if (link != null && done.outcome() != Outcome.TAKEN && done.outcome() != Outcome.RENAMED) {
-      // An existing link is kept as it is, even if it is in the trash and the row is not.
+      // An existing link keeps the fields that the row does not state, such as being in the trash.
       LinkState kept =
-          done.outcome() == Outcome.SAME && link.state() != LinkState.USED_UP ? done.state() : null;
+          done.outcome() != Outcome.NEW && link.state() != LinkState.USED_UP ? done.state() : null;
       LinkState state = kept == null ? link.state() : kept;
       if (state != LinkState.ACTIVE || link.isChanged()) {
         redirects.updateAndGet(counts -> counts.plus(state, link.isChanged()));

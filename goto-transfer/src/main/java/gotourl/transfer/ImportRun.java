@@ -11,6 +11,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
+import gotourl.link.field.LinkField;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.AmbiguousColumnsException;
@@ -50,6 +51,7 @@ final class ImportRun implements CodeImport.Saver {
   private final CodeImport codes;
   private final AliasImport aliases;
   private final ChainedLinks chains;
+  private final OwnRows ownRows;
   private final MissingLinks missing = new MissingLinks();
 
   /** Null unless this is an update, so that other imports need no lookups. */
@@ -106,6 +108,7 @@ final class ImportRun implements CodeImport.Saver {
     this.chainValidator = validator.allowingChains();
     this.codes = new CodeImport(store, conflicts, pipeline, this);
     this.aliases = new AliasImport(chainValidator, codes, pipeline);
+    this.ownRows = new OwnRows(domains, codes, options.onConflict());
     this.chains = new ChainedLinks(store, policy, domains, pipeline);
     this.matcher =
         options.onConflict() == ImportOptions.OnConflict.UPDATE
@@ -146,7 +149,7 @@ final class ImportRun implements CodeImport.Saver {
         if (isCancelled) {
           throw pipeline.stopped(row.position(), "the job was cancelled");
         }
-        take(row);
+        take(row instanceof Row.Unreadable refused ? ownRows.complete(refused) : row);
         last = row.position();
       }
     } catch (IOException e) {
@@ -247,7 +250,7 @@ final class ImportRun implements CodeImport.Saver {
     RowPosition place = row.position();
     SourceLink repaired =
         validator.repair(
-            withLocalOwner(row),
+            ownRows.withExportedCodes(withLocalOwner(row)),
             (message, diagnostic) ->
                 pipeline.warn(
                     place, QuotedText.code(row.link().code()) + ": " + message, diagnostic));
@@ -298,8 +301,12 @@ final class ImportRun implements CodeImport.Saver {
   }
 
   private SourceLink withLocalOwner(Row.Read row) {
-    String email = row.link().access().ownerName();
-    return email.isEmpty() ? row.link() : row.link().withOwner(owners.find(row.position(), email));
+    SourceLink link = row.link();
+    // An unknown owner is ignored, and so does not remove the link's.
+    return link.ownerName().isEmpty()
+        ? link
+        : link.withOwner(owners.find(row.position(), link.ownerName()))
+            .withStated(link.stated().without(LinkField.OWNER));
   }
 
   @Override

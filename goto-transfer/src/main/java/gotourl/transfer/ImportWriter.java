@@ -67,6 +67,10 @@ final class ImportWriter {
    * run on the import's thread. So does a retry, because such a store has no unconfirmed writes.
    */
   CompletionStage<Settled> save(LinkValidator.Valid link) {
+    if (!link.stated().withheld().isEmpty()) {
+      return Blocking.start(() -> conflicts.decideForExisting(link))
+          .thenCompose(next -> write(link, next));
+    }
     return expectsConflicts
             && store.isLocal()
             && store.peek(link.key()) instanceof Peek.Found(Link record)

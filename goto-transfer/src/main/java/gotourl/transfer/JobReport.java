@@ -37,10 +37,13 @@ final class JobReport implements Closeable {
     this.maxBytes = maxBytes;
   }
 
-  void add(RowReport row) {
+  /** Adds the row of an import. A dry run lists each change, so that it can be checked. */
+  void add(RowReport row, boolean isDryRun) {
     if (row.outcome() == Outcome.WARNING) {
       add(new JobReportLine(row.position(), "", null, row.toString(), row.diagnostic(), null));
-    } else if (all || row.outcome().needsAttention()) {
+    } else if (all
+        || row.outcome().needsAttention()
+        || (isDryRun && row.outcome() == Outcome.REPLACED)) {
       add(
           new JobReportLine(
               row.position(),

@@ -8,9 +8,9 @@ import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
-import gotourl.link.LinkSettings;
 import gotourl.link.field.LinkField;
 import gotourl.transfer.LinkValidator.Valid;
+import gotourl.transfer.model.FieldValues;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -38,12 +38,14 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
   static boolean isRelated(Valid row, Link link) {
     return FieldChecksums.isSameRow(baseline(row), link.metadata().baseline())
         || link.target().equals(row.content().target())
-        || (link.metadata().baseline().isNone() && hasSameCreationTime(row, link));
+        || (link.metadata().baseline().isNone() && hasSameCreationTime(row, link))
+        || (row.stated().changed().isPresent() && RowAge.of(row.stated(), link) == RowAge.CURRENT);
   }
 
-  /** Merges {@code source}, which is the content that the row would replace the link with. */
-  static LinkMerge of(Valid row, Link link, LinkContent source) {
-    int[] base = base(row, link);
+  /** Merges the row as it would replace the link, with {@code total} as its imported visits. */
+  static LinkMerge of(Valid row, Link link, RowOverlay overlay, long total) {
+    LinkContent source = overlay.content();
+    int[] base = base(row, link, overlay.age());
     int[] ours = FieldChecksums.of(link.content());
     int[] theirs = FieldChecksums.of(source);
     // Shlink's rules have not changed just because Goto reads them better. Goto's own rows have a
@@ -66,37 +68,35 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
         (ours[i] == base[i] ? taken : conflicts).add(FIELDS.get(i));
       }
     }
-    // Few sources state a status, so a row without one says nothing about it.
-    if (source.settings().redirectStatus() == LinkSettings.DEFAULT_STATUS) {
-      taken.remove(LinkField.REDIRECT_STATUS);
-      conflicts.remove(LinkField.REDIRECT_STATUS);
-    }
     if (copy(taken, source, merged).settings().endsBeforeItBegins()) {
       taken.removeAll(DATES);
       conflicts.addAll(DATES);
     }
     merged = copy(taken, source, merged);
-    if (merged.settings().trashed() && !source.settings().trashed() && !taken.isEmpty()) {
+    if (merged.settings().trashed() && !row.content().settings().trashed() && !taken.isEmpty()) {
       if (taken.contains(LinkField.VALID_UNTIL) && wasTrashedForExpiry(link)) {
-        merged = copy(LinkField.STATE, source, merged);
+        merged = FieldValues.copy(LinkField.STATE, row.content(), merged);
       } else {
         conflicts.add(LinkField.STATE);
       }
     }
+    Set<LinkField> unsettled = EnumSet.copyOf(FIELDS);
+    unsettled.removeAll(overlay.taken());
+    unsettled.addAll(conflicts);
     // A total only shrinks when some of its visits are imported as clicks.
-    long known = row.hasVisitsAsClicks() ? 0 : link.metadata().importedVisits();
+    long known = row.visitsAsClicks() > 0 ? 0 : link.metadata().importedVisits();
     LinkMetadata metadata =
         merged
             .metadata()
-            .withImportedVisits(Math.max(known, source.metadata().importedVisits()))
+            .withImportedVisits(Math.max(known, total))
             .withOtherCodes(source.metadata().otherCodes(), source.metadata().aliases())
-            .withBaseline(nextBaseline(row, link, base, theirs[RULES], conflicts));
+            .withBaseline(nextBaseline(row, link, base, theirs[RULES], unsettled));
     int author = merged.settings().trashed() ? link.author() : source.author();
     return new LinkMerge(merged.withMetadata(metadata).withAuthor(author), conflicts);
   }
 
   /** Returns the checksums of the source's earlier state. An unknown field can only conflict. */
-  private static int[] base(Valid row, Link link) {
+  private static int[] base(Valid row, Link link, RowAge age) {
     ImportBaseline stored = link.metadata().baseline();
     if (FieldChecksums.isSameRow(baseline(row), stored)) {
       return FieldChecksums.of(stored);
@@ -106,6 +106,9 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     boolean isUnedited =
         stored.isNone() && link.editedVersion() == 1 && hasSameCreationTime(row, link);
     int[] base = FieldChecksums.of(link.content());
+    if (stored.isNone() && age == RowAge.CURRENT && row.stated().cells().isOurs()) {
+      return base;
+    }
     int[] stated = FieldChecksums.of(baseline(row));
     for (int i = 0; i < base.length; i++) {
       if (!isUnedited || FIELDS.get(i) == LinkField.TAGS) {
@@ -117,10 +120,11 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
   }
 
   /**
-   * A conflicting field keeps its old checksum, so that each update reports it until it is fixed.
+   * A field keeps its old checksum if the row does not state it, or if it conflicts, so that each
+   * update reports it until it is fixed.
    */
   private static ImportBaseline nextBaseline(
-      Valid row, Link link, int[] base, int rules, Set<LinkField> conflicts) {
+      Valid row, Link link, int[] base, int rules, Set<LinkField> unsettled) {
     ImportBaseline stored = link.metadata().baseline();
     if (stored.isNone()
         ? !hasSameCreationTime(row, link)
@@ -129,11 +133,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     }
     int[] next = FieldChecksums.of(baseline(row));
     next[RULES] = rules;
-    conflicts.stream().map(FIELDS::indexOf).forEach(i -> next[i] = base[i]);
-    if (row.isForwardingAssumed()) {
-      int forwarding = FIELDS.indexOf(LinkField.FORWARD_QUERY);
-      next[forwarding] = base[forwarding];
-    }
+    unsettled.stream().map(FIELDS::indexOf).forEach(i -> next[i] = base[i]);
     return FieldChecksums.baseline(baseline(row), next);
   }
 
@@ -157,26 +157,8 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
   private static LinkContent copy(Set<LinkField> fields, LinkContent from, LinkContent to) {
     LinkContent result = to;
     for (LinkField field : fields) {
-      result = copy(field, from, result);
+      result = FieldValues.copy(field, from, result);
     }
     return result;
-  }
-
-  private static LinkContent copy(LinkField field, LinkContent from, LinkContent to) {
-    LinkSettings settings = to.settings();
-    return switch (field) {
-      case LONG_URL -> to.withTarget(from.target());
-      case TAGS -> to.withMetadata(to.metadata().withTags(from.metadata().tags()));
-      case RULES -> to.withSettings(settings.withRules(from.settings().rules()));
-      case PASSWORD -> to.withSettings(settings.withPassword(from.settings().password()));
-      case STATE -> to.withSettings(settings.withTrashed(from.settings().trashed()));
-      default -> {
-        Object value = field.get(from.settings(), from.metadata());
-        yield value != null
-            ? field.restore(to, value)
-            : to.withSettings(field.set(settings, null))
-                .withMetadata(field.set(to.metadata(), null));
-      }
-    };
   }
 }

@@ -15,6 +15,7 @@ import gotourl.link.code.CodeReference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rules;
@@ -29,6 +30,7 @@ import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.RowLink;
 import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.StatedFields;
 import gotourl.transfer.redirects.Refusals;
 import gotourl.transfer.redirects.TargetSite;
 import java.time.Instant;
@@ -50,19 +52,16 @@ final class LinkValidator {
   /**
    * A valid link. Whether its code is available is checked later.
    *
-   * @param hasVisitsAsClicks whether past visits are imported as clicks, and so excluded from the
-   *     visit total
-   * @param isExplicitlyPublic whether the source states that the link is not private
-   * @param isForwardingAssumed whether an existing link keeps its own query forwarding
+   * @param visitsAsClicks the number of past visits that are imported as clicks, and so excluded
+   *     from the visit total
    * @param sourceKey the key as the row spells it, even if its link has another one here
    */
   record Valid(
       LinkKey key,
       LinkContent content,
       ImportOrigin origin,
-      boolean hasVisitsAsClicks,
-      boolean isExplicitlyPublic,
-      boolean isForwardingAssumed,
+      int visitsAsClicks,
+      StatedFields stated,
       RowLink details,
       LinkKey sourceKey)
       implements Result {
@@ -98,15 +97,7 @@ final class LinkValidator {
 
     /** Returns the row for the key that its link has here. */
     Valid at(LinkKey other) {
-      return new Valid(
-          other,
-          content,
-          origin,
-          hasVisitsAsClicks,
-          isExplicitlyPublic,
-          isForwardingAssumed,
-          details,
-          sourceKey);
+      return new Valid(other, content, origin, visitsAsClicks, stated, details, sourceKey);
     }
 
     /** Returns a copy that lists these codes, as aliases if they are aliases in {@code source}. */
@@ -120,26 +111,11 @@ final class LinkValidator {
 
     Valid asChanged() {
       return new Valid(
-          key,
-          content,
-          origin,
-          hasVisitsAsClicks,
-          isExplicitlyPublic,
-          isForwardingAssumed,
-          details.asChanged(),
-          sourceKey);
+          key, content, origin, visitsAsClicks, stated, details.asChanged(), sourceKey);
     }
 
     Valid withContent(LinkContent other) {
-      return new Valid(
-          key,
-          other,
-          origin,
-          hasVisitsAsClicks,
-          isExplicitlyPublic,
-          isForwardingAssumed,
-          details,
-          sourceKey);
+      return new Valid(key, other, origin, visitsAsClicks, stated, details, sourceKey);
     }
 
     /**
@@ -150,11 +126,15 @@ final class LinkValidator {
       long others = Math.max(0, content.metadata().importedVisits() - count);
       return new Valid(
           key,
-          content.withMetadata(content.metadata().withImportedVisits(others)),
+          content.withMetadata(
+              content
+                  .metadata()
+                  .withImportedVisits(others)
+                  .withBaseline(
+                      FieldChecksums.withPastVisits(content.metadata().baseline(), count))),
           origin,
-          true,
-          isExplicitlyPublic,
-          isForwardingAssumed,
+          count,
+          stated,
           details,
           sourceKey);
     }
@@ -275,9 +255,8 @@ final class LinkValidator {
         key,
         content,
         isCopy ? link.origin().withVisits(0) : link.origin(),
-        false,
-        link.access().isExplicitlyPublic(),
-        link.isForwardingAssumed(),
+        0,
+        link.stated(),
         details,
         key);
   }
@@ -353,7 +332,8 @@ final class LinkValidator {
       warnings.accept(
           "ignored the expiredUrl " + QuotedText.of(url) + ": " + reason,
           Code.IGNORED_VALUE.of("expiredUrl"));
-      return link.withSettings(link.settings().withExpiredUrl(Optional.empty()));
+      return link.withSettings(link.settings().withExpiredUrl(Optional.empty()))
+          .withStated(link.stated().without(LinkField.EXPIRED_URL));
     }
     return link;
   }

@@ -2,10 +2,9 @@ package gotourl.transfer;
 
 import gotourl.link.CodeHolder;
 import gotourl.link.ImportBaseline;
-import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.Restriction;
@@ -13,8 +12,11 @@ import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkField;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.Settled.Done;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.util.ArrayList;
@@ -38,9 +40,12 @@ final class ReplacementPlanner {
   private final LinkStore store;
   private final AccessComparison access;
   private final LinkStates states;
+  private final ImportedTotals totals;
   private final boolean merges;
 
-  ReplacementPlanner(LinkStore store, LinkStates states, OnConflict onConflict) {
+  ReplacementPlanner(
+      LinkStore store, LinkStates states, ImportedTotals totals, OnConflict onConflict) {
+    this.totals = totals;
     this.store = store;
     this.access = new AccessComparison(store);
     this.states = states;
@@ -54,32 +59,67 @@ final class ReplacementPlanner {
 
   Plan plan(LinkValidator.Valid link, CodeHolder holder) {
     Link existing = holder.record();
-    if (link.linkKey().isPresent()) {
-      LinkContent own = existing.content();
-      return merges
-          ? planKeeping(link, existing, own, List.of())
-          : plan(link, existing, own.withOwnValuesOf(link.content()));
+    boolean isOtherCode = link.linkKey().isPresent();
+    if (isOtherCode && merges) {
+      return planKeeping(link, existing, existing.content(), List.of());
     }
-    if (!holder.link().key().equals(link.key())) {
+    if (!isOtherCode && !holder.link().key().equals(link.key())) {
       return new Plan(Optional.empty(), RETURNED.saved(holder.link(), states));
     }
-    LinkContent content = replacement(link, existing);
-    return merges ? planUpdate(link, existing, content) : plan(link, existing, content);
+    InvalidRowException lacked = link.stated().lackedBy(existing.content()).orElse(null);
+    if (lacked != null) {
+      return new Plan(Optional.empty(), Done.refused(lacked));
+    }
+    RowOverlay overlay = overlay(link, existing);
+    long total = totals.of(link, overlay.age(), existing);
+    if (merges) {
+      return planUpdate(link, existing, overlay, total);
+    }
+    LinkContent content = overlay.content();
+    content = content.withMetadata(content.metadata().withImportedVisits(total));
+    return planReplacement(
+        link,
+        existing,
+        overlay,
+        isOtherCode ? existing.content().withOwnValuesOf(content) : content);
   }
 
-  private Plan plan(LinkValidator.Valid link, Link existing, LinkContent content) {
-    return plan(link, existing, content, privacyWarnings(link, content));
+  private RowOverlay overlay(LinkValidator.Valid link, Link existing) {
+    boolean isPrivate = store.domains().current().isPrivate(existing.key().domain());
+    return RowOverlay.of(link, existing, states.of(existing), isPrivate);
   }
 
-  private Plan planUpdate(LinkValidator.Valid link, Link existing, LinkContent source) {
+  private Plan planReplacement(
+      LinkValidator.Valid link, Link existing, RowOverlay overlay, LinkContent content) {
     String code = link.key().code();
-    LinkMerge merge = LinkMerge.of(link, existing, source);
+    if (content.settings().endsBeforeItBegins() && !existing.settings().endsBeforeItBegins()) {
+      String reason = QuotedText.code(code) + ": validUntil must be after validSince";
+      return new Plan(Optional.empty(), new Done(Outcome.REFUSED, reason, Code.DATE_ORDER.of()));
+    }
+    List<AccessWarning> warnings = new ArrayList<>();
+    List<LinkField> kept =
+        overlay.guarded().stream().filter(field -> field != LinkField.PRIVATE).toList();
+    boolean overwrites = !link.stated().isWhole() && !existing.content().hasSameContentAs(content);
+    if (overlay.age() != RowAge.OLDER) {
+      List<String> omitted = link.stated().cells().omitted(existing.metadata().aliases());
+      warnings.addAll(AccessWarning.aliasesKept(code, omitted));
+    } else if (overwrites || !kept.isEmpty()) {
+      warnings.add(AccessWarning.outdated(code, kept));
+    }
+    warnings.addAll(privacyWarnings(link, overlay, content));
+    return plan(link, existing, content, warnings);
+  }
+
+  private Plan planUpdate(LinkValidator.Valid link, Link existing, RowOverlay overlay, long total) {
+    String code = link.key().code();
+    LinkContent source = overlay.content();
+    LinkMerge merge = LinkMerge.of(link, existing, overlay, total);
     List<AccessWarning> warnings =
         new ArrayList<>(
             !merge.conflicts().isEmpty() && RowIdentity.hasOtherTime(link, existing)
                 ? List.of(AccessWarning.otherCreationTime(code))
                 : AccessWarning.notUpdated(code, source.target(), merge.conflicts()));
-    warnings.addAll(privacyWarnings(link, source));
+    warnings.addAll(privacyWarnings(link, overlay, source));
     // The visits that count against a limit are not part of a version, so no update can set them.
     if (link.origin().visits() > 0 && link.origin().visits() > store.visits(existing.number())) {
       warnings.addAll(AccessWarning.staysPublic(code, Set.of(Restriction.MAX_VISITS)));
@@ -90,20 +130,30 @@ final class ReplacementPlanner {
   /** Plans to save content that may lack restrictions of the row, and warns of those. */
   private Plan planKeeping(
       LinkValidator.Valid link, Link existing, LinkContent content, List<AccessWarning> warnings) {
-    List<AccessWarning> missing =
-        access.ofKeeping(existing.withContent(content), link.content().settings());
+    Link kept = existing.withContent(content);
+    List<AccessWarning> missing = access.ofKeeping(kept, statedSettings(link, kept));
     return plan(link, existing, content, AccessWarning.concat(warnings, missing));
   }
 
+  /** Returns the settings that the link would have with the row's values. */
+  LinkSettings statedSettings(LinkValidator.Valid link, Link existing) {
+    LinkSettings own = link.content().settings();
+    return link.linkKey().isPresent() || own.equals(existing.settings())
+        ? own
+        : overlay(link, existing).content().settings();
+  }
+
   private Plan plan(
-      LinkValidator.Valid link, Link existing, LinkContent content, List<AccessWarning> warnings) {
+      LinkValidator.Valid link, Link existing, LinkContent planned, List<AccessWarning> warnings) {
+    LinkContent content = ImportedTotals.noteVisits(link, existing, planned);
     boolean isUnchanged =
         existing.content().hasSameContentAs(content)
             && existing.metadata().otherCodes().equals(content.metadata().otherCodes());
     Done done =
         (isUnchanged
                 ? Done.SAME.saved(existing, states)
-                : replaced(link, existing, content).with(spellingWarnings(link, existing)))
+                : FieldChanges.outcome(link.key().code(), existing.content(), content)
+                    .with(spellingWarnings(link, existing)))
             .with(warnings);
     // If both sides have made the same change, only the baseline has to follow.
     ImportBaseline baseline = existing.metadata().baseline();
@@ -126,10 +176,11 @@ final class ReplacementPlanner {
   }
 
   /** Warns if a link does not get the privacy of its row, which may be in another domain. */
-  private List<AccessWarning> privacyWarnings(LinkValidator.Valid link, LinkContent content) {
+  private List<AccessWarning> privacyWarnings(
+      LinkValidator.Valid link, RowOverlay overlay, LinkContent content) {
     String code = link.key().code();
     if (content.settings().isPrivate()) {
-      boolean isOverruled = link.isExplicitlyPublic() && !link.content().settings().isPrivate();
+      boolean isOverruled = overlay.guarded().contains(LinkField.PRIVATE);
       return isOverruled ? List.of(AccessWarning.staysPrivate(code)) : List.of();
     }
     DomainList domains = store.domains().current();
@@ -137,56 +188,5 @@ final class ReplacementPlanner {
             && domains.named(link.details().domain()).filter(NamedDomain::isPrivate).isPresent()
         ? AccessWarning.staysPublic(code, Set.of(Restriction.PRIVATE))
         : List.of();
-  }
-
-  /**
-   * Returns the content that replaces an existing link. Most sources know neither owners nor
-   * private links, so the link keeps both properties unless the row states otherwise.
-   */
-  private static LinkContent replacement(LinkValidator.Valid link, Link existing) {
-    LinkContent content = link.content().keepingCodesOf(existing);
-    // A replacement counts as an edit, because its file may be a correction rather than the source.
-    content = content.withMetadata(content.metadata().withBaseline(existing.metadata().baseline()));
-    // A row that repeats the link's title does not make it a typed one.
-    LinkMetadata marked = content.metadata().withFetchedTitle(existing.metadata().fetchedTitle());
-    if (marked.fetchedTitle().isPresent()) {
-      content = content.withMetadata(marked);
-    }
-    if (link.isForwardingAssumed()) {
-      boolean forwards = existing.settings().forwardsQuery();
-      content = content.withSettings(content.settings().withForwardsQuery(forwards));
-    }
-    if (content.metadata().owner().isNone()) {
-      content = content.withMetadata(content.metadata().withOwner(existing.owner()));
-    }
-    return existing.settings().isPrivate() && !publishes(link, existing)
-        ? content.withSettings(content.settings().withPrivate(true))
-        : content;
-  }
-
-  /**
-   * Returns whether a row asks to make a link public. Goto's CSV files and API responses have
-   * {@code false} for each link that was public at the time. That value is a request only if the
-   * row names no version or the current one, because someone must then have written it.
-   */
-  private static boolean publishes(LinkValidator.Valid link, Link existing) {
-    ImportOrigin origin = link.origin();
-    boolean namesVersion = origin.changed().isPresent() || origin.version() > 1;
-    boolean isCurrent =
-        origin.version() == existing.version()
-            && origin.changed().map(existing.changed()::equals).orElse(true);
-    return link.isExplicitlyPublic() && (!namesVersion || isCurrent);
-  }
-
-  private static Done replaced(LinkValidator.Valid link, Link before, LinkContent content) {
-    return new Done(
-        Outcome.REPLACED,
-        before.target().equals(content.target())
-            ? QuotedText.code(link.key().code()) + " was updated; its target is unchanged"
-            : QuotedText.code(link.key().code())
-                + " was changed from "
-                + QuotedText.of(before.target())
-                + " to "
-                + QuotedText.of(content.target()));
   }
 }

@@ -7,6 +7,7 @@ import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,10 @@ sealed interface Settled {
 
     Done(Outcome outcome, String message, Diagnostic diagnostic) {
       this(outcome, () -> message, diagnostic, null, null, List.of());
+    }
+
+    static Done refused(InvalidRowException fault) {
+      return new Done(Outcome.REFUSED, fault.reason(), fault.diagnostic());
     }
 
     /** Returns the key to save the row under instead, if this is not yet its outcome. */

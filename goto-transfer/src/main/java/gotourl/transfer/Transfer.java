@@ -12,6 +12,7 @@ import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWriter;
 import gotourl.link.ShortUrls;
+import gotourl.link.ranking.LinkClicks;
 import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -236,7 +237,13 @@ public final class Transfer {
       ChangeListener changes,
       Instant now,
       Closeable owned) {
-    ConflictResolver conflicts = new ConflictResolver(store, options, now);
+    Optional<LinkClicks> counts =
+        clicks.map(all -> new LinkClicks(new LinkService(store, policy), all));
+    ImportedTotals totals =
+        new ImportedTotals(
+            link -> counts.map(all -> all.visits(link)).orElse(link.metadata().importedVisits()),
+            host -> store.domains().current().find(host, base).isPresent());
+    ConflictResolver conflicts = new ConflictResolver(store, options, totals, now);
     ImportPipeline pipeline =
         new ImportPipeline(
             conflicts,

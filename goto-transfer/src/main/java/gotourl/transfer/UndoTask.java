@@ -171,11 +171,23 @@ final class UndoTask implements BatchSaver.Stoppable {
       caller.requireAccess();
     }
     List<Changed> retitled = new ArrayList<>();
-    for (Changed each : links) {
-      Optional<Link> now = BlockingReads.findLatest(store, each.key(), this::throwIfCancelled);
-      if (tryPostpone(each, now)) {
+    Map<Long, Link> asLeft = null;
+    for (Changed logged : links) {
+      Optional<Link> now = BlockingReads.findLatest(store, logged.key(), this::throwIfCancelled);
+      if (tryPostpone(logged, now)) {
         continue;
       }
+      boolean mayHaveMoreVisits =
+          now.isPresent() && now.get().editedVersion() > logged.last() && pastVisits(now.get()) > 0;
+      if (mayHaveMoreVisits && asLeft == null) {
+        asLeft = asLeft(links);
+      }
+      Changed each =
+          mayHaveMoreVisits
+                  && asLeft != null
+                  && hasOnlyMoreVisits(asLeft.get(logged.number()), now.get())
+              ? logged.withLast(now.get().editedVersion())
+              : logged;
       Link earlier = before.get(each.number());
       Decision decision = decide(each, earlier, now);
       if (now.isPresent() && now.get().number() == each.number()) {
@@ -205,6 +217,29 @@ final class UndoTask implements BatchSaver.Stoppable {
     if (!retitled.isEmpty()) {
       undo(retitled, before); // An edit is followed by at most two title updates.
     }
+  }
+
+  /**
+   * Returns the last versions that the job has saved, as far as they are stored, by link number.
+   */
+  private Map<Long, Link> asLeft(List<Changed> links) throws IOException {
+    Map<LinkKey, Integer> wanted = new HashMap<>();
+    links.forEach(each -> wanted.put(each.key(), each.last()));
+    Map<Long, Link> versions = new HashMap<>();
+    BlockingReads.page(() -> search(wanted)).links().forEach(it -> versions.put(it.number(), it));
+    return versions;
+  }
+
+  /** A later import that has only noted more past visits creates a version, but is no edit. */
+  private static boolean hasOnlyMoreVisits(@Nullable Link left, Link now) {
+    return left != null
+        && pastVisits(left) < pastVisits(now)
+        && left.content().hasSameContentAs(now.content())
+        && left.otherKeys().equals(now.otherKeys());
+  }
+
+  private static int pastVisits(Link link) {
+    return FieldChecksums.pastVisits(link.metadata().baseline());
   }
 
   /** Returns whether a save has failed only because a fetched title was saved first. */

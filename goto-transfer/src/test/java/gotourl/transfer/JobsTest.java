@@ -435,7 +435,8 @@ class JobsTest {
       for (int i = 1; i <= 10; i++) {
         report.add(
             new RowReport(
-                new RowPosition(RowPosition.Unit.LINE, i), "a", Outcome.NEW, () -> "is new"));
+                new RowPosition(RowPosition.Unit.LINE, i), "a", Outcome.NEW, () -> "is new"),
+            false);
       }
     }
     assertThat(out.toString(StandardCharsets.UTF_8).lines().toList())

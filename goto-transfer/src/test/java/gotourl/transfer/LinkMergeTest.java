@@ -360,7 +360,7 @@ class LinkMergeTest {
     LinkContent ours = LinkContent.to("http://t1/");
     store.add(key("a"), ours.withSettings(ours.settings().withValidUntil(end)), AddOptions.DEFAULT);
 
-    assertThat(load(UPDATE, "code,url,clicks\na,http://t1/,5\n"))
+    assertThat(load(UPDATE, "code,url,clicks,expires\na,http://t1/,5,\n"))
         .containsExactly("replaced", "update-conflict [a, validUntil]");
     assertThat(load(UPDATE, row("a", "http://t2/")))
         .containsExactly("taken code-taken [http://t1/]");
@@ -519,7 +519,7 @@ class LinkMergeTest {
         .map(JsonTree::object)
         .map(line ->
             (line.getOrDefault("outcome", "")
-                    + (line.containsKey("code")
+                    + (line.containsKey("code") && !"replaced".equals(line.get("outcome"))
                         ? " " + line.get("code") + " " + line.get("values")
                         : ""))
                 .strip())

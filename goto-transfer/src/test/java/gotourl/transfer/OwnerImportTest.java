@@ -148,7 +148,7 @@ class OwnerImportTest {
   @ValueSource(
       strings = {
         "code,url\na,http://b/\n",
-        "code,url,owner,private\na,http://b/,,\n",
+        "code,url,private\na,http://b/,\n",
         "code,url,owner\na,http://b/,ben@example.org\n",
         "{\"shortCode\":\"a\",\"longUrl\":\"http://b/\"}\n"
       })

@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import gotourl.support.FakeShlink;
 import gotourl.support.Listings;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
+import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.remote.RemoteInstance;
 import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
@@ -18,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that exporting a remote server's links to a file and then importing that file gives the
@@ -89,6 +93,18 @@ class RemoteToExportTest {
     for (long number = 0; number < 300; number++) {
       assertThat(handedOn.visits(number)).isEqualTo(atOnce.visits(number));
     }
+  }
+
+  @Test
+  void aRelayedLinkChangesOnlyTheFieldsThatItsProductHas(@TempDir Path jobs) throws Exception {
+    reading.shlink.add(FakeShlink.Link.of("a", "https://example.org/", ShlinkFixture.later(1)));
+    ByteArrayOutputStream rows = new ByteArrayOutputStream();
+    new RemoteToExport(instance(), true, reading.pauses::add).run(rows, _ -> {});
+    RoundTrips server = new RoundTrips(new MemoryStore(), jobs);
+    server.load(OnConflict.KEEP, "code,url,title,note,enabled\na,https://example.org/,T,N,false\n");
+
+    assertThat(server.load(OnConflict.REPLACE, rows.toString(UTF_8)))
+        .containsExactly("replaced changed-fields [title, T, , forwardQuery, false, true]");
   }
 
   @Test

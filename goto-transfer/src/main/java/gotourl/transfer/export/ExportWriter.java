@@ -306,7 +306,12 @@ public final class ExportWriter {
 
   /** Writes a link that was read from another product, without validating it. */
   public void link(SourceLink link) throws IOException {
-    row(LINK, () -> members(link));
+    row(
+        LINK,
+        () -> {
+          members(link);
+          texts(ExportNames.FIELDS, link.stated().fields().stream().map(LinkField::label).toList());
+        });
   }
 
   /** Writes a past visit that was read from another product. Its link must be written later. */

@@ -1,24 +1,20 @@
 package gotourl.transfer.file;
 
-import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
+import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.FormatWriter;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SpreadsheetWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,24 +22,18 @@ import java.util.stream.Stream;
  * CsvSource} can read the file back, even if a spreadsheet has reordered its columns.
  *
  * <p>Redirect rules and passwords are not exported. Their columns only show whether a link has
- * them. An import rejects the rows of such links, because the imported link would redirect
- * elsewhere or be unprotected.
+ * them. An import keeps those of the existing link, and otherwise rejects the row, because the
+ * imported link would redirect elsewhere or be unprotected.
  *
  * <p>The click total is empty for an alias or a previous code, whose clicks count for its link.
  */
 public final class CsvLinkWriter implements FormatWriter {
 
-  /** Separates the tags in a cell. Tag names cannot contain this character. */
-  static final String TAG_SEPARATOR = ",";
-
-  /** Separates the items of lists other than tags, such as previous codes. */
-  static final String LIST_SEPARATOR = " ";
-
   /** The value of the state column for links in the trash. */
   static final String BINNED = LinkState.BINNED.label();
 
   /** The columns. The clicks follow {@code private}, so that later fields do not move them. */
-  private static final List<LinkField> COLUMNS =
+  static final List<LinkField> COLUMNS =
       LinkField.ALL.stream()
           .filter(field -> !field.access().isWriteOnly())
           .filter(field -> field != LinkField.AUTHOR && field != LinkField.CLICKS)
@@ -64,8 +54,7 @@ public final class CsvLinkWriter implements FormatWriter {
    * Creates a writer that leaves {@code out} open.
    *
    * @param clicks returns the click total of a link, or empty to leave its cell blank
-   * @param omissions receives a message for each password, rule set or private domain that is left
-   *     out
+   * @param omissions receives a message for each password or rule set that is left out
    */
   public CsvLinkWriter(
       OutputStream out,
@@ -84,23 +73,17 @@ public final class CsvLinkWriter implements FormatWriter {
     SpreadsheetWriter rows = new SpreadsheetWriter(out);
     rows.write(COLUMNS.stream().map(LinkField::label).toList());
 
-    Set<String> privateDomains = new HashSet<>();
     links.forEach((link, domain) -> {
-      if (domain.isPrivate() && privateDomains.add(domain.name())) {
-        omissions.accept(
-            "domain "
-                + QuotedText.of(domain.name())
-                + " is private, which the file does not record");
-      }
-      write(rows, link);
+      write(rows, link, domain.isPrivate());
       count[0]++;
     });
     rows.flush();
     return count[0];
   }
 
-  private void write(SpreadsheetWriter rows, Link link) throws IOException {
-    rows.write(COLUMNS.stream().map(column -> cell(column, link)).toList());
+  private void write(SpreadsheetWriter rows, Link link, boolean isInPrivateDomain)
+      throws IOException {
+    rows.write(COLUMNS.stream().map(column -> cell(column, link, isInPrivateDomain)).toList());
     if (link.isCurrentCode() && link.settings().password().isPresent()) {
       omissions.accept(named(link) + "its password was not exported");
     }
@@ -113,7 +96,11 @@ public final class CsvLinkWriter implements FormatWriter {
     return QuotedText.code(link.key().code()) + ": ";
   }
 
-  private String cell(LinkField column, Link link) {
+  private String cell(LinkField column, Link link, boolean isInPrivateDomain) {
+    // The file has no row for the domain, so its links would be public on another server.
+    if (column == LinkField.PRIVATE && isInPrivateDomain) {
+      return "true";
+    }
     if (column == LinkField.CLICKS) {
       OptionalLong total = clicks.apply(link);
       return total.isPresent() ? String.valueOf(total.getAsLong()) : "";
@@ -122,16 +109,10 @@ public final class CsvLinkWriter implements FormatWriter {
       int count = link.settings().rules().rules().size();
       return count == 0 ? "" : String.valueOf(count);
     }
-    if (column == LinkField.FORMER_CODES) {
-      return String.join(LIST_SEPARATOR, values.codes().previousCodes(link));
-    }
-    String separator = column == LinkField.TAGS ? TAG_SEPARATOR : LIST_SEPARATOR;
-    return switch (values.get(column, link)) {
-      case null -> "";
-      case Instant time -> Timestamp.of(time);
-      case List<?> items ->
-          items.stream().map(Object::toString).collect(Collectors.joining(separator));
-      case Object value -> value.toString();
-    };
+    return FieldValues.text(
+        column,
+        column == LinkField.FORMER_CODES
+            ? values.codes().previousCodes(link)
+            : values.get(column, link));
   }
 }

@@ -41,7 +41,7 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SourceDomain;
 import gotourl.transfer.model.SourceLink;
-import gotourl.transfer.model.SourceLink.SourceAccess;
+import gotourl.transfer.model.StatedFields;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -50,6 +50,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +105,8 @@ final class ExportLine {
   private List<String> previousCodes = List.of();
   private LinkSettings settings = LinkSettings.NONE;
   private LinkMetadata metadata = LinkMetadata.EMPTY;
-  private SourceAccess access = SourceAccess.UNSTATED;
+  private String ownerName = "";
+  private StatedFields stated = StatedFields.WHOLE;
   private boolean caseSensitive = true;
 
   /** The options of a domain, or {@code null} if the line has none. */
@@ -209,6 +211,12 @@ final class ExportLine {
     switch (member) {
       case BINNED -> settings = settings.withTrashed(values.flag(member));
       case UNDONE -> isUndone = values.flag(member);
+      case ExportNames.FIELDS -> {
+        List<String> names = values.texts(member);
+        stated =
+            StatedFields.NONE.and(
+                LinkField.ALL.stream().filter(it -> names.contains(it.label())).toList());
+      }
       case STATE ->
           settings = settings.withTrashed(values.text(member).equals(CsvLinkWriter.BINNED));
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
@@ -217,7 +225,7 @@ final class ExportLine {
       case OWNER_NAME, AUTHOR_NAME -> in.skipChildren(); // The API derives these.
       case PRIVATE -> {
         settings = settings.withPrivate(values.flag(member));
-        access = access.withPrivate(settings.isPrivate());
+        stated = stated.and(List.of(LinkField.PRIVATE));
       }
       case MOVED_TO -> settings = settings.withMovedTo(Optional.of(values.text(member)));
       case PASSWORD_HASH -> settings = settings.withPassword(Optional.of(values.password(member)));
@@ -237,7 +245,7 @@ final class ExportLine {
   private void owner(String text) {
     Optional<Owner> owner = Owner.parse(text);
     metadata = metadata.withOwner(owner.orElse(Owner.NONE));
-    access = access.withOwnerName(owner.isPresent() ? "" : text);
+    ownerName = owner.isPresent() ? "" : text;
   }
 
   private @Nullable Object value(String member, ValueType type) throws InvalidRowException {
@@ -387,7 +395,9 @@ final class ExportLine {
   private Row withoutPassword() throws InvalidRowException {
     settings = settings.withPassword(SourceLink.UNKNOWN_PASSWORD);
     String reason = " has a password that is not in the export; export again with -sensitive";
-    return new Row.Unreadable(place, QuotedText.code(code) + reason).about(link());
+    InvalidRowException fault = new InvalidRowException(QuotedText.code(code) + reason);
+    stated = stated.withWithheld(Map.of(LinkField.PASSWORD, fault));
+    return new Row.Unreadable(place, fault.reason()).about(link());
   }
 
   private Row refused() throws InvalidRowException {
@@ -430,13 +440,24 @@ final class ExportLine {
           origin.equals(ImportOrigin.LOCAL) ? ImportOrigin.LOCAL : origin,
           (int) author,
           List.of(),
-          access,
+          ownerName,
           LinkSettings.DEFAULT_STATUS,
           Optional.empty(),
-          false);
+          statedWithVersion());
     } catch (IllegalArgumentException e) {
       throw new InvalidRowException(QuotedText.code(code) + ": " + e.getMessage());
     }
+  }
+
+  /** An export omits the time of a change if it is the creation time. */
+  private StatedFields statedWithVersion() {
+    return seen.contains(VERSION)
+        ? stated
+            .with()
+            .version(OptionalInt.of((int) version))
+            .changed(changed.or(() -> created))
+            .build()
+        : changed.isEmpty() ? stated : stated.withChanged(changed);
   }
 
   private LinkMetadata markingFetchedTitle() {

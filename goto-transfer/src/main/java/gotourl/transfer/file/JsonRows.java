@@ -17,6 +17,7 @@ import gotourl.transfer.redirects.JsonMaps;
 import gotourl.transfer.redirects.Refusals;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -185,12 +186,14 @@ final class JsonRows {
     private final String[] cells = new String[columns.size()];
     private final Map<Integer, StringJoiner> lists = new HashMap<>();
     private final Map<Integer, List<String>> unread = new HashMap<>();
+    private final BitSet absent = new BitSet();
     private long chars;
     private String damage = "";
     private String condition = "";
 
     Cells() {
       Arrays.fill(cells, "");
+      absent.set(0, cells.length);
     }
 
     void readFields(JsonShape.Walk in) {
@@ -201,6 +204,9 @@ final class JsonRows {
       for (JsonToken token = in.next(); in.depth() >= depth; token = in.next()) {
         Node at = in.at();
         String value = value(token, at, in.in());
+        if (at.column() >= 0) {
+          absent.clear(at.column());
+        }
         if (isOwnField) {
           field = Objects.requireNonNull(in.name());
           if (!at.isItem() && !seen.add(at) && !isCellOf(at, value)) {
@@ -263,6 +269,7 @@ final class JsonRows {
 
     void put(int column, String value) {
       if (tryCount(value) && column >= 0) {
+        absent.clear(column);
         cells[column] = value;
       }
     }
@@ -300,7 +307,7 @@ final class JsonRows {
       } else if (!damage.isEmpty() && !code.isEmpty()) {
         damage = QuotedText.code(code) + ": " + damage;
       }
-      return new TableRow(line, List.of(cells), damage);
+      return new TableRow(line, List.of(cells), damage, List.of(), absent);
     }
   }
 

@@ -68,6 +68,7 @@ final class JsonShape {
 
   private final Node root = new Node();
   private final Map<String, Integer> columns = new LinkedHashMap<>();
+  private final Map<Node, String> emptyFields = new LinkedHashMap<>();
   private boolean hasMaps;
   private boolean hasText;
   private int links;
@@ -372,6 +373,8 @@ final class JsonShape {
       Node member = node.member(name);
       if (member.hasValue) {
         member.column = column(prefix + name);
+      } else if (member.names.isEmpty() && member.items == null) {
+        emptyFields.put(member, prefix + name);
       }
       addColumns(member, prefix + name + ".");
       if (member.items != null && (member.items.hasValue || !member.items.names.isEmpty())) {
@@ -381,10 +384,27 @@ final class JsonShape {
     }
   }
 
+  /** Appends a column for each field that is empty in all links, if that clears a link's value. */
+  void addEmptyColumns() {
+    emptyFields.forEach((node, path) -> {
+      String name = columnName(path);
+      Optional<TableColumn> known = TableColumn.named(name, false).filter(StatedCells::canClear);
+      if (known.isPresent()
+          && columns.keySet().stream()
+              .noneMatch(
+                  other -> !other.equals(name) && TableColumn.named(other, false).equals(known))) {
+        node.column = column(path);
+      }
+    });
+  }
+
   private int column(String path) {
+    return columns.computeIfAbsent(columnName(path), _ -> columns.size());
+  }
+
+  private static String columnName(String path) {
     String inner = path.startsWith(META) ? path.substring(META.length()) : path;
-    String name = INNER.getOrDefault(inner, inner);
-    return columns.computeIfAbsent(name, _ -> columns.size());
+    return INNER.getOrDefault(inner, inner);
   }
 
   private static void addItems(Node items, int column) {

@@ -94,6 +94,7 @@ final class JsonTable implements Table {
       if (!shape.findLinks(options) && (options.columns().isEmpty() || hasNames)) {
         var _ = shape.findUnknownLinks();
       }
+      shape.addEmptyColumns();
       rows = new JsonRows(shape, options);
       in = open(copy);
       return new JsonDocuments(in, isLines);

@@ -9,6 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ final class SpooledRows implements Closeable {
       out.writeBoolean(cell.hyperlink() != null);
       write(Objects.requireNonNullElse(cell.hyperlink(), ""));
     }
+    byte[] absent = row.absent().toByteArray();
+    out.writeInt(absent.length);
+    out.write(absent);
   }
 
   /** Writes raw chars to preserve the unpaired surrogates that mark invalid bytes. */
@@ -85,7 +89,8 @@ final class SpooledRows implements Closeable {
       sheetCells.add(
           new SheetCell(text, value, isApproximate, fault, hasHyperlink ? hyperlink : null));
     }
-    return new TableRow(line, cells, damage, sheetCells);
+    return new TableRow(
+        line, cells, damage, sheetCells, BitSet.valueOf(in.readNBytes(in.readInt())));
   }
 
   private static String read(DataInputStream in) throws IOException {

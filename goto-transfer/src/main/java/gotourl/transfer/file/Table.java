@@ -6,6 +6,7 @@ import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.workbook.SheetCell;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +50,24 @@ interface Table extends Closeable {
    * @param cells the cell texts; times without a zone are in {@link TextOptions#zone}
    * @param damage why the row cannot be read, or an empty string
    * @param sheetCells the same cells with formats and hyperlinks; empty except in workbooks
+   * @param absent the columns for which an object has no field, not even an empty one
    */
-  record TableRow(long line, List<String> cells, String damage, List<SheetCell> sheetCells) {
+  record TableRow(
+      long line, List<String> cells, String damage, List<SheetCell> sheetCells, BitSet absent) {
+
+    TableRow(long line, List<String> cells, String damage, List<SheetCell> sheetCells) {
+      this(line, cells, damage, sheetCells, new BitSet(0));
+    }
 
     TableRow(long line, List<String> cells, String damage) {
       this(line, cells, damage, List.of());
+    }
+
+    /**
+     * Returns whether the row has this cell. A workbook does not store a row's last empty cells.
+     */
+    boolean has(int index) {
+      return !absent.get(index) && (index < cells.size() || !sheetCells.isEmpty());
     }
 
     boolean hasHyperlink(int index) {

@@ -5,6 +5,7 @@ import gotourl.link.field.LinkField;
 import gotourl.text.Whitespace;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SourceLink;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -285,7 +287,8 @@ final class TableColumn implements Comparable<TableColumn> {
       add(
           FileKind.GOTO,
           Necessity.OPTIONAL,
-          (cell, link) -> link.version = SourceValue.between(1, Integer.MAX_VALUE, cell),
+          (cell, link) ->
+              link.version = OptionalInt.of(SourceValue.between(1, Integer.MAX_VALUE, cell)),
           "version");
   static final TableColumn CREATED_AT =
       add(
@@ -356,7 +359,7 @@ final class TableColumn implements Comparable<TableColumn> {
       add(
           FileKind.GOTO,
           Necessity.REQUIRED,
-          (cell, link) -> link.previousCodes = List.of(cell.split(CsvLinkWriter.LIST_SEPARATOR)),
+          (cell, link) -> link.previousCodes = List.of(cell.split(FieldValues.LIST_SEPARATOR)),
           "formerCodes");
 
   static final TableColumn OWNER =

@@ -25,9 +25,17 @@ import org.jspecify.annotations.Nullable;
 record TableHeader(
     Map<TableColumn, Integer> indexes, List<String> names, int rows, boolean isOurs) {
 
-  /** These columns together identify a Goto export, even after a spreadsheet has edited it. */
-  private static final Set<String> OURS =
-      Set.of("shortCode", "longUrl", "hasPassword", "visitsCounted");
+  /**
+   * Each of these sets identifies a Goto export beside its targets and codes, even after a
+   * spreadsheet's user has removed the other columns.
+   */
+  private static final List<Set<String>> OURS =
+      List.of(
+          Set.of("visitsCounted"),
+          Set.of("movedTo"),
+          Set.of("formerCodes"),
+          Set.of("version", "changedAt"),
+          Set.of("enabled", "state"));
 
   private static final Set<TableColumn> CODES =
       Set.of(TableColumn.CODE, TableColumn.SHORT_URL, TableColumn.CUSTOM_URL);
@@ -70,7 +78,10 @@ record TableHeader(
   static TableHeader of(List<String> cells, int rows, Set<TableColumn> mapped) {
     List<String> names = cells.stream().map(Whitespace::trim).toList();
     List<String> plain = names.stream().map(ColumnName::normalize).toList();
-    boolean isOurs = names.containsAll(OURS);
+    boolean isOurs =
+        names.contains("longUrl")
+            && (names.contains("shortCode") || names.contains("shortUrl"))
+            && OURS.stream().anyMatch(names::containsAll);
     int newest = plain.stream().mapToInt(TableColumn::generation).reduce(1, Math::max);
     // Generation 0 would take "link" for the target. ColumnCheck does so if "value" has no URLs.
     int generation = isKeyValue(plain) && hasLink(plain) ? 1 : 0;

@@ -12,10 +12,11 @@ import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.ExportedCells;
+import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SourceLink;
-import gotourl.transfer.model.SourceLink.SourceAccess;
 import gotourl.transfer.model.SourceLink.SourceName;
 import gotourl.transfer.model.SourceTime;
 import gotourl.transfer.model.SourceValue;
@@ -24,7 +25,9 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -102,6 +105,7 @@ final class TableLink {
   private final boolean isOurs;
 
   private final TableOptions options;
+  private final OwnUrls ownUrls;
   private final TableHeader header;
 
   /** The index of the cell that is being read. */
@@ -118,14 +122,16 @@ final class TableLink {
   List<String> tags = List.of();
   Optional<Instant> created = Optional.empty();
   Optional<Instant> changed = Optional.empty();
-  int version = 1;
+  OptionalInt version = OptionalInt.empty();
   int counted = UNKNOWN;
   List<String> previousCodes = List.of();
   final RedirectCells redirect = new RedirectCells();
   final UtmParameters utm = new UtmParameters();
+  final StatedCells stated = new StatedCells();
+  ExportedCells exported = ExportedCells.NONE;
   private LinkSettings settings = LinkSettings.NONE;
   private LinkMetadata metadata = LinkMetadata.EMPTY;
-  private SourceAccess access = SourceAccess.UNSTATED;
+  private String ownerName = "";
 
   /** The source's word for why the link is inactive, such as "deleted"; empty if it is active. */
   private String inactive = "";
@@ -137,6 +143,7 @@ final class TableLink {
   TableLink(TextOptions options, Optional<DateOrder> dates, TableHeader header) {
     this.zone = options.zone();
     this.options = options.table();
+    this.ownUrls = options.ownUrls();
     this.dates = dates;
     this.header = header;
     this.isOurs = header.isOurs();
@@ -171,7 +178,7 @@ final class TableLink {
           case INTEGER -> SourceValue.count(cell);
           case LINE, TEXT -> Whitespace.trim(cell);
           case TIME -> time(cell).orElse(null);
-          case LIST -> List.of(cell.split(CsvLinkWriter.LIST_SEPARATOR));
+          case LIST -> List.of(cell.split(FieldValues.LIST_SEPARATOR));
           case JSON -> throw new IllegalArgumentException(field + " needs its own parser");
         };
     Optional<String> violation = value == null ? Optional.empty() : field.type().violation(value);
@@ -187,12 +194,11 @@ final class TableLink {
     String text = Whitespace.trim(cell);
     Optional<Owner> owner = Owner.parse(text);
     metadata = metadata.withOwner(owner.orElse(Owner.NONE));
-    access = access.withOwnerName(owner.isPresent() ? "" : text);
+    ownerName = owner.isPresent() ? "" : text;
   }
 
   void setPrivate(boolean isPrivate) {
     settings = settings.withPrivate(settings.isPrivate() || isPrivate);
-    access = access.withPrivate(settings.isPrivate());
   }
 
   void visibility(String cell) throws InvalidRowException {
@@ -336,7 +342,12 @@ final class TableLink {
     List<String> customUrls = customUrl.isEmpty() ? List.of() : TagCell.parse(customUrl, false);
     ShortUrlText address = ShortUrlText.of(customUrls.isEmpty() ? shortUrl : customUrls.getFirst());
     String name = domain.isEmpty() && !isOurs ? host(given, address) : domain;
-    code = withSecretKey(code(given.code(), address.code()));
+    String path = address.code();
+    if (isOurs && ownUrls.contains(shortUrl)) {
+      path = Objects.requireNonNullElse(ownUrls.path().relativize("/" + path), path);
+      name = header.indexes().containsKey(TableColumn.DOMAIN) ? domain : address.host();
+    }
+    code = withSecretKey(code(given.code(), path));
     metadata = isArchived ? metadata.withArchived(true) : metadata;
     // In Goto's own files, an archived link is known to be active.
     if (isArchived
@@ -368,10 +379,10 @@ final class TableLink {
         origin(),
         LinkContent.NO_AUTHOR,
         otherNames(given, customUrls, host(given, address), linkDomain),
-        access,
+        ownerName,
         redirect.formerStatus(),
         Optional.empty(),
-        false);
+        stated.build(version, changed, exported));
   }
 
   private String withSecretKey(String name) {
@@ -427,10 +438,10 @@ final class TableLink {
     if (given.isEmpty() || path.isEmpty()) {
       return given.isEmpty() ? path : given;
     }
-    if (path.equals(given) || (!isOurs && path.endsWith("/" + given))) {
+    if (path.equals(given) || path.endsWith("/" + given)) {
       return given;
     }
-    if (customUrl.isEmpty()) {
+    if (customUrl.isEmpty() && !(isOurs && ExportedCells.isRewritten(path, given))) {
       warn(
           "used the code from the short URL instead of " + QuotedText.of(given),
           Code.IGNORED_VALUE.of(given));
@@ -446,7 +457,12 @@ final class TableLink {
     }
     ImportOrigin origin =
         new ImportOrigin(
-            ImportOrigin.NO_NUMBER, version, created, since, visitsCounted(), previousCodes);
+            ImportOrigin.NO_NUMBER,
+            version.orElse(1),
+            created,
+            since,
+            visitsCounted(),
+            previousCodes);
     // The store has a faster path for links with the shared instance.
     return origin.equals(ImportOrigin.LOCAL) ? ImportOrigin.LOCAL : origin;
   }
@@ -460,6 +476,9 @@ final class TableLink {
     if (isLimited && !isOurs) {
       return (int) Math.min(metadata.importedVisits(), settings.maxVisits());
     }
-    return isLimited && counted == UNKNOWN ? settings.maxVisits() : Math.max(counted, 0);
+    boolean isExported = version.isPresent() || created.isPresent();
+    return isLimited && isExported && counted == UNKNOWN
+        ? settings.maxVisits()
+        : Math.max(counted, 0);
   }
 }

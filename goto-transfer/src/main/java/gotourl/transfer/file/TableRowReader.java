@@ -1,12 +1,14 @@
 package gotourl.transfer.file;
 
 import gotourl.link.LinkSettings;
+import gotourl.link.field.LinkField;
 import gotourl.text.Utf16;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.file.TableHeader.Layout;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
@@ -14,6 +16,7 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.model.SourceTime;
 import gotourl.transfer.model.SourceValue;
+import gotourl.transfer.model.StatedFields;
 import gotourl.transfer.redirects.Redirect;
 import gotourl.transfer.redirects.RedirectRows;
 import java.time.Instant;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the rows of a table into links. {@link TableColumn} parses the cells. An invalid cell that
@@ -57,6 +61,8 @@ final class TableRowReader {
   /** The columns of short URLs that mostly have whole URLs, so that other text is suspect. */
   private final Set<TableColumn> mostlyUrls = new HashSet<>();
 
+  private @Nullable Layout lastLayout;
+  private Map<LinkField, Integer> exportedColumns = Map.of();
   private boolean isKutt;
   private boolean isShlink;
   private boolean hasCodes;
@@ -106,7 +112,7 @@ final class TableRowReader {
       rejectExtraCells(row, head);
       requireNumberedTarget(row, head);
       for (Map.Entry<TableColumn, Integer> column : layout.cells()) {
-        String cell = readCell(row, column, head, link);
+        String cell = readOrWithhold(row, column, head, link);
         if (DATES.contains(column.getKey())) {
           assumedZone.warning(row.place(), cell, options, dates).ifPresent(pending::add);
         }
@@ -125,10 +131,13 @@ final class TableRowReader {
       if (link.code.isEmpty() && link.shortUrl.isEmpty() && !(hasCodes && head.hasHeader())) {
         link.code = TargetCode.of(link.taggedTarget());
       }
+      link.exported = exportedCells(row, layout, link);
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
       if (isShlink) {
         built =
-            built.withSettings(each -> each.withForwardsQuery(true)).withIsForwardingAssumed(true);
+            built
+                .withSettings(each -> each.withForwardsQuery(true))
+                .withStated(built.stated().withAssumed(Set.of(LinkField.FORWARD_QUERY)));
       }
       hasLinks |= !built.isPartial();
       Optional<Redirect> rule =
@@ -136,6 +145,15 @@ final class TableRowReader {
               ? Optional.empty()
               : link.redirect.toRule(source, built, head.isRedirectList(), link);
       addWarnings(row, link);
+      if (!built.stated().withheld().isEmpty()) {
+        InvalidRowException fault = built.stated().withheld().values().iterator().next();
+        // A pattern's link is not complete yet, so it must not be taken for a valid one.
+        boolean isPattern = rule.isPresent() && !Redirect.isPlain(built.code(), built.target());
+        pending.add(
+            new Row.Unreadable(row.place(), fault.reason(), fault.diagnostic())
+                .about(isPattern ? built.withStated(StatedFields.NONE) : built));
+        return;
+      }
       if (ignored.drop(row, layout, link)) {
         pending.add(new Row.Changed(row.place()));
       }
@@ -156,6 +174,31 @@ final class TableRowReader {
           HAVE_LINKS.contains(fault.diagnostic().code())
               ? withLink(refused, row, layout, dates)
               : refused);
+    }
+  }
+
+  private ExportedCells exportedCells(TableRow row, Layout layout, TableLink link) {
+    if (!layout.equals(lastLayout)) {
+      lastLayout = layout;
+      exportedColumns = StatedCells.exportedColumns(layout);
+    }
+    return StatedCells.exported(row, exportedColumns, link, options.zone());
+  }
+
+  /** Works like {@link #readCell}, but passes over a value that the existing link may have. */
+  private String readOrWithhold(
+      TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
+      throws InvalidRowException {
+    try {
+      return readCell(row, column, head, link);
+    } catch (InvalidRowException fault) {
+      var named =
+          new InvalidRowException(link.messagePrefix() + fault.reason(), fault.diagnostic());
+      if (!link.stated.tryWithhold(column.getKey(), named, head.isOurs())) {
+        throw fault;
+      }
+      link.settings(UNREAD.getOrDefault(column.getKey(), UnaryOperator.identity()));
+      return "";
     }
   }
 
@@ -248,10 +291,14 @@ final class TableRowReader {
   private String readCell(
       TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
       throws InvalidRowException {
-    if (column.getValue() >= row.cells().size() || isNotNeeded(column.getKey(), row, head)) {
+    int index = column.getValue();
+    if (!row.has(index) || isNotNeeded(column.getKey(), row, head)) {
       return "";
     }
-    int index = column.getValue();
+    if (index >= row.cells().size()) {
+      link.stated.add(column.getKey(), "");
+      return "";
+    }
     String url = mostlyUrls.contains(column.getKey()) ? row.url(index) : "";
     if (!url.isEmpty() && !UrlColumns.SHORT_URL.matcher(url).matches()) {
       if (!isBareCode(url, column.getKey(), link)) {
@@ -265,7 +312,12 @@ final class TableRowReader {
     }
     link.cellIndex = column.getKey() == TableColumn.TARGET ? targets.choose(row, head) : index;
     String cell = cell(row, column.getKey(), link.cellIndex, head, link);
-    read(column.getKey(), cell, link);
+    // The error in a workbook's cell, such as #REF!, has been reported, and clears nothing.
+    if (row.sheetCells().isEmpty()
+        || !cell.isEmpty()
+        || row.sheetCells().get(index).fault().isEmpty()) {
+      read(column.getKey(), cell, link);
+    }
     return cell;
   }
 
@@ -298,11 +350,11 @@ final class TableRowReader {
   private static void read(TableColumn column, String cell, TableLink link)
       throws InvalidRowException {
     String value = link.isOurs() ? FormulaGuard.off(cell) : withoutPlaceholder(column, cell);
-    if (value.isBlank() && !column.keepsBlanks()) {
-      return;
-    }
     try {
-      column.read(value, link);
+      if (!value.isBlank() || column.keepsBlanks()) {
+        column.read(value, link);
+      }
+      link.stated.add(column, value);
     } catch (InvalidRowException fault) {
       if (!column.isOptional()) {
         throw new InvalidRowException(fault.reason() + link.howToIgnoreCell(), fault.diagnostic());

@@ -217,7 +217,7 @@ final class TableSource implements Source {
 
   /** If the row has an ambiguous date, reads ahead until another date reveals the order. */
   private void detectDateOrder(TableRow row, TableHeader head) throws IOException {
-    if (dates.isPresent() || head.isOurs()) {
+    if (dates.isPresent()) {
       return;
     }
     String date = ambiguousDate(row);
@@ -229,7 +229,8 @@ final class TableSource implements Source {
       aheadChars += later.chars();
       return dates.isEmpty() && aheadChars < MAX_AHEAD_CHARS;
     });
-    if (dates.isEmpty()) {
+    // An unedited date in Goto's own file is recognized in either order.
+    if (dates.isEmpty() && !head.isOurs()) {
       throw new AmbiguousDateException(row.place(), date);
     }
   }

@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.model.FieldValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringTokenizer;
@@ -29,7 +30,7 @@ final class TagCell {
     }
     List<String> names = new ArrayList<>();
     StringTokenizer each =
-        new StringTokenizer(cell, isOurs ? CsvLinkWriter.TAG_SEPARATOR : SEPARATORS);
+        new StringTokenizer(cell, isOurs ? FieldValues.TAG_SEPARATOR : SEPARATORS);
     while (each.hasMoreTokens()) {
       add(names, each.nextToken());
     }

@@ -64,6 +64,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     DUPLICATE_CODE,
     /** The value is the new short code. */
     RENAMED,
+    /** The values are the name, the old value and the new value of each changed field. */
+    CHANGED_FIELDS,
 
     // Warnings.
     /** The values are the row's other short URLs or codes, which are not imported. */
@@ -129,6 +131,10 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     STAYS_PUBLIC,
     /** The value is the short code of a link that is public in an outdated row. */
     STAYS_PRIVATE,
+    /** The values are the short code of a link edited since the export, and fields that stay. */
+    OUTDATED_ROW,
+    /** The values are the short code and the aliases that its row omits. */
+    ALIAS_KEPT,
     /** The value is the name of a domain that is private only in the source. */
     DOMAIN_STAYS_PUBLIC,
     /** The values are the short code of a recreated link and the ID of its share. */
@@ -280,11 +286,12 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
 
   /**
    * Limits the number and length of the values, because they come from the source. The option of a
-   * reading comes from the user, who must be able to pass it back.
+   * reading comes from the user, who must be able to pass it back. Changed values are valid, and
+   * may differ only at their ends.
    */
   public Diagnostic {
     values =
-        code == Code.POSSIBLE_READING
+        code == Code.POSSIBLE_READING || code == Code.CHANGED_FIELDS
             ? List.copyOf(values)
             : values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
   }

@@ -88,6 +88,9 @@ public final class ExportNames {
   /** Marks a link that an undo has moved to the trash, and that therefore hides no other link. */
   public static final String UNDONE = "undone";
 
+  /** Lists the fields that a link of another product states, so that it is not a whole link. */
+  public static final String FIELDS = "fields";
+
   public static final String STATE = "state";
   public static final String VISITS_COUNTED = "visitsCounted";
   public static final String HAS_PASSWORD = "hasPassword";
@@ -121,6 +124,7 @@ public final class ExportNames {
           TAGS,
           BINNED,
           UNDONE,
+          FIELDS,
           STATE,
           VISITS_COUNTED,
           HAS_PASSWORD,

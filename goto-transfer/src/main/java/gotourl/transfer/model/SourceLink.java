@@ -28,11 +28,12 @@ import java.util.function.UnaryOperator;
  *     LinkContent#NO_AUTHOR}
  * @param otherNames further codes in the same row. Unlike the aliases in {@code metadata}, they
  *     have no rows of their own.
+ * @param ownerName an owner that is neither {@code user:ID} nor {@code group:NAME}, which the
+ *     import looks up as an email address; empty if there is none
  * @param formerStatus the status that the source answered with, if it is known and not part of the
  *     settings; otherwise {@link LinkSettings#DEFAULT_STATUS}
  * @param aliasOf the site's main host, if this link only repeats one of its links on another host
- * @param isForwardingAssumed whether query forwarding is only the default of the source's product,
- *     so that an existing link keeps its own setting
+ * @param stated what the row says about an existing link
  */
 @RecordBuilder
 public record SourceLink(
@@ -48,10 +49,10 @@ public record SourceLink(
     ImportOrigin origin,
     int author,
     List<SourceName> otherNames,
-    SourceAccess access,
+    String ownerName,
     int formerStatus,
     Optional<String> aliasOf,
-    boolean isForwardingAssumed)
+    StatedFields stated)
     implements SourceLinkBuilder.With {
 
   /**
@@ -88,10 +89,25 @@ public record SourceLink(
         ImportOrigin.LOCAL,
         LinkContent.NO_AUTHOR,
         List.of(),
-        SourceAccess.UNSTATED,
+        "",
         LinkSettings.DEFAULT_STATUS,
         Optional.empty(),
-        false);
+        StatedFields.NONE);
+  }
+
+  /** Returns the blank link of a redirect rule, which says how its requests are redirected. */
+  public static SourceLink ofRule() {
+    return of("", "")
+        .stating(
+            LinkField.REDIRECT_STATUS,
+            LinkField.FORWARD_QUERY,
+            LinkField.EXTRA_PATH,
+            LinkField.TEMPLATE);
+  }
+
+  /** Returns a copy that states these fields even if they have their defaults. */
+  public SourceLink stating(LinkField... fields) {
+    return withStated(stated.and(List.of(fields)));
   }
 
   int footprint() {
@@ -99,7 +115,10 @@ public record SourceLink(
     bytes += Footprint.of(title) + Footprint.of(note) + Footprint.of(tags);
     bytes += Footprint.of(origin.previousCodes()) + settings.movedTo().map(Footprint::of).orElse(0);
     bytes += Footprint.of(metadata.aliases());
-    bytes += Footprint.of(metadata.owner().text()) + Footprint.of(access.ownerName());
+    bytes +=
+        Footprint.of(metadata.owner().text())
+            + Footprint.of(ownerName)
+            + stated.cells().footprint();
     for (SourceName name : otherNames) {
       bytes += Footprint.of(name.code()) + Footprint.of(name.domain());
     }
@@ -119,7 +138,11 @@ public record SourceLink(
 
   /** Returns the same link under one of its {@link #otherNames}, without its visit count. */
   public SourceLink copyAs(SourceName name) {
-    return withCode(name.code()).withDomain(name.domain()).withVisits(0).withOtherNames(List.of());
+    return withCode(name.code())
+        .withDomain(name.domain())
+        .withVisits(0)
+        .withOtherNames(List.of())
+        .withStated(stated.withCells(ExportedCells.NONE));
   }
 
   public SourceLink withSettings(UnaryOperator<LinkSettings> change) {
@@ -128,11 +151,6 @@ public record SourceLink(
 
   public SourceLink withVisits(long count) {
     return withMetadata(metadata.withImportedVisits(Math.max(0, count)));
-  }
-
-  /** Returns a copy with an owner that the import looks up as an email address. */
-  public SourceLink withOwnerName(String name) {
-    return withAccess(access.withOwnerName(name));
   }
 
   public SourceLink withOwner(Owner owner) {
@@ -173,27 +191,6 @@ public record SourceLink(
                   ? QuotedText.code(code) + ": "
                   : QuotedText.code(code) + " on " + QuotedText.of(domain) + ": ";
       return new Row.Unreadable(place, named + fault.reason(), fault.diagnostic());
-    }
-  }
-
-  /**
-   * What a source says about a link's owner and visibility, beyond the values that can be stored.
-   *
-   * @param ownerName an owner that is neither {@code user:ID} nor {@code group:NAME}, which the
-   *     import looks up as an email address; empty if there is none
-   * @param isExplicitlyPublic whether the source states that the link is not private
-   */
-  public record SourceAccess(String ownerName, boolean isExplicitlyPublic) {
-
-    public static final SourceAccess UNSTATED = new SourceAccess("", false);
-
-    public SourceAccess withOwnerName(String other) {
-      return new SourceAccess(other, isExplicitlyPublic);
-    }
-
-    /** Records the value that the source gives for {@code private}. */
-    public SourceAccess withPrivate(boolean isPrivate) {
-      return new SourceAccess(ownerName, !isPrivate);
     }
   }
 }

@@ -2,6 +2,7 @@ package gotourl.transfer.model;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Parses numbers and booleans in the formats of other programs. */
@@ -18,6 +19,22 @@ public final class SourceValue {
 
   /** Matches a large number in Excel's scientific notation, such as {@code 1.2E+11}. */
   private static final Pattern EXPONENT = Pattern.compile("\\d(?:[.,]\\d{1,9})?[eE]\\+?\\d{1,2}");
+
+  private static final Set<String> TRUE =
+      Set.of(
+          """
+          true t yes y on 1 1.0 x ja oui si sí wahr vrai verdadero vero waar verdadeiro prawda pravda
+          sant sand sann tosi igaz doğru истина\
+          """
+              .split("[ \n]"));
+
+  private static final Set<String> FALSE =
+      Set.of(
+          """
+          false f no n off 0 0.0 nein non nee falsch faux falso onwaar fałsz nepravda falskt falsk
+          usann epätosi hamis yanliş ложь\
+          """
+              .split("[ \n]"));
 
   private SourceValue() {}
 
@@ -79,31 +96,12 @@ public final class SourceValue {
     }
   }
 
-  /**
-   * Parses a boolean, including PostgreSQL's format and the German, French, Spanish, Italian and
-   * Dutch words.
-   */
+  /** Parses a boolean, including PostgreSQL's format and the words of spreadsheets. */
   public static boolean flag(String text) throws InvalidRowException {
-    return switch (text.strip().toLowerCase(Locale.ROOT)) {
-      case "true",
-          "t",
-          "yes",
-          "y",
-          "on",
-          "1",
-          "1.0",
-          "x",
-          "wahr",
-          "vrai",
-          "verdadero",
-          "vero",
-          "waar" ->
-          true;
-      case "ja", "oui", "si", "sí" -> true;
-      case "false", "f", "no", "n", "off", "0", "0.0", "falsch", "faux", "falso", "onwaar" -> false;
-      case "nein", "non", "nee" -> false;
-      default ->
-          throw new InvalidRowException(QuotedText.of(text.strip()) + " must be true or false");
-    };
+    String word = text.strip().toLowerCase(Locale.ROOT);
+    if (!TRUE.contains(word) && !FALSE.contains(word)) {
+      throw new InvalidRowException(QuotedText.of(text.strip()) + " must be true or false");
+    }
+    return TRUE.contains(word);
   }
 }

@@ -191,7 +191,7 @@ final class ApacheScope {
   private void release(Rule rule, Precedence order, RedirectRows rows) {
     try {
       Redirect redirect = rule.parse();
-      SourceLink main = SourceLink.of("", "").withDomain(hosts.getFirst());
+      SourceLink main = SourceLink.ofRule().withDomain(hosts.getFirst());
       rows.add(rule.line.position(), redirect, main, order);
       for (String host : hosts.subList(1, hosts.size())) {
         SourceLink alias = main.withDomain(host).withAliasOf(Optional.of(main.domain()));

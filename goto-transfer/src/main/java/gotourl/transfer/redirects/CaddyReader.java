@@ -236,7 +236,7 @@ final class CaddyReader implements RuleReader {
         rows.add(
             node.line().position(),
             rule,
-            SourceLink.of("", "").withDomain(match.host()),
+            SourceLink.ofRule().withDomain(match.host()),
             block.isRoute() ? Precedence.FIRST_MATCH : Precedence.LONGEST_MATCH);
       } catch (InvalidRowException reason) {
         rows.refuse(node.line().position(), match.path(), reason);

@@ -87,7 +87,9 @@ public final class GolinkFormat implements RuleFormat.Json {
   }
 
   private SourceLink link(String target, LinkSettings settings) throws InvalidRowException {
-    return SourceLink.of("", target.isEmpty() ? "" : absolute(target)).withSettings(_ -> settings);
+    return SourceLink.ofRule()
+        .withTarget(target.isEmpty() ? "" : absolute(target))
+        .withSettings(_ -> settings);
   }
 
   /** Resolves a target such as {@code wiki} or {@code /wiki}, which names another go link. */

@@ -2,6 +2,7 @@ package gotourl.transfer.redirects;
 
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkSettings.ExtraPath;
+import gotourl.link.field.LinkField;
 import gotourl.link.url.UrlTemplate;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.SourceLink;
@@ -109,9 +110,10 @@ record LinkRoute(SourceLink link, Origin origin, @Nullable String segments, @Nul
     }
     ExtraPath extraPath = extraPath();
     String template = segments == null && extraPath == ExtraPath.NONE ? rest : segments;
-    return link.withSettings(settings ->
-        settings
-            .withExtraPath(extraPath)
-            .withTemplate(Optional.ofNullable(template).map(UrlTemplate::of)));
+    return link.stating(LinkField.EXTRA_PATH, LinkField.TEMPLATE)
+        .withSettings(settings ->
+            settings
+                .withExtraPath(extraPath)
+                .withTemplate(Optional.ofNullable(template).map(UrlTemplate::of)));
   }
 }

@@ -136,7 +136,7 @@ final class NginxExportRules {
             target.group(3),
             Integer.parseInt(target.group(1)),
             !target.group(2).isEmpty());
-    rows.add(directive.position(), rule, SourceLink.of("", "").withDomain(domain));
+    rows.add(directive.position(), rule, SourceLink.ofRule().withDomain(domain));
   }
 
   private static void refuse(Directive directive, String reason, RedirectRows rows) {

@@ -84,7 +84,7 @@ public final class RedirectRows {
 
   /** Adds a rule, or its refusal if no link can stand for it. */
   public void add(RowPosition position, Redirect rule) {
-    add(position, rule, SourceLink.of("", ""));
+    add(position, rule, SourceLink.ofRule());
   }
 
   /** Adds a rule whose link gets its title, dates and other values from {@code details}. */

@@ -1,5 +1,6 @@
 package gotourl.transfer.redirects;
 
+import gotourl.link.field.LinkField;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonMembers;
@@ -80,7 +81,8 @@ public final class RedirectionFormat implements RuleFormat.Json {
           "the link was skipped because it is disabled", Code.INACTIVE.of());
     }
     SourceLink details =
-        rule.withVisits(SourceLink.of("", ""), "hits", source(rule), rows)
+        rule.withVisits(SourceLink.ofRule(), "hits", source(rule), rows)
+            .stating(LinkField.TITLE, LinkField.ENABLED)
             .withTitle(rule.firstText("title"))
             .withSettings(settings -> settings.withEnabled(isEnabled));
     if (!isEnabled) {

@@ -65,7 +65,7 @@ public final class TrottoFormat implements RuleFormat.Json {
     }
     Redirect redirect =
         new Redirect(keyword, Syntax.LITERAL, fields.text("destination_url"), STATUS, false);
-    SourceLink details = rule.withCreated(SourceLink.of("", ""), "created", keyword, rows);
+    SourceLink details = rule.withCreated(SourceLink.ofRule(), "created", keyword, rows);
     details = rule.withOwner(details, "owner", keyword, rows);
     rows.add(
         rule.position(),

@@ -1,5 +1,6 @@
 package gotourl.transfer.remote;
 
+import gotourl.link.field.LinkField;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonMembers;
@@ -109,6 +110,8 @@ final class KuttSource implements Source {
     boolean enabled = !link.flag("banned", false);
     return SourceLink.of(
             link.text("address"), SourceValue.withPercentSignsEscaped(link.text("target")))
+        .stating(
+            LinkField.NOTE, LinkField.ENABLED, LinkField.VALID_UNTIL, LinkField.IMPORTED_VISITS)
         .withDomain(domain(link))
         .withNote(optional.read(() -> link.text("description"), ""))
         .withSettings(settings -> settings.withEnabled(enabled).withValidUntil(until))

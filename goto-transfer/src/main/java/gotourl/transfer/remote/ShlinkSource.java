@@ -1,6 +1,7 @@
 package gotourl.transfer.remote;
 
 import gotourl.click.Orphan;
+import gotourl.link.field.LinkField;
 import gotourl.text.Plural;
 import gotourl.transfer.click.PastVisits;
 import gotourl.transfer.model.InvalidRowException;
@@ -223,6 +224,16 @@ final class ShlinkSource implements Source {
                     : link.count("visitsCount"),
             (long) maxVisits);
     return SourceLink.of(link.text("shortCode"), link.text("longUrl"))
+        .stating(
+            LinkField.TITLE,
+            LinkField.TAGS,
+            LinkField.VALID_SINCE,
+            LinkField.VALID_UNTIL,
+            LinkField.MAX_VISITS,
+            LinkField.CRAWLABLE,
+            LinkField.FORWARD_QUERY,
+            LinkField.RULES,
+            LinkField.IMPORTED_VISITS)
         .withDomain(ShlinkDomains.host(link.text("domain")))
         .withTitle(optional.read(() -> link.text("title"), ""))
         .withTags(optional.read(() -> link.texts("tags"), List.<String>of()))

@@ -8,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
 import gotourl.transfer.model.Row;
-import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.RowText;
-import gotourl.transfer.model.SourceLink;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -413,11 +411,12 @@ class CsvSourceTest {
     assertThat(RowText.rows(new CsvSource(new WindowStream(window), TextOptions.DEFAULT)))
         .hasSize(20_000)
         .last()
-        .hasToString(
-            new Row.Read(
-                    new RowPosition(RowPosition.Unit.LINE, 40_000),
-                    SourceLink.of("a", "u").withNote("long\n"))
-                .toString());
+        .isInstanceOfSatisfying(
+            Row.Read.class,
+            row -> {
+              assertThat(row.position()).hasToString("line 40000");
+              assertThat(row.link().note()).isEqualTo("long\n");
+            });
   }
 
   private static boolean isOurs(String text) throws IOException {

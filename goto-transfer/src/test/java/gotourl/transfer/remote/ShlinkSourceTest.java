@@ -10,6 +10,7 @@ import gotourl.support.FakeShlink.Link;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Rows;
 import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.StatedFields;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -46,6 +47,7 @@ class ShlinkSourceTest {
             .at("example.com"));
 
     assertThat(Rows.links(reading.rows()))
+        .map(link -> link.withStated(StatedFields.NONE))
         .containsExactly(
             SourceLink.of("12C18", "https://store.steampowered.com")
                 .withDomain("example.com")
@@ -67,6 +69,7 @@ class ShlinkSourceTest {
     reading.shlink.add(Link.of("a", "https://example.org", BEGINNING));
 
     assertThat(Rows.links(reading.rows()))
+        .map(link -> link.withStated(StatedFields.NONE))
         .containsExactly(
             SourceLink.of("a", "https://example.org")
                 .withSettings(settings -> settings.withForwardsQuery(true))

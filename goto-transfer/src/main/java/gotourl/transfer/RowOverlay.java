@@ -1,0 +1,96 @@
+package gotourl.transfer;
+
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkState;
+import gotourl.link.field.LinkField;
+import gotourl.transfer.LinkValidator.Valid;
+import gotourl.transfer.model.ExportedCells;
+import gotourl.transfer.model.FieldValues;
+import gotourl.transfer.model.StatedFields;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An existing link with the values that a row states.
+ *
+ * @param taken the fields whose values come from the row
+ * @param guarded the fields that an outdated row would clear, and that the link keeps
+ */
+record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<LinkField> guarded) {
+
+  /**
+   * What an old table would remove only because it is old. A whole link is a backup, which is meant
+   * to bring back everything but an open door.
+   */
+  private static final Set<LinkField> GUARDED_IN_TABLES =
+      EnumSet.of(LinkField.STATE, LinkField.ENABLED, LinkField.RULES);
+
+  /**
+   * Lays the row over the link. The link keeps its visit total, which {@link ImportedTotals} sets.
+   *
+   * @param state the link's state, without regard to its visits
+   */
+  static RowOverlay of(Valid row, Link link, LinkState state, boolean isInPrivateDomain) {
+    StatedFields stated = row.stated();
+    RowAge age = RowAge.of(stated, link);
+    LinkContent own = link.content();
+    LinkContent content = row.content().keepingCodesOf(link);
+    Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
+    List<LinkField> guarded = new ArrayList<>();
+    for (LinkField field : FieldChecksums.FIELDS) {
+      if (stated.states(field, row.content())) {
+        taken.add(field);
+      }
+      if (FieldValues.isSame(field, content, own)) {
+        continue;
+      }
+      if (taken.contains(field)
+          && FieldValues.isDefault(field, content)
+          && isGuarded(field, stated, age)) {
+        taken.remove(field);
+        guarded.add(field);
+      }
+      if (!taken.contains(field) || isUnedited(field, stated, own, state, isInPrivateDomain)) {
+        content = FieldValues.copy(field, own, content);
+      }
+    }
+    // A replacement counts as an edit, because its file may be a correction rather than the source.
+    LinkMetadata metadata =
+        content
+            .metadata()
+            .withBaseline(own.metadata().baseline())
+            .withImportedVisits(own.metadata().importedVisits());
+    // A row that repeats the link's title does not make it a typed one.
+    LinkMetadata marked = metadata.withFetchedTitle(own.metadata().fetchedTitle());
+    content = content.withMetadata(marked.fetchedTitle().isPresent() ? marked : metadata);
+    return new RowOverlay(content, age, taken, guarded);
+  }
+
+  /**
+   * Goto's CSV files and API responses have {@code false} for each link that was public at the
+   * time. That value is a request only if someone must have written it.
+   */
+  private static boolean isGuarded(LinkField field, StatedFields stated, RowAge age) {
+    return field == LinkField.PRIVATE
+        ? age == RowAge.OLDER || age == RowAge.OTHER
+        : age == RowAge.OLDER
+            && (field == LinkField.PASSWORD
+                || (!stated.isWhole() && GUARDED_IN_TABLES.contains(field)));
+  }
+
+  private static boolean isUnedited(
+      LinkField field, StatedFields row, LinkContent link, LinkState state, boolean isPrivate) {
+    ExportedCells cells = row.cells();
+    return switch (field) {
+      case STATE, RULES, PASSWORD -> false; // These cells do not hold the field's value.
+      case PRIVATE -> cells.shows(field, isPrivate || link.settings().isPrivate());
+      // Without its neighbors, "state" is read as another product's status.
+      case ENABLED -> !cells.has(field) && cells.shows(LinkField.STATE, state.label());
+      default -> cells.shows(field, FieldValues.get(field, link));
+    };
+  }
+}

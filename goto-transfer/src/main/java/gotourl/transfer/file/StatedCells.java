@@ -1,0 +1,119 @@
+package gotourl.transfer.file;
+
+import gotourl.link.field.LinkField;
+import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.TableHeader.Layout;
+import gotourl.transfer.model.ExportedCells;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.StatedFields;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Collects what the cells of one row say about an existing link. */
+final class StatedCells {
+
+  /** The field that each column states. Most columns have the name of theirs. */
+  private static final Map<TableColumn, LinkField> FIELDS = new HashMap<>();
+
+  static {
+    for (LinkField field : LinkField.ALL) {
+      Stream.of(TableColumn.values())
+          .filter(column -> column.label().equals(field.label()))
+          .forEach(column -> FIELDS.put(column, field));
+    }
+    FIELDS.putAll(
+        Map.of(
+            TableColumn.HAS_PASSWORD, LinkField.PASSWORD,
+            TableColumn.ARCHIVE_ON, LinkField.VALID_UNTIL,
+            TableColumn.TTL, LinkField.VALID_UNTIL,
+            TableColumn.STATUS_CODE, LinkField.REDIRECT_STATUS,
+            TableColumn.STATUS, LinkField.ENABLED,
+            TableColumn.DELETED, LinkField.ENABLED,
+            TableColumn.DISABLED, LinkField.ENABLED,
+            TableColumn.BANNED, LinkField.ENABLED,
+            TableColumn.EXPIRED, LinkField.ENABLED));
+  }
+
+  /** The fields that an empty cell does not clear, because that would open the link to visitors. */
+  private static final Set<LinkField> NEED_A_VALUE =
+      EnumSet.of(LinkField.ENABLED, LinkField.STATE, LinkField.PRIVATE, LinkField.PASSWORD);
+
+  private final Set<LinkField> fields = EnumSet.noneOf(LinkField.class);
+  private Map<LinkField, InvalidRowException> withheld = Map.of();
+
+  /** Returns whether an empty cell in this column clears a field. */
+  static boolean canClear(TableColumn column) {
+    LinkField field = FIELDS.get(column);
+    return field != null && field.access().isClearable() && !NEED_A_VALUE.contains(field);
+  }
+
+  /** Notes a valid cell. An HTTP status does not say that a link is enabled. */
+  void add(TableColumn column, String cell) {
+    LinkField field = FIELDS.get(column);
+    if (field != null
+        && !(cell.isBlank() && NEED_A_VALUE.contains(field))
+        && !(column == TableColumn.STATUS && RedirectCells.isStatus(cell))) {
+      fields.add(field);
+    }
+  }
+
+  /** Notes a cell that rejects its row, unless the link already has the cell's value. */
+  boolean tryWithhold(TableColumn column, InvalidRowException fault, boolean isOurs) {
+    boolean canBeKept =
+        switch (fault.diagnostic().code()) {
+          case PASSWORD_MISSING -> column == TableColumn.HAS_PASSWORD;
+          case RULES_MISSING -> true;
+          default ->
+              isOurs && (column == TableColumn.VALID_SINCE || column == TableColumn.VALID_UNTIL);
+        };
+    if (canBeKept) {
+      withheld = withheld.isEmpty() ? new EnumMap<>(LinkField.class) : withheld;
+      withheld.put(FIELDS.get(column), fault);
+    }
+    return canBeKept;
+  }
+
+  StatedFields build(OptionalInt version, Optional<Instant> changed, ExportedCells cells) {
+    return new StatedFields(fields, Set.of(), withheld, false, version, changed, cells);
+  }
+
+  /** Returns the indexes of the export's columns, or none if the table is another product's. */
+  static Map<LinkField, Integer> exportedColumns(Layout layout) {
+    Map<LinkField, Integer> indexes = new EnumMap<>(LinkField.class);
+    for (Map.Entry<TableColumn, Integer> cell : layout.cells()) {
+      String name = layout.header().name(cell.getValue());
+      Optional<LinkField> field =
+          CsvLinkWriter.COLUMNS.stream().filter(each -> each.label().equals(name)).findAny();
+      if (field.isPresent() && cell.getKey().rank(name) >= 0) {
+        indexes.put(field.get(), cell.getValue());
+      } else if (!layout.header().isOurs()) {
+        return Map.of();
+      }
+    }
+    return indexes;
+  }
+
+  /** Returns the row's cells in those columns. Other cells may have added to its target. */
+  static ExportedCells exported(
+      TableRow row, Map<LinkField, Integer> columns, TableLink link, ZoneId zone) {
+    if (columns.isEmpty()) {
+      return ExportedCells.NONE;
+    }
+    Map<LinkField, String> cells = new EnumMap<>(LinkField.class);
+    columns.forEach((field, index) -> {
+      if (index < row.cells().size()) {
+        cells.put(
+            field, field == LinkField.LONG_URL ? link.taggedTarget() : row.cells().get(index));
+      }
+    });
+    return new ExportedCells(cells, link.isOurs(), zone);
+  }
+}

@@ -1,0 +1,87 @@
+package gotourl.transfer.model;
+
+import gotourl.link.LinkContent;
+import gotourl.link.field.LinkField;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * What a row says about a link that already exists. The link keeps every field that the row does
+ * not state. See {@link FieldValues} for the fields.
+ *
+ * @param fields the fields that the row states even if it gives them their default. It also states
+ *     each field to which it gives another value.
+ * @param assumed the fields whose values are only the defaults of the source's product
+ * @param withheld the fields that have a value which the row does not reveal, each with the reason
+ *     for rejecting the row. Their values in the row are placeholders, which must never be saved.
+ * @param isWhole whether the row is a whole link in Goto's NDJSON
+ * @param version the version of the link that Goto has exported as this row
+ * @param changed when that version was saved
+ */
+@RecordBuilder
+public record StatedFields(
+    Set<LinkField> fields,
+    Set<LinkField> assumed,
+    Map<LinkField, InvalidRowException> withheld,
+    boolean isWhole,
+    OptionalInt version,
+    Optional<Instant> changed,
+    ExportedCells cells)
+    implements StatedFieldsBuilder.With {
+
+  public static final StatedFields NONE =
+      new StatedFields(
+          Set.of(),
+          Set.of(),
+          Map.of(),
+          false,
+          OptionalInt.empty(),
+          Optional.empty(),
+          ExportedCells.NONE);
+
+  /** A whole link loses its owner or becomes public only if its row names that field. */
+  public static final StatedFields WHOLE =
+      NONE.withIsWhole(true).and(LinkField.ALL).without(LinkField.OWNER).without(LinkField.PRIVATE);
+
+  public StatedFields and(Collection<LinkField> more) {
+    Set<LinkField> all = EnumSet.noneOf(LinkField.class);
+    all.addAll(fields);
+    all.addAll(more);
+    return withFields(all);
+  }
+
+  public StatedFields without(LinkField field) {
+    Set<LinkField> rest = and(List.of()).fields;
+    rest.remove(field);
+    return withFields(rest);
+  }
+
+  /** Returns whether a row with this content states the field. */
+  public boolean states(LinkField field, LinkContent row) {
+    return !assumed.contains(field)
+        && !withheld.containsKey(field)
+        && (fields.contains(field) || !FieldValues.isDefault(field, row));
+  }
+
+  /** Returns the reason for rejecting the row, unless the link has all withheld values. */
+  public Optional<InvalidRowException> lackedBy(LinkContent link) {
+    return withheld.entrySet().stream()
+        .filter(each -> !hasWithheld(link, each.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  /** A date is withheld if its cell is ambiguous, and one reading of it must be the link's. */
+  private boolean hasWithheld(LinkContent link, LinkField field) {
+    return field == LinkField.PASSWORD || field == LinkField.RULES
+        ? !FieldValues.isDefault(field, link)
+        : cells.shows(field, FieldValues.get(field, link));
+  }
+}
