@@ -153,9 +153,8 @@ browserTest('a campaign sheet without codes becomes tagged links', async ({ page
     'url,utm_source\nhttps://example.org/sale,mail\nhttps://example.org/sale,poster\n',
   );
   await page.getByRole('button', { name: 'Generate short codes' }).click();
-  await page.locator('.notice.warning').getByText('“utm_source”').waitFor();
-  await column(page, 'utm_source').selectOption('UTM source');
   await page.getByRole('row', { name: /sale\?utm_source=poster.*new/ }).waitFor();
+  assert.equal(await column(page, 'utm_source').inputValue(), 'utmSource');
   await page.getByText('Each link gets a new short code.').waitFor();
   assert.deepEqual(await warnings(page), []);
   assert.deepEqual(await axeViolations(page), []);

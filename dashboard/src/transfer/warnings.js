@@ -98,7 +98,7 @@ export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts
 export function remarks(rows, reading, hasLinks) {
   const named = [
     ...valuesWith(rows, 'ignored-setting'),
-    ...rows.flatMap(({ code, values = [] }) => (code === 'ignored-flags' || code === 'ignored-utm' ? values : [])),
+    ...rows.flatMap(({ code, values = [] }) => (code === 'ignored-flags' ? values : [])),
     ...(reading?.columns ?? []).flatMap(({ name, position, field }) =>
       field === 'unused' ? [name, `${position}`] : [],
     ),

@@ -148,8 +148,6 @@ export const CODES = {
     `Das Feld ${quoted([field ?? ''])} wird nicht importiert. Einige Links leiten möglicherweise anders weiter. Betroffene Links: ${links}.`,
   'ignored-flags': (names) =>
     `Diese Felder sind bei einigen Links aktiviert, werden aber nicht importiert: ${quoted(names)}. Möglicherweise beschränken sie den Zugriff oder ändern eine Weiterleitung.`,
-  'ignored-utm': (names) =>
-    `Die UTM-Parameter in diesen Spalten werden nicht an die Ziel-URLs angehängt: ${quoted(names)}. Um einen anzuhängen, wählen Sie sein Feld in der Vorschau.`,
   'partial-list': () =>
     'Die Datei enthält nur einen Teil einer längeren Liste. Alle Seiten müssen in einer Datei stehen.',
   'file-truncated': () => 'Die Datei endet zu früh. Möglicherweise fehlen Links.',

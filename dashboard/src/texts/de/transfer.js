@@ -199,6 +199,7 @@ export const transfer = {
       utmCampaign: 'UTM-Kampagne',
       utmTerm: 'UTM-Suchbegriff',
       utmContent: 'UTM-Inhalt',
+      utmId: 'UTM-ID',
       disabled: 'Deaktiviert',
       deleted: 'Gelöscht',
       expired: 'Abgelaufen',

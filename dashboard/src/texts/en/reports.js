@@ -137,8 +137,6 @@ const CODES = {
     `The field ${quoted([field ?? ''])} is not imported, so some links may redirect differently. Affected links: ${links}.`,
   'ignored-flags': (names) =>
     `These fields are turned on for some links, but are not imported: ${quoted(names)}. Check whether they restrict access or change a redirect.`,
-  'ignored-utm': (names) =>
-    `The UTM parameters in these columns are not added to the destination URLs: ${quoted(names)}. To add one, select its field in the preview.`,
   'partial-list': () => 'The file is only part of a longer list. Put all pages into one file.',
   'file-truncated': () => 'The file ends too early. Some links may be missing.',
   'target-column': (name) => `Destination URLs are read from the column ${quoted(name)}.`,

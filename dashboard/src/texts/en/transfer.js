@@ -184,6 +184,7 @@ export const transfer = {
       utmCampaign: 'UTM campaign',
       utmTerm: 'UTM term',
       utmContent: 'UTM content',
+      utmId: 'UTM ID',
       disabled: 'Disabled',
       deleted: 'Deleted',
       expired: 'Expired',

@@ -145,8 +145,6 @@ export const CODES = {
     `El campo ${quoted([field ?? ''])} no se importa, por lo que algunos enlaces pueden redirigir de otra forma. Enlaces afectados: ${links}.`,
   'ignored-flags': (names) =>
     `Estos campos están activados en algunos enlaces, pero no se importan: ${quoted(names)}. Es posible que restrinjan el acceso o cambien una redirección.`,
-  'ignored-utm': (names) =>
-    `Los parámetros UTM de estas columnas no se añaden a las URL de destino: ${quoted(names)}. Para añadir uno, selecciona su campo en la vista previa.`,
   'partial-list': () =>
     'El archivo solo contiene parte de una lista más larga. Todas las páginas deben estar en un archivo.',
   'file-truncated': () => 'El archivo está incompleto. Puede que falten enlaces.',

@@ -192,6 +192,7 @@ export const transfer = {
       utmCampaign: 'Campaña UTM',
       utmTerm: 'Término UTM',
       utmContent: 'Contenido UTM',
+      utmId: 'ID UTM',
       disabled: 'Desactivado',
       deleted: 'Eliminado',
       expired: 'Caducado',

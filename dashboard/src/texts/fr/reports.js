@@ -147,8 +147,6 @@ export const CODES = {
     `Le champ ${quoted([field ?? ''])} n’est pas importé. Certains liens peuvent rediriger différemment. Liens concernés : ${links}.`,
   'ignored-flags': (names) =>
     `Ces champs sont activés pour certains liens, mais ne sont pas importés : ${quoted(names)}. Vérifiez s’ils limitent l’accès ou modifient une redirection.`,
-  'ignored-utm': (names) =>
-    `Les paramètres UTM de ces colonnes ne sont pas ajoutés aux URL de destination : ${quoted(names)}. Pour en ajouter un, sélectionnez son champ dans l’aperçu.`,
   'partial-list': () =>
     'Le fichier ne contient qu’une partie de la liste. Regroupez toutes les pages dans un seul fichier.',
   'file-truncated': () => 'Le fichier se termine prématurément. Il peut manquer des liens.',

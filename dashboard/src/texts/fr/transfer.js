@@ -200,6 +200,7 @@ export const transfer = {
       utmCampaign: 'Campagne UTM',
       utmTerm: 'Terme UTM',
       utmContent: 'Contenu UTM',
+      utmId: 'ID UTM',
       disabled: 'Désactivé',
       deleted: 'Supprimé',
       expired: 'Expiré',

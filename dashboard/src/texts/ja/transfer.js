@@ -171,6 +171,7 @@ export const transfer = {
       utmCampaign: 'UTMキャンペーン',
       utmTerm: 'UTMキーワード',
       utmContent: 'UTMコンテンツ',
+      utmId: 'UTM ID',
       disabled: '無効',
       deleted: '削除済み',
       expired: '期限切れ',

@@ -113,7 +113,6 @@ export const CODES = {
     `字段${quoted([field ?? ''])}不会导入，因此 ${links} 个链接的跳转可能有所不同。`,
   'ignored-flags': (names) =>
     `字段${quoted(names)}在部分链接中已启用，但不会导入。请检查它们是否会限制访问或改变跳转。`,
-  'ignored-utm': (names) => `${quoted(names)}列中的 UTM 参数不会添加到目标网址。如需添加，请在预览中选择对应的字段。`,
   'partial-list': () => '此文件只是列表的一部分。请将所有分页合并到一个文件中。',
   'file-truncated': () => '文件不完整，可能缺少部分链接。',
   'target-column': (name) => `目标网址从${quoted(name)}列读取。`,

@@ -151,6 +151,7 @@ export const transfer = {
       utmCampaign: 'UTM 广告系列',
       utmTerm: 'UTM 关键词',
       utmContent: 'UTM 内容',
+      utmId: 'UTM ID',
       disabled: '已停用',
       deleted: '已删除',
       expired: '已过期',

@@ -100,10 +100,11 @@ public final class ImportOption {
                   + "code=Alias,url=Target. Each ignore=NAME names a column that is not read. "
                   + "With prefer=NAME, that column replaces each target to which it adds parameters. "
                   + "An entry such as 3=title corrects one column, and leaves the others as detected. "
-                  + "A column that is mapped to utmSource, utmMedium, utmCampaign, utmTerm or utmContent is added to the target.")
+                  + "A column that is mapped to utmSource, utmMedium, utmCampaign, utmTerm, utmContent or utmId sets that parameter in the target. "
+                  + "An unmapped column with such a name is used only for targets without UTM parameters.")
           .withFlag(
               "columns LIST",
-              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, utmSource=NAME adds one to the target as utm_source, and prefer=NAME uses one that adds parameters to the target");
+              "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, utmSource=NAME sets the target's utm_source from one, and prefer=NAME uses one that adds parameters to the target");
 
   public static final OptionSpec DATES =
       OptionSpec.of(

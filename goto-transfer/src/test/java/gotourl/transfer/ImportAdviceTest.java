@@ -125,16 +125,9 @@ class ImportAdviceTest {
   void aCampaignSheetWithoutCodesIsLedToTaggedLinks() throws IOException {
     String file = "url,utm_source\nhttp://t/,a\nhttp://t/,b\n";
 
-    assertThat(run(file, run(file, "").offer("columns")).follow("columns").links())
+    assertThat(run(file, "").follow("columns").links())
         .extracting(Link::target)
         .containsExactlyInAnyOrder("http://t/?utm_source=a", "http://t/?utm_source=b");
-  }
-
-  @Test
-  void aUtmColumnWithoutAFieldCanBeDismissed() {
-    ImportServer server = run("code,url,utm_id\na,http://t/,7\n", "").follow("columns");
-
-    assertThat(server.reported("ignored-utm")).isEmpty();
   }
 
   static Stream<Arguments> warnings() {
@@ -161,16 +154,6 @@ class ImportAdviceTest {
         arguments("source,link,url\n/a,http://s.test/b,http://t/\n", "b http://t/"),
         arguments("code,Skrót,url\nx y,a,http://t/\ny z,b,http://u/\n", "a http://t/|b http://u/"),
         arguments("{\"a\": {\"code\": \"x\", \"url\": \"http://t/\"}}", "a http://t/"),
-        // Other columns have UTM parameters.
-        arguments(
-            "code,url,utm_medium,UTM Source,utm_id\na,http://t/,mail,news,7\n",
-            "a http://t/?utm_source=news&utm_medium=mail"),
-        arguments(
-            "{\"a\": {\"url\": \"http://t/\", \"utm\": {\"term\": \"x\"}}}",
-            "a http://t/?utm_term=x"),
-        arguments(
-            "INSERT INTO links (code,url,utm_term) VALUES ('a','http://t/','x');",
-            "a http://t/?utm_term=x"),
         // A column is not what its name says.
         arguments("code,url,Max Clicks\na,http://t/,many\n", "a http://t/"),
         arguments("code,url,\"Expires, $\"\na,http://t/,soon\n", "a http://t/"));

@@ -36,7 +36,14 @@ class UtmColumnsTest {
           http://t/               | ''         | http://t/
           http://t/               | n/a        | http://t/
           http://t/               | NULL       | http://t/
-          http://t/?UTM_Source=a  | mail       | http://t/?UTM_Source=a
+          http://t/               | null       | http://t/
+          http://t/               | '#SALE'    | http://t/?utm_source=%23SALE
+          http://t/?UTM_Source=a  | mail       | http://t/?utm_source=mail
+          http://t/?utm_source&b  | mail       | http://t/?utm_source=mail&b
+          http://t/?utm_source=#b | mail       | http://t/?utm_source=mail#b
+          http://t/?utm_source=a  | ''         | http://t/?utm_source=a
+          http://t/?utm_source=a+b| a b        | http://t/?utm_source=a+b
+          http://t/?utm_source=a&b=1&utm_source=c | mail | http://t/?utm_source=mail&b=1
           http://t/?xutm_source=a | mail       | http://t/?xutm_source=a&utm_source=mail
           /sale                   | mail       | http://site.test/sale?utm_source=mail
           """)
@@ -109,11 +116,11 @@ class UtmColumnsTest {
   }
 
   @Test
-  void aCampaignUrlKeepsItsOwnParameters() throws IOException {
+  void aChosenColumnWinsOverACampaignUrl() throws IOException {
     String file = "code,url,Tagged,A,B\na,http://t/,http://t/?utm_source=x,y,mail\n";
 
     assertThat(load(file, "4=utm_source,5=utm_medium").redirects())
-        .containsExactly("a http://t/?utm_source=x&utm_medium=mail");
+        .containsExactly("a http://t/?utm_source=y&utm_medium=mail");
     assertThat(load(file.replace(",y,", ",x,"), "url=url,utm_source=A").reported("ignored-setting"))
         .isEmpty();
   }
@@ -132,23 +139,115 @@ class UtmColumnsTest {
         .contains(UrlTemplate.of("http://t/b/{1}/c?utm_term=mail"));
   }
 
-  @Test
-  void anUnusedColumnIsOnlyReported() throws IOException {
-    ImportServer server = load("code,url,UTM Source,utm_id,utm_term\na,http://t/,mail,7,\n", "");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "#N/A", "#NV", "#REF!", "#WERT!", "#NAME?", "#DIV/0!", "#¡VALOR!", "#¿NOMBRE?", "#Н/Д",
+        "#ЗНАЧ!", "#N/DISP", "#YOK", "#HIÁNYZIK", "#NENÍ_K_DISPOZICI", "Err:502", "#####"
+      })
+  void aSpreadsheetsErrorChangesNothing(String error) throws IOException {
+    String file = "code,url,utm_source\na,http://t/,%s\nb,http://t/?utm_source=x,%1$s\n";
 
-    assertThat(server.redirects()).containsExactly("a http://t/");
-    assertThat(server.reported("ignored-utm")).containsExactly(List.of("UTM Source", "utm_id"));
+    for (String columns : List.of("", "3=utmSource")) {
+      assertThat(load(file.formatted(error), columns).redirects())
+          .containsExactly("a http://t/", "b http://t/?utm_source=x");
+    }
+  }
+
+  @Test
+  void aWorkbooksErrorChangesNothing() throws IOException {
+    byte[] file =
+        new Xlsx()
+            .sheet(
+                "A",
+                new Object[] {"code", "url", "utm_source"},
+                new Object[] {"a", "http://t/", new Xlsx.Raw("t=\"e\"", "<v>#N/A</v>")})
+            .bytes();
+
+    for (String columns : List.of("", "3=utmSource")) {
+      assertThat(new ImportServer().load(file, ImportServer.columns(columns)).redirects())
+          .containsExactly("a http://t/");
+    }
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "http://t/?utm_source=mail, ''",
-    "http://t/, 3=ignore",
-    "http://t/, ignore=utm_source",
-    "http://t/, 3=tags"
-  })
-  void aColumnThatLosesNothingGetsNoWarning(String url, String columns) {
-    assertThat(load("code,url,utm_source\na," + url + ",mail\n", columns).reported("ignored-utm"))
-        .isEmpty();
+  @ValueSource(
+      strings = {
+        "code,url, UTM_Medium ,utm_source\na,http://t/,mail,news\n",
+        "code,url,UTM Source,utmMedium\na,http://t/,news,mail\n",
+        "- {code: a, url: 'http://t/', utm_source: news, utm_medium: mail}",
+        "INSERT INTO links (code,url,utm_source,utm_medium) VALUES ('a','http://t/','news','mail');"
+      })
+  void aColumnWithAParametersNameIsUsedByDefault(String file) throws IOException {
+    ImportServer server = load(file, "");
+
+    assertThat(server.redirects()).containsExactly("a http://t/?utm_source=news&utm_medium=mail");
+    assertThat(server.reported("ignored-columns")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"?utm_source=x", "?a=1&UTM_Term=x", "?utm_id=1", "#/b?utm_source=x"})
+  void aDefaultColumnLeavesATaggedUrlAlone(String tags) throws IOException {
+    assertThat(load("code,url,utm_source,utm_medium\na,http://t/" + tags + ",y,z\n", "").redirects())
+        .containsExactly("a http://t/" + tags);
+  }
+
+  @Test
+  void anIdAloneIsUsedOnlyIfItIsChosen() throws IOException {
+    String file = "code,url,utm_id,utm_source\na,http://t/,7,mail\nb,http://t/,8,\n";
+
+    assertThat(load(file, "").redirects())
+        .containsExactly("a http://t/?utm_source=mail&utm_id=7", "b http://t/");
+    assertThat(load(file, "3=utmId").redirects()).contains("b http://t/?utm_id=8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                | utm_source=s&utm_medium=m | utm_source=x
+          5=title           | utm_source=s&utm_medium=m | utm_source=x
+          3=utmSource       | utm_source=s&utm_medium=m | utm_source=s
+          utm_medium=4      | utm_source=s&utm_medium=m | utm_source=x&utm_medium=m
+          5=utmSource       | utm_source=q&utm_medium=m | utm_source=q
+          utm_source=Quelle | utm_source=q&utm_medium=m | utm_source=q
+          3=unused          | utm_medium=m              | utm_source=x
+          4=tags            | utm_source=s              | utm_source=x
+          """)
+  void thePrintedMappingRepeatsDefaultAndChosenColumns(String columns, String plain, String tagged)
+      throws IOException {
+    String table =
+        "code,url,utm_source,utm_medium,Quelle\na,http://t/,s,m,q\nb,http://t/?utm_source=x,s,m,q\n";
+    String objects =
+        """
+        - {code: a, url: 'http://t/', utm_source: s, utm_medium: m, Quelle: q}
+        - {code: b, url: 'http://t/?utm_source=x', utm_source: s, utm_medium: m, Quelle: q}
+        """;
+    for (String file : List.of(table, objects)) {
+      ColumnReadingTest.Result first = ColumnReadingTest.read(file.getBytes(UTF_8), columns);
+
+      assertThat(first.fields()).containsAnyOf("utmSource", "utmMedium");
+      assertThat(ColumnReadingTest.read(file.getBytes(UTF_8), first.mapping())).isEqualTo(first);
+      assertThat(load(file, first.mapping()).redirects())
+          .containsExactly("a http://t/?" + plain, "b http://t/?" + tagged);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1=longUrl,ignore=utm_medium", "url=url,ignore=3", "1=longUrl,3=ignore"})
+  void anIgnoredColumnChangesNeitherTheTargetNorItsCode(String columns) throws IOException {
+    ImportServer server = load("url,Source,utm_medium\nhttp://t/,news,mail\n", columns);
+
+    assertThat(server.redirects()).isEqualTo(load("url\nhttp://t/\n", "").redirects()).hasSize(1);
+    assertThat(server.reported("ignored-columns")).containsExactly(List.of("Source"));
+  }
+
+  @Test
+  void aColumnOfCampaignUrlsCanHaveAParametersName() throws IOException {
+    String file = "code,url,utm_campaign\na,http://t/,http://t/?utm_campaign=x\n";
+
+    assertThat(load(file, "").redirects()).containsExactly("a http://t/?utm_campaign=x");
+    assertThat(load(file, "ignore=utm_campaign").redirects()).containsExactly("a http://t/");
   }
 }

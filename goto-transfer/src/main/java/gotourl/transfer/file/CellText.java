@@ -40,7 +40,22 @@ final class CellText {
   private static final Pattern NO_URL_YET =
       Pattern.compile("(?i)t\\.?b\\.?[acd]\\.?|n\\.a\\.?|todo|pending|\\p{P}+");
 
+  /**
+   * Matches the errors of spreadsheets in any language. Most have a final mark or a slash, as in
+   * {@code #WERT!} and {@code #N/D}. The others are listed, because they look like hashtags.
+   */
+  private static final Pattern ERROR =
+      Pattern.compile(
+          "#[¡¿]?\\p{Lu}[\\p{Lu}\\d_./ ]*[!?]|#\\p{Lu}+/[\\p{Lu}\\d]+"
+              + "|#(?:N[ABDV]|YOK|BRAK|SAKNAS|PUUTTUU|HIÁNYZIK|NEDOSTUPNÝ|NENÍ_K_DISPOZICI|GETTING_DATA|#+)"
+              + "|\\p{Lu}\\p{Ll}+ ?: ?5[0-3]\\d");
+
   private CellText() {}
+
+  /** Returns whether a trimmed cell shows a spreadsheet's error instead of a value. */
+  static boolean isError(String text) {
+    return ERROR.matcher(text).matches();
+  }
 
   /** Returns whether a trimmed cell in a column of URLs is empty or holds a placeholder. */
   static boolean isMissingUrl(String text) {

@@ -83,12 +83,15 @@ final class HeaderFinder {
         startsWithNames ? names : names.stream().map(UnknownTable::safeName).toList(), count);
   }
 
-  /** Returns the names in a header row, with an empty one for each column that the user ignores. */
+  /**
+   * Returns the names in a header row, with an empty one for each column that the user ignores. A
+   * UTM column keeps its name, so that ignoring it never makes a traffic source the code.
+   */
   private List<String> withoutIgnored(List<String> cells) {
     List<String> names = new ArrayList<>();
     for (String cell : cells) {
       String name = Whitespace.trim(cell);
-      names.add(options.ignores(name, names.size()) ? "" : name);
+      names.add(options.ignores(name, names.size()) && TableColumn.utm(name).isEmpty() ? "" : name);
     }
     return names;
   }

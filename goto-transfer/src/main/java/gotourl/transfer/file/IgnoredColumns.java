@@ -47,7 +47,6 @@ final class IgnoredColumns {
   /** The columns that have URLs, by their names. */
   private final Map<String, UrlCounts> urls = new HashMap<>();
 
-  private final IgnoredUtmColumns utm = new IgnoredUtmColumns();
   private final TableOptions options;
   private long rows;
 
@@ -93,9 +92,6 @@ final class IgnoredColumns {
       String name = layout.header().name(index);
       dropped.set(index, dropped.get(index) || !(value.isEmpty() || value.equals(link.target)));
       boolean isUrl = isUrl(value);
-      if (!isUrl) {
-        utm.drop(index, name, value, link);
-      }
       if (isUrl && layout.header().hasTargets()) {
         UrlCounts counts = urls.computeIfAbsent(name, _ -> new UrlCounts(index));
         counts.all++;
@@ -149,7 +145,6 @@ final class IgnoredColumns {
                   .formatted(flags.stream().map(QuotedText::of).collect(joining(", "))),
               new Diagnostic(Code.IGNORED_FLAGS, List.copyOf(flags))));
     }
-    utm.warning(place, options, head).ifPresent(warnings);
   }
 
   /** Says how to use a column that adds parameters to targets. It is empty for any other column. */

@@ -54,7 +54,8 @@ final class SheetCellReader {
     if (column == TableColumn.TARGET && hyperlink != null) {
       return target(Whitespace.trim(cell.text()), Whitespace.trim(hyperlink), link);
     }
-    if (!cell.fault().isEmpty()) {
+    boolean isNoValue = TableColumn.UTM.contains(column) && CellText.isError(cell.text());
+    if (!cell.fault().isEmpty() && !isNoValue) {
       String fault = column.label() + " " + cell.fault();
       // As in a CSV file, #N/A in a date, count or boolean column means no value.
       if (column.isOptional()

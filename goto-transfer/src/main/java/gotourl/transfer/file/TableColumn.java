@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The known columns of a table of links, with the names that other programs and people use. The
@@ -383,9 +384,13 @@ final class TableColumn implements Comparable<TableColumn> {
     }
   }
 
-  /** The parameters that are added to the target. They are never detected, only chosen. */
+  /** The parameters that are added to the target. {@link TableLayouts} finds their columns. */
   static final List<TableColumn> UTM =
-      UtmTemplate.PARAMETERS.stream().map(TableColumn::addUtm).toList();
+      Stream.concat(UtmTemplate.PARAMETERS.stream(), Stream.of("id"))
+          .map(TableColumn::addUtm)
+          .toList();
+
+  static final TableColumn UTM_ID = UTM.getLast();
 
   static final Set<TableColumn> SHORT_URLS = Set.of(SHORT_URL, CUSTOM_URL);
 

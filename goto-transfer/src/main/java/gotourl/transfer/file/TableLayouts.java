@@ -35,9 +35,9 @@ final class TableLayouts {
   TableLayouts(TableHeader header, List<TableRow> first, boolean hasObjects, TableOptions options) {
     this.detected = header.layout();
     this.changes = options.corrections().differingFrom(detected);
-    this.corrected = changes.applyTo(detected);
     this.options = options;
     this.hasObjects = hasObjects;
+    this.corrected = complete(detected);
     this.first = first;
     noteFields(corrected);
   }
@@ -65,10 +65,32 @@ final class TableLayouts {
   }
 
   private Layout ofObject(BitSet filled) {
-    Layout own =
-        changes.applyTo(detected.header().forObject(filled, options.columns().keySet()).layout());
+    Layout own = complete(detected.header().forObject(filled, options.columns().keySet()).layout());
     noteFields(own);
     return own;
+  }
+
+  /**
+   * Applies the corrections, and then gives the remaining columns their default fields. These are
+   * in neither the header's indexes nor the printed mapping, which tells them from mapped columns.
+   */
+  private Layout complete(Layout found) {
+    Layout layout = changes.applyTo(found);
+    TableHeader head = layout.header();
+    List<Map.Entry<TableColumn, Integer>> cells = new ArrayList<>(layout.cells());
+    List<Integer> unread = new ArrayList<>();
+    for (int index : layout.ignored()) {
+      String name = head.name(index);
+      Optional<TableColumn> field =
+          TableColumn.utm(name).filter(each -> !head.indexes().containsKey(each));
+      if (changes.has(index) || options.prefers(name, index)) {
+        unread.add(index);
+      } else if (!options.ignores(name, index)) {
+        field.ifPresentOrElse(each -> cells.add(Map.entry(each, index)), () -> unread.add(index));
+      }
+    }
+    cells.sort(Map.Entry.comparingByKey());
+    return new Layout(head, cells, unread);
   }
 
   private void noteFields(Layout layout) {

@@ -292,7 +292,9 @@ final class TableRowReader {
       TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
       throws InvalidRowException {
     int index = column.getValue();
-    if (!row.has(index) || isNotNeeded(column.getKey(), row, head)) {
+    if (!row.has(index)
+        || isNotNeeded(column.getKey(), row, head)
+        || isUnwantedUtm(column.getKey(), head, link)) {
       return "";
     }
     if (index >= row.cells().size()) {
@@ -327,6 +329,17 @@ final class TableRowReader {
     return (column == TableColumn.HAS_PASSWORD || column == TableColumn.RULES)
         && movedTo != null
         && !row.url(movedTo).isEmpty();
+  }
+
+  /**
+   * Returns whether to skip a UTM column that the user has not mapped. Beside a tagged URL, it only
+   * describes that URL. A {@code utm_id} without other values may be a key of the source's database.
+   */
+  private static boolean isUnwantedUtm(TableColumn column, TableHeader head, TableLink link) {
+    return TableColumn.UTM.contains(column)
+        && !head.indexes().containsKey(column)
+        && (UtmParameters.areIn(link.target)
+            || (column == TableColumn.UTM_ID && link.utm.isEmpty()));
   }
 
   /** Returns whether text among short URLs is a code. It never overrules the column of codes. */

@@ -75,6 +75,7 @@ final class TargetChoice {
     for (int index : layouts.detected().ignored()) {
       if (mayGuess
           && !preferred.contains(index)
+          && !options.ignores(head.name(index), index)
           && !CONDITIONAL.matcher(head.name(index)).find()
           && sample.mayTag(index, head.target())) {
         candidates.add(index);

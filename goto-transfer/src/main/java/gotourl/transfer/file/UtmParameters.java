@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.link.url.UrlParts;
 import gotourl.text.Whitespace;
 import java.net.URLEncoder;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The UTM parameters that a row has in columns of their own. */
@@ -16,45 +18,55 @@ final class UtmParameters {
   /** Matches the start of a target that is not a page, such as {@code mailto:} or {@code tel:}. */
   private static final Pattern OPAQUE = Pattern.compile("(?i)(?!localhost:)[a-z][a-z\\d+-]*:(?!/)");
 
+  /** Finds a UTM parameter, even after the anchor, where a spreadsheet's formula may put it. */
+  private static final Pattern ANY = Pattern.compile("(?i)[?&#]utm_");
+
+  /** Matches the placeholders for an empty cell. A word such as "none" is a value. */
+  private static final Pattern NO_VALUE = Pattern.compile("(?i)|[-–—]+|#?n/a|null|nan|\\\\n");
+
   private final Map<String, String> values = new LinkedHashMap<>();
 
+  static boolean areIn(String url) {
+    return ANY.matcher(url).find();
+  }
+
   void put(String name, String cell) {
-    if (isValue(cell)) {
-      values.put(name, Whitespace.trim(cell));
+    String value = Whitespace.trim(cell);
+    if (!NO_VALUE.matcher(value).matches() && !CellText.isError(value)) {
+      values.putIfAbsent(name, value);
     }
   }
 
-  /** A dash or "n/a" marks an empty cell, but a word such as "none" or "unlimited" is a value. */
-  static boolean isValue(String cell) {
-    return !CellText.isEmptyOrPlaceholder(cell)
-        || (!CellText.isNull(cell) && Whitespace.trim(cell).matches("[\\p{L} ]+"));
+  boolean isEmpty() {
+    return values.isEmpty();
   }
 
-  /** Returns whether the target is a page whose query does not have this parameter. */
-  static boolean lacks(String target, String name) {
-    String query = target.substring(UrlParts.withoutQuery(target).length(), fragmentStart(target));
-    return !target.isEmpty()
-        && !OPAQUE.matcher(target).lookingAt()
-        && Arrays.stream(query.split("[?&]", -1))
-            .noneMatch(pair -> pair.split("=", 2)[0].equalsIgnoreCase(name));
-  }
-
-  /** Returns a target or a URL template with the parameters that it lacks. */
+  /** Returns a target or a URL template with these parameters instead of its own values. */
   String addTo(String target) {
-    String url = target;
-    for (Map.Entry<String, String> each : values.entrySet()) {
-      if (lacks(url, each.getKey())) {
-        String start = url.substring(0, fragmentStart(url));
-        boolean isOpen = start.endsWith("&") || start.indexOf('?') == start.length() - 1;
-        String separator = !start.contains("?") ? "?" : isOpen ? "" : "&";
-        String value = URLEncoder.encode(each.getValue(), UTF_8).replace("+", "%20");
-        url = start + separator + each.getKey() + "=" + value + url.substring(start.length());
-      }
+    if (values.isEmpty() || target.isEmpty() || OPAQUE.matcher(target).lookingAt()) {
+      return target;
     }
-    return url;
+    String page = UrlParts.withoutQuery(target);
+    int end = target.contains("#") ? target.indexOf('#') : target.length();
+    String query = end > page.length() ? target.substring(page.length() + 1, end) : "";
+    List<String> pairs = new ArrayList<>(List.of(query.split("&", -1)));
+    if (pairs.getLast().isEmpty()) {
+      pairs.removeLast();
+    }
+    values.forEach((name, value) -> set(pairs, name, value));
+    return page + "?" + String.join("&", pairs) + target.substring(end);
   }
 
-  private static int fragmentStart(String url) {
-    return url.contains("#") ? url.indexOf('#') : url.length();
+  private static void set(List<String> pairs, String name, String value) {
+    Predicate<String> hasName = pair -> pair.split("=", 2)[0].equalsIgnoreCase(name);
+    String old = pairs.stream().filter(hasName).findFirst().orElse(null);
+    int index = old == null ? pairs.size() : pairs.indexOf(old);
+    pairs.removeIf(hasName);
+    // The same value keeps its spelling, so that the target and a code derived from it stay.
+    pairs.add(
+        index,
+        old != null && UrlParts.decode(old.replace('+', ' ')).equals(name + "=" + value)
+            ? old
+            : name + "=" + URLEncoder.encode(value, UTF_8).replace("+", "%20"));
   }
 }

@@ -200,8 +200,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     /** An ambiguous table could also be a {@code _redirects} file. */
     POSSIBLE_REDIRECTS_FILE,
     SEVERAL_PLACES,
-    /** The values are ignored columns with UTM parameters that a target lacks. */
-    IGNORED_UTM,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
@@ -242,7 +240,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
         case IGNORED_COLUMNS,
             IGNORED_SETTING,
             IGNORED_FLAGS,
-            IGNORED_UTM,
             NEEDS_COUNTRIES,
             NEEDS_CITIES,
             IGNORED_SHEETS,
