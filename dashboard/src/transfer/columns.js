@@ -13,9 +13,9 @@ const COMMON =
   `ignore shortCode shortUrl longUrl title tags note domain utmSource utmMedium utmCampaign utmTerm utmContent
   createdAt validUntil importedVisits`.split(/\s+/);
 
-/** The fields of other products' exports, which a menu has only if the file uses them. */
+/** The fields of particular formats, which a menu has only if the file uses them. */
 const PECULIAR = `hasPassword restricted banned archiveOn pin ttl secretKey targeting statusCode includeSubdomains
-  subpathMatching preservePathSuffix`.split(/\s+/);
+  subpathMatching preservePathSuffix rules`.split(/\s+/);
 
 const LINK_FIELDS = /** @type {Record<string, {label?: string}>} */ (t.fields);
 

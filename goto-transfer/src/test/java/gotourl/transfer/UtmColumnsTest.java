@@ -142,8 +142,22 @@ class UtmColumnsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "#N/A", "#NV", "#REF!", "#WERT!", "#NAME?", "#DIV/0!", "#¡VALOR!", "#¿NOMBRE?", "#Н/Д",
-        "#ЗНАЧ!", "#N/DISP", "#YOK", "#HIÁNYZIK", "#NENÍ_K_DISPOZICI", "Err:502", "#####"
+        "#N/A",
+        "#NV",
+        "#REF!",
+        "#WERT!",
+        "#NAME?",
+        "#DIV/0!",
+        "#¡VALOR!",
+        "#¿NOMBRE?",
+        "#Н/Д",
+        "#ЗНАЧ!",
+        "#N/DISP",
+        "#YOK",
+        "#HIÁNYZIK",
+        "#NENÍ_K_DISPOZICI",
+        "Err:502",
+        "#####"
       })
   void aSpreadsheetsErrorChangesNothing(String error) throws IOException {
     String file = "code,url,utm_source\na,http://t/,%s\nb,http://t/?utm_source=x,%1$s\n";
@@ -188,7 +202,8 @@ class UtmColumnsTest {
   @ParameterizedTest
   @ValueSource(strings = {"?utm_source=x", "?a=1&UTM_Term=x", "?utm_id=1", "#/b?utm_source=x"})
   void aDefaultColumnLeavesATaggedUrlAlone(String tags) throws IOException {
-    assertThat(load("code,url,utm_source,utm_medium\na,http://t/" + tags + ",y,z\n", "").redirects())
+    assertThat(
+            load("code,url,utm_source,utm_medium\na,http://t/" + tags + ",y,z\n", "").redirects())
         .containsExactly("a http://t/" + tags);
   }
 

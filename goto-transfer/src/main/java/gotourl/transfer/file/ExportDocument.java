@@ -40,10 +40,14 @@ final class ExportDocument implements Source {
     return shape;
   }
 
-  /** Returns whether the input is a single JSON document of Goto links rather than JSON Lines. */
+  /** Returns whether the input has Goto links in a document or in pages, not one per line. */
   static boolean beginsAt(LookaheadBuffer window) throws IOException {
     byte[] head = window.head(JsonTable.LOOKAHEAD_BYTES);
-    return !JsonDocuments.isJsonLines(FileKind.latin(head)) && hasOurLinks(window);
+    List<String> names = shapeAt(window).outermostNames();
+    boolean hasRowPerLine =
+        JsonDocuments.isJsonLines(FileKind.latin(head))
+            && (names.contains(TYPE) || names.contains(SHORT_CODE));
+    return !hasRowPerLine && hasOurLinks(window);
   }
 
   /**

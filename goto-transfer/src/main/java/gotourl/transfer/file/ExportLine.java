@@ -61,6 +61,7 @@ import tools.jackson.core.JsonToken;
 final class ExportLine {
 
   private static final int GONE = 410;
+  private static final int UNKNOWN = -1;
 
   /** A server that has imported the highest number continues to count from there. */
   private static final long MAX_EXPORTED_NUMBER = 2 * ImportOrigin.MAX_NUMBER;
@@ -116,7 +117,7 @@ final class ExportLine {
   private boolean isUndone;
   private long number = ImportOrigin.NO_NUMBER;
   private long version = 1;
-  private long visitsCounted;
+  private long visitsCounted = UNKNOWN;
   private long author = LinkContent.NO_AUTHOR;
   private long format = FORMAT;
   private long nextNumber;
@@ -222,7 +223,11 @@ final class ExportLine {
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
       case RULE_IDS -> in.skipChildren(); // Ignored, because the IDs are derived from the rules.
       case OWNER -> owner(values.text(member));
-      case OWNER_NAME, AUTHOR_NAME -> in.skipChildren(); // The API derives these.
+      case OWNER_NAME, AUTHOR_NAME, BLOCKED_TARGETS -> in.skipChildren(); // The API derives these.
+      case CLICKS, BROKEN, DISMISSED_FAILURE -> {
+        values.openObject(member); // Other products have a number of clicks, which is imported.
+        in.skipChildren();
+      }
       case PRIVATE -> {
         settings = settings.withPrivate(values.flag(member));
         stated = stated.and(List.of(LinkField.PRIVATE));
@@ -411,9 +416,6 @@ final class ExportLine {
   }
 
   private SourceLink link() throws InvalidRowException {
-    if (visitsCounted > 0 && !settings.hasVisitLimit()) {
-      throw new InvalidRowException(QuotedText.code(code) + " has visitsCounted but no maxVisits");
-    }
     if (changed.isPresent() && created.map(changed.get()::isBefore).orElse(true)) {
       ignored.add(new InvalidRowException("changedAt needs a createdAt that is not later"));
       changed = Optional.empty();
@@ -425,7 +427,7 @@ final class ExportLine {
               (int) Math.max(1, version),
               created,
               changed,
-              (int) visitsCounted,
+              visitsCounted(),
               previousCodes);
       return new SourceLink(
           code,
@@ -458,6 +460,20 @@ final class ExportLine {
             .changed(changed.or(() -> created))
             .build()
         : changed.isEmpty() ? stated : stated.withChanged(changed);
+  }
+
+  /** The API keeps the count of a limit that was removed, and has null for a count that is lost. */
+  private int visitsCounted() throws InvalidRowException {
+    if (settings.hasVisitLimit()) {
+      boolean isLost = visitsCounted == UNKNOWN && seen.contains(VISITS_COUNTED);
+      return isLost && seen.contains(STATE)
+          ? settings.maxVisits()
+          : (int) Math.max(0, visitsCounted);
+    }
+    if (visitsCounted > 0 && !seen.contains(STATE)) {
+      throw new InvalidRowException(QuotedText.code(code) + " has visitsCounted but no maxVisits");
+    }
+    return 0;
   }
 
   private LinkMetadata markingFetchedTitle() {

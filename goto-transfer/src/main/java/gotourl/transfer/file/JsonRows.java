@@ -4,11 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import gotourl.json.JsonInteger;
 import gotourl.json.JsonReader;
+import gotourl.json.JsonTree;
 import gotourl.text.Plural;
 import gotourl.transfer.file.JsonShape.Node;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonValues;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.ReportedNames;
 import gotourl.transfer.model.Row;
@@ -203,7 +206,7 @@ final class JsonRows {
       boolean isOwnField = true;
       for (JsonToken token = in.next(); in.depth() >= depth; token = in.next()) {
         Node at = in.at();
-        String value = value(token, at, in.in());
+        String value = at.isRules() ? rules(in) : value(token, at, in.in());
         if (at.column() >= 0) {
           absent.clear(at.column());
         }
@@ -232,6 +235,22 @@ final class JsonRows {
           noteUnread(column, text);
         }
       });
+    }
+
+    /** Reads the whole value of a field of rules, and returns its JSON unless it is empty. */
+    private String rules(JsonShape.Walk in) {
+      JsonToken first = in.in().currentToken();
+      if (first.isScalarValue()) {
+        return value(first, in.at(), in.in());
+      }
+      String json = "";
+      try {
+        json = JsonTree.write(new JsonValues(in.in()).tree());
+      } catch (InvalidRowException tooLong) {
+        damage = tooLong.reason();
+      }
+      in.leave();
+      return json.equals("[]") || json.equals("{}") ? "" : json;
     }
 
     /**

@@ -6,7 +6,9 @@ import static gotourl.transfer.model.ExportNames.NAME;
 import static gotourl.transfer.model.ExportNames.RULES;
 import static gotourl.transfer.model.ExportNames.TYPE;
 import static gotourl.transfer.model.ExportNames.VALUE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.json.JsonReader;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.transfer.model.InvalidRowException;
@@ -25,6 +27,19 @@ final class JsonRules {
   JsonRules(JsonParser in, JsonValues values) {
     this.in = in;
     this.values = values;
+  }
+
+  /** Reads the rules in a cell of a table. */
+  static List<RuleText> parse(String json) throws InvalidRowException {
+    if (JsonReader.syntaxError(json).isPresent()) {
+      throw new InvalidRowException(QuotedText.of(json) + " is not a list of rules");
+    }
+    try (JsonParser in = JsonReader.parser(json.getBytes(UTF_8))) {
+      var _ = in.nextToken();
+      return new JsonRules(in, new JsonValues(in)).rules();
+    } catch (InvalidRowException fault) {
+      throw new InvalidRowException("cannot be read: " + fault.reason());
+    }
   }
 
   List<RuleText> rules() throws InvalidRowException {

@@ -90,6 +90,7 @@ final class JsonShape {
     private boolean isMap;
     private boolean isEntry;
     private boolean isItem;
+    private boolean isRules;
     private boolean holdsLinks;
     private int column = NO_COLUMN;
     private int listColumn = NO_COLUMN;
@@ -114,6 +115,11 @@ final class JsonShape {
     /** Returns whether this node's values are list items that share one cell. */
     boolean isItem() {
       return isItem;
+    }
+
+    /** Returns whether this is a link's field of rules, whose cell has their JSON. */
+    boolean isRules() {
+      return isRules;
     }
 
     /** Returns whether this is a password field, where {@code false} means no password. */
@@ -371,6 +377,11 @@ final class JsonShape {
   private void addColumns(Node node, String prefix) {
     for (String name : node.names) {
       Node member = node.member(name);
+      if (prefix.isEmpty() && TableColumn.rules(name).isPresent()) {
+        member.isRules = true;
+        member.column = column(name);
+        continue;
+      }
       if (member.hasValue) {
         member.column = column(prefix + name);
       } else if (member.names.isEmpty() && member.items == null) {

@@ -5,7 +5,6 @@ import gotourl.link.field.LinkField;
 import gotourl.text.Whitespace;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
-import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SourceLink;
@@ -192,7 +191,7 @@ final class TableColumn implements Comparable<TableColumn> {
           (cell, link) -> link.singleUse(cell),
           "singleUse isSingleUse oneTime isOneTime oneTimeUse burnAfterReading");
   static final TableColumn RULES =
-      add(FileKind.GOTO, Necessity.REQUIRED, TableColumn::rejectRules, "rules");
+      add(FileKind.GOTO, Necessity.REQUIRED, TableColumn::readRules, "rules");
   static final TableColumn HAS_PASSWORD =
       add(
           FileKind.ANY,
@@ -360,7 +359,7 @@ final class TableColumn implements Comparable<TableColumn> {
       add(
           FileKind.GOTO,
           Necessity.REQUIRED,
-          (cell, link) -> link.previousCodes = List.of(cell.split(FieldValues.LIST_SEPARATOR)),
+          (cell, link) -> link.previousCodes = link.codes(cell),
           "formerCodes");
 
   static final TableColumn OWNER =
@@ -478,9 +477,11 @@ final class TableColumn implements Comparable<TableColumn> {
     return ALL.getLast();
   }
 
-  /** Rejects a link that has redirect rules, because the cell holds only the number of rules. */
-  private static void rejectRules(String cell, TableLink link) throws InvalidRowException {
-    if (SourceValue.count(cell) > 0) {
+  /** Parses a list of rules in JSON, and rejects a link whose cell has only their number. */
+  private static void readRules(String cell, TableLink link) throws InvalidRowException {
+    if (!cell.strip().matches("[\\d.,]+")) {
+      link.rules = SourceValue.isFalse(cell) ? List.of() : JsonRules.parse(cell);
+    } else if (SourceValue.count(cell) > 0) {
       throw new InvalidRowException(
           QuotedText.of(cell.strip()) + ": the link has rules, but the file does not contain them",
           Code.RULES_MISSING.of());
@@ -576,6 +577,11 @@ final class TableColumn implements Comparable<TableColumn> {
   /** Finds the one of the {@link #UTM} columns that has this name. */
   static Optional<TableColumn> utm(String name) {
     return UTM.stream().filter(column -> column.rank(name) == 0).findFirst();
+  }
+
+  /** Returns {@link #RULES} if that column has this name. */
+  static Optional<TableColumn> rules(String name) {
+    return Optional.of(RULES).filter(column -> column.rank(name) == 0);
   }
 
   /** Returns whether a column with this name is read from other products' files. */

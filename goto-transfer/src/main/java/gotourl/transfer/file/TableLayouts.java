@@ -82,7 +82,9 @@ final class TableLayouts {
     for (int index : layout.ignored()) {
       String name = head.name(index);
       Optional<TableColumn> field =
-          TableColumn.utm(name).filter(each -> !head.indexes().containsKey(each));
+          TableColumn.utm(name)
+              .or(() -> hasObjects ? TableColumn.rules(name) : Optional.empty())
+              .filter(each -> !head.indexes().containsKey(each));
       if (changes.has(index) || options.prefers(name, index)) {
         unread.add(index);
       } else if (!options.ignores(name, index)) {

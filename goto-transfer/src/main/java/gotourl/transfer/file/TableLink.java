@@ -6,6 +6,7 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
 import gotourl.link.field.LinkField;
+import gotourl.link.rule.Rule.RuleText;
 import gotourl.owner.Owner;
 import gotourl.text.Whitespace;
 import gotourl.transfer.file.TableOptions.Inactive;
@@ -120,6 +121,7 @@ final class TableLink {
   String title = "";
   String note = "";
   List<String> tags = List.of();
+  List<RuleText> rules = List.of();
   Optional<Instant> created = Optional.empty();
   Optional<Instant> changed = Optional.empty();
   OptionalInt version = OptionalInt.empty();
@@ -178,7 +180,7 @@ final class TableLink {
           case INTEGER -> SourceValue.count(cell);
           case LINE, TEXT -> Whitespace.trim(cell);
           case TIME -> time(cell).orElse(null);
-          case LIST -> List.of(cell.split(FieldValues.LIST_SEPARATOR));
+          case LIST -> codes(cell);
           case JSON -> throw new IllegalArgumentException(field + " needs its own parser");
         };
     Optional<String> violation = value == null ? Optional.empty() : field.type().violation(value);
@@ -187,6 +189,13 @@ final class TableLink {
     }
     settings = field.set(settings, value);
     metadata = field.set(metadata, value);
+  }
+
+  /** Splits a cell of codes, which is an array if one of Goto's links was converted to YAML. */
+  List<String> codes(String cell) {
+    return isOurs && cell.startsWith("[")
+        ? TagCell.parse(cell, false)
+        : List.of(cell.split(FieldValues.LIST_SEPARATOR));
   }
 
   /** Parses an owner. Any other text is looked up later as an email address. */
@@ -374,7 +383,7 @@ final class TableLink {
         note,
         tags,
         settings,
-        List.of(),
+        rules,
         isOurs || metadata.aliases().isEmpty() ? metadata : metadata.withAliases(List.of()),
         origin(),
         LinkContent.NO_AUTHOR,

@@ -191,6 +191,7 @@ public record TableOptions(
   static TableColumn field(String name) {
     return TableColumn.named(name, false)
         .or(() -> TableColumn.utm(name))
+        .or(() -> TableColumn.rules(name))
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "has an unknown field; use one of "
@@ -200,7 +201,7 @@ public record TableOptions(
 
   static Stream<String> fields() {
     return Arrays.stream(TableColumn.values())
-        .filter(column -> !column.isGotoOnly())
+        .filter(column -> !column.isGotoOnly() || column == TableColumn.RULES)
         .map(TableColumn::label);
   }
 }

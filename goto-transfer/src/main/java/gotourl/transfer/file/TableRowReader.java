@@ -333,7 +333,8 @@ final class TableRowReader {
 
   /**
    * Returns whether to skip a UTM column that the user has not mapped. Beside a tagged URL, it only
-   * describes that URL. A {@code utm_id} without other values may be a key of the source's database.
+   * describes that URL. A {@code utm_id} without other values may be a key of the source's
+   * database.
    */
   private static boolean isUnwantedUtm(TableColumn column, TableHeader head, TableLink link) {
     return TableColumn.UTM.contains(column)

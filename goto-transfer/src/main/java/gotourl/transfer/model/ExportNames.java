@@ -109,6 +109,13 @@ public final class ExportNames {
   public static final String AUTHOR = "author";
   public static final String CREATED_AT = "createdAt";
   public static final String CHANGED_AT = "changedAt";
+  public static final String CLICKS = "clicks";
+  public static final String BROKEN = "broken";
+  public static final String DISMISSED_FAILURE = "dismissedFailure";
+  public static final String BLOCKED_TARGETS = "blockedTargets";
+
+  /** The members of a link in the API that are objects. */
+  private static final Set<String> LINK_OBJECTS = Set.of(CLICKS, BROKEN, DISMISSED_FAILURE);
 
   private static final Set<String> OTHER_LINK_MEMBERS =
       Set.of(
@@ -133,6 +140,10 @@ public final class ExportNames {
           RULE_IDS,
           OWNER_NAME,
           AUTHOR_NAME,
+          BLOCKED_TARGETS,
+          MOVED_TO,
+          FORMER_CODES,
+          ALL_FORMER_CODES,
           AUTHOR,
           CREATED_AT,
           CHANGED_AT);
@@ -177,9 +188,11 @@ public final class ExportNames {
     return PARSED_FIELDS.get(name);
   }
 
-  /** Returns whether a member with this name suggests that Goto wrote the link. */
-  public static boolean isLinkMember(String name) {
-    return OTHER_LINK_MEMBERS.contains(name) || PARSED_FIELDS.containsKey(name);
+  /** Returns whether a path such as {@code title} or {@code clicks.total} suggests a Goto link. */
+  public static boolean isLinkMember(String path) {
+    return path.contains(".")
+        ? LINK_OBJECTS.contains(path.substring(0, path.indexOf('.')))
+        : OTHER_LINK_MEMBERS.contains(path) || PARSED_FIELDS.containsKey(path);
   }
 
   public static Set<Scope> scopes(List<String> names) throws InvalidRowException {

@@ -60,6 +60,7 @@ record LinkRoute(SourceLink link, Origin origin, @Nullable String segments, @Nul
     if ((origin == Origin.STATED && later.origin == Origin.STATED)
         || (segments != null && later.segments != null)
         || (rest != null && later.rest != null)
+        || !link.rules().equals(later.link.rules())
         || !restrictions().equals(later.restrictions())) {
       return Optional.empty();
     }

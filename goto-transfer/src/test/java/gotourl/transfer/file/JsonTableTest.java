@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonTableTest {
 
@@ -191,6 +193,34 @@ class JsonTableTest {
     assertThat(links("{\"links\":[" + String.join(",", links) + "],\"next\":null}"))
         .isEqualTo(expected);
     assertThat(links("[\n" + String.join(",\n", links) + "\n]")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'clicks': {'total': 9, 'bots': 1, 'last': null, 'days': [4, 5]} | version=2
+          'broken': {'reason': 'status', 'status': 404}                   | version=2
+          'dismissedFailure': {'reason': 'timeout', 'status': null}       | version=2
+          'blockedTargets': ['https://a.test/']                           | version=2
+          'formerCodes': ['b'], 'allFormerCodes': ['b', 'go.test:c']      | version=2, formerCodes=b+go.test:c
+          'maxVisits': null, 'visitsCounted': 3                           | version=2
+          'maxVisits': 5, 'visitsCounted': null                           | max=5, version=2, charged=5
+          """)
+  void readsTheFieldsThatOnlyGotosApiHas(String fields, String details) throws IOException {
+    String link =
+        "{'shortCode': 'a', 'longUrl': 'https://a.test/', 'version': 2, 'state': 'active', %s}";
+
+    assertThat(AnyFile.rows(link.formatted(fields).replace('\'', '"')))
+        .containsExactly("line 1 a -> https://a.test/ [" + details + "]");
+  }
+
+  @Test
+  void anotherProductsNumberOfClicksIsImported() throws IOException {
+    assertThat(links("{\"shortCode\":\"a\",\"longUrl\":\"https://a.test/\",\"clicks\":9}"))
+        .containsExactly("a -> https://a.test/ [visits=9]");
   }
 
   @Test
