@@ -38,6 +38,7 @@ class UtmColumnsTest {
           http://t/               | NULL       | http://t/
           http://t/               | null       | http://t/
           http://t/               | '#SALE'    | http://t/?utm_source=%23SALE
+          http://t/               | Room:502   | http://t/?utm_source=Room%3A502
           http://t/?UTM_Source=a  | mail       | http://t/?utm_source=mail
           http://t/?utm_source&b  | mail       | http://t/?utm_source=mail&b
           http://t/?utm_source=#b | mail       | http://t/?utm_source=mail#b

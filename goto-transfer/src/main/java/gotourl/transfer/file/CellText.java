@@ -43,12 +43,13 @@ final class CellText {
   /**
    * Matches the errors of spreadsheets in any language. Most have a final mark or a slash, as in
    * {@code #WERT!} and {@code #N/D}. The others are listed, because they look like hashtags.
+   * LibreOffice also has numbered errors, such as {@code Err:502}.
    */
   private static final Pattern ERROR =
       Pattern.compile(
           "#[¡¿]?\\p{Lu}[\\p{Lu}\\d_./ ]*[!?]|#\\p{Lu}+/[\\p{Lu}\\d]+"
               + "|#(?:N[ABDV]|YOK|BRAK|SAKNAS|PUUTTUU|HIÁNYZIK|NEDOSTUPNÝ|NENÍ_K_DISPOZICI|GETTING_DATA|#+)"
-              + "|\\p{Lu}\\p{Ll}+ ?: ?5[0-3]\\d");
+              + "|(?:Err\\p{L}*|Fehler|Fout|Fej?l|Feil|Virhe|Błąd|Chyba|Hiba|Hata|Ошибка|エラー|错误) ?: ?5\\d\\d");
 
   private CellText() {}
 
