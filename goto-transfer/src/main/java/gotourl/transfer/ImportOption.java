@@ -31,13 +31,13 @@ public final class ImportOption {
       OptionSpec.of(
               "onConflict",
               new Text("keep", List.of("keep", "replace", "rename", "fail", "update")),
-              "How to handle a row whose short code already has a different target. The value update "
-                  + "applies the source's changes since an earlier import, and keeps edits made in Goto.")
+              "How to handle a row whose short code is in use. The value replace changes the fields that the row states. "
+                  + "The value update applies the source's changes since an earlier import, and keeps edits made in Goto.")
           .withFlag(
               "on-conflict WHAT",
-              "what to do if a short code already has a different target: keep the existing"
-                  + " link (default), replace it, rename the imported code, fail, or update it"
-                  + " with the source's changes while keeping edits made in Goto");
+              "what to do if a short code is in use: keep the existing link (default), replace the fields"
+                  + " that the file has, rename the imported code, fail, or update the link with an old"
+                  + " service's changes while keeping edits made in Goto");
 
   public static final OptionSpec DOMAIN =
       OptionSpec.of(

@@ -73,7 +73,7 @@ public record ImportOptions(
   public enum OnConflict {
     /** Keep the existing link and report the row. */
     KEEP,
-    /** Overwrite the link with the row. The previous version stays in the link's history. */
+    /** Change the fields that the row states. The previous version stays in the link's history. */
     REPLACE,
     /** Create the link with a suffix on its code: {@code -2}, {@code -3} and so on. */
     RENAME,

@@ -73,7 +73,7 @@ public final class RowReport {
     NEW("new"),
     /** The link already exists with the same target. */
     SAME("same"),
-    /** The link existed with another target and was overwritten with the row. */
+    /** The link existed, and the row has changed it. */
     REPLACED("replaced"),
     /** The code was in use with another target, so the link was created under another code. */
     RENAMED("renamed"),
