@@ -213,9 +213,10 @@ class CompareCommandTest {
             "code,url,expires\nstatus,%1$sstatus,\ntarget,%1$starget,2099-01-01\nnew,%1$snew,2098-01-01\nStatus,%1$supper,\n"
                 .formatted(SITE));
     String fixes = directory.resolve("fixes.ndjson").toString();
-    Map<String, @Nullable Object> before = link("target");
 
     Output first = compare(file, "-fixes", fixes);
+    assertThat(server.run("edit", "target", "-note", "A later note").code()).isZero();
+    Map<String, @Nullable Object> before = link("target");
     Output imported = server.run("import", fixes, "-on-conflict", "replace", "-json");
 
     assertThat(first.code()).isOne();

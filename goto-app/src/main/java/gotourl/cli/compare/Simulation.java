@@ -139,7 +139,7 @@ public record Simulation(
     return replacement(changes);
   }
 
-  /** Returns an import line with all fields of the existing link, unless it would be refused. */
+  /** Returns an import line that changes only these fields, unless it would be refused. */
   String replacement(Map<String, @Nullable Object> changes) {
     if (!isExact() || isRestricted() || link.get("blockedTargets") != null) {
       return "";
@@ -147,8 +147,9 @@ public record Simulation(
     Map<String, @Nullable Object> line =
         new LinkedHashMap<>(Map.of(ExportNames.TYPE, ExportNames.LINK));
     line.putAll(link);
-    line.keySet().removeAll(List.of("clicks", "broken", "dismissedFailure"));
+    line.keySet().removeAll(List.of(ExportNames.VERSION, ExportNames.CHANGED_AT));
     line.putAll(changes);
+    line.put(ExportNames.FIELDS, changes.keySet().stream().sorted().toList());
     return JsonTree.write(line) + "\n";
   }
 

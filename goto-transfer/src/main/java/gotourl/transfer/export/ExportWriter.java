@@ -310,7 +310,11 @@ public final class ExportWriter {
         LINK,
         () -> {
           members(link);
-          texts(ExportNames.FIELDS, link.stated().fields().stream().map(LinkField::label).toList());
+          texts(
+              ExportNames.FIELDS,
+              link.stating(LinkField.LONG_URL).stated().fields().stream()
+                  .map(LinkField::label)
+                  .toList());
         });
   }
 

@@ -212,12 +212,7 @@ final class ExportLine {
     switch (member) {
       case BINNED -> settings = settings.withTrashed(values.flag(member));
       case UNDONE -> isUndone = values.flag(member);
-      case ExportNames.FIELDS -> {
-        List<String> names = values.texts(member);
-        stated =
-            StatedFields.NONE.and(
-                LinkField.ALL.stream().filter(it -> names.contains(it.label())).toList());
-      }
+      case ExportNames.FIELDS -> stated = StatedFields.only(values.texts(member));
       case STATE ->
           settings = settings.withTrashed(values.text(member).equals(CsvLinkWriter.BINNED));
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.

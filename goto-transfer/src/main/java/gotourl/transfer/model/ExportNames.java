@@ -88,7 +88,7 @@ public final class ExportNames {
   /** Marks a link that an undo has moved to the trash, and that therefore hides no other link. */
   public static final String UNDONE = "undone";
 
-  /** Lists the fields that a link of another product states, so that it is not a whole link. */
+  /** Lists the only fields that a row changes in an existing link. */
   public static final String FIELDS = "fields";
 
   public static final String STATE = "state";

@@ -18,7 +18,8 @@ import java.util.Set;
  *
  * @param fields the fields that the row states even if it gives them their default. It also states
  *     each field to which it gives another value.
- * @param assumed the fields whose values are only the defaults of the source's product
+ * @param assumed the fields whose values are only for a new link, such as the defaults of the
+ *     source's product
  * @param withheld the fields that have a value which the row does not reveal, each with the reason
  *     for rejecting the row. Their values in the row are placeholders, which must never be saved.
  * @param isWhole whether the row is a whole link in Goto's NDJSON
@@ -49,6 +50,13 @@ public record StatedFields(
   /** A whole link loses its owner or becomes public only if its row names that field. */
   public static final StatedFields WHOLE =
       NONE.withIsWhole(true).and(LinkField.ALL).without(LinkField.OWNER).without(LinkField.PRIVATE);
+
+  /** States exactly the fields with these names. */
+  public static StatedFields only(List<String> names) {
+    EnumSet<LinkField> named = EnumSet.allOf(LinkField.class);
+    named.removeIf(field -> !names.contains(field.label()));
+    return NONE.with().fields(named).assumed(EnumSet.complementOf(named)).build();
+  }
 
   public StatedFields and(Collection<LinkField> more) {
     Set<LinkField> all = EnumSet.noneOf(LinkField.class);
