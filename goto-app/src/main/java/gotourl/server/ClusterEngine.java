@@ -32,6 +32,7 @@ import gotourl.store.cassandra.session.Lease;
 import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.Retention;
+import gotourl.transfer.JobFiles;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
@@ -258,7 +259,8 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public Jobs jobs(Path files) {
-    return ClusterJobs.start(files, new CassandraJobs(store.session()), InstantSource.system());
+    return ClusterJobs.start(
+        new JobFiles(files, links()), new CassandraJobs(store.session()), InstantSource.system());
   }
 
   @Override

@@ -17,6 +17,7 @@ import gotourl.link.ranking.Ranking;
 import gotourl.metrics.Metrics;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.Retention;
+import gotourl.transfer.JobFiles;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
@@ -112,7 +113,7 @@ public interface StorageEngine extends AutoCloseable {
 
   /** Opens the registry of jobs, whose local files are in {@code directory}. Call it only once. */
   default Jobs jobs(Path directory) {
-    return new Jobs(directory, InstantSource.system());
+    return new Jobs(new JobFiles(directory, links()), InstantSource.system());
   }
 
   /** Returns whether this server should run the coming hour's cleanup. May block. */

@@ -111,7 +111,7 @@ final class ChangedLinks {
    * Finds a link that the job saved without recording it in the undo log, which happens if the
    * process is killed between the two steps.
    */
-  private Optional<Saved> find(Announced announced, Runnable throwIfCancelled) throws IOException {
+  Optional<Saved> find(Announced announced, Runnable throwIfCancelled) throws IOException {
     Optional<Link> found = BlockingReads.findLatest(store, announced.key(), throwIfCancelled);
     for (int suffix = 2; found.isPresent(); suffix++) {
       Link link = found.get();

@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.io.AtomicFile;
 import gotourl.io.FileOwner;
+import gotourl.link.LinkStore;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.Jobs.Job;
@@ -9,6 +10,9 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -38,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobFiles implements JobStore {
 
+  private static final Logger LOG = System.getLogger(Jobs.class.getName());
+
   private static final String SUMMARY = ".json";
   private static final String REPORT = ".ndjson";
   private static final String UNDO_LOG = ".undo";
@@ -46,20 +52,31 @@ public final class JobFiles implements JobStore {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path directory;
+  private final @Nullable LinkStore links;
 
   // The finished jobs by ID, loaded on first use. Guarded by {@code this}.
   private @Nullable NavigableMap<Long, JobSummary> ended;
   private long lastId;
 
-  /** The directory is created when the first job starts. */
   public JobFiles(Path directory) {
+    this(directory, null);
+  }
+
+  /**
+   * The directory is created when the first job starts.
+   *
+   * @param links the store that the jobs change; without it, a killed job has no counts
+   */
+  public JobFiles(Path directory, @Nullable LinkStore links) {
     this.directory = directory;
+    this.links = links;
   }
 
   private NavigableMap<Long, JobSummary> ended() throws IOException {
     if (ended == null) {
       ended = load();
       lastId = ended.isEmpty() ? 0 : ended.lastKey();
+      ended.replaceAll((_, job) -> countSavedLinks(job));
     }
     return ended;
   }
@@ -77,6 +94,32 @@ public final class JobFiles implements JobStore {
       return all;
     }
     return all;
+  }
+
+  /**
+   * Gives an interrupted import or replacement the counts of the links that it had saved. They are
+   * stored, because later edits hide which of its last links the job has saved. May block.
+   */
+  public JobSummary countSavedLinks(JobSummary job) {
+    if (links == null
+        || job.state() != State.BROKEN_OFF
+        || (job.kind() != Kind.IMPORT && job.kind() != Kind.REPLACE)
+        || Files.notExists(undoLogFile(job.id()))) {
+      return job;
+    }
+    JobSummary counted = job;
+    try {
+      if (JobSummaryCodec.decode(Files.readAllBytes(file(job.id(), SUMMARY)))
+          .filter(stored -> stored.state() == State.RUNNING)
+          .isPresent()) {
+        counted =
+            job.asInterrupted(SavedLinks.count(new UndoLogReader(undoLogFile(job.id())), links));
+        write(counted);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      LOG.log(Level.WARNING, "cannot record which links job " + job.id() + " has saved: " + e);
+    }
+    return counted;
   }
 
   @Override

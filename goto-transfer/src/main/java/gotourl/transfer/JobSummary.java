@@ -58,15 +58,20 @@ public record JobSummary(
 
   /** Returns this job as it is shown after its server has stopped without finishing it. */
   public JobSummary asInterrupted() {
-    return unfinished(State.BROKEN_OFF, "the server stopped before the job finished; run it again");
+    return asInterrupted(report);
+  }
+
+  JobSummary asInterrupted(Report saved) {
+    return unfinished(
+        State.BROKEN_OFF, saved, "the server stopped before the job finished; run it again");
   }
 
   /** Returns this job as it is shown while its server is still working on it. */
   public JobSummary asRunning() {
-    return unfinished(State.RUNNING, "");
+    return unfinished(State.RUNNING, report, "");
   }
 
-  private JobSummary unfinished(State shown, String why) {
+  private JobSummary unfinished(State shown, Report counts, String why) {
     return new JobSummary(
         id,
         kind,
@@ -75,7 +80,7 @@ public record JobSummary(
         author,
         begun,
         null,
-        report,
+        counts,
         undone,
         done,
         why,

@@ -19,6 +19,7 @@ import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportTask;
+import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.RowReport;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -285,6 +287,30 @@ class JobsTest {
     assertThat(ended.join().message()).contains("was cancelled");
     assertThat(jobs.cancel(1)).as("it has ended").isFalse();
     thread.join();
+  }
+
+  @Test
+  void aKilledImportReportsTheLinksThatItSaved() throws Exception {
+    store.add(key("old"), "http://before/");
+    JobFiles files = new JobFiles(directory.resolve("jobs"));
+    Jobs.Work work = () -> {};
+    JobSummary begun =
+        new Jobs(files, CLOCK).begin(JobSummary.Kind.IMPORT, "rows", 7, work).summary();
+    try (UndoLog log = files.beginUndoLog(begun.id(), begun.begun(), store.nextNumber())) {
+      Stream.of("old", "recorded", "unrecorded", "unsaved")
+          .forEach(code -> log.announce(key(code), "http://t/"));
+      log.settled(Outcome.REPLACED, BlockingReads.find(store, key("old")).orElseThrow());
+      store.add(key("recorded"), "http://t/");
+      log.settled(Outcome.NEW, BlockingReads.find(store, key("recorded")).orElseThrow());
+      store.add(key("unrecorded"), "http://t/");
+    }
+
+    JobSummary killed = new JobFiles(directory.resolve("jobs"), store).find(1).orElseThrow();
+
+    assertThat(killed.state()).isEqualTo(State.BROKEN_OFF);
+    assertThat(killed.report()).isEqualTo(new Report(2, 0, 1, 0, 0, 0));
+    store.add(key("unsaved"), "http://t/");
+    assertThat(new JobFiles(directory.resolve("jobs"), store).find(1)).contains(killed);
   }
 
   @Test

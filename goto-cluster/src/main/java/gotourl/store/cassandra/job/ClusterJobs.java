@@ -69,10 +69,10 @@ public final class ClusterJobs implements JobStore {
    * Creates a registry whose jobs are visible on all servers, and starts calling {@link #upload}.
    * Its methods for reading and cancelling jobs may throw {@link UnreachableException}.
    *
-   * @param directory holds the files of this server's jobs until they are in the cluster
+   * @param files holds the files of this server's jobs until they are in the cluster
    */
-  public static Jobs start(Path directory, JobTables tables, InstantSource clock) {
-    ClusterJobs store = new ClusterJobs(new JobFiles(directory), tables, clock);
+  public static Jobs start(JobFiles files, JobTables tables, InstantSource clock) {
+    ClusterJobs store = new ClusterJobs(files, tables, clock);
     store.uploader.start();
     return new Jobs(store, clock);
   }

@@ -25,6 +25,7 @@ final class JobUpload {
   /** How often a job without progress is reported, to show that its server is still running. */
   static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
+  private final JobFiles files;
   private final JobTables tables;
   private final InstantSource clock;
   private final long id;
@@ -45,6 +46,7 @@ final class JobUpload {
       InstantSource clock,
       Supplier<JobSummary> summary,
       Runnable cancel) {
+    this.files = files;
     this.tables = tables;
     this.clock = clock;
     this.summary = summary;
@@ -100,6 +102,11 @@ final class JobUpload {
     JobSummary now = summary();
     if (isComplete || (published == null && !register(now))) {
       return true;
+    }
+    if (now.state() == State.BROKEN_OFF) {
+      // This waits until here, because a server also starts while the cluster is unreachable.
+      now = files.countSavedLinks(now);
+      end(now);
     }
     boolean hasUndoLog = undoLog.upload();
     boolean hasReport = report.upload();

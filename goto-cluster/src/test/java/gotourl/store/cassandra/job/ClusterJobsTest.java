@@ -96,7 +96,7 @@ class ClusterJobsTest extends JobStoreContract {
                   }
                   return method.invoke(tables, arguments);
                 });
-    return new ClusterJobs(new JobFiles(directory), unreliable, clock);
+    return new ClusterJobs(new JobFiles(directory, links), unreliable, clock);
   }
 
   @Override
@@ -223,6 +223,20 @@ class ClusterJobsTest extends JobStoreContract {
     assertThat(directory).isEmptyDirectory();
     assertThat(reader().all()).containsExactly(failed);
     assertThat(imports.undo(reader(), job.id()).undone().binned()).isEqualTo(1);
+  }
+
+  @Test
+  void aRestartedServerSharesTheCountsOfItsKilledImport() throws Exception {
+    ClusterJobs store = start();
+    Job job = jobs(store).begin(Kind.IMPORT, "rows", 7, () -> {});
+    try (UndoLog log = store.beginUndoLog(job.id(), job.begun(), links.nextNumber())) {
+      log.announce(key("a"), "http://new/");
+      links.add(key("a"), "http://new/");
+    }
+
+    start().upload();
+
+    assertThat(reader().find(job.id()).orElseThrow().report().added()).isOne();
   }
 
   @Test
