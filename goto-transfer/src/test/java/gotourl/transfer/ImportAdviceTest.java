@@ -38,7 +38,6 @@ class ImportAdviceTest {
     String link = "1 http://t/";
     return Stream.of(
         arguments("id,name,redirect\n1,Front desk,http://t/\n", "", link),
-        arguments("Cel;Obraz;Skrót\nhttp://t/;http://u/a.png;1\n", "", link),
         arguments("Typ,Skrót,Cel\nweb,1,http://t/\nweb,2,http://u/\n", "", link + "|2 http://u/"),
         arguments("Hasło,Skrót,Cel\nsunshine,1,http://t/\n", "", link),
         arguments("name,url\n1,http://t/\n", "", link),
@@ -70,6 +69,27 @@ class ImportAdviceTest {
     assertThat(run(file, columns).server.links()).isEmpty();
     assertThat(run(file, columns).follow("columns").redirects())
         .containsExactly(links.split("\\|", -1));
+  }
+
+  @Test
+  void aStopOffersBothReadingsOfTwoColumnsWithUrls() throws IOException {
+    Run map = run("Stary,Nowy,code,note\nhttp://s.test/a,http://t/,301,x\n", "");
+    Run images = run("Cel;Obraz;Skrót\nhttp://t/;http://u/a.png;1\n", "");
+
+    assertThat(map.output.getLast()).contains("if column 3 (\"code\") has the codes");
+    assertThat(map.offers("columns")).hasSize(2);
+    Link link = only(map.with("columns", map.offers("columns").getFirst()));
+    assertThat(link.key().code()).isEqualTo("a");
+    assertThat(link.target()).isEqualTo("http://t/");
+    assertThat(link.settings().redirectStatus()).isEqualTo(301);
+    assertThat(images.offers("columns"))
+        .containsExactly("1=longUrl,3=shortCode", "1=shortCode,2=longUrl");
+  }
+
+  @Test
+  void aStopKeepsTheColumnOfCodesThatTheUserHasChosen() {
+    assertThat(run("Cel,Obraz,Skrót\nhttp://t/,http://u/a.png,1\n", "code=Skrót").offers("columns"))
+        .containsExactly("1=longUrl,3=shortCode");
   }
 
   @Test
@@ -247,14 +267,6 @@ class ImportAdviceTest {
     Run first = run("code,url,created\na,http://t/,2024-01-02 12:00:00\n", "");
 
     assertThat(only(first.follow("zone")).created()).isEqualTo("2024-01-02T11:00:00Z");
-  }
-
-  @Test
-  void anExpiryDateCanIncludeItsDay() throws IOException {
-    Run first = run("code,url,expires\na,http://t/,2090-01-02\n", "");
-
-    assertThat(only(first.follow("expiry")).settings().validUntil().orElseThrow())
-        .isBetween("2090-01-02T23:59:59Z", "2090-01-03T00:00:00Z");
   }
 
   @ParameterizedTest

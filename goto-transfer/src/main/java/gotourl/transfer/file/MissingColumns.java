@@ -50,8 +50,49 @@ final class MissingColumns {
     if (!head.hasTargets()) {
       conditions.add(describe(target.get()) + " has the targets");
     }
+    Optional<Integer> taken = code.or(this::detectedCode);
+    String pair = head.hasTargets() ? "" : ofUrlPair(target.get(), taken);
+    if (!pair.isEmpty() && code.isEmpty()) {
+      taken.ifPresent(index -> conditions.addFirst(describe(index) + " has the codes"));
+    }
     String condition = conditions.isEmpty() ? "" : "if " + String.join(" and ", conditions) + ", ";
-    return "; " + condition + "pass " + advice.flag() + codes;
+    String single = "; " + condition + "pass " + advice.flag() + codes;
+    return taken.filter(this::hasStatuses).isPresent() ? pair + single : single + pair;
+  }
+
+  /**
+   * Offers two columns of URLs as the codes and the targets. Returns an empty string if there is
+   * only one, or if the user has chosen the codes.
+   *
+   * @param code the column that the other advice takes for the codes
+   */
+  private String ofUrlPair(int target, Optional<Integer> code) {
+    Optional<Integer> other = target(target).filter(index -> most(row -> mayBeTarget(row, index)));
+    if (other.isEmpty()
+        || code.filter(index -> index.equals(other.get()) || options.corrections().has(index))
+            .isPresent()) {
+      return "";
+    }
+    int first = Math.min(target, other.get());
+    int second = Math.max(target, other.get());
+    ColumnAdvice advice =
+        new ColumnAdvice(options, head).byNumber(first, CODE).byNumber(second, TARGET);
+    if (code.filter(this::hasStatuses).isPresent()) {
+      advice = advice.byNumber(code.get(), TableColumn.REDIRECT_STATUS.label());
+    }
+    return "; if %s has the codes and %s has the targets, pass %s"
+        .formatted(describe(first), describe(second), advice.flag());
+  }
+
+  private Optional<Integer> detectedCode() {
+    return Stream.concat(Stream.of(TableColumn.CODE), TableColumn.SHORT_URLS.stream())
+        .filter(head.indexes()::containsKey)
+        .findFirst()
+        .map(head.indexes()::get);
+  }
+
+  private boolean hasStatuses(int index) {
+    return most(row -> RedirectCells.isRedirectStatus(row.url(index)));
   }
 
   /** Returns the end of a warning about the codes, which is empty if no other column has any. */
