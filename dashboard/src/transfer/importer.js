@@ -127,7 +127,7 @@ export async function setOption(/** @type {string} */ name, /** @type {string} *
  */
 const withDefaults = (/** @type {Options} */ options, /** @type {string} */ zone) => ({
   ...options,
-  hosts: options['domain'] ? 'ignore' : 'add',
+  hosts: options['domain'] && options['domain'] !== 'own' ? '' : 'add',
   ...(options['domain'] === EXISTING_DOMAINS && { domain: '', hosts: 'match' }),
   zone: options['zone'] || zone,
 });

@@ -66,8 +66,8 @@ const FIELDS = {
     ]),
   expiry: () =>
     choice('expiry', t.transfer.expiry, [
-      ['', t.transfer.startOfDay],
-      ['end', t.transfer.endOfDay],
+      ['', t.transfer.endOfDay],
+      ['start', t.transfer.startOfDay],
     ]),
   site: () => textField('site', t.transfer.site, 'url', 'https://example.com'),
   inactive: () =>
@@ -92,7 +92,6 @@ const REMEDIES = {
   'unknown-charset': 'charset',
   'ambiguous-date': 'dates',
   'relative-url': 'site',
-  'expiry-start-of-day': 'expiry',
 };
 
 /** Returns the import options that the user has to set or check. */

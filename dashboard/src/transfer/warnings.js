@@ -19,13 +19,7 @@ const MAX_LISTED = 10;
 const HOST_CODES = ['domain-added', 'unknown-host', 'provider-host', 'other-domain', 'lacks-default-links'];
 
 /** The codes of the messages that correct files get too, but that the user must not overlook. */
-const NOTICE_CODES = [
-  'generated-codes',
-  'provider-host',
-  'target-column',
-  'expiry-start-of-day',
-  'hides-default-links',
-];
+const NOTICE_CODES = ['generated-codes', 'provider-host', 'target-column', 'hides-default-links'];
 
 /** The codes of the messages for which the server counts a link as changed, other than for an ignored column. */
 const CHANGE_CODES = `narrowed-rule hidden-rule overridden-rule combined-settings literal-pattern path-before-query

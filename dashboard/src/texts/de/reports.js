@@ -117,10 +117,6 @@ export const CODES = {
   'several-places': () =>
     'Eine Stadt oder Region trifft nur als ganzer Name zu. Fügen Sie für mehrere Orte je eine eigene Regel hinzu.',
   'default-status': () => 'Regeln ohne Statuscode verwenden den Standard-Statuscode dieses Servers.',
-  'expiry-start-of-day': (date) =>
-    `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen zu Beginn dieses Tages ab.`,
-  'expiry-end-of-day': (date) =>
-    `Links mit einem Ablaufdatum ohne Uhrzeit, etwa ${quoted(date)}, laufen am Ende dieses Tages ab.`,
   'assumed-utc': (time) => `Zeitangaben ohne Zeitzone, etwa ${quoted(time)}, werden als UTC gelesen.`,
   'ignored-directives': (names) => `Diese Direktiven werden ignoriert, weil sie nicht weiterleiten: ${quoted(names)}`,
   'ignored-columns': (names) => `Diese Spalten werden ignoriert: ${quoted(names)}`,

@@ -107,10 +107,6 @@ const CODES = {
   'several-places': () =>
     'A city or region matches only as one whole name. For several places, add a separate rule for each.',
   'default-status': () => 'Rules without a status use this server’s default redirect status.',
-  'expiry-start-of-day': (date) =>
-    `Links with an expiry date but no time, such as ${quoted(date)}, expire at the start of that day.`,
-  'expiry-end-of-day': (date) =>
-    `Links with an expiry date but no time, such as ${quoted(date)}, expire at the end of that day.`,
   'assumed-utc': (time) => `Times without a time zone, such as ${quoted(time)}, are read as UTC.`,
   'ignored-directives': (names) => `These directives are ignored because they do not redirect: ${quoted(names)}`,
   'ignored-columns': (names) => `These columns are ignored: ${quoted(names)}`,

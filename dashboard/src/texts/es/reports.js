@@ -112,10 +112,6 @@ export const CODES = {
   'several-places': () =>
     'Una ciudad o región solo coincide como un nombre completo. Para varios lugares, añade una regla para cada uno.',
   'default-status': () => 'Las reglas sin código de estado usan el predeterminado de este servidor.',
-  'expiry-start-of-day': (date) =>
-    `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al inicio de ese día.`,
-  'expiry-end-of-day': (date) =>
-    `Los enlaces con fecha de caducidad sin hora, como ${quoted(date)}, caducan al final de ese día.`,
   'assumed-utc': (time) => `Las horas sin zona horaria, como ${quoted(time)}, se interpretan como UTC.`,
   'ignored-directives': (names) => `Estas directivas se ignoran porque no redirigen: ${quoted(names)}`,
   'ignored-columns': (names) => `Estas columnas se ignoran: ${quoted(names)}`,

@@ -116,10 +116,6 @@ export const CODES = {
   'several-places': () =>
     'Une ville ou une région ne correspond que par son nom entier. Pour plusieurs lieux, ajoutez une règle par lieu.',
   'default-status': () => 'Les règles sans code HTTP utilisent le code de redirection par défaut de ce serveur.',
-  'expiry-start-of-day': (date) =>
-    `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent au début de ce jour.`,
-  'expiry-end-of-day': (date) =>
-    `Les liens dont la date d’expiration n’a pas d’heure, comme ${quoted(date)}, expirent à la fin de ce jour.`,
   'assumed-utc': (time) => `Les heures sans fuseau horaire, comme ${quoted(time)}, sont interprétées en UTC.`,
   'ignored-directives': (names) => `Ces directives sont ignorées, car elles ne redirigent pas : ${quoted(names)}`,
   'ignored-columns': (names) => `Ces colonnes sont ignorées : ${quoted(names)}`,

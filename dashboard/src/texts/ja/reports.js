@@ -110,10 +110,6 @@ export const CODES = {
   'several-places': () =>
     '都市または地域は、全体が 1 つの名前として照合されます。複数の場所を指定するには、場所ごとにルールを追加してください。',
   'default-status': () => 'ステータスのないルールには、このサーバーのデフォルトのステータスが使用されます。',
-  'expiry-start-of-day': (date) =>
-    `${quoted(date)}のように有効期限に時刻がないリンクは、その日の始まりに期限切れになります。`,
-  'expiry-end-of-day': (date) =>
-    `${quoted(date)}のように有効期限に時刻がないリンクは、その日の終わりに期限切れになります。`,
   'assumed-utc': (time) => `${quoted(time)}のようにタイムゾーンのない日時は、UTCとして読み込まれます。`,
   'ignored-directives': (names) => `次のディレクティブはリダイレクトではないため無視されます：${quoted(names)}`,
   'ignored-columns': (names) => `次の列は無視されます：${quoted(names)}`,

@@ -44,7 +44,7 @@ public final class ImportChecks {
   private static final List<String> OPTION_SETS =
       List.of(
           "site=https://site.test",
-          "zone=America/Sao_Paulo expiry=end dates=mdy inactive=skip",
+          "zone=America/Sao_Paulo expiry=start dates=mdy inactive=skip",
           "site=https://site.test domain=own onConflict=rename",
           "site=https://site.test hosts=add onConflict=replace",
           "columns=code=1,url=2 dates=dmy",

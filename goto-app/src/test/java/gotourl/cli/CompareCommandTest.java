@@ -210,7 +210,7 @@ class CompareCommandTest {
     serve("Status", "302 " + SITE + "upper");
     String file =
         write(
-            "code,url,expires\nstatus,%1$sstatus,\ntarget,%1$starget,2099-01-01\nnew,%1$snew,2098-01-01\nStatus,%1$supper,\n"
+            "code,url,expires\nstatus,%1$sstatus,\ntarget,%1$starget,2098-12-31\nnew,%1$snew,2097-12-31\nStatus,%1$supper,\n"
                 .formatted(SITE));
     String fixes = directory.resolve("fixes.ndjson").toString();
 
@@ -289,7 +289,8 @@ class CompareCommandTest {
     Output output = compare(file, "-fixes", fixes);
 
     assertThat(findings(output)).containsExactly("missingHere http://npk.example/docs");
-    assertThat(output.out().getFirst()).contains("-hosts add", "-to-domain", "-use-default-links");
+    assertThat(output.out().getFirst())
+        .contains("without -domain", "-to-domain", "-use-default-links");
     assertThat(server.run("import", fixes).code()).isZero();
     assertThat(compare(file).code()).isZero();
   }

@@ -14,6 +14,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.transfer.HostOptions.Mode;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.Providers;
 import gotourl.transfer.model.ReportedNames;
 import gotourl.transfer.model.Row.RowPosition;
@@ -40,7 +41,13 @@ final class DomainReport {
   private final boolean isLocal;
   private final DomainWarnings warnings;
   private final ImportPipeline pipeline;
-  private final Mode mode;
+
+  /**
+   * Whether the user has chosen a mode or named a domain. If not, only URLs that break are
+   * reported.
+   */
+  private final boolean reportsAllHosts;
+
   private final boolean replaces;
   private final Set<String> reported = new HashSet<>();
   private final ReportedNames ignoredAliases = new ReportedNames();
@@ -57,7 +64,9 @@ final class DomainReport {
     this.firstNumber = store.nextNumber();
     this.warnings = warnings;
     this.pipeline = pipeline;
-    this.mode = options.hosts().mode();
+    this.reportsAllHosts =
+        options.hosts().mode() != Mode.UNSPECIFIED
+            || options.domains() instanceof DomainChoice.Named;
     this.replaces = options.onConflict().changesLinks();
   }
 
@@ -69,7 +78,7 @@ final class DomainReport {
       reportProvider(place, name, provider.get());
       return;
     }
-    if (mode != Mode.UNSPECIFIED) {
+    if (reportsAllHosts) {
       pipeline.warn(
           place,
           "the domain %s is added; point it to this server after the import".formatted(name),
@@ -105,7 +114,7 @@ final class DomainReport {
         serving.number() == destination.number()
             || (destination.isDefault() && serving.options().usesDefaultLinks());
     if (provider.isPresent() && serving.isDefault()) {
-      if (mode != Mode.UNSPECIFIED) {
+      if (reportsAllHosts) {
         reportProvider(place, host, provider.get());
       }
     } else if (!isReachable) {
@@ -119,7 +128,7 @@ final class DomainReport {
 
   /** Reports a host that has no domain, and whose links go into the default domain. */
   void unknownHost(RowPosition place, String host) {
-    if (mode != Mode.UNSPECIFIED) {
+    if (reportsAllHosts) {
       pipeline.warn(
           place,
           "%s is not a domain of this server, so its links are imported into the default domain; they work once the host points to this server"

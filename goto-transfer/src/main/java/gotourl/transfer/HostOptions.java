@@ -13,16 +13,11 @@ public record HostOptions(Mode mode, Optional<Boolean> usesDefaultLinks) {
   public static final HostOptions DEFAULT = new HostOptions(Mode.UNSPECIFIED, Optional.empty());
 
   public enum Mode {
-    /** Like {@link #IGNORE}, but the report mentions a host only if its URLs stop working. */
+    /** Like {@link #MATCH}, unless the user chooses a domain or the source lists its own. */
     UNSPECIFIED,
-    IGNORE,
     /** A row goes into the domain that serves its host, if there is one. */
     MATCH,
     /** Like {@link #MATCH}, but missing domains are created unless they belong to a provider. */
-    ADD;
-
-    boolean matches() {
-      return this == MATCH || this == ADD;
-    }
+    ADD
   }
 }

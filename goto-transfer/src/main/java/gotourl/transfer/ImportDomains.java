@@ -17,6 +17,7 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.InvalidOptionException;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.url.UrlParts;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.transfer.model.BlockingReads;
@@ -55,6 +56,7 @@ final class ImportDomains {
   private final UrlPolicy policy;
   private final DomainChoice choice;
   private final HostOptions hosts;
+  private final boolean followsHosts;
   private final ImportAudit audit;
   private final DomainReport report;
 
@@ -79,6 +81,10 @@ final class ImportDomains {
     this.policy = policy;
     this.choice = choice;
     this.hosts = options.hosts();
+    this.followsHosts =
+        choice instanceof DomainChoice.Named
+            && (hosts.mode() != HostOptions.Mode.UNSPECIFIED
+                || options.domains() instanceof DomainChoice.Default);
     this.audit = audit;
     this.report = report;
   }
@@ -89,7 +95,7 @@ final class ImportDomains {
    */
   SourceLink begin(RowPosition row, SourceLink link) {
     place = row;
-    if (!hosts.mode().matches() || link.otherNames().isEmpty()) {
+    if (!followsHosts || link.otherNames().isEmpty()) {
       return link;
     }
     return link.withOtherNames(
@@ -155,7 +161,7 @@ final class ImportDomains {
       return fallback;
     }
     String unmatched = host.canBeAdded ? chosen : fallback;
-    if (!hosts.mode().matches()) {
+    if (!followsHosts) {
       return unmatched;
     }
     boolean isAdded = hosts.mode() == HostOptions.Mode.ADD && host.canBeAdded;
@@ -180,8 +186,16 @@ final class ImportDomains {
     }
     return own.length() > DomainName.MAX_CHARS
         ? Host.NONE
-        : parsedHosts.computeIfAbsent(
-            own, _ -> DomainName.parse(own).map(Host::of).orElse(Host.NONE));
+        : parsedHosts.computeIfAbsent(own, this::parseHost);
+  }
+
+  /** A host with a scheme or a port only selects a domain that exists. */
+  private Host parseHost(String own) {
+    return DomainName.parse(own)
+        .or(() ->
+            DomainName.parse(UrlParts.split(own).host()).filter(name -> findHost(name).isPresent()))
+        .map(Host::of)
+        .orElse(Host.NONE);
   }
 
   /** Returns the domain that gets the requests for a normalized host. */

@@ -43,11 +43,11 @@ public final class ImportOption {
       OptionSpec.of(
               "domain",
               TEXT,
-              "The domain to import into. Use \"default\" for the default domain, or \"own\" to "
+              "The domain for all rows, unless the parameter hosts is set. Use \"default\" for the default domain, or \"own\" to "
                   + "keep the domains of the source.")
           .withFlag(
               "domain HOST",
-              "domain for the imported links: one of the server's domains, \"default\" for "
+              "domain for all imported links: one of the server's domains, \"default\" for "
                   + "its default domain, or \"own\" to keep the domains in the source");
 
   public static final OptionSpec FALLBACK_DOMAIN =
@@ -62,12 +62,12 @@ public final class ImportOption {
   public static final OptionSpec HOSTS =
       OptionSpec.of(
               "hosts",
-              new Text(null, List.of("ignore", "match", "add")),
-              "With match, each row goes into the domain of its short URL if that domain exists. With add, missing domains are created, unless they belong to a provider such as bit.ly. Other rows follow the parameter domain. If set, the report names the hosts that have no domain yet.")
+              new Text(null, List.of("match", "add")),
+              "With match, each row goes into the domain of its short URL if that domain exists. With add, missing domains are created, unless they belong to a provider such as bit.ly. Other rows follow the parameter domain. The default is match, unless the parameter domain is set or the source is an export of Goto. If this parameter is set, the report names the hosts that have no domain yet.")
           .withFlag(
               "hosts WHAT",
-              "what to do with the hosts of the short URLs in a file: ignore them (default), match "
-                  + "them to existing domains, or also add missing domains");
+              "what to do with the hosts of the short URLs in a file: match them to existing "
+                  + "domains (default without -domain), or also add missing domains");
 
   public static final OptionSpec DEFAULT_LINKS =
       OptionSpec.of(
@@ -157,12 +157,12 @@ public final class ImportOption {
   public static final OptionSpec EXPIRY =
       OptionSpec.of(
               "expiry",
-              new Text("start", List.of("start", "end")),
+              new Text("end", List.of("start", "end")),
               "Whether a link with an expiry date but no time expires at the start or the end of that day.")
           .withFlag(
               "expiry WHEN",
-              "whether a link with an expiry date but no time expires at the start (default) or the "
-                  + "end of that day");
+              "whether a link with an expiry date but no time expires at the start or the end "
+                  + "(default) of that day");
 
   public static final List<OptionSpec> ALL =
       List.of(

@@ -88,8 +88,8 @@ public final class ImportOptionsParser {
 
   private DomainChoice domains(List<Fault> faults) {
     String fallback = domain(ImportOption.FALLBACK_DOMAIN, "a host name or \"default\"", faults);
-    return switch (text(ImportOption.DOMAIN)) {
-      case "" -> new DomainChoice.Default(fallback);
+    return switch (values.get(ImportOption.DOMAIN.parameter())) {
+      case null -> new DomainChoice.Default(fallback);
       case "own" -> new DomainChoice.Own();
       default ->
           new DomainChoice.Named(
@@ -98,13 +98,13 @@ public final class ImportOptionsParser {
   }
 
   private String domain(OptionSpec option, String expected, List<Fault> faults) {
-    String word = text(option);
-    if (word.isEmpty() || word.equalsIgnoreCase(DomainKey.DEFAULT_NAME)) {
+    String word = values.getOrDefault(option.parameter(), DomainKey.DEFAULT_NAME);
+    if (word.equalsIgnoreCase(DomainKey.DEFAULT_NAME)) {
       return DomainKey.DEFAULT_NAME;
     }
     Optional<String> name = DomainName.parse(word);
     if (name.isEmpty()) {
-      faults.add(new Fault(option, "must be " + expected));
+      faults.add(new Fault(option, word.isBlank() ? "must not be empty" : "must be " + expected));
     }
     return name.orElse(DomainKey.DEFAULT_NAME);
   }

@@ -55,11 +55,45 @@ class ImportHostsTest {
   }
 
   @Test
-  void byDefaultOnlyAHostWhoseUrlsBreakIsReported() throws IOException {
-    assertThat(load(HOSTS.replace("older.example/flyer", "known.example/b"), Map.of()))
+  void byDefaultARowGoesIntoTheDomainOfItsHost() throws IOException {
+    assertThat(load(HOSTS.replace("older.example/flyer", "known.example/b"), Map.of())).isEmpty();
+    assertThat(urls())
         .containsExactly(
-            "other-domain [www.known.example, DEFAULT]", "other-domain [known.example, DEFAULT]");
+            "a.example/main",
+            "known.example/card",
+            "a.example/flyer",
+            "known.example/b",
+            "a.example/3xYz");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Known.example.", "known.example:8443", "https://known.example/"})
+  void aColumnOfDomainsNamesHostsAsAShortUrlDoes(String domain) throws IOException {
+    var _ = load("code,url,domain\na,https://example.org/," + domain, Map.of());
+
+    assertThat(urls()).containsExactly("known.example/a");
+  }
+
+  @Test
+  void aChosenDomainGetsEveryRow() throws IOException {
+    String file = HOSTS.replace("older.example/flyer", "old.example/b");
+
+    assertThat(load(file, Map.of(ImportOption.DOMAIN, "DEFAULT")))
+        .containsExactly(
+            "other-domain [www.known.example, DEFAULT]",
+            "unknown-host [old.example]",
+            "provider-host [bit.ly, Bitly]");
     assertThat(urls()).allMatch(url -> url.startsWith("a.example/")).hasSize(5);
+  }
+
+  @Test
+  void byDefaultTheLinksOfAnExportKeepADomainThatIsMissing() throws IOException {
+    var _ =
+        load(
+            "{\"type\":\"link\",\"domain\":\"new.example\",\"shortCode\":\"a\",\"longUrl\":\"http://t/\"}",
+            Map.of());
+
+    assertThat(urls()).containsExactly("new.example/a");
   }
 
   @Test
@@ -142,11 +176,13 @@ class ImportHostsTest {
   }
 
   @Test
-  void byDefaultAServerAliasAddsNoRows() throws IOException {
+  void withAChosenDomainAServerAliasAddsNoRows() throws IOException {
     String file =
         virtualHost("old.example", "new.example known.example a.example", "https://example.org");
 
-    assertThat(load(file, Map.of())).containsExactly("ignored-hosts [new.example, known.example]");
+    assertThat(load(file, Map.of(ImportOption.DOMAIN, "DEFAULT")))
+        .containsExactly(
+            "unknown-host [old.example]", "ignored-hosts [new.example, known.example]");
     assertThat(urls()).containsExactly("a.example/a", "a.example/b");
   }
 

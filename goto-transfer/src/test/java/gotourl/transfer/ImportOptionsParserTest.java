@@ -29,7 +29,7 @@ class ImportOptionsParserTest {
     words.set(ImportOption.COLUMNS, "code=Alias,url=Target");
     words.set(ImportOption.DATES, "dmy");
     words.set(ImportOption.INACTIVE, "skip");
-    words.set(ImportOption.EXPIRY, "end");
+    words.set(ImportOption.EXPIRY, "start");
 
     assertThat(((Valid) words.parse(false)).options().table())
         .isEqualTo(
@@ -37,7 +37,7 @@ class ImportOptionsParserTest {
                 Map.of("shortCode", "Alias", "longUrl", "Target"),
                 Optional.of(DateOrder.DMY),
                 Inactive.SKIP,
-                true,
+                false,
                 List.of(),
                 List.of(),
                 ColumnCorrections.NONE));
@@ -49,6 +49,19 @@ class ImportOptionsParserTest {
 
     assertThat(((Valid) words.parse(false)).options().domains())
         .isEqualTo(new DomainChoice.Named("DEFAULT"));
+  }
+
+  @Test
+  void anEmptyDomainIsRefused() {
+    words.set(ImportOption.DOMAIN, "");
+    words.set(ImportOption.FALLBACK_DOMAIN, "");
+
+    assertThat(words.parse(false))
+        .isEqualTo(
+            new Invalid(
+                List.of(
+                    new Fault(ImportOption.FALLBACK_DOMAIN, "must not be empty"),
+                    new Fault(ImportOption.DOMAIN, "must not be empty"))));
   }
 
   @Test

@@ -185,7 +185,7 @@ record Advice(Probe probe, Verdict verdict, Simulation here, PublishedUrls sourc
         MISSING_HERE,
         here.domain().equals(DomainKey.DEFAULT_NAME)
             ? "The default domain has no link for this URL. Import it, and check the import's report."
-            : "The domain %s has no link for this URL. Import it with -hosts add, move it with goto edit LINK -to-domain %1$s, or serve the default domain's links with goto domains edit %1$s -use-default-links."
+            : "The domain %s has no link for this URL. Import it without -domain, move it with goto edit LINK -to-domain %1$s, or serve the default domain's links with goto domains edit %1$s -use-default-links."
                 .formatted(here.domain()));
   }
 

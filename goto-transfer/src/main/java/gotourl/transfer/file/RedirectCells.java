@@ -194,6 +194,8 @@ final class RedirectCells {
             Code.IGNORED_VALUE.of(Integer.toString(status)));
       }
     }
+    boolean lacksScheme = !link.domain().isEmpty() && cell.startsWith(link.domain() + "/");
+    String url = lacksScheme ? "https://" + cell : cell;
     Redirect rule;
     if (cell.isEmpty()) {
       String code = link.code();
@@ -206,10 +208,9 @@ final class RedirectCells {
       rule = cloudflareRule(cell, target);
       ruleStatus = ruleStatus == LinkSettings.DEFAULT_STATUS ? CLOUDFLARE_STATUS : ruleStatus;
     } else if (!isRegex && syntax == Syntax.SPLAT) {
-      rule = new Redirect(cell.endsWith("*") ? cell : cell + "*", Syntax.SPLAT, target);
+      rule = new Redirect(url.endsWith("*") ? url : url + "*", Syntax.SPLAT, target);
     } else if (!isRegex && syntax == Syntax.LITERAL) {
-      boolean lacksScheme = !link.domain().isEmpty() && cell.startsWith(link.domain() + "/");
-      rule = new Redirect(lacksScheme ? "https://" + cell : cell, Syntax.LITERAL, target);
+      rule = new Redirect(url, Syntax.LITERAL, target);
     } else if (isRegex || isRedirect || !Redirect.isPlain(cell, target)) {
       rule = new Redirect(cell, isRegex ? Syntax.REGEX : Syntax.UNKNOWN, target);
     } else {

@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 /** The host (without port, possibly empty) and decoded path of another product's short URL. */
 record ShortUrlText(String host, String code) {
 
-  /** Matches a dotted host name followed by a path. A real code almost never looks like this. */
+  /** Matches a dotted host name followed by a slash. A real code almost never looks like this. */
   private static final Pattern HOST_AND_PATH =
-      Pattern.compile("(?:[\\p{L}\\p{N}-]++\\.)++\\p{L}{2,}(?::\\d+)?/.+", Pattern.DOTALL);
+      Pattern.compile("(?:[\\p{L}\\p{N}-]++\\.)++\\p{L}{2,}(?::\\d+)?/.*", Pattern.DOTALL);
 
   /** Splits a short URL, whose scheme is optional. Text without a slash is treated as a code. */
   static ShortUrlText of(String shortUrl) {

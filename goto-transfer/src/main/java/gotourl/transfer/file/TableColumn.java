@@ -158,7 +158,7 @@ final class TableColumn implements Comparable<TableColumn> {
           expirationAt expiresDate validThrough deleteOn
           """);
 
-  /** The date from which BL.INK no longer redirects a link. */
+  /** The date on which BL.INK stops redirecting a link. */
   static final TableColumn ARCHIVE_ON =
       add(
           FileKind.ANY,

@@ -173,13 +173,18 @@ final class TableLink {
     return SourceTime.read(cell, zone, dates);
   }
 
+  private Optional<Instant> expiry(String cell) throws InvalidRowException {
+    boolean includesDay = options.expiresAtEndOfDay() && SourceTime.isDateOnly(cell);
+    return time(cell).map(time -> includesDay ? SourceTime.endOfDay(time, zone) : time);
+  }
+
   void set(LinkField field, String cell) throws InvalidRowException {
     Object value =
         switch (field.type().kind()) {
           case BOOLEAN -> SourceValue.flag(cell);
           case INTEGER -> SourceValue.count(cell);
           case LINE, TEXT -> Whitespace.trim(cell);
-          case TIME -> time(cell).orElse(null);
+          case TIME -> (field == LinkField.VALID_UNTIL ? expiry(cell) : time(cell)).orElse(null);
           case LIST -> codes(cell);
           case JSON -> throw new IllegalArgumentException(field + " needs its own parser");
         };
@@ -225,8 +230,8 @@ final class TableLink {
 
   /** Sets an expiry, unless the link has an earlier one. */
   void expireBy(String cell) throws InvalidRowException {
-    Optional<Instant> time = time(cell);
-    if (time.isPresent() && validUntil().map(time.get()::isBefore).orElse(true)) {
+    Optional<Instant> time = expiry(cell);
+    if (time.isPresent() && settings.validUntil().map(time.get()::isBefore).orElse(true)) {
       settings = settings.withValidUntil(time);
     }
   }
@@ -262,10 +267,6 @@ final class TableLink {
 
   void archived(String cell) throws InvalidRowException {
     isArchived |= isSet(cell);
-  }
-
-  Optional<Instant> validUntil() {
-    return settings.validUntil();
   }
 
   void settings(UnaryOperator<LinkSettings> change) {

@@ -64,7 +64,7 @@ public record TableOptions(
   }
 
   public TableOptions(Map<String, String> columns, Optional<DateOrder> dates, Inactive inactive) {
-    this(columns, dates, inactive, false, List.of(), List.of(), ColumnCorrections.NONE);
+    this(columns, dates, inactive, true, List.of(), List.of(), ColumnCorrections.NONE);
   }
 
   TableOptions with(ColumnCorrections other) {

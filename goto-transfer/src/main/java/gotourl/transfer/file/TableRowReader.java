@@ -14,12 +14,10 @@ import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.SourceLink;
-import gotourl.transfer.model.SourceTime;
 import gotourl.transfer.model.SourceValue;
 import gotourl.transfer.model.StatedFields;
 import gotourl.transfer.redirects.Redirect;
 import gotourl.transfer.redirects.RedirectRows;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +65,6 @@ final class TableRowReader {
   private boolean isShlink;
   private boolean hasCodes;
   private boolean hasLinks;
-  private boolean hasWarnedOfExpiry;
   private boolean hasWarnedOfSubdomains;
 
   TableRowReader(
@@ -115,9 +112,6 @@ final class TableRowReader {
         String cell = readOrWithhold(row, column, head, link);
         if (DATES.contains(column.getKey())) {
           assumedZone.warning(row.place(), cell, options, dates).ifPresent(pending::add);
-        }
-        if (column.getKey() == TableColumn.VALID_UNTIL && SourceTime.isDateOnly(cell)) {
-          interpretExpiryDate(row, cell, link);
         }
       }
       if (isKutt) {
@@ -235,29 +229,6 @@ final class TableRowReader {
               row.place(),
               "includeSubdomains is ignored in all rows, because a link belongs to one domain",
               Code.IGNORED_COLUMNS.of(TableColumn.INCLUDE_SUBDOMAINS.label())));
-    }
-  }
-
-  /** Applies the option for an expiry date without a time, and reports the first such date. */
-  private void interpretExpiryDate(TableRow row, String cell, TableLink link) {
-    Optional<Instant> start = link.validUntil();
-    boolean isAtEnd = options.table().expiresAtEndOfDay();
-    if (start.isPresent() && isAtEnd) {
-      Instant end = SourceTime.endOfDay(start.get(), options.zone());
-      link.settings(settings -> settings.withValidUntil(Optional.of(end)));
-    }
-    if (start.isPresent() && !hasWarnedOfExpiry) {
-      hasWarnedOfExpiry = true;
-      String date = cell.strip();
-      pending.add(
-          new Row.Warning(
-              row.place(),
-              "links with an expiry date but no time, such as "
-                  + QuotedText.of(date)
-                  + (isAtEnd
-                      ? ", expire at the end of that day"
-                      : ", expire at the start of that day; use -expiry end to include the day"),
-              (isAtEnd ? Code.EXPIRY_END_OF_DAY : Code.EXPIRY_START_OF_DAY).of(date)));
     }
   }
 

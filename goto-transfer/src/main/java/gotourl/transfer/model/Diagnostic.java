@@ -119,10 +119,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     DEFAULT_STATUS,
     /** The values are the names of the directives. */
     IGNORED_DIRECTIVES,
-    /** The value is the first expiry date without a time. */
-    EXPIRY_START_OF_DAY,
-    /** The value is the first expiry date without a time. */
-    EXPIRY_END_OF_DAY,
     /** The value is the first time without a time zone. */
     ASSUMED_UTC,
     /** The values are the short code and the restrictions that its link loses. */
@@ -224,7 +220,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
             DERIVED_URL,
             DEFAULT_STATUS,
             IGNORED_DIRECTIVES,
-            EXPIRY_END_OF_DAY,
             ASSUMED_UTC,
             POSSIBLE_REDIRECTS_FILE,
             DOMAIN_ADDED,
@@ -259,8 +254,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
             DEFAULT_STATUS,
             CHANGED_STATUS,
             TRAILING_SLASH,
-            EXPIRY_START_OF_DAY,
-            EXPIRY_END_OF_DAY,
             ASSUMED_UTC,
             DOMAIN_ADDED,
             DOMAIN_STAYS_PUBLIC,

@@ -5,7 +5,8 @@ public sealed interface DomainChoice {
 
   /**
    * Lets the import format decide. If the source lists a server's domains, links keep their
-   * domains. Otherwise, links are created in the default domain.
+   * domains. Otherwise, each link goes into the existing domain of its host, or else into the
+   * default domain.
    *
    * @param fallback in that case, the domain of the rows without a usable host
    */

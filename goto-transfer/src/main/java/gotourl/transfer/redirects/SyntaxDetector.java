@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  */
 final class SyntaxDetector {
 
-  /** Matches a dotted host name followed by a path. */
+  /** Matches a dotted host name followed by a slash. */
   private static final Pattern HOST_AND_PATH =
-      Pattern.compile("(?:[\\p{L}\\p{N}-]++\\.)++\\p{L}{2,}(?::\\d+)?/.");
+      Pattern.compile("(?:[\\p{L}\\p{N}-]++\\.)++\\p{L}{2,}(?::\\d+)?/");
 
   private static final Pattern REGEX = Pattern.compile("^\\^|\\\\|\\[[^\\[\\]]*+]|\\(\\?|/\\?\\$");
 

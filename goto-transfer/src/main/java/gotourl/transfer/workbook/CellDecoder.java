@@ -148,8 +148,13 @@ final class CellDecoder {
       return SheetCell.approximate(value);
     }
     LocalDateTime time = epoch.plusSeconds(Math.round(days * SECONDS_PER_DAY));
-    boolean isDay = time.toLocalTime().equals(LocalTime.MIDNIGHT);
-    return displayed(format.date(time), isDay ? time.toLocalDate().toString() : time.format(TIME));
+    return displayed(
+        format.date(time), isDay(time, format) ? time.toLocalDate().toString() : time.format(TIME));
+  }
+
+  /** A date is stored as its midnight, so only the format shows whether the cell has a time. */
+  private static boolean isDay(LocalDateTime time, DisplayFormat format) {
+    return time.toLocalTime().equals(LocalTime.MIDNIGHT) && !format.showsTime();
   }
 
   private static @Nullable BigDecimal parse(String value) {
@@ -169,7 +174,9 @@ final class CellDecoder {
       LocalDateTime time =
           LocalDateTime.parse(
               value.contains("T") ? value : value + "T00:00", DateTimeFormatter.ISO_DATE_TIME);
-      return displayed(format.isDate() ? format.date(time) : null, value);
+      return displayed(
+          format.isDate() ? format.date(time) : null,
+          isDay(time, format) ? time.toLocalDate().toString() : value);
     } catch (DateTimeException timeOfDayOrDuration) {
       return SheetCell.approximate(value);
     }

@@ -56,7 +56,7 @@ final class CellFormats implements Closeable {
 
   /** Returns the built-in format with this ID. Some built-in formats depend on the locale. */
   private static DisplayFormat builtIn(int id) {
-    boolean isLocalDate = id == 14 || id == 22 || (id >= 27 && id <= 36) || (id >= 50 && id <= 58);
+    boolean isLocalDate = id == 14 || (id >= 27 && id <= 36) || (id >= 50 && id <= 58);
     String code =
         switch (id) {
           case 0 -> "General";
@@ -73,6 +73,7 @@ final class CellFormats implements Closeable {
           case 19 -> "h:mm:ss AM/PM";
           case 20 -> "h:mm";
           case 21 -> "h:mm:ss";
+          case 22 -> SYSTEM_DATE + " h:mm";
           case 37, 38 -> "#,##0;(#,##0)";
           case 39, 40 -> "#,##0.00;(#,##0.00)";
           case 45 -> "mm:ss";

@@ -51,6 +51,11 @@ final class DisplayFormat {
     return isDate;
   }
 
+  boolean showsTime() {
+    return numberSections.stream()
+        .anyMatch(section -> section.count("h") + section.count("hh") > 0);
+  }
+
   @Nullable String text(String text) {
     if (textSection == null || text.isEmpty()) {
       return text;

@@ -60,10 +60,8 @@ class CsvFilesTest {
   void shortIo() throws IOException {
     assertThat(rows("shortio.tsv"))
         .containsExactly(
-            "line 2 warning: links with an expiry date but no time, such as \"2030-01-01\", expire"
-                + " at the start of that day; use -expiry end to include the day",
             "line 2 one -> https://example.com/one [domain=s.example, title=One,"
-                + " tags=python+short io, until=2030-01-01T00:00:00Z, status=301,"
+                + " tags=python+short io, until=2030-01-02T00:00:00Z, status=301,"
                 + " created=2024-02-01T12:00:00Z]",
             "line 3 two -> https://example.com/two [domain=s.example, title=Tab\\u0009here,"
                 + " created=2024-02-01T12:00:00Z]",

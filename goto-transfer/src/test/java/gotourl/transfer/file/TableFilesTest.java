@@ -146,7 +146,7 @@ class TableFilesTest {
             link ->
                 assertThat(link)
                     .isEqualTo(
-                        "one -> https://example.com/1 [note=First, until=2030-01-01T00:00:00Z,"
+                        "one -> https://example.com/1 [note=First, until=2030-01-02T00:00:00Z,"
                             + " status=301]"),
             link -> assertThat(link).matches("[0-9A-Za-z]{9} -> https://x.test"));
     assertThat(links("https://example.com/1,one,12,0,\nhttps://example.com/2,two,0,1893456000,n\n"))
@@ -257,7 +257,7 @@ class TableFilesTest {
             links("code,url,created,expires\na,u,1/2/2024,\nb,u,,3/4/2030\nc,u,5/31/2024 14:05,\n"))
         .containsExactly(
             "a -> u [created=2024-01-02T00:00:00Z]",
-            "b -> u [until=2030-03-04T00:00:00Z]",
+            "b -> u [until=2030-03-05T00:00:00Z]",
             "c -> u [created=2024-05-31T14:05:00Z]");
   }
 

@@ -56,10 +56,8 @@ class WorkbookSourceTest {
 
     assertThat(AnyFile.rows(file))
         .containsExactly(
-            "line 2 warning: links with an expiry date but no time, such as \"2030-01-01\", expire"
-                + " at the start of that day; use -expiry end to include the day",
             "line 2 a -> https://example.org/?a=1&b=2 [title=Größe 😀, visits=1234, enabled=false,"
-                + " until=2030-01-01T00:00:00Z, created=2024-02-01T12:00:00Z]",
+                + " until=2030-01-02T00:00:00Z, created=2024-02-01T12:00:00Z]",
             "line 4 0012 -> https://example.org/b [visits=12]",
             "line 5 100000 -> https://example.org/c [title=A <b>]");
   }

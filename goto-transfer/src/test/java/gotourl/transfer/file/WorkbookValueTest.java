@@ -106,6 +106,29 @@ class WorkbookValueTest {
             "line 2 " + value + " -> " + URL);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "id14, n, 47484, 2030-01-02T00",
+    "id14, n, 47484.5, 2030-01-01T12",
+    "id14, d, 2030-01-01T00:00:00, 2030-01-02T00",
+    "General, n, 47484, 2030-01-02T00",
+    "id22, n, 47484, 2030-01-01T00",
+    "dd.mm.yyyy hh:mm, n, 47484, 2030-01-01T00",
+    "dd.mm.yyyy hh:mm, d, 2030-01-01T00:00:00, 2030-01-01T00"
+  })
+  void anExpiryDateIncludesItsDayUnlessItsCellShowsMidnight(
+      String format, String type, String value, String hour) throws IOException {
+    Xlsx workbook = new Xlsx();
+    int style =
+        workbook.style(format.startsWith("id") ? Integer.valueOf(format.substring(2)) : format);
+    Raw cell = new Raw("t=\"%s\" s=\"%d\"".formatted(type, style), "<v>" + value + "</v>");
+    byte[] file =
+        workbook.sheet("Links", row("Code", "URL", "Expires"), row("a", URL, cell)).bytes();
+
+    assertThat(AnyFile.rows(file))
+        .containsExactly("line 2 a -> " + URL + " [until=" + hour + ":00:00Z]");
+  }
+
   @Test
   void booleansTextsAndIsoDatesAreImportedAsTheyAreDisplayed() throws IOException {
     Xlsx workbook = new Xlsx();

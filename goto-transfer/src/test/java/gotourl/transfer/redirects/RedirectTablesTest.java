@@ -21,6 +21,37 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RedirectTablesTest {
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "source_url,target_url\nold.test/,https://t/\nold.test/b,https://t/b",
+        "code,url\nold.test:8080/,https://t/\nold.test/b,https://t/b",
+        "old.test/,https://t/\nold.test/b,https://t/b",
+        "{\"old.test/\": \"https://t/\", \"old.test/b\": \"https://t/b\"}"
+      })
+  void aHostWithASlashIsTheHomePage(String file) throws IOException {
+    assertThat(Imported.file(file))
+        .contains("refused root-rule")
+        .filteredOn(row -> row.contains("https://t/"))
+        .singleElement()
+        .asString()
+        .startsWith("old.test b https://t/b");
+  }
+
+  @Test
+  void aPrefixOnAHostHasNoHostInItsCode() throws IOException {
+    assertThat(
+            Imported.file(
+                "source,url,matchType\nold.test/,https://t/,prefix\nold.test/b/,https://t/b,prefix"))
+        .containsExactly("refused root-rule", "old.test b https://t/b ignore");
+  }
+
+  @Test
+  void aFileNameOrAPathIsNotAHost() throws IOException {
+    assertThat(Imported.file("source,url\nreport.pdf,https://t/a\n/old.test/,https://t/b"))
+        .containsExactly("report.pdf https://t/a", "old.test https://t/b");
+  }
+
   @Test
   void readsCloudflareBulkRedirects() throws IOException {
     assertThat(
@@ -153,40 +184,56 @@ class RedirectTablesTest {
   }
 
   @Test
-  void reportsHowAnExpiryDateWasRead() throws IOException {
+  void anExpiryDateWithoutATimeIncludesItsDay() throws IOException {
     String file =
         """
         code,url,expires
-        a,https://t/,2030-03-31 00:00
+        a,https://t/,2030-03-30 00:00
         b,https://t/,2030-03-31
         c,https://t/,1893456000
         d,https://t/,31 Dec 9999
         """;
-    TableOptions end =
-        new TableOptions(
-            Map.of(),
-            Optional.empty(),
-            TableOptions.Inactive.DISABLE,
-            true,
-            List.of(),
-            List.of(),
-            ColumnCorrections.NONE);
-    TextOptions azores = new TextOptions(Optional.empty(), ZoneId.of("Atlantic/Azores"), end);
+    TextOptions azores =
+        new TextOptions(Optional.empty(), ZoneId.of("Atlantic/Azores"), TableOptions.DEFAULT);
 
-    assertThat(Imported.file(file))
-        .containsSubsequence(
-            "a https://t/ until 2030-03-31T00:00:00Z",
-            "warning expiry-start-of-day",
-            "b https://t/ until 2030-03-31T00:00:00Z");
-    // With the option that a date means the end of that day, link "b" expires at the next local
-    // midnight. In the Azores, 2030-03-31 has only 23 hours because daylight saving time starts, so
-    // simply adding 24 hours would give the wrong time.
-    assertThat(Imported.file(file.replace("31 00:00", "30 12:00").getBytes(UTF_8), azores))
+    // In the Azores, 2030-03-31 has only 23 hours, because daylight saving time starts.
+    assertThat(Imported.file(file.getBytes(UTF_8), azores))
         .containsExactly(
-            "a https://t/ until 2030-03-30T13:00:00Z",
-            "warning expiry-end-of-day",
+            "a https://t/ until 2030-03-30T01:00:00Z",
             "b https://t/ until 2030-04-01T00:00:00Z",
             "c https://t/ until 2030-01-01T00:00:00Z",
             "d https://t/ until 9999-12-31T23:59:59.999Z");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "code,url,ttl\na,https://t/,2030-06-30",
+        "code,url,archiveOn\na,https://t/,2030-06-30",
+        "code,url,validSince,validUntil\na,https://t/,2030-06-30,30.06.2030",
+        "[{\"code\": \"a\", \"url\": \"https://t/\", \"expires\": \"2030-06-30\"}]",
+        "- code: a\n  url: https://t/\n  expires: 2030-06-30\n",
+        "[[links]]\ncode = 'a'\nurl = 'https://t/'\nexpires = 2030-06-30\n",
+        "INSERT INTO links (code,url,expires) VALUES ('a','https://t/','2030-06-30');"
+      })
+  void everyKindOfTableIncludesTheDay(String file) throws IOException {
+    assertThat(Imported.file(file)).contains("a https://t/ until 2030-07-01T00:00:00Z");
+  }
+
+  @Test
+  void anExpiryDateCanMeanTheStartOfItsDay() throws IOException {
+    TableOptions start =
+        new TableOptions(
+            Map.of(),
+            Optional.empty(),
+            TableOptions.Inactive.AUTO,
+            false,
+            List.of(),
+            List.of(),
+            ColumnCorrections.NONE);
+    byte[] file = "code,url,expires\na,https://t/,2030-06-30".getBytes(UTF_8);
+
+    assertThat(Imported.file(file, new TextOptions(Optional.empty(), ZoneId.of("UTC"), start)))
+        .containsExactly("a https://t/ until 2030-06-30T00:00:00Z");
   }
 }
