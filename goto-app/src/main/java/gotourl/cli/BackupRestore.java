@@ -99,6 +99,7 @@ final class BackupRestore {
       if (!source.gaps().isEmpty()) {
         throw new CommandException("the replica is damaged, so links may be missing or outdated");
       }
+      RemoteCommand.requireNoneSkipped(report.left(), isDryRun);
     }
   }
 

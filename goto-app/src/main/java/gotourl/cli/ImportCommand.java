@@ -9,7 +9,6 @@ import gotourl.cli.command.CommandOption;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
-import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.link.UnreachableException;
 import gotourl.link.rule.KnownPlaces;
@@ -69,8 +68,7 @@ final class ImportCommand implements Command {
         "Rows that were not imported are listed on standard error, where -dry-run "
             + "also shows how each column is read. The last line shows "
             + "the totals.",
-        "Exit codes: 0 the whole file was read (even if rows were rejected), 1 failure or"
-            + " no row was understood, 2"
+        "Exit codes: 0 success (even if codes were taken), 1 failure or rejected rows, 2"
             + " invalid command line, 3 server unreachable or temporary failure.");
   }
 
@@ -91,8 +89,7 @@ final class ImportCommand implements Command {
     ImportOptions options = ImportCommandOptions.options(input);
     Optional<ServerAccess> server = new ServerLocator(configuration).findForImport();
     if (server.isPresent()) {
-      new RemoteImport(server.get(), input, terminal).run(configuration);
-      return ExitCode.DONE;
+      return new RemoteImport(server.get(), input, terminal).run(configuration);
     }
     boolean rows = input.isOn(ImportCommandOptions.ROWS);
     Terminal rowsTo = ResultPrinter.of(terminal, input).forRows();
@@ -119,15 +116,16 @@ final class ImportCommand implements Command {
               .withAudit(data.audit())
               // This command does not open the GeoIP database, so it always says what cities need.
               .withPlaces(new KnownPlaces(configuration.knowsCountries(), () -> false));
+      RejectedRows rejected = new RejectedRows();
       ImportTask importing =
           transfer.importing(
               name,
               options,
-              row ->
-                  printRow(
-                      row,
-                      rows || (options.dryRun() && row.outcome() == Outcome.REPLACED),
-                      rowsTo));
+              row -> {
+                boolean isPlanned = options.dryRun() && row.outcome() == Outcome.REPLACED;
+                printRow(row, rows || isPlanned, rowsTo);
+                rejected.take(row.outcome().word(), row.diagnostic().code().word());
+              });
       try (Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         Report report =
             OfflineImport.run(
@@ -152,7 +150,7 @@ final class ImportCommand implements Command {
         }
         throw e instanceof IOException cause ? importing.failed(cause) : (TransferException) e;
       }
-      return ExitCode.DONE;
+      return rejected.exitCode(importing.report());
     } catch (UnreachableException e) {
       throw CommandException.temporary(e.getMessage() + "; run the import again", e);
     } catch (TransferException e) {

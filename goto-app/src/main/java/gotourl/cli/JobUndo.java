@@ -31,6 +31,7 @@ record JobUndo(ApiClient api, ResultPrinter results) {
     }
     results.print(
         ended, _ -> List.of(JsonTree.text(job, "what") + ": " + JobsCommand.summary(job)));
+    RemoteCommand.requireNoneSkipped(undone(job).left(), isDryRun);
   }
 
   /** Waits for any job that has just begun, prints its report, and returns its final state. */

@@ -55,7 +55,7 @@ final class JobsCommand extends RemoteCommand {
         "-undo moves the links that an import created to the trash, and restores "
             + "the links that an import or a replacement changed.",
         "An undo is also a job and can itself be undone.",
-        "Links that are left unchanged are listed on standard error. The last "
+        "Links that an undo skips are listed on standard error, and make it exit with 1. The last "
             + "line shows the totals.");
   }
 
@@ -157,7 +157,7 @@ final class JobsCommand extends RemoteCommand {
     }
   }
 
-  private static void printRow(Map<String, @Nullable Object> row, Terminal terminal) {
+  static void printRow(Map<String, @Nullable Object> row, Terminal terminal) {
     String summary = JsonTree.text(row, "words");
     String number = JsonTree.text(row, "row");
     String place = number.isEmpty() ? "" : number + ": ";

@@ -9,6 +9,7 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import gotourl.text.Plural;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,6 +50,14 @@ abstract class RemoteCommand implements Command, RemoteAction {
       throws CommandException {
     connectAndExecute(configuration, input, terminal);
     return ExitCode.DONE;
+  }
+
+  /** Fails a command that has done only a part of its work. Call it after printing the totals. */
+  static void requireNoneSkipped(long links, boolean isDryRun) throws CommandException {
+    if (links > 0) {
+      String verb = isDryRun ? "would be" : links == 1 ? "was" : "were";
+      throw new CommandException(Plural.of(links, "link") + " " + verb + " skipped");
+    }
   }
 
   static final CommandOption IF_VERSION =

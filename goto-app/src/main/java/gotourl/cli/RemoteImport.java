@@ -25,20 +25,21 @@ import org.jspecify.annotations.Nullable;
  */
 record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) {
 
-  void run(Configuration configuration) throws CommandException {
+  /** Returns the exit code. */
+  int run(Configuration configuration) throws CommandException {
     if (ImportCommandOptions.isUrl(input)) {
       boolean visitsAsClicks = ImportCommandOptions.options(input).visitsAsClicks();
-      relay(new RemoteToExport(ImportCommand.instance(configuration, input), visitsAsClicks));
-    } else {
-      upload(input.first());
+      return relay(
+          new RemoteToExport(ImportCommand.instance(configuration, input), visitsAsClicks));
     }
+    return upload(input.first());
   }
 
   /**
    * Downloads all links from the other product before uploading any, so that a failed download
    * changes nothing.
    */
-  private void relay(RemoteToExport relay) throws CommandException {
+  private int relay(RemoteToExport relay) throws CommandException {
     try (TemporaryDirectory temporary = TemporaryDirectory.create("goto-import")) {
       Path tempFile = temporary.path().resolve("links.ndjson");
       try (Progress progress = Progress.of(terminal, relay::links);
@@ -46,13 +47,13 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
         relay.run(out, row -> ImportCommand.printRow(row, false, terminal));
         progress.end();
       }
-      upload(tempFile.toString());
+      return upload(tempFile.toString());
     } catch (IOException e) {
       throw new CommandException("reading " + input.first() + " failed: " + e.getMessage(), e);
     }
   }
 
-  private void upload(String file) throws CommandException {
+  private int upload(String file) throws CommandException {
     try (ServerClient server = new ServerClient(access);
         InputStream in = ImportCommand.open(file, terminal);
         Progress progress = Progress.ofBytes(terminal)) {
@@ -73,11 +74,20 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
               });
       progress.end();
       Map<String, @Nullable Object> job = reply.object();
+      Terminal rowsTo = ResultPrinter.of(terminal, input).forRows();
+      RejectedRows rejected = new RejectedRows();
       api.download(
           "jobs/" + JsonTree.text(job, "id") + "/report",
-          body -> JobsCommand.printRows(body, ResultPrinter.of(terminal, input).forRows()));
+          body ->
+              JobsCommand.forEachRow(
+                  body,
+                  row -> {
+                    JobsCommand.printRow(row, rowsTo);
+                    rejected.take(JsonTree.text(row, "outcome"), JsonTree.text(row, "code"));
+                  }));
       ImportResult.print(
           ResultPrinter.of(terminal, input), input.first(), job, isDryRun, access.locationSuffix());
+      return rejected.exitCode(ImportResult.report(job));
     } catch (IOException e) {
       throw new CommandException(input.first() + " cannot be read: " + e.getMessage(), e);
     }

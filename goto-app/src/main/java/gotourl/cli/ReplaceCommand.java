@@ -36,7 +36,7 @@ final class ReplaceCommand extends RemoteCommand {
         "Finds and replaces a host, URL prefix or text in targets.",
         "MODE is host, prefix or text. Rules and templates are changed too. Without a filter, "
             + "all links that you may edit are searched, except those in the trash.",
-        "A link whose new URL is not allowed is left unchanged, and is listed on standard error. "
+        "A link whose new URL is not allowed is skipped and listed on standard error, and the command exits with 1. "
             + "\"goto jobs ID -undo\" undoes the replacement.");
   }
 
@@ -72,6 +72,7 @@ final class ReplaceCommand extends RemoteCommand {
       throw new CommandException(line);
     }
     results.print(ended, _ -> List.of(line + api.locationSuffix()));
+    requireNoneSkipped(ImportResult.report(job).refused(), false);
   }
 
   /** Follows the preview's cursor to the end, so that the counts cover all links. */
@@ -109,6 +110,7 @@ final class ReplaceCommand extends RemoteCommand {
         total,
         "%s%s would be changed, %d skipped; nothing was changed%s"
             .formatted(bound, Plural.of(replaced, "link"), refused, api.locationSuffix()));
+    requireNoneSkipped(refused, true);
   }
 
   private static List<String> lines(Map<String, @Nullable Object> example) {

@@ -19,6 +19,7 @@ final class RestoreReport {
   private final String backup;
   private final boolean isDryRun;
   private int rows;
+  private long left;
 
   RestoreReport(ResultPrinter results, String backup, boolean isDryRun) {
     this.results = results;
@@ -58,12 +59,17 @@ final class RestoreReport {
     }
   }
 
+  /** Returns how many links were not restored, once the totals have been printed. */
+  long left() {
+    return left;
+  }
+
   /** Prints the totals, followed by {@code where}, which names the server or is empty. */
   void end(Report report, String where) {
     if (rows > MAX_ROWS) {
       results.forRows().println("and " + (rows - MAX_ROWS) + " more");
     }
-    long left = report.taken() + report.refused();
+    left = report.taken() + report.refused();
     results.print(
         ImportResult.members(backup, report, isDryRun),
         "%s: %s recreated, %d reverted, %d unchanged%s%s%s"

@@ -99,6 +99,21 @@ class BackupRestoreTest {
     }
   }
 
+  @Test
+  void aRejectedLinkFailsTheRestore() {
+    String rows = "code,url\na,https://example.org/gone\nb,https://example.com/\n";
+    done(CliTestServer.run(rows, Map.of(), "import", "-", "-file", data()));
+    backUp();
+
+    // On this host, the first link would lead to a short link that does not exist.
+    Output restored =
+        command(
+            "restore", "-all", "-from", copy, "-host=example.org", "-file=" + dir.resolve("new"));
+
+    assertThat(restored.out().getLast()).contains("1 link recreated", "1 rejected");
+    assertThat(restored.code()).isOne();
+  }
+
   private static String at(CliTestServer server) {
     return " (at " + server.url() + ")";
   }

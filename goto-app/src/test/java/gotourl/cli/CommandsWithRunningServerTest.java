@@ -221,14 +221,14 @@ class CommandsWithRunningServerTest {
         String[] alone = Arrays.copyOf(words, words.length + 1);
         alone[words.length] = "-file=" + data;
         Output said = CliTestServer.run("", NOTHING, alone);
-        assertThat(said.code()).isZero();
+        assertThat(said.code()).isEqualTo(words[0].equals("import") ? 1 : 0);
         if (words[0].equals("export")) {
           Files.delete(Path.of(words[1]));
         }
         String in = " (in " + data + ")";
         String at = " (at " + server.url() + ")";
         Output same = server.run(words);
-        assertThat(same.code()).isZero();
+        assertThat(same.code()).isEqualTo(said.code());
         assertThat(same.out())
             .as(String.join(" ", words))
             .isEqualTo(said.out().stream().map(line -> line.replace(in, at)).toList());

@@ -66,7 +66,7 @@ class ImportExportEndToEndTest {
           Map.of("GOTO_SECRET_FILE", dir.resolve("first").resolve("admin-secret").toString());
       String url = "http://" + server.address();
       Output imported = run(secret, "import", source.toString(), "-server", url);
-      assertThat(end(imported, 0))
+      assertThat(end(imported, 1))
           .isEqualTo(source + ": 20000 links added, 0 already there, 1 refused (at " + url + ")");
       assertThat(imported.err()).anyMatch(line -> line.startsWith("line 20001: code \"add\""));
       assertThat(end(run(secret, "jobs", "-server", url), 0))
@@ -91,7 +91,7 @@ class ImportExportEndToEndTest {
   @Tag("long")
   void anImportKilledAtAnyPointGivesTheSameResultWhenRerun() throws Exception {
     Path source = source();
-    end(run(Map.of(), "import", source.toString(), "-file", path("whole")), 0);
+    end(run(Map.of(), "import", source.toString(), "-file", path("whole")), 1);
     end(run(Map.of(), "export", path("whole.ndjson"), "-file", path("whole")), 0);
     for (int kill = 0; kill < 5; kill++) {
       try (GotoProcess killed =
@@ -106,7 +106,7 @@ class ImportExportEndToEndTest {
         killed.signal("KILL").exitCode();
       }
     }
-    String last = end(run(Map.of(), "import", source.toString(), "-file", path("torn")), 0);
+    String last = end(run(Map.of(), "import", source.toString(), "-file", path("torn")), 1);
     assertThat(last).contains(" already there, 1 refused");
     end(run(Map.of(), "export", path("torn.ndjson"), "-file", path("torn")), 0);
     // The import that was killed and repeated must export exactly the same file as the one that ran
@@ -171,7 +171,7 @@ class ImportExportEndToEndTest {
       Map<String, String> secret =
           Map.of("GOTO_SECRET_FILE", dir.resolve("first").resolve("admin-secret").toString());
       String url = "http://" + server.address();
-      end(run(secret, "import", source().toString(), "-server", url), 0);
+      end(run(secret, "import", source().toString(), "-server", url), 1);
       assertThat(post(server, "/-/api/v1/backup"))
           .startsWith("HTTP/1.1 202 ")
           .contains("\"kind\":\"backup\",\"state\":\"running\"");

@@ -80,7 +80,7 @@ class ImportExportTest {
 
   @Test
   void skippedRowsAreReportedAndTheRestCounted() throws IOException {
-    assertThat(run("import", rows().toString(), "-file", data("d"))).isEqualTo(ExitCode.DONE);
+    assertThat(run("import", rows().toString(), "-file", data("d"))).isEqualTo(ExitCode.FAILED);
     assertThat(said())
         .containsExactly(
             rows()
@@ -108,7 +108,7 @@ class ImportExportTest {
   @Test
   void aDryRunSaysSoAndShowsEachRow() throws Exception {
     assertThat(run("import", "-dry-run", "-rows", rows().toString(), "-file", data("d")))
-        .isEqualTo(ExitCode.DONE);
+        .isEqualTo(ExitCode.FAILED);
     assertThat(said())
         .containsExactly(
             "line 1: new: code \"a\" redirects to \"http://a/\"",

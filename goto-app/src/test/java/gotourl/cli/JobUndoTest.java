@@ -77,8 +77,9 @@ class JobUndoTest {
     assertThat(server.visitStatus("new")).isEqualTo(302);
 
     Output undone = server.run("jobs", "1", "-undo");
-    assertThat(undone.code()).isZero();
-    assertThat(undone.err()).containsExactly("code \"mine\" was changed after job 1");
+    assertThat(undone.code()).isOne();
+    assertThat(undone.err())
+        .containsExactly("code \"mine\" was changed after job 1", "goto: 1 link was skipped");
     assertThat(undone.out())
         .containsExactly(
             "job 1: 1 link moved to the trash, 1 restored, 0 already undone, 1 skipped");

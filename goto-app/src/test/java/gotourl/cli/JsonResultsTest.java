@@ -98,7 +98,10 @@ class JsonResultsTest {
         new Terminal(
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
-    assertThat(Main.run(terminal, Map.of(), all)).as(err.toString(StandardCharsets.UTF_8)).isZero();
+    int code = words[0].equals("import") ? 1 : 0; // One of the rows is rejected.
+    assertThat(Main.run(terminal, Map.of(), all))
+        .as(err.toString(StandardCharsets.UTF_8))
+        .isEqualTo(code);
     return out.toString(StandardCharsets.UTF_8).stripTrailing();
   }
 }

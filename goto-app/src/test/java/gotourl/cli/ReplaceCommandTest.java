@@ -47,10 +47,13 @@ class ReplaceCommandTest {
   }
 
   @Test
-  void skippedLinksGoToStandardError() {
+  void skippedLinksGoToStandardErrorAndFailTheCommand() {
+    assertThat(server.run("replace", "text", "https://old.test/b", "", "-dry-run").code()).isOne();
+
     Output output = server.run("replace", "text", "https://old.test/b", "");
-    assertThat(output.code()).isZero();
-    assertThat(output.err()).singleElement().asString().contains("is skipped", "empty");
+    assertThat(output.code()).isOne();
+    assertThat(output.out().getLast()).contains("0 links changed, 1 skipped");
+    assertThat(output.err().getFirst()).contains("is skipped", "empty");
   }
 
   @Test

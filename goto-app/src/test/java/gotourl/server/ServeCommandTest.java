@@ -251,7 +251,7 @@ class ServeCommandTest {
     Files.writeString(dir.resolve("hosts"), host);
     Files.writeString(dir.resolve("links.json"), JSON);
     try (GotoProcess program = GotoProcess.start(dir, "import", "links.json", list, "hosts")) {
-      assertThat(program.exitCode()).isZero();
+      assertThat(program.exitCode()).isOne();
       assertThat(program.out().all())
           .containsExactly("links.json: 0 links added, 0 already there, 1 refused (in goto-data)");
     }
@@ -397,10 +397,10 @@ class ServeCommandTest {
   }
 
   @Test
-  void refusedRowsAreReportedAndTheImportStillSucceeds() throws Exception {
+  void refusedRowsAreReportedAndTheOthersImported() throws Exception {
     try (GotoProcess program =
         importing(JSON + "{\"Key\":\"bad\",\"URL\":\"javascript:alert(1)\"}\n")) {
-      assertThat(program.exitCode()).isZero();
+      assertThat(program.exitCode()).isOne();
       assertThat(program.out().all())
           .containsExactly("links.json: 1 links added, 0 already there, 1 refused (in goto-data)");
       assertThat(program.err().all()).anyMatch(line -> line.contains("bad"));
