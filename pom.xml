@@ -40,6 +40,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <icu4j.version>79.1</icu4j.version>
     <jackson.version>3.3.0</jackson.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <tomlj.version>2.2.0</tomlj.version>

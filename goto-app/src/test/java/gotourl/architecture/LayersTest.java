@@ -88,6 +88,7 @@ class LayersTest {
     stays("io.prometheus..", "gotourl.metrics..");
     stays("com.maxmind..", "gotourl.visitor..");
     stays("io.nayuki..", "gotourl.qr..");
+    stays("org.apache.commons.io..", "gotourl.transfer.file");
     stays("de.siegmar..", "gotourl.transfer..");
     stays("org.snakeyaml..", "gotourl.transfer.redirects");
     stays("org.tomlj..", "gotourl.transfer.redirects");

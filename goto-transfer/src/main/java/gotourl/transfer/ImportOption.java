@@ -83,7 +83,7 @@ public final class ImportOption {
       OptionSpec.of("charset", TEXT, "The character encoding of a text file.")
           .withFlag(
               "charset NAME",
-              "character encoding of a text file, such as windows-1252 (default: detected)");
+              "character encoding of a text file, such as windows-1252 (default: UTF-8; a byte order mark overrides it)");
 
   public static final OptionSpec ZONE =
       OptionSpec.of("zone", text("UTC"), "The time zone of timestamps that do not specify one.")

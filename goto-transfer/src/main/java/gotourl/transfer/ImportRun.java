@@ -17,6 +17,7 @@ import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.AmbiguousColumnsException;
 import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.InvalidTextException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.Row;
@@ -157,6 +158,8 @@ final class ImportRun implements CodeImport.Saver {
         ambiguous.report().forEach(this::take);
       } else if (e instanceof AmbiguousDateException ambiguous) {
         take(ambiguous.example());
+      } else if (e instanceof InvalidTextException invalid) {
+        take(invalid.example());
       }
       isComplete = false;
       saveWaiting(true);

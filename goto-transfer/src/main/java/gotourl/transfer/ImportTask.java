@@ -65,7 +65,9 @@ public final class ImportTask {
     TextOptions text = options.textOptions(ownUrls).reportingTo(latest -> reading = latest);
     ImportFormat format = format(input, name, options, text);
     try (ReadAhead ahead = new ReadAhead(input.source(format, text))) {
-      UnderstoodRows rows = new UnderstoodRows(ahead, format, options.format().isPresent());
+      Source read =
+          options.dryRun() && options.charset().isPresent() ? new CharsetSamples(ahead) : ahead;
+      UnderstoodRows rows = new UnderstoodRows(read, format, options.format().isPresent());
       Report report = run(BasePathSource.of(rows, format, ownUrls.path()), format.defaultDomains());
       // A crash of the original program can leave a data file with only a part of its first link.
       if (format != ImportFormat.GOB) {
@@ -114,6 +116,7 @@ public final class ImportTask {
     Optional<ImportFormat> given = options.format();
     Optional<ImportFormat> found = given.isPresent() ? given : input.format(text);
     if (found.isEmpty()) {
+      input.requireValidText(text);
       throw unsupportedFormat(input, name, text);
     }
     return found.get();

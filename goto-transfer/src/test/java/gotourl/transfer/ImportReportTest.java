@@ -126,21 +126,15 @@ class ImportReportTest {
         """
         code,url,title,tags,other
         a,http://t/,ééééé,é,é
-        b,http://t/,?,?,?
         c,http://t/,%s,,%1$s
-        d,http://t/?
         e,http://t/%1$s
         """
             .formatted("x".repeat(70_000));
-    byte[] bytes = file.replace(",", separator).getBytes(StandardCharsets.UTF_8);
-    for (int i = 0; i < bytes.length; i++) {
-      bytes[i] = bytes[i] == '?' ? (byte) 0xFF : bytes[i];
-    }
 
-    Report report = run(ImportOptions.DEFAULT, bytes);
+    Report report = run(ImportOptions.DEFAULT, file.replace(",", separator));
 
-    assertThat(report.added()).isEqualTo(3);
-    assertThat(report.refused()).isEqualTo(2);
+    assertThat(report.added()).isEqualTo(2);
+    assertThat(report.refused()).isOne();
   }
 
   @ParameterizedTest

@@ -110,7 +110,7 @@ final class JobJson {
           .doc("Why the job failed, or a note on its result.")
           .optional("code", TEXT, job -> job.code().isEmpty() ? null : job.code())
           .doc(
-              "Identifies a common reason for a failure: unsupported-file, unknown-columns, ambiguous-date or ambiguous-columns. Later versions may add more.")
+              "Identifies a common reason for a failure: unsupported-file, unknown-columns, unknown-charset, ambiguous-date or ambiguous-columns. Later versions may add more.")
           .optional("dryRun", FLAG, job -> job.isDryRun() ? true : null)
           .doc("True if the job only predicts its result. Omitted otherwise.")
           .optional(

@@ -27,7 +27,6 @@ final class CellSplitter {
   private List<String> cells = new ArrayList<>();
   private State state = State.CELL_BEGIN;
   private long rowChars;
-  private boolean hasSurrogates;
   private boolean hasTextAfterQuote;
 
   CellSplitter(char separator) {
@@ -39,7 +38,6 @@ final class CellSplitter {
     cell.setLength(0);
     state = State.CELL_BEGIN;
     rowChars = 0;
-    hasSurrogates = false;
     hasTextAfterQuote = false;
   }
 
@@ -71,7 +69,7 @@ final class CellSplitter {
   }
 
   private boolean isOrdinary(char c) {
-    return c > '\r' && c != '"' && c != separator && !Character.isSurrogate(c);
+    return c > '\r' && c != '"' && c != separator;
   }
 
   private State after(char c) {
@@ -98,7 +96,6 @@ final class CellSplitter {
   }
 
   private void append(char c) {
-    hasSurrogates |= Character.isSurrogate(c);
     if (rowChars <= MAX_ROW_CHARS) {
       cell.append(c);
     }
@@ -123,10 +120,6 @@ final class CellSplitter {
 
   boolean isEmpty() {
     return rowChars == 0;
-  }
-
-  boolean hasSurrogates() {
-    return hasSurrogates;
   }
 
   boolean hasTextAfterQuote() {

@@ -53,14 +53,14 @@ final class ClickCsvSource implements Source {
   }
 
   /** Returns whether the input starts with the header of a click file. */
-  static boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
+  static boolean beginsAt(LookaheadBuffer window) throws IOException {
     byte[] head = window.head(LOOKAHEAD_BYTES);
-    return layout(head, options).isPresent();
+    return layout(head).isPresent();
   }
 
-  private static Optional<Layout> layout(byte[] head, TextOptions options) throws IOException {
+  private static Optional<Layout> layout(byte[] head) throws IOException {
     for (char each : SEPARATORS) {
-      Table rows = table(new ByteArrayInputStream(head), options, each);
+      Table rows = table(new ByteArrayInputStream(head), each);
       TableRow row = rows.next();
       for (int above = 0; row != null && above <= MAX_TITLE_ROWS; above++) {
         if (ClickFileColumn.isClickHeader(names(row))) {
@@ -72,8 +72,8 @@ final class ClickCsvSource implements Source {
     return Optional.empty();
   }
 
-  private static Table table(InputStream in, TextOptions options, char separator) {
-    return new CsvTable(new TextReader(in, options), separator);
+  private static Table table(InputStream in, char separator) {
+    return new CsvTable(new TextReader(in), separator);
   }
 
   private static List<String> names(TableRow header) {
@@ -99,8 +99,8 @@ final class ClickCsvSource implements Source {
   private @Nullable Row begin() throws IOException {
     byte[] head = in.readNBytes(LOOKAHEAD_BYTES);
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
-    Layout layout = layout(head, options).orElse(new Layout(',', 0));
-    Table rows = table(whole, options, layout.separator);
+    Layout layout = layout(head).orElse(new Layout(',', 0));
+    Table rows = table(whole, layout.separator);
     table = rows;
     TableRow header = rows.next();
     for (int i = 0; i < layout.titleRows; i++) {

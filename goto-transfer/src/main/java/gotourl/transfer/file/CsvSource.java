@@ -50,7 +50,7 @@ final class CsvSource implements Source {
    */
   static boolean hasColumnsAt(LookaheadBuffer window, TextOptions options) throws IOException {
     byte[] head = window.head(LOOKAHEAD_BYTES);
-    return HeaderlessTable.arePlainPairs(first(head, options, '\t'))
+    return HeaderlessTable.arePlainPairs(first(head, '\t'))
         || headerAt(window, options)
             .filter(header -> header.hasCodes() && !header.isRedirectList() && !header.isComment())
             .filter(header ->
@@ -121,14 +121,12 @@ final class CsvSource implements Source {
   /** Chooses the separator that fits best. */
   private static TableSource source(byte[] head, InputStream whole, TextOptions options)
       throws IOException {
-    Optional<Character> declaredSeparator = declaredSeparator(head, options);
+    Optional<Character> declaredSeparator = declaredSeparator(head);
     char best = declaredSeparator.orElse(SEPARATORS.charAt(0));
     Fit most = Fit.NONE;
     for (int i = 0; i < SEPARATORS.length() && declaredSeparator.isEmpty(); i++) {
       char each = SEPARATORS.charAt(i);
-      Fit fit =
-          new TableStart(table(new ByteArrayInputStream(head), options, each), options, _ -> {})
-              .fit();
+      Fit fit = new TableStart(table(new ByteArrayInputStream(head), each), options, _ -> {}).fit();
       if (fit.isBetterThan(most)) {
         most = fit;
         best = each;
@@ -137,7 +135,7 @@ final class CsvSource implements Source {
     if (most.equals(Fit.NONE) && declaredSeparator.isEmpty()) {
       best = unknownSeparator(head, options).orElse(best);
     }
-    Table table = table(whole, options, best);
+    Table table = table(whole, best);
     if (declaredSeparator.isPresent()) {
       var _ = table.next();
     }
@@ -145,13 +143,13 @@ final class CsvSource implements Source {
   }
 
   /** Returns whether the first rows have the form of a table, whatever their columns are. */
-  static boolean isTableAt(byte[] head, TextOptions options) throws IOException {
-    return widest(head, options).isPresent();
+  static boolean isTableAt(byte[] head) throws IOException {
+    return widest(head).isPresent();
   }
 
   /** Returns the separator of a table with unknown columns, whose rows may differ in length. */
   static Optional<Character> unknownSeparator(byte[] head, TextOptions options) throws IOException {
-    Optional<Character> widest = widest(head, options);
+    Optional<Character> widest = widest(head);
     if (widest.isPresent() || !options.table().columns().isEmpty()) {
       return widest;
     }
@@ -159,7 +157,7 @@ final class CsvSource implements Source {
     long most = 0;
     for (int i = 0; i < SEPARATORS.length(); i++) {
       long links =
-          first(head, options, SEPARATORS.charAt(i)).stream()
+          first(head, SEPARATORS.charAt(i)).stream()
               .filter(row -> HeaderFinder.filled(row.cells()) > 1 && UnknownTable.hasTarget(row))
               .count();
       if (links > most) {
@@ -171,11 +169,11 @@ final class CsvSource implements Source {
   }
 
   /** Returns the separator that yields the most columns, or empty if the file is not a table. */
-  private static Optional<Character> widest(byte[] head, TextOptions options) throws IOException {
+  private static Optional<Character> widest(byte[] head) throws IOException {
     Optional<Character> best = Optional.empty();
     int most = 0;
     for (int i = 0; i < SEPARATORS.length(); i++) {
-      List<TableRow> rows = first(head, options, SEPARATORS.charAt(i));
+      List<TableRow> rows = first(head, SEPARATORS.charAt(i));
       if (width(rows) > most && isTable(rows)) {
         best = Optional.of(SEPARATORS.charAt(i));
         most = width(rows);
@@ -184,10 +182,9 @@ final class CsvSource implements Source {
     return best;
   }
 
-  private static List<TableRow> first(byte[] head, TextOptions options, char separator)
-      throws IOException {
+  private static List<TableRow> first(byte[] head, char separator) throws IOException {
     List<TableRow> rows = new ArrayList<>();
-    Table table = table(new ByteArrayInputStream(head), options, separator);
+    Table table = table(new ByteArrayInputStream(head), separator);
     while (rows.size() < HeaderFinder.MAX_ROWS) {
       TableRow row = table.next();
       if (row == null) {
@@ -212,15 +209,14 @@ final class CsvSource implements Source {
     return rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0);
   }
 
-  private static Optional<Character> declaredSeparator(byte[] head, TextOptions options)
-      throws IOException {
-    TableRow line = table(new ByteArrayInputStream(head), options, '\0').next();
+  private static Optional<Character> declaredSeparator(byte[] head) throws IOException {
+    TableRow line = table(new ByteArrayInputStream(head), '\0').next();
     Matcher matcher = SEPARATOR_LINE.matcher(line == null ? "" : String.join("", line.cells()));
     return matcher.matches() ? Optional.of(matcher.group(1).charAt(0)) : Optional.empty();
   }
 
-  private static Table table(InputStream in, TextOptions options, char separator) {
-    TextReader text = new TextReader(in, options);
+  private static Table table(InputStream in, char separator) {
+    TextReader text = new TextReader(in);
     return separator == '\t' ? new TabTable(text) : new CsvTable(text, separator);
   }
 }

@@ -1,6 +1,5 @@
 package gotourl.transfer.file;
 
-import gotourl.text.Utf16;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,7 @@ final class CsvTable implements Table {
       readRow();
       List<String> cells = splitter.end();
       if (!splitter.isEmpty()) {
-        return new TableRow(line, cells, damage(line, cells));
+        return new TableRow(line, cells, damage(line));
       }
     }
     return null;
@@ -60,19 +59,14 @@ final class CsvTable implements Table {
     return endedWithinRow;
   }
 
-  private String damage(long line, List<String> cells) {
+  private String damage(long line) {
     if (splitter.isQuoted()) {
       return "a quoted cell is not closed before the end of the file" + upTo(line);
     }
     if (splitter.isRowTooLong()) {
       return CellSplitter.ROW_TOO_LONG + upTo(line);
     }
-    if (splitter.hasTextAfterQuote()) {
-      return "unexpected text after the closing quote of a cell";
-    }
-    return splitter.hasSurrogates() && !cells.stream().allMatch(Utf16::isWellFormed)
-        ? text.invalidBytes()
-        : "";
+    return splitter.hasTextAfterQuote() ? "unexpected text after the closing quote of a cell" : "";
   }
 
   /** Returns a message suffix with the last skipped line, if the row spans several lines. */

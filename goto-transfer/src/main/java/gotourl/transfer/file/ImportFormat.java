@@ -140,11 +140,6 @@ public enum ImportFormat {
     return this != GOB && this != WORKBOOK;
   }
 
-  /** Returns whether this format is always UTF-8, so that invalid UTF-8 indicates damage. */
-  boolean isUtf8() {
-    return this == GOTO || this == CLICKS || this == JSON_LINES;
-  }
-
   /** Returns how imported links are assigned to domains unless the user chooses otherwise. */
   public DomainChoice defaultDomains() {
     return switch (this) {
@@ -157,7 +152,7 @@ public enum ImportFormat {
     return switch (this) {
       case GOTO -> ExportDocument.hasOurLinks(window) || ExportSource.beginsAt(window);
       case CLICKS -> ClickLinesSource.beginsAt(window);
-      case CLICKS_CSV -> ClickCsvSource.beginsAt(window, options);
+      case CLICKS_CSV -> ClickCsvSource.beginsAt(window);
       case GOB -> GobSource.beginsAt(window);
       case JSON_LINES -> JsonLinesSource.beginsAt(window);
       case GOLINK, TROTTO, FIREBASE, VERCEL, REDIRECTION ->

@@ -72,15 +72,7 @@ final class JsonLinesSource implements Source {
     return head.contains("\"Key\"") || head.contains("\"URL\"");
   }
 
-  /** Skips whitespace and a UTF-8 byte order mark. */
   void skipBlanks() throws IOException {
-    if (window.offset() == 0
-        && window.has(3)
-        && window.at(0) == 0xEF
-        && window.at(1) == 0xBB
-        && window.at(2) == 0xBF) {
-      window.skip(3);
-    }
     while (window.has(1) && isBlank(window.at(0))) {
       if (window.at(0) == '\n') {
         line++;

@@ -38,6 +38,9 @@ public final class SourceFile implements Closeable {
   private static final int GZIP_MAGIC_1 = 0x8b;
   private static final String TRUNCATED_GZIP = "the gzip file is truncated";
 
+  /** Matches the control characters that text files do not have. */
+  private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08]");
+
   private static final int MAX_EMPTY_JSON_BYTES = 1 << 10;
   private static final Pattern EMPTY_JSON =
       Pattern.compile(
@@ -106,7 +109,7 @@ public final class SourceFile implements Closeable {
     Optional<ImportFormat> format =
         hasColumns && head.length == 1
             ? Optional.empty()
-            : ImportFormat.ofDamaged(head, text(options.charset()), options.inUtf8());
+            : ImportFormat.ofDamaged(head, text(options.charset()), options);
     boolean isTable = format.isEmpty() && hasColumns && reason(options).isEmpty();
     if (isTable) {
       return Optional.of(ImportFormat.CSV);
@@ -143,8 +146,7 @@ public final class SourceFile implements Closeable {
     Optional<ImportFormat> objects = unknownObjectsFormat(options, _ -> true);
     return objects.isPresent() || !reason(options).isEmpty()
         ? objects
-        : CsvSource.unknownSeparator(text(options.charset()), options.inUtf8())
-            .map(_ -> ImportFormat.CSV);
+        : CsvSource.unknownSeparator(text(options.charset()), options).map(_ -> ImportFormat.CSV);
   }
 
   private Optional<ImportFormat> unknownObjectsFormat(
@@ -218,19 +220,31 @@ public final class SourceFile implements Closeable {
 
   /** Returns whether the file has the form of a CSV file, whatever its columns are. */
   public boolean isTable(TextOptions options) throws IOException {
-    return CsvSource.isTableAt(text(options.charset()), options.inUtf8());
+    return CsvSource.isTableAt(text(options.charset()));
   }
 
   /** Detects the format of an undamaged file. */
   public Optional<ImportFormat> intactFormat() throws IOException {
-    return ImportFormat.of(head, text(Optional.empty()), TextOptions.DEFAULT.inUtf8());
+    return ImportFormat.of(head, text(Optional.empty()), TextOptions.DEFAULT);
   }
 
-  /** Returns the start of the file converted to UTF-8. */
-  private byte[] text(Optional<Charset> charset) throws IOException {
-    try (InputStream converted = new Utf8InputStream(new ByteArrayInputStream(head), charset)) {
-      return converted.readAllBytes();
+  /**
+   * Fails if a file without a {@link #format} is text with invalid bytes, because those may be what
+   * hides its format or its column names.
+   */
+  public void requireValidText(TextOptions options) throws IOException {
+    EncodedText text = new EncodedText(new ByteArrayInputStream(head), options.charset());
+    String start = FileKind.latin(text.utf8().readNBytes(CsvSource.LOOKAHEAD_BYTES));
+    if (text.invalidLine() > 0
+        && !BINARY.matcher(start).find()
+        && FileKind.of(FileKind.latin(head)).isEmpty()) {
+      throw text.failure();
     }
+  }
+
+  /** Returns the start of the file in UTF-8. It may have invalid bytes, or end in a character. */
+  private byte[] text(Optional<Charset> charset) throws IOException {
+    return new EncodedText(new ByteArrayInputStream(head), charset).utf8().readAllBytes();
   }
 
   public Source source(ImportFormat format, TextOptions options) throws IOException {
@@ -239,15 +253,21 @@ public final class SourceFile implements Closeable {
       workbook = null;
       return new WorkbookSource(() -> opened, options);
     }
-    InputStream again = whole();
     if (!format.isText()) {
-      return format.source(new LookaheadBuffer(again, format.lookaheadBytes()), options);
+      return source(format, whole(), options);
     }
-    Optional<Charset> charset =
-        format.isUtf8() ? options.charset().or(() -> Optional.of(UTF_8)) : options.charset();
-    Utf8InputStream text = new Utf8InputStream(again, charset);
-    LookaheadBuffer window = new LookaheadBuffer(text, format.lookaheadBytes());
-    return new CharsetWarningSource(format.source(window, options.inUtf8()), text);
+    EncodedText text = new EncodedText(whole(), options.charset());
+    return switch (format) {
+      case GOTO, CLICKS, JSON_LINES -> source(format, text.jsonLines(), options);
+      // A dump can have binary values, so its reader checks each value that it uses.
+      case YOURLS -> source(format, text.bytes(), options.withCharset(text.statedCharset()));
+      default -> new ValidTextRows(source(format, text.utf8(), options), text);
+    };
+  }
+
+  private static Source source(ImportFormat format, InputStream in, TextOptions options)
+      throws IOException {
+    return format.source(new LookaheadBuffer(in, format.lookaheadBytes()), options);
   }
 
   @Override

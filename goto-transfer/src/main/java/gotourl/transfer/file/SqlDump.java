@@ -1,16 +1,19 @@
 package gotourl.transfer.file;
 
+import gotourl.text.Utf16;
 import gotourl.transfer.click.PastVisits;
 import gotourl.transfer.file.SqlRows.SqlRow;
 import gotourl.transfer.file.SqlRows.SqlTable;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.file.YourlsRow.YourlsColumn;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidTextException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.ReportedNames;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.Source;
+import gotourl.transfer.model.SourceLink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -88,6 +91,27 @@ final class SqlDump implements Source {
 
   @Override
   public @Nullable Row next() throws IOException {
+    Row row = nextRow();
+    if (options.charset().isPresent()) {
+      return row;
+    }
+    // A link that was saved without its title would not get it from an import with the charset.
+    return switch (row) {
+      case Row.Read(RowPosition place, SourceLink link)
+          when !Utf16.isWellFormed(link.title()) || !Utf16.isWellFormed(link.note()) ->
+          askForCharset(place, TextReader.INVALID_BYTES + "UTF-8").about(link);
+      case Row.Unreadable refused when refused.reason().contains(TextReader.INVALID_BYTES) ->
+          askForCharset(refused.position(), refused.reason());
+      case null, default -> row;
+    };
+  }
+
+  private static Row.Unreadable askForCharset(RowPosition place, String fault) {
+    return new Row.Unreadable(
+        place, fault + "; " + InvalidTextException.NAME_CHARSET, Code.UNKNOWN_CHARSET.of());
+  }
+
+  private @Nullable Row nextRow() throws IOException {
     if (rows == null) {
       rows = new SqlRows(in, options, this::isWanted);
     }

@@ -1,11 +1,14 @@
 package gotourl.transfer.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import gotourl.text.Utf16;
 import gotourl.transfer.file.SqlTokens.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.charset.Charset;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -109,8 +112,9 @@ final class SqlRows {
   SqlRows(InputStream in, TextOptions options, Predicate<SqlTable> isWanted) throws IOException {
     byte[] head = in.readNBytes(LOOKAHEAD_BYTES);
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
-    this.isStandard = STANDARD.matcher(FileKind.latin(head)).find();
-    this.tokens = new SqlTokens(new TextReader(whole, options), isStandard);
+    Charset charset = options.charset().orElse(UTF_8);
+    this.isStandard = STANDARD.matcher(new String(head, charset)).find();
+    this.tokens = new SqlTokens(new TextReader(whole, charset), isStandard);
     this.options = options;
     this.isWanted = isWanted;
   }
@@ -120,7 +124,7 @@ final class SqlRows {
     byte[] head = window.head(LOOKAHEAD_BYTES);
     SqlTokens first =
         new SqlTokens(
-            new TextReader(new ByteArrayInputStream(head), TextOptions.DEFAULT),
+            new TextReader(new ByteArrayInputStream(head)),
             STANDARD.matcher(FileKind.latin(head)).find());
     first.advance();
     boolean isStatement =

@@ -1,5 +1,7 @@
 package gotourl.transfer.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import gotourl.text.Utf16;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -308,9 +310,9 @@ final class SqlTokens {
     text.setLength(0);
     try {
       byte[] bytes = HexFormat.of().parseHex(digits);
-      text.append(in.charset().newDecoder().decode(ByteBuffer.wrap(bytes)));
+      text.append(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)));
     } catch (IllegalArgumentException | CharacterCodingException e) {
-      text.append(TextReader.INVALID_MARKER);
+      text.append(EncodedText.INVALID);
     }
   }
 

@@ -1,6 +1,5 @@
 package gotourl.transfer.file;
 
-import gotourl.text.Utf16;
 import gotourl.transfer.file.Table.TableRow;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -64,7 +63,7 @@ final class TabTable implements Table {
         ahead.remove();
       }
       width = Math.max(width, cells.size());
-      return new TableRow(line.number, cells, damage(line, cells));
+      return new TableRow(line.number, cells, damage(line));
     }
     return null;
   }
@@ -142,11 +141,8 @@ final class TabTable implements Table {
     return new Line(number, buffer.toString(), isTooLong);
   }
 
-  private String damage(Line line, List<String> cells) {
-    if (line.isTooLong
-        || (line.hasQuotedCell() && !splitter.isQuoted() && splitter.isRowTooLong())) {
-      return CellSplitter.ROW_TOO_LONG;
-    }
-    return cells.stream().allMatch(Utf16::isWellFormed) ? "" : text.invalidBytes();
+  private String damage(Line line) {
+    boolean isCellTooLong = line.hasQuotedCell() && !splitter.isQuoted() && splitter.isRowTooLong();
+    return line.isTooLong || isCellTooLong ? CellSplitter.ROW_TOO_LONG : "";
   }
 }

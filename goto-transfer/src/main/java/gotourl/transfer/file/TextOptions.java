@@ -3,7 +3,6 @@ package gotourl.transfer.file;
 import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.redirects.TargetSite;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import java.util.function.Consumer;
 /**
  * Options for reading a text file.
  *
- * @param charset the encoding, or empty to detect it
+ * @param charset the encoding, or empty if none is stated, which means UTF-8
  * @param zone the time zone for times that do not specify one
  * @param site the site that relative targets belong to
  * @param assumesZone whether the zone is only the default, which the report then mentions
@@ -29,10 +28,8 @@ public record TextOptions(
 
   public static final TextOptions DEFAULT = new TextOptions(Optional.empty(), ZoneOffset.UTC);
 
-  /** Returns these options for text that has already been converted to UTF-8. */
-  TextOptions inUtf8() {
-    return new TextOptions(
-        Optional.of(StandardCharsets.UTF_8), zone, table, site, assumesZone, ownUrls, readings);
+  TextOptions withCharset(Optional<Charset> stated) {
+    return new TextOptions(stated, zone, table, site, assumesZone, ownUrls, readings);
   }
 
   TextOptions withTable(TableOptions other) {

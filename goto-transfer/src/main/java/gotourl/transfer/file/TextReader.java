@@ -4,17 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the characters of a text file and counts its lines, which end with LF, CR or CRLF.
  *
- * <p>Invalid bytes do not stop the reader. They are replaced with an unpaired surrogate, which
- * never occurs in valid text, so that the caller can detect the damage.
+ * <p>Invalid bytes become {@link EncodedText#INVALID}, so that the caller can detect the damage.
  */
 final class TextReader {
 
@@ -24,38 +20,24 @@ final class TextReader {
   /** Maximum lookahead: the longest keyword that begins an SQL statement. */
   static final int MAX_AHEAD = 32;
 
-  static final String INVALID_MARKER = "\uDFFF";
   private static final int BUFFER_CHARS = 1 << 14;
 
-  private final InputStream bytes;
-  private final TextOptions options;
+  private final Reader in;
+  private final Charset charset;
   private final char[] buffer = new char[BUFFER_CHARS];
-
-  private @Nullable Reader in;
 
   private int start;
   private int end;
   private boolean inputEnded;
   private long line = 1;
 
-  TextReader(InputStream bytes, TextOptions options) {
-    this.bytes = bytes;
-    this.options = options;
+  TextReader(InputStream utf8) {
+    this(utf8, UTF_8);
   }
 
-  private Reader open() {
-    return new InputStreamReader(
-        new Utf8InputStream(bytes, options.charset()),
-        UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPLACE)
-            .onUnmappableCharacter(CodingErrorAction.REPLACE)
-            .replaceWith(INVALID_MARKER));
-  }
-
-  /** Returns the charset for decoding hexadecimal literals. */
-  Charset charset() {
-    return options.charset().orElse(UTF_8);
+  TextReader(InputStream bytes, Charset charset) {
+    this.in = EncodedText.decode(bytes, charset, EncodedText.INVALID);
+    this.charset = charset;
   }
 
   long line() {
@@ -100,9 +82,6 @@ final class TextReader {
   }
 
   private void fill() throws IOException {
-    if (in == null) {
-      in = open();
-    }
     System.arraycopy(buffer, start, buffer, 0, end - start);
     end -= start;
     start = 0;
@@ -124,6 +103,6 @@ final class TextReader {
   }
 
   String invalidBytes() {
-    return INVALID_BYTES + charset().name();
+    return INVALID_BYTES + charset.name();
   }
 }

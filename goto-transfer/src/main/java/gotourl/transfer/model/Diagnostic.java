@@ -101,7 +101,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     GENERATED_CODES,
     /** The value is the name of a column that was chosen as the target because of its values. */
     TARGET_COLUMN,
-    UNKNOWN_CHARSET,
+    /** The value is text that a dry run has read in the given charset. */
+    CHARSET_SAMPLE,
     /** The value is the short code of a link that may have been saved. */
     OUTCOME_UNKNOWN,
     /** The value is the short code for which several rules became one link. */
@@ -200,6 +201,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
     UNKNOWN_COLUMNS,
+    /** In an SQL dump, it rejects only a row. */
+    UNKNOWN_CHARSET,
     /** In a report, the value is the date. */
     AMBIGUOUS_DATE,
     AMBIGUOUS_COLUMNS;
@@ -214,6 +217,7 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
         case IGNORED_COLUMNS,
             IGNORED_TAG,
             TEXT_TRUNCATED,
+            CHARSET_SAMPLE,
             DISABLED_RULE,
             TRAILING_SLASH,
             COMBINED_RULES,
@@ -242,7 +246,6 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
             IGNORED_DIRECTIVES,
             IGNORED_HOSTS,
             UNKNOWN_OWNERS,
-            UNKNOWN_CHARSET,
             PARTIAL_LIST,
             NOT_IN_SOURCE,
             NO_LINKS,

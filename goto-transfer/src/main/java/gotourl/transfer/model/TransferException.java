@@ -20,6 +20,7 @@ public final class TransferException extends RuntimeException {
         switch (cause) {
           case AmbiguousDateException _ -> Diagnostic.Code.AMBIGUOUS_DATE;
           case AmbiguousColumnsException _ -> Diagnostic.Code.AMBIGUOUS_COLUMNS;
+          case InvalidTextException invalid -> invalid.code();
           default -> Diagnostic.Code.NONE;
         };
   }

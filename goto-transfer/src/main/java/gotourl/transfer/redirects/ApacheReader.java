@@ -210,7 +210,7 @@ final class ApacheReader implements RuleReader {
         if (ApacheRules.isRule(words) || name.equals("include") || name.equals("includeoptional")) {
           scope.add(new ApacheScope.Rule(line, words, rewriteBase, condition));
         } else {
-          line.requireIntact(words);
+          line.requireIntact();
           notes.ignore(line.position(), words.isEmpty() ? "" : words.getFirst());
         }
       }

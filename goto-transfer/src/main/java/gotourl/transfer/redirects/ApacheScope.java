@@ -51,7 +51,7 @@ final class ApacheScope {
       if (!ApacheRules.isRule(words)) {
         throw Refusals.unsupported(line.text());
       }
-      line.requireIntact(words);
+      line.requireIntact();
       if (!condition.isEmpty()) {
         throw Refusals.condition(condition);
       }

@@ -225,7 +225,7 @@ final class CaddyReader implements RuleReader {
     }
     for (CaddyMatch match : matches) {
       try {
-        node.line().requireIntact(node.words());
+        node.line().requireIntact();
         if (arguments.isEmpty() || arguments.size() > 2 || !node.block().isEmpty()) {
           throw new InvalidRowException(
               "expected an optional matcher, a target and an optional status");

@@ -18,19 +18,12 @@ final class ConfigLines {
   /** The line length limit, which is several times the maximum length of a target. */
   static final int MAX_LINE_CHARS = 1 << 16;
 
-  private static final char INVALID_BYTES = '\uFFFD';
-
   /** A trimmed line. If it is too long, {@code text} is only its start. */
   record Line(RowPosition position, String text, boolean isTooLong) {
 
-    /** Refuses a line if it is too long, or if the part that matters has invalid bytes. */
-    void requireIntact(List<String> words) throws InvalidRowException {
+    void requireIntact() throws InvalidRowException {
       if (isTooLong) {
         throw new InvalidRowException("the line is longer than " + MAX_LINE_CHARS + " characters");
-      }
-      if (words.stream().anyMatch(word -> word.indexOf(INVALID_BYTES) >= 0)) {
-        throw new InvalidRowException(
-            "the line has invalid bytes; name the encoding with -charset");
       }
     }
   }

@@ -57,7 +57,7 @@ final class NetlifyReader implements RuleReader {
     List<String> words =
         SPACE.splitAsStream(line.text()).takeWhile(word -> !word.startsWith("#")).toList();
     try {
-      line.requireIntact(words);
+      line.requireIntact();
       Redirect rule = parse(words);
       notes.checkStatus(line.position(), rule, rows);
       rows.add(line.position(), forwardsQueries ? rule.withUsualQueryForwarding() : rule);

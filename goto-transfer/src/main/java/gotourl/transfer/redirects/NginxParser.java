@@ -138,7 +138,7 @@ final class NginxParser {
       return damaged(first, words, "the semicolon at the end is missing");
     }
     try {
-      first.requireIntact(words);
+      first.requireIntact();
       return new Directive(first.position(), words, List.copyOf(blocks), null);
     } catch (InvalidRowException damage) {
       return new Directive(first.position(), words, List.copyOf(blocks), damage);

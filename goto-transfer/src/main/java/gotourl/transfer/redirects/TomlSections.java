@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.charset.CodingErrorAction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +48,7 @@ final class TomlSections {
   private boolean hasEnded;
 
   TomlSections(InputStream toml) {
-    // TOML does not allow NUL, so invalid bytes become an error in their section.
-    this.in =
-        new BufferedReader(
-            new InputStreamReader(
-                toml,
-                UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith("\0")));
+    this.in = new BufferedReader(new InputStreamReader(toml, UTF_8));
   }
 
   /** Returns the next section, or null at the end of the file. */

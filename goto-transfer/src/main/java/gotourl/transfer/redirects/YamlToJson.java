@@ -14,7 +14,6 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Reader;
 import java.io.Writer;
-import java.nio.charset.CharacterCodingException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,8 +107,7 @@ public final class YamlToJson {
   static void convert(InputStream yaml, OutputStream json, int maxJsonChars) throws IOException {
     Writer out = new BufferedWriter(new OutputStreamWriter(json, UTF_8));
     try {
-      new YamlToJson(new InputStreamReader(yaml, UTF_8.newDecoder()), out, maxJsonChars)
-          .documents();
+      new YamlToJson(new InputStreamReader(yaml, UTF_8), out, maxJsonChars).documents();
     } finally {
       out.flush();
     }
@@ -132,7 +130,6 @@ public final class YamlToJson {
       throw invalid("the text that follows has an invalid escape sequence");
     } catch (YamlEngineException e) {
       throw switch (e.getCause()) {
-        case CharacterCodingException _ -> invalid("the text that follows is not valid UTF-8");
         case IOException cause -> cause;
         case null, default -> invalid(QuotedText.escaped(String.valueOf(e.getMessage())));
       };

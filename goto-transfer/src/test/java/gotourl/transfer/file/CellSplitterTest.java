@@ -52,7 +52,6 @@ class CellSplitterTest {
         splitter.end(),
         splitter.isQuoted(),
         splitter.isEmpty(),
-        splitter.hasSurrogates(),
         splitter.hasTextAfterQuote(),
         splitter.isRowTooLong());
   }

@@ -140,11 +140,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void readsWindows1252WithOrWithoutTheCharsetOption() throws IOException {
-    assertThat(rows("latin1.csv"))
-        .containsExactly(
-            "line 2 abc -> https://example.com/ [title=Grüße]",
-            "line 3 plain -> https://example.com/p [title=Plain]");
+  void readsWindows1252WithTheCharsetOption() throws IOException {
     assertThat(
             rows(
                 "latin1.csv",
@@ -166,7 +162,7 @@ class CsvFilesTest {
   private static List<String> rows(String file, TextOptions options) throws IOException {
     try (InputStream in =
         Files.newInputStream(Path.of("goto-transfer/src/test/resources/import/csv", file))) {
-      return RowText.of(new CsvSource(in, options));
+      return RowText.of(SourceFile.of(in).source(ImportFormat.CSV, options));
     }
   }
 }

@@ -120,10 +120,7 @@ class CsvLinkWriterTest {
     for (int round = 0; round < 200; round++) {
       CsvTable rows =
           new CsvTable(
-              new TextReader(
-                  new ByteArrayInputStream(export(any(random)).getBytes(UTF_8)),
-                  TextOptions.DEFAULT),
-              ',');
+              new TextReader(new ByteArrayInputStream(export(any(random)).getBytes(UTF_8))), ',');
       for (TableRow row = rows.next(); row != null; row = rows.next()) {
         assertThat(row.cells())
             .noneMatch(cell -> !cell.isEmpty() && "=+-@\t\r".indexOf(cell.charAt(0)) >= 0);
@@ -161,9 +158,7 @@ class CsvLinkWriterTest {
    */
   private static String resaved(String file, Random random) throws Exception {
     CsvTable rows =
-        new CsvTable(
-            new TextReader(new ByteArrayInputStream(file.getBytes(UTF_8)), TextOptions.DEFAULT),
-            ',');
+        new CsvTable(new TextReader(new ByteArrayInputStream(file.getBytes(UTF_8))), ',');
     StringWriter out = new StringWriter();
     CsvWriter writer = CsvWriter.builder().fieldSeparator(';').build(out);
     int seed = random.nextInt();

@@ -1,7 +1,5 @@
 package gotourl.transfer.file;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,9 +9,7 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -321,38 +317,10 @@ class CsvSourceTest {
   void aRowIsBufferedOnlyUpToTheLimit() throws IOException {
     String file = "\"" + "n\n".repeat(2 * CellSplitter.MAX_ROW_CHARS) + "\"";
     CsvTable rows =
-        new CsvTable(
-            new TextReader(new ByteArrayInputStream(file.getBytes(UTF_8)), TextOptions.DEFAULT),
-            ',');
+        new CsvTable(new TextReader(new ByteArrayInputStream(file.getBytes(UTF_8))), ',');
 
     assertThat(String.join("", requireNonNull(rows.next()).cells()))
         .hasSizeLessThanOrEqualTo(CellSplitter.MAX_ROW_CHARS);
-  }
-
-  @Test
-  void undecodableBytesRejectOnlyTheirRow() throws IOException {
-    byte[] file = "code,url,title\na,Gr?n,t\nb,u,😀\uFFFD\n".getBytes(UTF_8);
-    file["code,url,title\na,Gr".length()] = (byte) 0xFC;
-
-    assertThat(rows(file, TextOptions.DEFAULT))
-        .containsExactly(
-            "line 2 refused: the row contains bytes that are not valid UTF-8",
-            "line 3 b -> u [title=😀\uFFFD]");
-  }
-
-  @Test
-  void aByteOrderMarkOverridesTheGivenCharset() throws IOException {
-    String text = "code,url,title\na,u,Grüße\n";
-    TextOptions latin =
-        new TextOptions(Optional.of(Charset.forName("windows-1252")), ZoneOffset.UTC);
-
-    assertThat(rows(text.getBytes(Charset.forName("windows-1252")), latin))
-        .containsExactly("line 2 a -> u [title=Grüße]");
-    for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
-      assertThat(rows(("\uFEFF" + text).getBytes(charset), latin))
-          .as(charset.name())
-          .containsExactly("line 2 a -> u [title=Grüße]");
-    }
   }
 
   @Test

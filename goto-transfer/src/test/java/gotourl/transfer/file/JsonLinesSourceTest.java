@@ -40,11 +40,6 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void aUtf8ByteOrderMarkIsSkipped() throws IOException {
-    assertThat(rows("\uFEFF{\"Key\":\"a\",\"URL\":\"u\"}")).containsExactly(read(1, "a", "u"));
-  }
-
-  @Test
   void escapesAreDecodedAndBracesInStringsAreLiteral() throws IOException {
     assertThat(rows("{\"Key\":\"\\u00fc}\\\"{\\\\\",\"URL\":\"http://x/?a=1\\u0026b\\u003c\"}"))
         .containsExactly(read(1, "ü}\"{\\", "http://x/?a=1&b<"));

@@ -3,6 +3,7 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.transfer.model.InvalidTextException;
 import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -46,7 +47,8 @@ class YourlsDumpTest {
   void readsADamagedMariadbDump() throws IOException {
     assertThat(file("mariadb-damaged.sql"))
         .containsExactly(
-            "line 12 a -> https://example.com/a [title=Grüße, visits=1, created=2024-02-01T12:00:00Z]",
+            "line 12 refused: the row contains bytes that are not valid UTF-8; "
+                + InvalidTextException.NAME_CHARSET,
             "line 13 refused: code \"b\": expected a comma or the end of the row",
             "line 14 c -> https://example.com/c [title=C, visits=3, created=2024-02-01T12:00:00Z]",
             "line 15 d -> https://example.com/d [title=D, visits=4, created=2024-02-01T00:00:00Z]",
@@ -245,7 +247,7 @@ class YourlsDumpTest {
         List.of(
             "-- MySQL dump 10.13\n\n/*!40101 SET NAMES utf8 */;\n",
             "/*M!999999\\- enable the sandbox mode */ \n-- MariaDB dump\n/*!40101 SET x=1 */;",
-            "\uFEFF-- phpMyAdmin SQL Dump\nSET SQL_MODE = \"x\";",
+            "-- phpMyAdmin SQL Dump\nSET SQL_MODE = \"x\";",
             "create table `t` (",
             "DROP TABLE IF EXISTS `yourls_url`;")) {
       assertThat(begins(dump)).as(dump).isTrue();

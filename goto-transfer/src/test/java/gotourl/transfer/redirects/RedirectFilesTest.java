@@ -382,13 +382,12 @@ class RedirectFilesTest {
     List<String> expected = Imported.file(first + "\n" + second + "\n");
     assertThat(expected).anyMatch(row -> row.contains("grüße https://t/a"));
 
-    for (Charset charset : List.of(UTF_8, UTF_16, Charset.forName("windows-1252"))) {
+    for (Charset charset : List.of(UTF_8, UTF_16)) {
       for (String end : List.of("\n", "\r\n", "\r")) {
         String text = String.join(end, "# Don't edit", "", "  " + first, " ", "  # old", second);
         String bom = charset.equals(UTF_8) ? "\uFEFF" : "";
 
         assertThat(Imported.file((bom + text).getBytes(charset), TextOptions.DEFAULT))
-            .filteredOn(row -> !row.equals("warning unknown-charset"))
             .as("%s", charset)
             .isEqualTo(expected);
       }
