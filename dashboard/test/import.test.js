@@ -236,6 +236,25 @@ browserTest('an ambiguous date asks for the date format', async ({ page, server 
   );
 });
 
+browserTest('a file that is not UTF-8 asks for its encoding, and shows the text in it', async ({ page, server }) => {
+  // The second title is "Łódka" in windows-1250.
+  const csv = 'code;url;title\nboat;https://example.org/a;Boat\nlodka;https://example.org/b;\xA3\xF3dka\n';
+  await choose(page, 'excel.csv', Buffer.from(csv, 'latin1'));
+  await heading(page, 'Select a character encoding').waitFor();
+  await page.getByText('not UTF-8 (line 3)').waitFor();
+  assert.equal(await page.getByRole('button', { name: 'Start import' }).count(), 0);
+  const menu = page.getByRole('combobox', { name: 'Character encoding' });
+  const samples = page.getByRole('group', { name: 'Check these letters' });
+  await menu.selectOption('Western European (Windows)');
+  await samples.getByText('£ódka').waitFor();
+  await menu.selectOption('Central European (Windows)');
+  await samples.getByText('Łódka').waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await startImport(page);
+  await heading(page, '2 links imported').waitFor();
+  assert.equal((await server.call('GET', 'links/lodka')).title, 'Łódka');
+});
+
 browserTest('a file with two readings offers both', async ({ page, server }) => {
   const tagged = 'https://example.org/deal?ref=7&utm_source=mail';
   await choose(

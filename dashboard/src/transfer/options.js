@@ -5,6 +5,7 @@ import { domainLabel, domainName, domainNames, DEFAULT_DOMAIN } from '../api/dom
 import { selectField } from '../ui/select-field.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
+import { charsetChoice } from './charset.js';
 import { EXISTING_DOMAINS, setOption, state } from './importer.js';
 import { hasLinks } from './jobs.js';
 
@@ -52,7 +53,7 @@ const FIELDS = {
   from: () => choice('from', t.transfer.format, [recognised(), ...Object.entries(t.transfer.formats)]),
   // Names also select another list, map or table of the file, which the menus cannot do.
   columns: () => textField('columns', t.transfer.columnMapping, 'text', 'code=Alias,url=Target'),
-  charset: () => choice('charset', t.transfer.charset, [recognised(), ...Object.entries(t.transfer.charsets)]),
+  charset: () => charsetChoice(requestedOptions().includes('charset')),
   dates: () =>
     choice('dates', t.transfer.dates, [
       requestedOptions().includes('dates') ? ['', t.transfer.pleaseChoose] : recognised(),
@@ -98,7 +99,8 @@ const REMEDIES = {
 export function requestedOptions() {
   const codes = [state.dryRun, ...state.report.rows].map((each) => each?.code);
   const found = Object.entries(REMEDIES).filter(([code]) => codes.includes(code));
-  return [...new Set(found.map(([, option]) => option))];
+  // A selected encoding stays in view, because the user may have to try another one.
+  return [...new Set([...(state.options['charset'] ? ['charset'] : []), ...found.map(([, option]) => option)])];
 }
 
 const form = (

@@ -7,6 +7,7 @@ import { iconTile } from '../ui/labels.js';
 import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
 import { many, t } from '../texts.js';
+import { charsetSamples, isCharsetSample } from './charset.js';
 import { columnActions, columns, columnsButton } from './columns.js';
 import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
@@ -65,31 +66,38 @@ const head = (/** @type {string} */ title, text = '') => html`<div class="step-h
 </div>`;
 
 /** The codes of the warnings for which the preview has a control instead. */
-const WITH_CONTROLS = ['ambiguous-date', 'possible-reading'];
+const WITH_CONTROLS = ['ambiguous-date', 'possible-reading', 'unknown-charset'];
 
-const isAmbiguous = (/** @type {Job} */ { code }) => code === 'ambiguous-date' || code === 'ambiguous-columns';
+const needsChoice = (/** @type {Job} */ { code = '' }) =>
+  ['ambiguous-date', 'ambiguous-columns', 'unknown-charset'].includes(code);
 
 const lacksColumns = (/** @type {Job} */ { code, reading }) =>
   !!reading && (code === 'unknown-columns' || code === 'unsupported-file');
 
 /** One template serves all verdicts, so that a column's menu keeps the focus when the verdict changes. */
 function checked(/** @type {Job} */ dryRun) {
-  const { rows } = state.report;
-  const isReady = hasLinks(dryRun) && !isAmbiguous(dryRun);
+  const rows = state.report.rows.filter((row) => !isCharsetSample(row));
+  const isReady = hasLinks(dryRun) && !needsChoice(dryRun);
   return html`${verdict(dryRun)}
     ${seriousWarnings(rows.filter(({ code = '' }) => !WITH_CONTROLS.includes(code)))}
     ${redirectWarning(dryRun, rows)}
     ${isReady ? [defaultLinksBox(), conflicts(dryRun)] : nothing}
     ${requiredOptions()}
-    ${columns(dryRun.reading, { withMenus: true })}
+    ${charsetSamples()}
+    ${dryRun.code === 'unknown-charset' ? nothing : columns(dryRun.reading, { withMenus: true })}
     ${columnActions()}
-    ${isAmbiguous(dryRun) || (lacksColumns(dryRun) && dryRun.done <= 1) ? nothing : outcomes(dryRun, rows)}
+    ${needsChoice(dryRun) || (lacksColumns(dryRun) && dryRun.done <= 1) ? nothing : outcomes(dryRun, rows)}
     ${remarks(rows, dryRun.reading, isReady && changed(dryRun) > 0)}
     ${isReady ? startControls(dryRun) : nothing}`;
 }
 
 function verdict(/** @type {Job} */ dryRun) {
   const { rows } = state.report;
+  if (dryRun.code === 'unknown-charset') {
+    const invalid = rows.find(({ code }) => code === 'unknown-charset');
+    const reason = state.options['charset'] ? t.transfer.wrongCharset : t.transfer.notUtf8;
+    return head(t.transfer.chooseCharset, reason(invalid ? ` (${positionOf(invalid)})` : ''));
+  }
   if (dryRun.code === 'ambiguous-date') {
     const date = rows.find(({ code }) => code === 'ambiguous-date');
     return head(t.transfer.ambiguous, date && `${date.values?.[0]} (${positionOf(date)})`);

@@ -154,8 +154,8 @@ export const CODES = {
   'possible-redirects-file': () =>
     'Falls dies eine _redirects-Datei ist, wählen Sie dieses Dateiformat in den Optionen aus, damit die Links ihre URL-Parameter weitergeben.',
   'generated-codes': () => 'Die Datei hat keine Spalte mit Kurzcodes. Jeder Link erhält einen neuen Kurzcode.',
-  'unknown-charset': () =>
-    'Die Datei ist nicht in UTF-8 kodiert. Wählen Sie die Zeichenkodierung aus, falls Umlaute oder andere Zeichen falsch aussehen.',
+  'unknown-charset': () => 'Der Text ist in dieser Zeichenkodierung ungültig. Wählen Sie die Kodierung der Datei aus.',
+  'charset-sample': (text) => `Prüfen Sie die Zeichen in ${quoted(text)}.`,
 
   'unsupported-file': () =>
     'Dieses Dateiformat wird nicht unterstützt, oder seine Felder wurden nicht erkannt. Speichern Sie die Links als CSV oder Excel-Arbeitsmappe (.xlsx).',

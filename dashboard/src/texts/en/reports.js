@@ -143,8 +143,8 @@ const CODES = {
   'possible-redirects-file': () =>
     'If this is a _redirects file, select that file format in the options, so that its links forward the query.',
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
-  'unknown-charset': () =>
-    'The file is not encoded in UTF-8. Select its character encoding if some characters look wrong.',
+  'unknown-charset': () => 'The text is not valid in this character encoding. Select the file’s encoding.',
+  'charset-sample': (text) => `Check the letters in ${quoted(text)}.`,
 };
 
 /** Returns a plain sentence for a row of a report, or the server's message if its code has none. */

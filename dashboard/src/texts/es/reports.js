@@ -152,7 +152,8 @@ export const CODES = {
     'Si es un archivo _redirects, selecciona ese formato en las opciones para que sus enlaces reenvíen los parámetros de la URL.',
   'generated-codes': () => 'El archivo no tiene una columna de códigos cortos. Cada enlace recibe uno nuevo.',
   'unknown-charset': () =>
-    'El archivo no está codificado en UTF-8. Selecciona su codificación si las tildes u otros caracteres se ven mal.',
+    'El texto no es válido en esta codificación de caracteres. Selecciona la codificación del archivo.',
+  'charset-sample': (text) => `Revisa los caracteres de ${quoted(text)}.`,
 
   'unsupported-file': () =>
     'Este formato de archivo no es compatible o no se han reconocido sus campos. Guarda los enlaces como CSV o como libro de Excel (.xlsx).',

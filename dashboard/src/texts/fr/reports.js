@@ -153,8 +153,8 @@ export const CODES = {
   'possible-redirects-file': () =>
     'S’il s’agit d’un fichier _redirects, sélectionnez ce format dans les options pour que ses liens transmettent les paramètres d’URL.',
   'generated-codes': () => 'Le fichier n’a pas de colonne de codes courts. Chaque lien reçoit un nouveau code court.',
-  'unknown-charset': () =>
-    'Le fichier n’est pas encodé en UTF-8. Sélectionnez son encodage si certains caractères s’affichent mal.',
+  'unknown-charset': () => 'Le texte n’est pas valide dans cet encodage. Sélectionnez l’encodage du fichier.',
+  'charset-sample': (text) => `Vérifiez les caractères de ${quoted(text)}.`,
 
   'unsupported-file': () =>
     'Ce format de fichier n’est pas pris en charge, ou ses champs n’ont pas été reconnus. Enregistrez les liens en CSV ou dans un classeur Excel (.xlsx).',

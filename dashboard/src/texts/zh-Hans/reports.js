@@ -119,7 +119,8 @@ export const CODES = {
   'possible-reading': ([, , source, target]) => `${source} → ${target}`,
   'possible-redirects-file': () => '如果这是 _redirects 文件，请在选项中选择该文件格式，以便其链接转发查询参数。',
   'generated-codes': () => '文件中没有短码列。每个链接都会获得新短码。',
-  'unknown-charset': () => '文件不是 UTF-8 编码。如果出现乱码，请选择其字符编码。',
+  'unknown-charset': () => '文本不符合此字符编码。请选择文件的编码。',
+  'charset-sample': (text) => `请检查${quoted(text)}是否有乱码。`,
 
   'unsupported-file': () => '不支持此文件格式，或无法识别其字段。请将链接另存为 CSV 或 Excel 工作簿（.xlsx）。',
   'unknown-columns': () => '无法识别各列。请指定短码列和目标网址列。',
