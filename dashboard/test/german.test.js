@@ -120,8 +120,10 @@ browserTest(
       'bit.ly/mein link,,https://example.org/,,,',
       'bit.ly/lang,,https://example.org/,,,,zu viel',
     );
+    await waitForText(page, 'nicht in UTF-8 kodiert ist (Zeile 2)');
+    await page.getByRole('combobox', { name: t.transfer.charset }).selectOption('Westeuropäisch (Windows)');
     for (const text of [
-      'nicht in UTF-8',
+      t.transfer.checkLetters,
       'Der Wert „viele“',
       '3x Yz (Zeile 2)',
       'ein anderes Ziel',
