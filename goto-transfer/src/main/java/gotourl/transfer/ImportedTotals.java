@@ -36,7 +36,8 @@ record ImportedTotals(ToLongFunction<Link> visits, Predicate<String> isOwnHost) 
   private boolean isOwnCount(Valid row, RowAge age, Link link) {
     ExportedCells cells = row.stated().cells();
     long known = link.metadata().importedVisits();
-    if ((cells.isOurs() && (age == RowAge.CURRENT || age == RowAge.OLDER))
+    if ((cells.isOurs()
+            && (age == RowAge.CURRENT || age == RowAge.OLDER || cells.has(LinkField.CLICKS)))
         || cells.shows(LinkField.IMPORTED_VISITS, known)) {
       return true;
     }

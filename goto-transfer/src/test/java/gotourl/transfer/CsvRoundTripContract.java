@@ -86,12 +86,12 @@ public abstract class CsvRoundTripContract {
       expected.put(keys.get(i), edit(sheet.rows().get(i), before.get(keys.get(i)), random));
     }
 
-    assertThat(server.replace(sheet)).as(sheet.text()).noneMatch(it -> it.startsWith("refused"));
-    assertThat(contents(server, keys)).as(sheet.text()).isEqualTo(expected);
+    assertThat(server.replace(sheet)).noneMatch(it -> it.startsWith("refused"));
+    assertContents(server, expected);
     assertThat(keys.stream().map(server::visits)).isEqualTo(visits);
 
     server.undo(server.lastJob());
-    assertThat(contents(server, keys)).isEqualTo(before);
+    assertContents(server, before);
   }
 
   /** Changes some cells of a row, and returns the content that its link must then have. */
@@ -125,7 +125,7 @@ public abstract class CsvRoundTripContract {
                     .withTitle(content.metadata().title().replace('\n', ' ').strip())
                     .withImportedVisits(random.nextInt(3))
                     .withArchived(random.nextBoolean()));
-    for (LinkField field : List.of(LinkField.OG_TITLE, LinkField.OG_DESCRIPTION)) {
+    for (LinkField field : List.of(LinkField.NOTE, LinkField.OG_TITLE, LinkField.OG_DESCRIPTION)) {
       valid = field.restore(valid, FieldValues.text(field, FieldValues.get(field, valid)).strip());
     }
     List<String> tags = List.of("Sale", "2027", "a b").subList(0, random.nextInt(4));
@@ -136,6 +136,15 @@ public abstract class CsvRoundTripContract {
   private static Instant in(int year, Instant time) {
     return Instant.parse(year + "-01-01T00:00:00Z")
         .plusMillis(time.toEpochMilli() % 20_000_000_000L);
+  }
+
+  private static void assertContents(RoundTrips server, Map<LinkKey, LinkContent> expected) {
+    expected.forEach((key, content) -> {
+      LinkContent actual = server.link(key).content().withoutAuthor();
+      assertThat(actual)
+          .withFailMessage(FieldChanges.outcome(key.code(), content, actual).message())
+          .isEqualTo(content);
+    });
   }
 
   private static Map<LinkKey, LinkContent> contents(RoundTrips server, List<LinkKey> keys) {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -202,6 +203,16 @@ class StatedFieldsTest {
     sheet.set("board", "forwardQuery", "PRAWDA").set("board", "crawlable", "FAŁSZ");
 
     assertThat(server.replace(sheet)).containsExactly("same");
+  }
+
+  @Test
+  void theExportIsRecognizedWithOtherHeadingsAndSpaces() throws Exception {
+    change(settings -> settings.withValidUntil(Optional.of(Instant.EPOCH)));
+    server.replace(server.sheet().set("board", "aliases", "b1").set("board", "note", ""));
+    String[] lines = server.sheet().text().replace(",", ", ").split("\n", 2);
+
+    assertThat(server.load(REPLACE, lines[0].toUpperCase(Locale.ROOT) + "\n" + lines[1]))
+        .containsExactly("same", "same");
   }
 
   @Test

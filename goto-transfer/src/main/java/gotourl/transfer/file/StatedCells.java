@@ -87,14 +87,19 @@ final class StatedCells {
 
   /** Returns the indexes of the export's columns, or none if the table is another product's. */
   static Map<LinkField, Integer> exportedColumns(Layout layout) {
+    TableHeader head = layout.header();
     Map<LinkField, Integer> indexes = new EnumMap<>(LinkField.class);
     for (Map.Entry<TableColumn, Integer> cell : layout.cells()) {
-      String name = layout.header().name(cell.getValue());
+      String name = head.name(cell.getValue());
+      String plain = ColumnName.normalize(name);
       Optional<LinkField> field =
-          CsvLinkWriter.COLUMNS.stream().filter(each -> each.label().equals(name)).findAny();
+          CsvLinkWriter.COLUMNS.stream()
+              .filter(it ->
+                  head.isOurs() ? it.label().equalsIgnoreCase(plain) : it.label().equals(name))
+              .findAny();
       if (field.isPresent() && cell.getKey().rank(name) >= 0) {
         indexes.put(field.get(), cell.getValue());
-      } else if (!layout.header().isOurs()) {
+      } else if (!head.isOurs()) {
         return Map.of();
       }
     }

@@ -313,7 +313,8 @@ final class TableColumn implements Comparable<TableColumn> {
           FileKind.GOTO,
           Necessity.REQUIRED,
           (cell, link) ->
-              link.settings(settings -> settings.withTrashed(cell.equals(CsvLinkWriter.BINNED))),
+              link.settings(
+                  settings -> settings.withTrashed(cell.strip().equals(CsvLinkWriter.BINNED))),
           "state");
 
   static final TableColumn STATUS =
@@ -353,7 +354,8 @@ final class TableColumn implements Comparable<TableColumn> {
       add(
           FileKind.GOTO,
           Necessity.REQUIRED,
-          (cell, link) -> link.settings(settings -> settings.withMovedTo(Optional.of(cell))),
+          (cell, link) ->
+              link.settings(settings -> settings.withMovedTo(Optional.of(cell.strip()))),
           "movedTo");
   static final TableColumn PREVIOUS_CODES =
       add(

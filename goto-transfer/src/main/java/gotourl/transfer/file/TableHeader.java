@@ -27,15 +27,13 @@ record TableHeader(
 
   /**
    * Each of these sets identifies a Goto export beside its targets and codes, even after a
-   * spreadsheet's user has removed the other columns.
+   * spreadsheet's user has removed the other columns. Other products may have similar names.
    */
   private static final List<Set<String>> OURS =
-      List.of(
-          Set.of("visitsCounted"),
-          Set.of("movedTo"),
-          Set.of("formerCodes"),
-          Set.of("version", "changedAt"),
-          Set.of("enabled", "state"));
+      List.of(Set.of("movedTo"), Set.of("version", "changedAt"), Set.of("enabled", "state"));
+
+  /** The normalized names that no other product has in any spelling. */
+  private static final Set<String> ONLY_OURS = Set.of("visitscounted", "formercodes");
 
   private static final Set<TableColumn> CODES =
       Set.of(TableColumn.CODE, TableColumn.SHORT_URL, TableColumn.CUSTOM_URL);
@@ -79,9 +77,10 @@ record TableHeader(
     List<String> names = cells.stream().map(Whitespace::trim).toList();
     List<String> plain = names.stream().map(ColumnName::normalize).toList();
     boolean isOurs =
-        names.contains("longUrl")
-            && (names.contains("shortCode") || names.contains("shortUrl"))
-            && OURS.stream().anyMatch(names::containsAll);
+        plain.contains("longurl")
+            && (plain.contains("shortcode") || plain.contains("shorturl"))
+            && (plain.stream().anyMatch(ONLY_OURS::contains)
+                || OURS.stream().anyMatch(names::containsAll));
     int newest = plain.stream().mapToInt(TableColumn::generation).reduce(1, Math::max);
     // Generation 0 would take "link" for the target. ColumnCheck does so if "value" has no URLs.
     int generation = isKeyValue(plain) && hasLink(plain) ? 1 : 0;
@@ -385,7 +384,7 @@ record TableHeader(
       Optional<TableColumn> column = TableColumn.named(name, isOurs);
       if (column.filter(TableColumn.REPEATABLE::contains).isPresent()) {
         cells.add(Map.entry(column.get(), i));
-      } else if (!(isOurs && name.equals(CsvLinkWriter.CLICKS))) {
+      } else if (!(isOurs && name.equalsIgnoreCase(CsvLinkWriter.CLICKS))) {
         ignored.add(i);
       }
     }

@@ -200,7 +200,7 @@ final class TableLink {
   List<String> codes(String cell) {
     return isOurs && cell.startsWith("[")
         ? TagCell.parse(cell, false)
-        : List.of(cell.split(FieldValues.LIST_SEPARATOR));
+        : List.of(cell.strip().split(FieldValues.LIST_SEPARATOR + "+"));
   }
 
   /** Parses an owner. Any other text is looked up later as an email address. */

@@ -45,10 +45,10 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
       return !cell.isBlank() && SourceValue.isFalse(cell) != flag;
     }
     String text = FieldValues.text(field, value).replace("\r\n", "\n");
-    String shown = cell.replace("\r\n", "\n");
-    return shown.equals(text)
-        || shown.equals(FormulaGuard.on(text))
-        || (value instanceof Instant time && showsTime(cell.strip(), time));
+    String shown = cell.replace("\r\n", "\n").strip();
+    return shown.equals(text.strip())
+        || shown.equals(FormulaGuard.on(text).strip())
+        || (value instanceof Instant time && showsTime(shown, time));
   }
 
   /** A spreadsheet drops the zone of a UTC time. Goto's own spelling is exact. */

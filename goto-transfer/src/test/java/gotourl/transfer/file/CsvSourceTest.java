@@ -364,7 +364,8 @@ class CsvSourceTest {
 
     assertThat(isOurs(ours)).isTrue();
     assertThat(isOurs(ours.replace("longUrl", "url"))).isFalse();
-    assertThat(isOurs(ours.replace("shortCode", "shortcode"))).isFalse();
+    assertThat(isOurs("shortUrl,longUrl,version,changedAt\n")).isTrue();
+    assertThat(isOurs("short_url,long_url,version,changed_at\n")).isFalse();
     assertThat(isOurs("code,url\n")).isFalse();
   }
 
