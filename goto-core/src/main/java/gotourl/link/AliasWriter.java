@@ -89,6 +89,7 @@ final class AliasWriter {
     Edited outcome =
         writer
             .reserve(Edited.class, added, ImportOrigin.at(link.created()))
+            .or(() -> links.deletedRows().beforeUnlisting(link, removed))
             .orElseGet(() -> links.save(link, content));
     writer.cleanUp(outcome, removed);
     return outcome;

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public record ImportOrigin(
    */
   public static final long MAX_NUMBER = 1L << 36;
 
+  private static final long DAY = Duration.ofDays(1).toSeconds();
+  private static final long QUARTER_HOUR = Duration.ofMinutes(15).toSeconds();
+
   /** The origin of a link that is not imported. */
   public static final ImportOrigin LOCAL =
       new ImportOrigin(NO_NUMBER, 1, Optional.empty(), Optional.empty(), 0);
@@ -60,6 +64,18 @@ public record ImportOrigin(
 
   private static boolean isTime(Optional<Instant> time) {
     return time.map(LinkSettings::isTime).orElse(true);
+  }
+
+  /**
+   * Returns whether two creation times may be the same. This allows for a timestamp that has lost
+   * its seconds, its time of day or its time zone.
+   */
+  public static boolean areSimilar(Instant first, Instant second) {
+    long one = first.getEpochSecond();
+    long other = second.getEpochSecond();
+    long difference = Math.abs(one - other);
+    boolean isExplained = one % 60 == 0 || other % 60 == 0 || difference % QUARTER_HOUR == 0;
+    return difference < (isExplained ? DAY : QUARTER_HOUR);
   }
 
   public static ImportOrigin at(Instant created) {

@@ -127,6 +127,13 @@ public record Link(
     return metadata.fetchedTitle().filter(fetched -> !fetched.isFrom(target)).isPresent();
   }
 
+  /** The cleanup of expired links is the only change in a running server that has no author. */
+  public boolean wasTrashedForExpiry() {
+    return settings.trashed()
+        && author == LinkContent.NO_AUTHOR
+        && settings.validUntil().filter(end -> !end.isAfter(changed)).isPresent();
+  }
+
   /** Returns the link's last version that changed more than a fetched title. */
   public int editedVersion() {
     return metadata.editedVersion(version);

@@ -340,6 +340,8 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
 
   DocumentStore documents();
 
+  DeletedRowStore deletedRows();
+
   long size();
 
   /** Returns a number higher than every link number ever used in this store. */

@@ -18,6 +18,7 @@ import gotourl.link.rule.RulesReader;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  *   <li>A link never overwrites an alias or a previous code, or the reverse.
  *   <li>New content never drops the link's other codes by accident.
  *   <li>The other codes follow the link's owner and tags.
+ *   <li>Deleting an imported link or one of its codes is recorded in {@link DeletedRows}.
  * </ul>
  *
  * <p>It does not check the caller's access. Creating a link returns a future, so that a caller can
@@ -141,6 +143,10 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
     return outcome;
   }
 
+  DeletedRows deletedRows() {
+    return new DeletedRows(store);
+  }
+
   AliasCopies copies() {
     return new AliasCopies(store, writes);
   }
@@ -152,20 +158,29 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * @param version the version of {@code link}, or {@link LinkWrites#ANY_VERSION}
    */
   public Removed remove(Link link, int version) {
-    return delete(link, () -> writes.remove(link.key(), version));
+    return delete(link, deletedRows()::beforeRemoving, () -> writes.remove(link.key(), version));
   }
 
   /** Works like {@link #remove}, and also erases a deleted link's versions and clicks. */
   public Removed purge(Link link, int version) {
-    return delete(link, () -> writes.purge(link.key(), version));
+    return delete(link, deletedRows()::beforePurging, () -> writes.purge(link.key(), version));
   }
 
-  /** Runs a deletion. The shares of an alias or previous code move to its link first. */
-  private Removed delete(Link record, Supplier<CompletionStage<Removed>> deletion) {
+  /**
+   * Runs a deletion. The shares of an alias or previous code move to its link first.
+   *
+   * @param preparation gets the record's link and the record, and returns a failure if there is one
+   */
+  private Removed delete(
+      Link record,
+      BiFunction<Link, Link, Optional<Unsaved>> preparation,
+      Supplier<CompletionStage<Removed>> deletion) {
     Optional<Link> link;
     try {
       link = LinkWithCodes.listing(record, awaiting(store::findLatest));
-      Optional<Unsaved> failure = link.flatMap(each -> SharedCode.follow(store, record, each));
+      Optional<Unsaved> failure =
+          link.flatMap(each -> SharedCode.follow(store, record, each))
+              .or(() -> preparation.apply(link.orElse(record), record));
       if (failure.isPresent()) {
         return failure.get();
       }

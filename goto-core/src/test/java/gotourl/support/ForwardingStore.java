@@ -2,6 +2,7 @@ package gotourl.support;
 
 import gotourl.click.GroupHistory;
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
@@ -230,6 +231,11 @@ public class ForwardingStore implements LinkStore {
   @Override
   public DocumentStore documents() {
     return store.documents();
+  }
+
+  @Override
+  public DeletedRowStore deletedRows() {
+    return store.deletedRows();
   }
 
   @Override

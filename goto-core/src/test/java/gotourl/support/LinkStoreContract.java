@@ -7,6 +7,8 @@ import static gotourl.support.TagCounts.tagged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
+import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
@@ -1485,6 +1487,24 @@ public abstract class LinkStoreContract {
     assertThat(join(documents.delete("a/1"))).isEqualTo(new DocumentStore.Done());
     assertThat(join(documents.delete("a/1"))).isEqualTo(new DocumentStore.Done());
     assertThat(documents.all()).containsOnlyKeys("a/\uffff", "a0");
+  }
+
+  @Test
+  void deletedRowsAreASetThatIsSearchedByHash() {
+    DeletedRowStore rows = store.deletedRows();
+    DeletedRow untimed = new DeletedRow(-5, DeletedRow.NO_TIME);
+    DeletedRow timed = new DeletedRow(-5, 1_600_000_000);
+    DeletedRow other = new DeletedRow(-6, 0);
+    for (DeletedRow row : List.of(untimed, timed, timed, other)) {
+      assertThat(join(rows.add(row))).isEmpty();
+    }
+    assertThat(join(rows.find(-5))).containsExactlyInAnyOrder(untimed, timed);
+
+    assertThat(join(rows.remove(timed))).isEmpty();
+    assertThat(join(rows.remove(timed))).isEmpty();
+    assertThat(join(rows.find(-5))).containsExactly(untimed);
+    assertThat(join(rows.find(-6))).containsExactly(other);
+    assertThat(join(rows.find(0))).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package gotourl.support;
 import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.Cursor;
+import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
@@ -52,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public class MemoryStore implements TestStore {
 
   private final MemoryDocuments documents = new MemoryDocuments();
+  private final MemoryDeletedRows deletedRows = new MemoryDeletedRows();
 
   private static final Unsaved TOO_MANY_TAGS =
       new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, Duration.ofHours(1));
@@ -529,6 +531,11 @@ public class MemoryStore implements TestStore {
   @Override
   public DocumentStore documents() {
     return documents;
+  }
+
+  @Override
+  public DeletedRowStore deletedRows() {
+    return deletedRows;
   }
 
   @Override

@@ -12,6 +12,7 @@ import gotourl.io.MalformedRecordException;
 import gotourl.journal.JournalInput;
 import gotourl.journal.SegmentHeader;
 import gotourl.link.AbTestStage;
+import gotourl.link.DeletedRow;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.Lineage;
 import gotourl.link.Link;
@@ -68,6 +69,8 @@ final class RecordTarget implements FuzzTarget {
         new JournalRecord.OfUser(3, 2, Optional.empty(), time),
         new JournalRecord.Document(1, "name", Optional.of("{}"), time),
         new JournalRecord.Document(2, "name", Optional.empty(), time),
+        new JournalRecord.RowDeleted(1, new DeletedRow(-1, DeletedRow.NO_TIME), time),
+        new JournalRecord.RowForgotten(1, DeletedRowTable.bucket(-1), time),
         new JournalRecord.DomainOptionsSet(0, domain.options(), time));
   }
 

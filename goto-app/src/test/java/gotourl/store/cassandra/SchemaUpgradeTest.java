@@ -152,10 +152,9 @@ class SchemaUpgradeTest {
   }
 
   private static String upgradeOf(ReleasedKeyspace released) {
-    int latest = Schema.versions().size();
-    return released.schema() == latest
-        ? "already up to date"
-        : "from version " + released.schema() + " to " + latest + ".* completed the upgrade";
+    String tables = "from version " + released.schema() + " to " + Schema.versions().size();
+    // Later versions have only added tables.
+    return released.schema() >= 8 ? tables : tables + ".* completed the upgrade";
   }
 
   private GotoProcess serve() throws Exception {

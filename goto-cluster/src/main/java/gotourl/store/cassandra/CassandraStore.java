@@ -6,6 +6,7 @@ import gotourl.click.LinkGroup;
 import gotourl.click.RecordedGroups;
 import gotourl.journal.Disk;
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
@@ -89,6 +90,7 @@ public final class CassandraStore implements LinkStore {
   private final CassandraSequences sequences;
   private final CassandraTags tags;
   private final CassandraDocuments documents;
+  private final CassandraDeletedRows deletedRows;
   private final CassandraDomains domains;
   private final LinkPartition links;
   private final NumberBlocks numbers;
@@ -126,6 +128,7 @@ public final class CassandraStore implements LinkStore {
     sequences = new CassandraSequences(session, new byte[0], false);
     tags = new CassandraTags(session, calls, sequences::isCurrent);
     documents = new CassandraDocuments(session, calls);
+    deletedRows = new CassandraDeletedRows(session, calls);
     domains = new CassandraDomains(session, calls, identity::foldsCase);
     links = new LinkPartition(session, options.history, options.historyVersions, tags);
     counters =
@@ -648,6 +651,11 @@ public final class CassandraStore implements LinkStore {
   @Override
   public DocumentStore documents() {
     return documents;
+  }
+
+  @Override
+  public DeletedRowStore deletedRows() {
+    return deletedRows;
   }
 
   @Override

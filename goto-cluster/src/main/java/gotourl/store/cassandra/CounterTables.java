@@ -40,10 +40,13 @@ final class CounterTables {
    */
   private static final long REVISION_STEP = 1 << 12;
 
-  /** The first half of this version's run IDs. Releases before 0.6.0 use random UUIDs. */
-  private static final long RUN_PREFIX = ((long) Schema.VERSION << 32) | 0x8000;
+  /**
+   * The first half of this version's run IDs. It has the last schema version that needs a {@link
+   * DataUpgrade}. Releases before 0.6.0 use random UUIDs.
+   */
+  private static final long RUN_PREFIX = (8L << 32) | 0x8000;
 
-  /** Returns a unique run ID, which also tells the schema version of this server. */
+  /** Returns a unique run ID, which also tells whether this server is of an earlier version. */
   static UUID newRun() {
     return new UUID(RUN_PREFIX, UUID.randomUUID().getLeastSignificantBits());
   }

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 
 /**
  * Encodes and decodes auxiliary records, which describe tags, domains, credentials, visits,
- * documents and users. Each payload begins with a zigzag-encoded time relative to the segment's
- * epoch. The rest of the payload does not depend on the segment.
+ * documents, users and deleted rows. Each payload begins with a zigzag-encoded time relative to the
+ * segment's epoch. The rest of the payload does not depend on the segment.
  */
 final class AuxiliaryCodec {
 
@@ -22,7 +22,8 @@ final class AuxiliaryCodec {
         || TagCodec.isTag(kind)
         || VisitCodec.isVisits(kind)
         || DocumentCodec.isDocument(kind)
-        || UserCodec.isUser(kind);
+        || UserCodec.isUser(kind)
+        || DeletedRowCodec.isDeletedRow(kind);
   }
 
   static int maxBytes() {
@@ -32,6 +33,7 @@ final class AuxiliaryCodec {
             DomainCodec.maxBytes(),
             TagCodec.maxBytes(),
             DocumentCodec.maxBytes(),
+            DeletedRowCodec.MAX_BYTES,
             UserCodec.maxBytes(PackedUser.MAX_BYTES))
         .max()
         .orElseThrow();
@@ -47,6 +49,7 @@ final class AuxiliaryCodec {
       case JournalRecord.OfTag tag -> TagCodec.encode(out, epochMillis, tag);
       case JournalRecord.Document document -> DocumentCodec.encode(out, epochMillis, document);
       case JournalRecord.OfUser user -> UserCodec.encode(out, epochMillis, user);
+      case JournalRecord.OfDeletedRow row -> DeletedRowCodec.encode(out, epochMillis, row);
     };
   }
 
@@ -69,6 +72,9 @@ final class AuxiliaryCodec {
     }
     if (UserCodec.isUser(kind)) {
       return UserCodec.decode(time, kind, in);
+    }
+    if (DeletedRowCodec.isDeletedRow(kind)) {
+      return DeletedRowCodec.decode(time, kind, in);
     }
     if (TagCodec.isTag(kind)) {
       return TagCodec.decode(time, kind, in);

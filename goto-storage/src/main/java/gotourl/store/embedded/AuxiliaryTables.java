@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The store's auxiliary tables of credentials, domains, tags, visits, documents and users, restored
- * from the journal. One thread writes them (first recovery, then the save loop), and any thread may
- * read them.
+ * The store's auxiliary tables of credentials, domains, tags, visits, documents, users and deleted
+ * rows, restored from the journal. One thread writes them (first recovery, then the save loop), and
+ * any thread may read them.
  */
 final class AuxiliaryTables {
 
@@ -18,6 +18,9 @@ final class AuxiliaryTables {
   private final DocumentTable documents;
   private final UserRecords users;
 
+  /** It is too large for {@link #copy} and {@link #records}, and has its own checkpoint blocks. */
+  private final DeletedRowTable deletedRows;
+
   AuxiliaryTables() {
     this(
         new CredentialTable(),
@@ -25,7 +28,8 @@ final class AuxiliaryTables {
         new TagTable(),
         new VisitTable(),
         new DocumentTable(),
-        new UserRecords());
+        new UserRecords(),
+        new DeletedRowTable());
   }
 
   private AuxiliaryTables(
@@ -34,13 +38,15 @@ final class AuxiliaryTables {
       TagTable tags,
       VisitTable visits,
       DocumentTable documents,
-      UserRecords users) {
+      UserRecords users,
+      DeletedRowTable deletedRows) {
     this.credentials = credentials;
     this.domains = domains;
     this.tags = tags;
     this.visits = visits;
     this.documents = documents;
     this.users = users;
+    this.deletedRows = deletedRows;
   }
 
   CredentialTable credentials() {
@@ -67,6 +73,10 @@ final class AuxiliaryTables {
     return users;
   }
 
+  DeletedRowTable deletedRows() {
+    return deletedRows;
+  }
+
   void apply(JournalRecord.Auxiliary record) {
     switch (record) {
       case JournalRecord.OfCredential credential -> credentials.apply(credential);
@@ -75,6 +85,7 @@ final class AuxiliaryTables {
       case JournalRecord.OfVisits visited -> visits.apply(visited);
       case JournalRecord.Document document -> documents.apply(document);
       case JournalRecord.OfUser user -> users.apply(user);
+      case JournalRecord.OfDeletedRow row -> deletedRows.apply(row);
     }
   }
 
@@ -86,7 +97,8 @@ final class AuxiliaryTables {
         tags.copy(),
         visits.copy(),
         documents.copy(),
-        users.copy());
+        users.copy(),
+        deletedRows);
   }
 
   /** Returns records that rebuild these tables. The caller must prevent concurrent writes. */
@@ -113,6 +125,7 @@ final class AuxiliaryTables {
       case JournalRecord.OfVisits visited -> visits.isNeeded(visited);
       case JournalRecord.Document document -> documents.isNeeded(document);
       case JournalRecord.OfUser user -> users.isNeeded(user);
+      case JournalRecord.OfDeletedRow row -> deletedRows.isNeeded(row);
     };
   }
 

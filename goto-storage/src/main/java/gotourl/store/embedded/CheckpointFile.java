@@ -33,14 +33,14 @@ final class CheckpointFile implements AutoCloseable {
    * The magic number. Its last byte is the format version, and unknown versions are ignored. It
    * differs from each earlier one in two bits or more.
    */
-  static final long MAGIC = 0x474F544F_43484B0BL;
+  static final long MAGIC = 0x474F544F_43484B0DL;
 
   /**
-   * The magic numbers of versions 0.3.0 to 0.5.0, which have the same layout. Their checkpoints are
+   * The magic numbers of versions 0.3.0 to 0.8.0, which have the same layout. Their checkpoints are
    * complete, because they write none if the journal has a frame that they do not understand.
    */
   private static final Set<Long> RELEASED_MAGICS =
-      Set.of(0x474F544F_43484B07L, 0x474F544F_43484B08L);
+      Set.of(0x474F544F_43484B07L, 0x474F544F_43484B08L, 0x474F544F_43484B0BL);
 
   static final int TRAILER_BYTES = 16;
 

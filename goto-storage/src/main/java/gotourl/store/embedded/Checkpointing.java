@@ -144,6 +144,7 @@ final class Checkpointing implements Maintenance.Task {
     boolean isComplete = false;
     try (CheckpointWriter writer = new CheckpointWriter(disk.create(unfinished))) {
       long numbersEnd = tables.links().write(writer);
+      tables.auxiliary().deletedRows().write(writer);
       if (running && !new SyncTask().run(saveLoop)) {
         return;
       }

@@ -102,6 +102,7 @@ public final class EmbeddedStore implements LinkStore {
   private final EmbeddedSequences sequences;
   private final TagStore tags;
   private final DocumentStore documents;
+  private final EmbeddedDeletedRows deletedRows;
   private final int damagesAtStart;
   private boolean closed;
 
@@ -135,6 +136,7 @@ public final class EmbeddedStore implements LinkStore {
     this.sequences = new EmbeddedSequences(tables, recordWriter.sequences(), saveLoop, timeline);
     this.tags = new EmbeddedTags(tables, recordWriter.tags(), saveLoop);
     this.documents = new EmbeddedDocuments(tables, recordWriter.documents(), saveLoop);
+    this.deletedRows = new EmbeddedDeletedRows(tables, saveLoop, recordWriter::now);
     this.credentials =
         new EmbeddedCredentials(
             tables,
@@ -411,6 +413,11 @@ public final class EmbeddedStore implements LinkStore {
   @Override
   public DocumentStore documents() {
     return documents;
+  }
+
+  @Override
+  public EmbeddedDeletedRows deletedRows() {
+    return deletedRows;
   }
 
   @Override

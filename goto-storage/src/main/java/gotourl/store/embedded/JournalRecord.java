@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.access.PackedUser;
 import gotourl.access.StoredCredential;
+import gotourl.link.DeletedRow;
 import gotourl.link.Link;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
@@ -141,6 +142,17 @@ sealed interface JournalRecord {
    */
   record OfUser(long sequence, int number, Optional<PackedUser> user, Instant time)
       implements Auxiliary {}
+
+  sealed interface OfDeletedRow extends Auxiliary {}
+
+  /** A new {@link DeletedRow}. No other row in the table has its number. */
+  record RowDeleted(int number, DeletedRow row, Instant time) implements OfDeletedRow {}
+
+  /**
+   * Removes a {@link DeletedRow}. This record stays forever, so it has only the part of the hash
+   * that finds the row in the {@link DeletedRowTable}.
+   */
+  record RowForgotten(int number, char bucket, Instant time) implements OfDeletedRow {}
 
   sealed interface OfDomain extends Auxiliary {
 

@@ -182,6 +182,11 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                         .filter(UserProfile::isLimited)
                         .map(profile -> " domains=" + new TreeSet<>(profile.domains()))
                         .orElse(""));
+        case JournalRecord.RowDeleted(int number, var row, Instant time) ->
+            "row-deleted number=%d time=%s hash=%016x created=%d"
+                .formatted(number, Timestamp.of(time), row.hash(), row.created());
+        case JournalRecord.RowForgotten(int number, char _, Instant time) ->
+            "row-forgotten number=%d time=%s".formatted(number, Timestamp.of(time));
         case JournalRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
         case JournalRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
             "domain-options number=%d%s files=%d time=%s"

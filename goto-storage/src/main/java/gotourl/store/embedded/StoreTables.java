@@ -106,6 +106,7 @@ final class StoreTables {
       claimed.set(sequence, map.claimed()[sequence]);
     }
     map.auxiliary().forEach(auxiliary::apply);
+    auxiliary.deletedRows().load(checkpoint);
     map.retries().forEach(secondary.retries()::put);
     map.crawlable().forEach(secondary.crawlable()::load);
     return hasUnresolved;

@@ -234,12 +234,13 @@ class NewerVersionTest {
    */
   @Test
   void theKnownFrameKindsAndFlagsAreTiedToTheCheckpointVersion() {
-    assertThat(CheckpointFile.MAGIC & 0xff).isEqualTo(11);
+    assertThat(CheckpointFile.MAGIC & 0xff).isEqualTo(13);
     assertThat(
             understood(0, 128, kind -> RecordCodec.decode(SEGMENT, kind, ByteBuffer.allocate(0))))
         .as("kinds of frames")
         .containsExactly(
-            1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 67, 68, 69);
+            1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 67,
+            68, 69);
     assertThat(
             understood(
                 0, 7, bit -> LinkFrameCodec.read(new byte[] {2, 1, (byte) (1 << bit)}, 0, 3)))

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
+import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
@@ -311,6 +312,11 @@ public final class OverlayStore implements LinkStore {
   @Override
   public DocumentStore documents() {
     return documents;
+  }
+
+  @Override
+  public DeletedRowStore deletedRows() {
+    return new OverlayDeletedRows(real.deletedRows());
   }
 
   @Override

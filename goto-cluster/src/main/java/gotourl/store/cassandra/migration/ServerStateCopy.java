@@ -7,6 +7,8 @@ import gotourl.access.StoredCredential;
 import gotourl.access.UserTable;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
+import gotourl.concurrent.BatchRunner;
+import gotourl.link.DeletedRow;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
 import gotourl.link.LinkContent;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 
 /**
  * Mirrors a data directory's code generator state, domains, tags, documents, API keys and users
@@ -38,6 +41,8 @@ public final class ServerStateCopy {
    * generates its codes after this range.
    */
   public static final int AHEAD = 1 << 20;
+
+  private static final int DELETED_ROWS_AT_ONCE = 128;
 
   private final CassandraStore store;
   private final CredentialStore credentials;
@@ -56,6 +61,8 @@ public final class ServerStateCopy {
 
   /** The documents as they were last copied. */
   private final Map<String, String> documents = new HashMap<>();
+
+  private boolean hasDeletedRows;
 
   public ServerStateCopy(CassandraStore store, CredentialStore credentials) {
     this.store = store;
@@ -81,6 +88,24 @@ public final class ServerStateCopy {
     takeCredentials(source.credentials());
     source.tags().all().forEach(tag -> takeTag(tag.name()));
     source.documents().all().forEach(this::takeDocument);
+    // There can be millions, so a copy that follows its source takes them only first and last.
+    if (!hasDeletedRows || !isRunning) {
+      source
+          .deletedRows()
+          .all()
+          .gather(Gatherers.windowFixed(DELETED_ROWS_AT_ONCE))
+          .forEach(rows -> BatchRunner.forEach(rows, this::takeDeletedRow));
+      hasDeletedRows = true;
+    }
+  }
+
+  private void takeDeletedRow(DeletedRow row) {
+    var _ =
+        ClusterRetry.save(() ->
+            store
+                .deletedRows()
+                .add(row)
+                .thenApply(failure -> failure.isPresent() ? failure.get() : row));
   }
 
   /**

@@ -1,8 +1,10 @@
 package gotourl.store.cassandra.migration;
 
+import static gotourl.concurrent.Blocking.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.SyncPolicy;
+import gotourl.link.DeletedRow;
 import gotourl.link.LinkStore;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.webhook.OutboundWebhookSender;
@@ -52,6 +54,20 @@ class ServerStateCopyTest {
 
   private static WebhookAdministration.State state(WebhookAdministration admin) throws IOException {
     return admin.view(admin.all().getFirst()).state();
+  }
+
+  @Test
+  void deletedRowsAreCopied() throws Exception {
+    try (EmbeddedStore source =
+            EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 1_000, false));
+        CassandraStore cluster = TestStores.open(CassandraKeyspaces.empty(false))) {
+      DeletedRow row = new DeletedRow(5, DeletedRow.NO_TIME);
+      assertThat(await(source.deletedRows().add(row))).isEmpty();
+
+      new ServerStateCopy(cluster, cluster.access().credentials()).update(source, false);
+
+      assertThat(await(cluster.deletedRows().find(5))).containsExactly(row);
+    }
   }
 
   @Test

@@ -1,0 +1,91 @@
+package gotourl.store.embedded;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.journal.Batch;
+import gotourl.journal.SaveLoop;
+import gotourl.link.DeletedRow;
+import gotourl.link.DeletedRowStore;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.AuxiliarySave.AuxiliaryFrames;
+import gotourl.store.embedded.JournalRecord.RowDeleted;
+import gotourl.store.embedded.JournalRecord.RowForgotten;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The embedded {@link DeletedRowStore}. A save does not see the others in its batch, so concurrent
+ * adds can store a row several times.
+ */
+public final class EmbeddedDeletedRows implements DeletedRowStore {
+
+  private static final int FRAME_BYTES =
+      DeletedRowCodec.MAX_BYTES + RecordCodec.FRAME_OVERHEAD_BYTES;
+
+  private final StoreTables tables;
+  private final DeletedRowTable table;
+  private final SaveLoop saveLoop;
+  private final Supplier<Instant> now;
+  private final AuxiliaryFrames frames = new AuxiliaryFrames();
+
+  EmbeddedDeletedRows(StoreTables tables, SaveLoop saveLoop, Supplier<Instant> now) {
+    this.tables = tables;
+    this.table = tables.auxiliary().deletedRows();
+    this.saveLoop = saveLoop;
+    this.now = now;
+  }
+
+  /** Streams all rows, so that they can be copied to another store. */
+  public Stream<DeletedRow> all() {
+    return table.all().map(RowDeleted::row);
+  }
+
+  @Override
+  public CompletionStage<List<DeletedRow>> find(long hash) {
+    return completedFuture(table.find(hash).stream().map(RowDeleted::row).distinct().toList());
+  }
+
+  @Override
+  public CompletionStage<Optional<Unsaved>> add(DeletedRow row) {
+    return save(
+        1,
+        batch -> {
+          if (copies(row).isEmpty()) {
+            frames.append(batch, new RowDeleted(table.takeNumber(), row, now.get()));
+          }
+        });
+  }
+
+  @Override
+  public CompletionStage<Optional<Unsaved>> remove(DeletedRow row) {
+    List<RowDeleted> copies = copies(row);
+    char bucket = DeletedRowTable.bucket(row.hash());
+    return save(
+        copies.size(),
+        batch ->
+            copies.forEach(
+                each -> frames.append(batch, new RowForgotten(each.number(), bucket, now.get()))));
+  }
+
+  private List<RowDeleted> copies(DeletedRow row) {
+    return table.find(row.hash()).stream().filter(each -> each.row().equals(row)).toList();
+  }
+
+  private CompletionStage<Optional<Unsaved>> save(int maxFrames, Consumer<Batch> write) {
+    return new AuxiliarySave<Optional<Unsaved>>(
+            tables,
+            maxFrames * FRAME_BYTES,
+            frames,
+            batch -> {
+              write.accept(batch);
+              return Optional.empty();
+            },
+            Optional::of)
+        .submitTo(saveLoop);
+  }
+}
