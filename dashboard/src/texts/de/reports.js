@@ -53,6 +53,8 @@ export const CODES = {
 
   'code-taken': ([url]) => `Der Kurzcode hat auf diesem Server ein anderes Ziel${url ? `: ${url}` : '.'}`,
   'duplicate-code': () => 'Der Kurzcode steht weiter oben in der Datei mit einem anderen Ziel.',
+  'deleted-link': () =>
+    'Dieser Link oder Alias wurde hier gelöscht. Um ihn zurückzuholen, importieren Sie ihn, ohne vorhandene Links zu aktualisieren.',
   renamed: (code) => `Der Kurzcode ist bereits vergeben. Der Link erhält den Kurzcode ${quoted(code)}.`,
 
   'separate-link': (code) =>

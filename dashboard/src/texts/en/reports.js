@@ -48,6 +48,8 @@ const CODES = {
 
   'code-taken': ([url]) => `The short code has a different destination on this server${url ? `: ${url}` : '.'}`,
   'duplicate-code': () => 'The short code appears earlier in the file with a different destination.',
+  'deleted-link': () =>
+    'This link or alias was deleted here. To get it back, import it without updating the existing links.',
   renamed: (code) => `The short code is already in use. The link gets the short code ${quoted(code)}.`,
 
   'more-public': ([code, ...lost]) =>

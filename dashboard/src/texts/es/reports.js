@@ -50,6 +50,8 @@ export const CODES = {
 
   'code-taken': ([url]) => `El código corto tiene otro destino en este servidor${url ? `: ${url}` : '.'}`,
   'duplicate-code': () => 'El código corto aparece antes en el archivo con otro destino.',
+  'deleted-link': () =>
+    'Este enlace o alias se eliminó aquí. Para recuperarlo, impórtalo sin actualizar los enlaces existentes.',
   renamed: (code) => `El código corto ya está en uso. El enlace recibe el código corto ${quoted(code)}.`,
 
   'second-code': (urls) => `Estos enlaces cortos adicionales no se importan: ${urls.join(', ')}`,

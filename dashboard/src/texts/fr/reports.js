@@ -52,6 +52,8 @@ export const CODES = {
 
   'code-taken': ([url]) => `Le code court a une autre destination sur ce serveur${url ? ` : ${url}` : '.'}`,
   'duplicate-code': () => 'Le code court figure plus haut dans le fichier avec une autre destination.',
+  'deleted-link': () =>
+    'Ce lien ou cet alias a été supprimé ici. Pour le récupérer, importez-le sans mettre à jour les liens existants.',
   renamed: (code) => `Le code court est déjà utilisé. Le lien reçoit le code court ${quoted(code)}.`,
 
   'second-code': (urls) => `Les liens courts supplémentaires ne sont pas importés : ${urls.join(', ')}`,

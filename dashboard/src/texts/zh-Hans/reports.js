@@ -43,6 +43,7 @@ export const CODES = {
 
   'code-taken': ([url]) => `该短码在此服务器上的目标网址不同${url ? `：${url}` : '。'}`,
   'duplicate-code': () => '该短码已在文件前面出现，且目标网址不同。',
+  'deleted-link': () => '此链接或别名已在此处删除。如需恢复，请在不更新现有链接的情况下导入。',
   renamed: (code) => `该短码已被使用，链接改用短码${quoted(code)}。`,
 
   'second-code': (urls) => `附加短链接不会导入：${urls.join('、')}`,

@@ -169,7 +169,7 @@ final class BackupRestore {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> store.domains().current().hasHost(host));
       var _ = ServerAssembly.hostLists(configuration, policy);
-      ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
+      ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE).asRestore();
       ImportTask importing =
           new Transfer(store, store.credentials(), policy, configuration.base())
               .withAudit(AuditSetup.forCommand(audit))

@@ -35,7 +35,7 @@ final class RestoreCommand extends RemoteCommand {
         "Restoring a version never removes the link's password, and never makes a private link public.",
         "-from DIR restores links to their state in a backup created by goto "
             + "backup, or in a replica such as s3://bucket/prefix. Select them with LINK, -domain, -tag or -all. Deleted links are "
-            + "recreated, and links that are not in the backup stay unchanged. The "
+            + "recreated, and links that are not in the backup stay unchanged, even if they now have the code of a restored link. The "
             + "backup is only read. This requires an API key with the admin scope, or a"
             + " data directory (-file) that no server is using.",
         SERVER_HELP,

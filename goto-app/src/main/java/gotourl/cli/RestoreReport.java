@@ -72,13 +72,14 @@ final class RestoreReport {
     left = report.taken() + report.refused();
     results.print(
         ImportResult.members(backup, report, isDryRun),
-        "%s: %s recreated, %d reverted, %d unchanged%s%s%s"
+        "%s: %s recreated, %d reverted, %d unchanged%s%s%s%s"
             .formatted(
                 backup,
                 Plural.of(report.added(), "link"),
                 report.replaced(),
                 report.same(),
-                left == 0 ? "" : ", " + left + " rejected",
+                report.taken() == 0 ? "" : ", " + report.taken() + " taken",
+                report.refused() == 0 ? "" : ", " + report.refused() + " rejected",
                 isDryRun ? "; nothing was changed" : "",
                 where));
   }

@@ -10,6 +10,7 @@ import gotourl.store.embedded.EmbeddedStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -197,6 +198,56 @@ class BackupRestoreTest {
       done(server.run("edit", "meun", "-code=menu"));
     }
     assertThat(done(command("verify", "-file", data())).line()).doesNotContain("split");
+  }
+
+  @Test
+  void aCodeThatNowBelongsToAnotherLinkIsReportedAsTaken() throws Exception {
+    List<String> codes = List.of("docs", "same", "alias");
+    try (CliTestServer server = new CliTestServer(dir)) {
+      for (String code : codes) {
+        done(server.run("add", "https://example.org/old", "-code=" + code, "-tags=spring"));
+      }
+      done(server.run("edit", "docs", "-aliases=manual"));
+      backUp();
+      codes.forEach(code -> done(server.run("rm", code, "-release")));
+      done(server.run("add", "https://example.org/new", "-code=docs", "-aliases=alias"));
+      done(server.run("add", "https://example.org/old", "-code=same"));
+
+      Output said = server.run("restore", "-tag=spring", "-from", copy);
+
+      assertThat(said.err()).filteredOn(line -> line.contains("another link")).hasSize(3);
+      assertThat(said.out())
+          .containsExactly(
+              copy + ": 0 links recreated, 0 reverted, 0 unchanged, 4 taken" + at(server));
+    }
+    assertThat(command("restore", "-tag=spring", "-from", copy, "-file", data()).out())
+        .containsExactly(copy + ": 0 links recreated, 0 reverted, 0 unchanged, 4 taken");
+  }
+
+  @Test
+  void aRepeatedRestoreTellsItsLinksFromOthersWithTheSameCreationTime() throws Exception {
+    String file =
+        "code,url,created\n"
+            + "a,https://example.org/a,2020-01-01\n"
+            + "b,https://example.org/b,2020-01-01\n"
+            + "c,https://example.org/c,2020-01-01\n"
+            + "d,https://example.org/d,2020-01-01\n";
+    try (CliTestServer server = new CliTestServer(dir)) {
+      server.run("import", Files.writeString(dir.resolve("links.csv"), file).toString());
+      backUp();
+      List.of("a", "b", "c").forEach(code -> done(server.run("rm", code, "-release")));
+      done(server.run("restore", "a", "-from", copy));
+      done(server.run("edit", "a", "-url=https://example.org/edited", "-code=renamed"));
+      done(server.run("edit", "d", "-aliases=b"));
+      assertThat(server.run("restore", "b", "-from", copy).out().getLast()).contains("1 taken");
+      done(server.run("edit", "d", "-code=c"));
+      assertThat(server.run("restore", "c", "-from", copy).out().getLast()).contains("1 taken");
+
+      done(server.run("restore", "a", "-from", copy));
+
+      assertThat(target(server, "renamed")).isEqualTo("https://example.org/a");
+      assertThat(target(server, "c")).isEqualTo("https://example.org/d");
+    }
   }
 
   @Test

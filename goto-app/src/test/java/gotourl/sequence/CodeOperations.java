@@ -83,6 +83,7 @@ final class CodeOperations {
       }
       Url alias = link.url.withCode(code).stored();
       if (link.aliases().contains(alias)) {
+        model.deletions.remember(link, alias);
         link.otherCodes.remove(alias);
       } else if (!link.has(alias) && mayClaim(model, link, alias)) {
         link.saveCode(alias, OtherCode.ALIAS);

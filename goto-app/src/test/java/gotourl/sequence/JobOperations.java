@@ -81,7 +81,7 @@ final class JobOperations {
       if (format == ExportFile.GOTO) {
         model.tags.addAll(export.tags);
         configureDefaultDomain(model, export);
-        return importWithDomains(model, export, export.links, onConflict);
+        return importWithDomains(model, export, export.links, ModelImport.Source.GOTO, onConflict);
       }
       // CSV cannot hold rules, so the import refuses the links that have them.
       List<ModelLink> rows =
@@ -167,7 +167,8 @@ final class JobOperations {
       ModelLink link = backup == null ? null : backup.find(url).orElse(null);
       return backup != null
           && link != null
-          && importWithDomains(model, backup, List.of(link), OnConflict.REPLACE);
+          && importWithDomains(
+              model, backup, List.of(link), ModelImport.Source.BACKUP, OnConflict.REPLACE);
     }
 
     @Override
@@ -276,13 +277,17 @@ final class JobOperations {
    * the server, the link itself is made private.
    */
   private static boolean importWithDomains(
-      Model model, Model file, List<ModelLink> links, OnConflict onConflict) {
+      Model model,
+      Model file,
+      List<ModelLink> links,
+      ModelImport.Source source,
+      OnConflict onConflict) {
     List<ModelLink> rows = links.stream().map(ModelLink::copy).toList();
     for (ModelLink row : rows) {
       if (file.isPrivate(row.url.domain()) && !model.isPrivate(row.url.domain())) {
         row.history.set(row.latest(), row.content().withPrivate(true));
       }
     }
-    return ModelImport.run(model, ModelImport.Source.GOTO, onConflict, rows);
+    return ModelImport.run(model, source, onConflict, rows);
   }
 }

@@ -31,6 +31,8 @@ final class Model {
   /** The latest export in each format. */
   final Map<ExportFile, Model> exports = new EnumMap<>(ExportFile.class);
 
+  final Deletions deletions = new Deletions();
+
   @Nullable Model backup;
 
   /**
@@ -66,6 +68,7 @@ final class Model {
     tags.addAll(snapshot.tags);
     options.addAll(snapshot.options);
     shares.putAll(snapshot.shares);
+    deletions.restore(snapshot.deletions);
   }
 
   boolean has(Domain domain, Domain.Option option) {
@@ -165,6 +168,7 @@ final class Model {
       links.remove(link);
     } else {
       link.saveAgain();
+      link.firstUrl = code.equals(link.firstUrl) ? null : link.firstUrl;
       shares.replaceAll(
           (_, share) -> share.id == link.id && share.url.equals(code) ? new Shared(link) : share);
     }

@@ -37,6 +37,9 @@ final class ModelImport {
      * from it only in separators, such as "a-b" and "a_b".
      */
     GOTO,
+
+    /** Like {@link #GOTO}, but a row changes only the link that it was made from. */
+    BACKUP,
     CSV,
 
     /**
@@ -109,8 +112,7 @@ final class ModelImport {
     List<Url> codes = onConflict == OnConflict.UPDATE ? codesOf(row) : List.of();
     for (Url code : codes) {
       Url to = model.find(code).isPresent() ? code : Visit.similar(model, code).orElse(code);
-      ModelLink link =
-          model.find(to).filter(it -> row.isTrashed() || !it.isUndone(to)).orElse(null);
+      ModelLink link = holder(to, row).orElse(null);
       if (link == null) {
         continue;
       }
@@ -118,10 +120,13 @@ final class ModelImport {
       if (imported != null
           && (row.createdAt != null
               || codes.stream().anyMatch(each -> model.areSimilar(each, imported)))) {
+        if (!to.equals(code) && isDeleted(row)) {
+          return;
+        }
         if (to.equals(row.url) && codes.contains(imported)) {
           apply(link, new Match(row, code, to));
         } else if (hasRow(link)) {
-          add(row, true);
+          addUnmatched(row);
         } else {
           waiting.computeIfAbsent(link, _ -> new ArrayList<>()).add(new Match(row, code, to));
         }
@@ -132,7 +137,37 @@ final class ModelImport {
         break;
       }
     }
-    add(row, true);
+    addUnmatched(row);
+  }
+
+  private void addUnmatched(ModelLink row) {
+    if (onConflict != OnConflict.UPDATE) {
+      add(row, true);
+    } else if (!isDeleted(row)) {
+      add(withoutDeletedCodes(row.copy()), true);
+    }
+  }
+
+  private boolean isDeleted(ModelLink row) {
+    Stream<Url> codes =
+        source == Source.ROWS
+            ? row.urls()
+            : Stream.concat(Stream.of(row.url), row.aliases().stream());
+    return codes.anyMatch(model.deletions::hasLink)
+        && holder(row.url, row)
+            .filter(link -> Baseline.comesFrom(link, row) || hasSameTarget(link, row))
+            .isEmpty();
+  }
+
+  private ModelLink withoutDeletedCodes(ModelLink row) {
+    row.otherCodes
+        .keySet()
+        .removeIf(url -> model.deletions.hasCode(url) && holder(url, row).isEmpty());
+    return row;
+  }
+
+  private Optional<ModelLink> holder(Url url, ModelLink row) {
+    return model.find(url).filter(link -> row.isTrashed() || !link.isUndone(url));
   }
 
   private static List<Url> codesOf(ModelLink link) {
@@ -156,7 +191,7 @@ final class ModelImport {
     if (!hasRow(link) && rivals.stream().map(each -> each.row.url).distinct().count() == 1) {
       rivals.forEach(each -> apply(link, each));
     } else {
-      rivals.forEach(each -> add(each.row, true));
+      rivals.forEach(each -> addUnmatched(each.row));
     }
   }
 
@@ -168,7 +203,7 @@ final class ModelImport {
     }
     named.add(link);
     matched.add(row);
-    add(row, true);
+    add(withoutDeletedCodes(row), true);
   }
 
   private void add(ModelLink row, boolean mayDefer) {
@@ -182,7 +217,7 @@ final class ModelImport {
         change(holder, row);
         addLeftovers(row, holder);
       }
-    } else if (hasSameTarget(holder, row)) {
+    } else if (source != Source.BACKUP && hasSameTarget(holder, row)) {
       addLeftovers(row, holder);
     } else if (onConflict == OnConflict.RENAME) {
       addLeftovers(row, rename(row));
@@ -198,7 +233,7 @@ final class ModelImport {
   /** Returns whether a row may change the link that has its code, unless an earlier row has won. */
   private boolean appliesTo(ModelLink link, ModelLink row) {
     return switch (onConflict) {
-      case REPLACE -> true;
+      case REPLACE -> source != Source.BACKUP || isBackupOf(row, link);
       case UPDATE ->
           matched.contains(row)
               || Baseline.comesFrom(link, row)
@@ -208,6 +243,14 @@ final class ModelImport {
     };
   }
 
+  private static boolean isBackupOf(ModelLink row, ModelLink link) {
+    boolean beganWithCode =
+        link.url.equals(link.firstUrl)
+            ? !link.aliases().contains(row.url)
+            : row.url.equals(link.firstUrl);
+    return link.id == row.id || (link.origin == row.origin && beganWithCode);
+  }
+
   /**
    * Returns the link that prevents a row from using this short URL, if there is one. A code that is
    * in the trash because an import was undone is freed first, unless the row is itself trashed.
@@ -215,7 +258,7 @@ final class ModelImport {
   private Optional<ModelLink> claim(Url url, ModelLink row, @Nullable ModelLink claimant) {
     while (true) {
       Url code =
-          source == Source.GOTO || model.find(url).isPresent()
+          source == Source.GOTO || source == Source.BACKUP || model.find(url).isPresent()
               ? url
               : model.otherSpelling(url, claimant).orElse(url);
       Optional<ModelLink> holder = model.find(code);

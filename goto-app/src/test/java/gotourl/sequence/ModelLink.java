@@ -53,6 +53,10 @@ final class ModelLink {
   int origin;
 
   Url url;
+
+  /** The URL that the link was created with, or null if that code has been deleted. */
+  @Nullable Url firstUrl;
+
   final Map<Url, OtherCode> otherCodes = new LinkedHashMap<>();
 
   /**
@@ -85,6 +89,7 @@ final class ModelLink {
     this.id = id;
     this.origin = id;
     this.url = url;
+    this.firstUrl = url;
     history.add(content);
   }
 
@@ -97,6 +102,7 @@ final class ModelLink {
     copy.clicks = clicks;
     copy.visitsCounted = visitsCounted;
     copy.origin = origin;
+    copy.firstUrl = firstUrl;
     copy.createdAt = createdAt;
     copy.versionNumbers.putAll(versionNumbers);
     copy.sides.putAll(sides);

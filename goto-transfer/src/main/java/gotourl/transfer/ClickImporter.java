@@ -187,6 +187,11 @@ final class ClickImporter implements ChangeListener, Closeable {
     return count == 0 ? link : link.withVisitsAsClicks(count);
   }
 
+  /** Skips the clicks of a row whose own line in the report explains why. */
+  void skip(LinkKey key) {
+    put(() -> records.holder(name(key), ClickRecord.DELETED));
+  }
+
   @Override
   public void announce(LinkKey key, String target) {
     announced.add(key);
@@ -279,7 +284,7 @@ final class ClickImporter implements ChangeListener, Closeable {
     while (next != null && ClickRecord.haveSameLink(first, next)) {
       if (link == ClickRecord.TAKEN || link == NO_DOMAIN) {
         left++;
-      } else {
+      } else if (link != ClickRecord.DELETED) {
         matcher.add(ClickRecord.read(next, link), ClickRecord.isPastVisit(next));
       }
       next = sorted.next();
@@ -301,7 +306,7 @@ final class ClickImporter implements ChangeListener, Closeable {
    */
   private Optional<Link> owner(Name name, Optional<Long> known) {
     if (known.isPresent()) {
-      return known.get() == ClickRecord.TAKEN ? Optional.empty() : await(store.find(known.get()));
+      return known.get() >= ClickRecord.DELETED ? Optional.empty() : await(store.find(known.get()));
     }
     if (name.owner() < 0) {
       return Optional.empty();

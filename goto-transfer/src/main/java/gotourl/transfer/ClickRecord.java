@@ -21,7 +21,7 @@ import java.util.Arrays;
  *
  * <pre>
  * name    owner i64 | code | 0     the {@link Name}
- * holder  name | 0 | link i64      the link's number or {@link #TAKEN}
+ * holder  name | 0 | link i64      the link's number, {@link #TAKEN} or {@link #DELETED}
  * click   name | 1 | second i64 | row i64 | past visit u8 | the other properties
  * </pre>
  */
@@ -29,6 +29,9 @@ final class ClickRecord {
 
   /** Marks a code that a different link uses on this server. It sorts after all link numbers. */
   static final long TAKEN = Long.MAX_VALUE;
+
+  /** Marks a code whose row was skipped, because a user has deleted its link. */
+  static final long DELETED = TAKEN - 1;
 
   private static final int HOLDER = 0;
   private static final int CLICK = 1;

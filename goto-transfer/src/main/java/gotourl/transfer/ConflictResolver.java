@@ -63,6 +63,7 @@ final class ConflictResolver implements AutoCloseable {
 
   private final LinkStore store;
   private final OnConflict onConflict;
+  private final boolean isRestore;
   private final AccessComparison access;
   private final LinkStates states;
   private final ReplacementPlanner planner;
@@ -78,7 +79,8 @@ final class ConflictResolver implements AutoCloseable {
     this.store = store;
     this.onConflict = options.onConflict();
     this.access = new AccessComparison(store);
-    this.planner = new ReplacementPlanner(store, states, totals, onConflict);
+    this.planner = new ReplacementPlanner(store, states, totals, options);
+    this.isRestore = options.isRestore();
     for (Share share : Share.all(store.documents())) {
       if (share.subject() instanceof Share.OfLink shared) {
         shares.computeIfAbsent(shared.created(), _ -> new ArrayList<>()).add(share);
@@ -94,7 +96,7 @@ final class ConflictResolver implements AutoCloseable {
         return take(link, new Slot(link.key(), Optional.of(holder)), fresh(link));
       }
       if (!mayReplace(link, holder)) {
-        return keepOrRename(link, holder);
+        return isRestore ? new Nothing(notRestored(link)) : keepOrRename(link, holder);
       }
       ReplacementPlanner.Plan plan = planner.plan(link, holder);
       return plan.content().isPresent()
@@ -215,7 +217,7 @@ final class ConflictResolver implements AutoCloseable {
     if (replaces() || holder.isEmpty()) {
       LinkKey key = holder.map(each -> each.link().key()).orElse(link.key());
       boolean isRepeated = hasEarlierRow(key);
-      return isRepeated || holder.map(each -> mayReplace(link, each)).orElse(true)
+      return (isRepeated && !isRestore) || holder.map(each -> mayReplace(link, each)).orElse(true)
           ? new Destination(key, holder.map(CodeHolder::link), !isRepeated)
           : taken;
     }
@@ -341,6 +343,14 @@ final class ConflictResolver implements AutoCloseable {
         Outcome.TAKEN,
         taken(link, holder) + (mayRename(link) ? "; no alternative code is available" : ""),
         holder.isDetached() ? Diagnostic.NONE : Code.CODE_TAKEN.of(holder.link().target()));
+  }
+
+  private static Done notRestored(LinkValidator.Valid link) {
+    return new Done(
+        Outcome.TAKEN,
+        QuotedText.code(link.key().code())
+            + " now belongs to another link; permanently delete that link or alias, and restore"
+            + " again");
   }
 
   private static String taken(LinkValidator.Valid link, CodeHolder holder) {

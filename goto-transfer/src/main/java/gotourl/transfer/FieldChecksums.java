@@ -83,7 +83,9 @@ final class FieldChecksums {
     boolean isBare =
         content.settings().equals(LinkSettings.NONE)
             && content.metadata().equals(LinkMetadata.EMPTY);
-    return encode(row(key, origin), isBare ? new int[] {checksum(content.target())} : of(content));
+    return encode(
+        ImportBaseline.row(key, origin),
+        isBare ? new int[] {checksum(content.target())} : of(content));
   }
 
   /** Returns the baseline of the same row as {@code row}, but with other checksums. */
@@ -93,16 +95,6 @@ final class FieldChecksums {
 
   static boolean isSameRow(ImportBaseline one, ImportBaseline other) {
     return !one.isNone() && !other.isNone() && row(one) == row(other);
-  }
-
-  static boolean isOfRow(ImportBaseline baseline, LinkKey key, ImportOrigin origin) {
-    return !baseline.isNone() && row(baseline) == row(key, origin);
-  }
-
-  private static short row(LinkKey key, ImportOrigin origin) {
-    String row =
-        origin.created().map(at -> key.code() + " " + at.toEpochMilli()).orElse(key.code());
-    return (short) (checksum(row) >> 1);
   }
 
   private static short row(ImportBaseline baseline) {

@@ -23,6 +23,8 @@ import java.util.Optional;
  * @param site the site that relative targets belong to
  * @param visitsAsClicks whether to import past visits as individual clicks instead of only their
  *     total
+ * @param isRestore whether the source is this server's own backup, whose rows change only the links
+ *     that they were made from
  */
 public record ImportOptions(
     Optional<ImportFormat> format,
@@ -34,7 +36,8 @@ public record ImportOptions(
     Optional<ZoneId> zone,
     TableOptions table,
     TargetSite site,
-    boolean visitsAsClicks) {
+    boolean visitsAsClicks,
+    boolean isRestore) {
 
   public static final ImportOptions DEFAULT =
       new ImportOptions(
@@ -47,21 +50,57 @@ public record ImportOptions(
           Optional.empty(),
           TableOptions.DEFAULT,
           TargetSite.NONE,
-          true);
+          true,
+          false);
 
   public ImportOptions onConflict(OnConflict other) {
     return new ImportOptions(
-        format, other, dryRun, domains, hosts, charset, zone, table, site, visitsAsClicks);
+        format,
+        other,
+        dryRun,
+        domains,
+        hosts,
+        charset,
+        zone,
+        table,
+        site,
+        visitsAsClicks,
+        isRestore);
   }
 
   public ImportOptions dry() {
     return new ImportOptions(
-        format, onConflict, true, domains, hosts, charset, zone, table, site, visitsAsClicks);
+        format,
+        onConflict,
+        true,
+        domains,
+        hosts,
+        charset,
+        zone,
+        table,
+        site,
+        visitsAsClicks,
+        isRestore);
   }
 
   ImportOptions withoutClicks() {
     return new ImportOptions(
-        format, onConflict, dryRun, domains, hosts, charset, zone, table, site, false);
+        format, onConflict, dryRun, domains, hosts, charset, zone, table, site, false, isRestore);
+  }
+
+  public ImportOptions asRestore() {
+    return new ImportOptions(
+        format,
+        onConflict,
+        dryRun,
+        domains,
+        hosts,
+        charset,
+        zone,
+        table,
+        site,
+        visitsAsClicks,
+        true);
   }
 
   public TextOptions textOptions(OwnUrls ownUrls) {

@@ -61,7 +61,8 @@ public final class ImportOptionsParser {
             zone(faults),
             table(faults),
             site(faults),
-            choice(ImportOption.VISITS, faults).equals("clicks"));
+            choice(ImportOption.VISITS, faults).equals("clicks"),
+            false);
     return faults.isEmpty() ? new Valid(options) : new Invalid(faults);
   }
 

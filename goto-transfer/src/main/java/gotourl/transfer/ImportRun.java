@@ -51,6 +51,7 @@ final class ImportRun implements CodeImport.Saver {
   private final ClickImporter clicks;
   private final CodeImport codes;
   private final AliasImport aliases;
+  private final DeletedRowFilter deleted;
   private final ChainedLinks chains;
   private final OwnRows ownRows;
   private final MissingLinks missing = new MissingLinks();
@@ -110,10 +111,11 @@ final class ImportRun implements CodeImport.Saver {
     this.codes = new CodeImport(store, conflicts, pipeline, this);
     this.aliases = new AliasImport(chainValidator, codes, pipeline);
     this.ownRows = new OwnRows(domains, codes, options.onConflict());
+    this.deleted = new DeletedRowFilter(store, domains, codes, aliases, pipeline, clicks);
     this.chains = new ChainedLinks(store, policy, domains, pipeline);
     this.matcher =
         options.onConflict() == ImportOptions.OnConflict.UPDATE
-            ? new RowMatcher(store, domains, codes, aliases, pipeline, missing)
+            ? new RowMatcher(store, domains, codes, deleted, pipeline, missing)
             : null;
   }
 
@@ -132,6 +134,7 @@ final class ImportRun implements CodeImport.Saver {
         conflicts;
         codes;
         aliases;
+        deleted;
         pipeline) {
       try {
         return runAll(source);

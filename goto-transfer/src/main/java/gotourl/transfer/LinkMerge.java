@@ -74,7 +74,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     }
     merged = copy(taken, source, merged);
     if (merged.settings().trashed() && !row.content().settings().trashed() && !taken.isEmpty()) {
-      if (taken.contains(LinkField.VALID_UNTIL) && wasTrashedForExpiry(link)) {
+      if (taken.contains(LinkField.VALID_UNTIL) && link.wasTrashedForExpiry()) {
         merged = FieldValues.copy(LinkField.STATE, row.content(), merged);
       } else {
         conflicts.add(LinkField.STATE);
@@ -146,12 +146,6 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
         .created()
         .filter(at -> at.truncatedTo(MILLIS).equals(link.created()))
         .isPresent();
-  }
-
-  /** The cleanup of expired links is the only change in a running server that has no author. */
-  private static boolean wasTrashedForExpiry(Link link) {
-    return link.author() == LinkContent.NO_AUTHOR
-        && link.settings().validUntil().filter(end -> !end.isAfter(link.changed())).isPresent();
   }
 
   private static LinkContent copy(Set<LinkField> fields, LinkContent from, LinkContent to) {

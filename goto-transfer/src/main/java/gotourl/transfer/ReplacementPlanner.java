@@ -42,18 +42,23 @@ final class ReplacementPlanner {
   private final LinkStates states;
   private final ImportedTotals totals;
   private final boolean merges;
+  private final boolean restores;
 
   ReplacementPlanner(
-      LinkStore store, LinkStates states, ImportedTotals totals, OnConflict onConflict) {
+      LinkStore store, LinkStates states, ImportedTotals totals, ImportOptions options) {
     this.totals = totals;
     this.store = store;
     this.access = new AccessComparison(store);
     this.states = states;
-    this.merges = onConflict == OnConflict.UPDATE;
+    this.merges = options.onConflict() == OnConflict.UPDATE;
+    this.restores = options.isRestore();
   }
 
   /** Returns whether the row of a link applies to the holder of its code. */
   boolean appliesTo(LinkValidator.Valid link, CodeHolder holder) {
+    if (restores && !holder.isDetached()) {
+      return RowIdentity.isBackupOf(link, holder.link(), store);
+    }
     return !merges || (!holder.isDetached() && LinkMerge.isRelated(link, holder.link()));
   }
 

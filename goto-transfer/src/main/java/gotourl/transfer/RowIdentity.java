@@ -1,18 +1,19 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.awaiting;
+
+import gotourl.link.CodeKind;
 import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkWithCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.transfer.LinkValidator.Valid;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Decides whether a link was imported from an earlier state of a row. */
 final class RowIdentity {
-
-  private static final long DAY = Duration.ofDays(1).toSeconds();
-  private static final long QUARTER_HOUR = Duration.ofMinutes(15).toSeconds();
 
   private RowIdentity() {}
 
@@ -21,8 +22,8 @@ final class RowIdentity {
     ImportBaseline stored = link.metadata().baseline();
     return link.allKeys()
         .filter(key ->
-            FieldChecksums.isOfRow(stored, key, ImportOrigin.LOCAL)
-                || (FieldChecksums.isOfRow(stored, key, ImportOrigin.at(link.created()))
+            stored.isOfRow(key, ImportOrigin.LOCAL)
+                || (stored.isOfRow(key, ImportOrigin.at(link.created()))
                     && hasSimilarTime(row, link)))
         .findFirst();
   }
@@ -30,23 +31,34 @@ final class RowIdentity {
   static boolean hasSimilarTime(Valid row, Link link) {
     return row.origin()
         .created()
-        .filter(at -> areSimilar(at.getEpochSecond(), link.created().getEpochSecond()))
+        .filter(at -> ImportOrigin.areSimilar(at, link.created()))
         .isPresent();
-  }
-
-  /** Allows for a timestamp that has lost its seconds, its time of day or its time zone. */
-  private static boolean areSimilar(long one, long other) {
-    long difference = Math.abs(one - other);
-    boolean isExplained = one % 60 == 0 || other % 60 == 0 || difference % QUARTER_HOUR == 0;
-    return difference < (isExplained ? DAY : QUARTER_HOUR);
   }
 
   /** Returns whether the link was imported from a row with a clearly different creation time. */
   static boolean hasOtherTime(Valid row, Link link) {
     return row.origin().created().isPresent()
         && importedCode(row, link).isEmpty()
-        && FieldChecksums.isOfRow(
-            link.metadata().baseline(), row.key(), ImportOrigin.at(link.created()));
+        && link.metadata().baseline().isOfRow(row.key(), ImportOrigin.at(link.created()));
+  }
+
+  /**
+   * Returns whether a row from this server's backup is an earlier state of the link. Many links can
+   * have the same creation time, so the link must also have the row's number. A link that a restore
+   * has recreated has new numbers, but it began with the row's code.
+   */
+  static boolean isBackupOf(Valid row, Link link, LinkStore store) {
+    if (!row.origin().created().equals(Optional.of(link.created()))) {
+      return false;
+    }
+    LinkWithCodes codes = LinkWithCodes.of(link, awaiting(store::find));
+    if (codes.numbers().anyMatch(number -> number == row.origin().number())) {
+      return true;
+    }
+    LinkKey code = row.sourceKey();
+    return link.id() == link.number()
+        ? !codes.kindOf(code).equals(Optional.of(CodeKind.ALIAS))
+        : codes.records().anyMatch(each -> each.number() == link.id() && each.key().equals(code));
   }
 
   /** Gives the row the identity of the link's baseline, so that {@link LinkMerge} uses that. */

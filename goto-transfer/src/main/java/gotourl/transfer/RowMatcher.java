@@ -37,7 +37,7 @@ final class RowMatcher {
   private final LinkStore store;
   private final ImportDomains domains;
   private final CodeImport codes;
-  private final AliasImport aliases;
+  private final DeletedRowFilter filter;
   private final ImportPipeline pipeline;
   private final MissingLinks missing;
   private final Map<LinkKey, List<Match>> waiting = new LinkedHashMap<>();
@@ -47,13 +47,13 @@ final class RowMatcher {
       LinkStore store,
       ImportDomains domains,
       CodeImport codes,
-      AliasImport aliases,
+      DeletedRowFilter filter,
       ImportPipeline pipeline,
       MissingLinks missing) {
     this.store = store;
     this.domains = domains;
     this.codes = codes;
-    this.aliases = aliases;
+    this.filter = filter;
     this.pipeline = pipeline;
     this.missing = missing;
     pipeline.addListener(missing);
@@ -62,15 +62,21 @@ final class RowMatcher {
   void save(RowPosition place, SourceLink source, Valid row) {
     missing.addDomain(row.key().domain());
     Match match = row.linkKey().isPresent() ? null : match(place, source, row);
+    // Another spelling of a deleted link's code belongs to a different link.
+    if (match != null
+        && !match.by.equals(match.to.record().key())
+        && filter.trySkip(place, source, row, keys(source, row))) {
+      return;
+    }
     if (match == null) {
-      aliases.save(place, source, row);
+      saveUnmatched(place, source, row);
     } else if (match.to.record().key().equals(row.key())
         && RowIdentity.importedCode(row, match.to.link())
             .filter(keys(source, row)::contains)
             .isPresent()) {
       apply(match);
     } else if (hasRow(match.to.link())) {
-      aliases.save(place, source, row);
+      saveUnmatched(place, source, row);
     } else if (waitingBytes < MAX_WAITING_BYTES) {
       waiting.computeIfAbsent(match.to.link().key(), _ -> new ArrayList<>()).add(match);
       waitingBytes += 2 * (row.content().footprint() + match.to.link().content().footprint());
@@ -80,6 +86,12 @@ final class RowMatcher {
           place,
           QuotedText.code(source.code())
               + ": too many rows have changed their codes; split the source into smaller files");
+    }
+  }
+
+  private void saveUnmatched(RowPosition place, SourceLink source, Valid row) {
+    if (!filter.trySkip(place, source, row, keys(source, row))) {
+      filter.save(place, source, row);
     }
   }
 
@@ -162,7 +174,7 @@ final class RowMatcher {
         if (applies) {
           apply(match);
         } else {
-          aliases.save(match.place, match.source, match.row);
+          saveUnmatched(match.place, match.source, match.row);
         }
       }
     }
@@ -179,6 +191,6 @@ final class RowMatcher {
           .forEach(key -> names.add(new SourceName(key.code(), match.source.domain())));
       source = source.withOtherNames(names);
     }
-    aliases.save(match.place, source, row.at(match.to.record().key()));
+    filter.save(match.place, source, row.at(match.to.record().key()));
   }
 }

@@ -204,7 +204,8 @@ class ConflictResolverTest {
             Optional.empty(),
             TableOptions.DEFAULT,
             ImportOptions.DEFAULT.site(),
-            true),
+            true,
+            false),
         row);
     assertThat(link("a").target()).isEqualTo("http://a/");
   }

@@ -33,7 +33,7 @@ final class ImportResource {
   static final Spec RESTORE =
       new Spec(
           "Goto-Restore",
-          "Set it to true if the links come from this server's own backup. The job's field what is then \"the backup\" instead of \"the upload\".",
+          "Set it to true if the links come from this server's own backup. A row then never changes a different link that now has its code, and the job's field what is \"the backup\" instead of \"the upload\".",
           JsonType.FLAG);
 
   private final Transfer transfer;
@@ -52,13 +52,14 @@ final class ImportResource {
 
     ImportParameter.Read wanted = ImportParameter.read(call);
     ContentTypes.requireReadable(call, TYPES);
+    boolean isRestore = call.header(RESTORE.name()).equals("true");
     Jobs.Imported result;
     try {
       result =
           jobs.runImport(
               transfer.withAudit(audit.by(AuditParty.of(credential), call.clientIp())),
-              call.header(RESTORE.name()).equals("true") ? "the backup" : "the upload",
-              wanted.options(),
+              isRestore ? "the backup" : "the upload",
+              isRestore ? wanted.options().asRestore() : wanted.options(),
               wanted.allRows(),
               credential.number(),
               call.in(),

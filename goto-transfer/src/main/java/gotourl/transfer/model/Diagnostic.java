@@ -62,6 +62,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     /** The value is the target of the existing link. There is no value for skipped clicks. */
     CODE_TAKEN,
     DUPLICATE_CODE,
+    /** An update skips a link or alias that a user has deleted. */
+    DELETED_LINK,
     /** The value is the new short code. */
     RENAMED,
     /** The values are the name, the old value and the new value of each changed field. */

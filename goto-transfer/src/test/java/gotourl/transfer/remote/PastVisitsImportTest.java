@@ -12,6 +12,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
+import gotourl.link.LinkWriter;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.FakeApi.Fault;
@@ -63,6 +64,7 @@ class PastVisitsImportTest {
           ImportOptions.DEFAULT.zone(),
           ImportOptions.DEFAULT.table(),
           ImportOptions.DEFAULT.site(),
+          false,
           false);
 
   private final ShlinkFixture reading = new ShlinkFixture("PastVisitsImportTest");
@@ -116,6 +118,20 @@ class PastVisitsImportTest {
   private List<Long> numbers(String code) {
     Link link = here(code);
     return List.of(link.metadata().importedVisits(), clicks.count(link.number()).total());
+  }
+
+  @Test
+  void anUpdateSkipsTheVisitsOfADeletedLink() throws IOException {
+    link("a");
+    reading.shlink.visit("a", "", visits(1, 3));
+    runImport(ImportOptions.DEFAULT);
+    new LinkWriter(store, store).remove(here("a"), 1);
+    store.add(key("a"), "https://example.org/ours");
+
+    Report report = runImport(ImportOptions.DEFAULT.onConflict(ImportOptions.OnConflict.UPDATE));
+
+    assertThat(report.clicks()).isEqualTo(new ClickReport(0, 0, 0));
+    assertThat(reports).singleElement().asString().contains("was deleted in Goto");
   }
 
   @Test
