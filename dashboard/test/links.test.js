@@ -446,14 +446,35 @@ browserTest('links that could not be changed are named with the reason', async (
   await page.getByText('10 links disabled').waitFor();
 });
 
-browserTest('selected links are exported as CSV', async ({ page, server }) => {
-  await server.add({ longUrl: 'https://example.org/sum', shortCode: 'sum', title: '=1+1, "quoted"' });
-  await search(page, 'example.org/sum', '1 link');
-  await select(page, 'sum').check();
+/** Exports the selection, and returns the lines of the file. */
+async function exportedLines(/** @type {Page} */ page) {
   const [file] = await Promise.all([page.waitForEvent('download'), chooseForSelection(page, 'More', 'CSV')]);
-  const [header, line] = (await readFile(await file.path(), 'utf8')).split('\r\n');
-  assert.equal(header, '\uFEFFShort link,Title,Destination URL,Campaign,Tags,Clicks,Created');
-  assert.match(line ?? '', /^http:[^,]+\/sum,"'=1\+1, ""quoted""",https:\/\/example\.org\/sum,,,0,[\d-]+ \d\d:\d\d$/);
+  return (await readFile(await file.path(), 'utf8')).trimEnd().split('\r\n');
+}
+
+browserTest('thousands of selected links are exported as one CSV file with one header', async ({ page }) => {
+  await field(page).fill('example.org/page/1');
+  await page.getByRole('link', { name: 'page-1999', exact: true }).waitFor();
+  await page.locator('#select-all').check();
+  await page.getByRole('button', { name: /^Select all/ }).click();
+  await page.getByText(/^1,\d+ links selected/).waitFor();
+  const count = Number((await page.getByText(/links selected/).innerText()).replace(/\D/g, ''));
+  const [header, ...lines] = await exportedLines(page);
+  assert.match(header ?? '', /^\uFEFFshortCode,shortUrl,longUrl,/);
+  const numbers = lines.map((line) => Number(/^page-(\d+),/.exec(line)?.[1]));
+  assert.equal(new Set(numbers).size, count);
+  assert.ok(numbers.every((number, index) => number > (numbers[index - 1] ?? 0)));
+});
+
+browserTest('an export says that a selected link is gone, and then works without it', async ({ page, server }) => {
+  await server.add(...['stays', 'goes'].map((shortCode) => ({ shortCode, longUrl: 'https://example.org/sum' })));
+  await search(page, 'example.org/sum', '2 links');
+  await page.locator('#select-all').check();
+  await server.call('DELETE', 'links/goes?release=true');
+  await chooseForSelection(page, 'More', 'CSV');
+  await page.getByText('Some selected links are no longer available').waitFor();
+  await page.getByText('1 link selected').waitFor();
+  assert.match((await exportedLines(page)).slice(1).join('\n'), /^stays,.*$/);
 });
 
 browserTest(

@@ -23,6 +23,11 @@ export let progress = null;
 /** @type {import('./changes.js').Outcome['failed']} */
 let failed = [];
 
+export function showProgress(/** @type {typeof progress} */ now) {
+  progress = now;
+  redraw();
+}
+
 /**
  * Runs an action, shows its progress, and reports the links that failed. The list is then reloaded, because only the
  * server knows which links still match its filters.
@@ -32,14 +37,10 @@ let failed = [];
  * @returns {Promise<Link[]>} the links that succeeded
  */
 export async function run(links, work) {
-  progress = { done: 0, total: links.length };
   failed = [];
-  redraw();
-  const outcome = await work((done) => {
-    progress = { done, total: links.length };
-    redraw();
-  });
-  progress = null;
+  showProgress({ done: 0, total: links.length });
+  const outcome = await work((done) => showProgress({ done, total: links.length }));
+  showProgress(null);
   if (links.length === 1 && outcome.failed[0]) {
     // The report is above the list, which is out of sight for a row further down.
     toast(outcome.failed[0].reason, { isError: true });

@@ -1,35 +1,51 @@
-// Exports the selected links as CSV with the columns of the list, or as NDJSON with all fields.
+// Exports the selected links as CSV, which the server writes, or as NDJSON.
 
+import { call, Problem } from '../api/client.js';
 import { t } from '../texts.js';
-import { csvOf } from '../ui/csv.js';
 import { save } from '../ui/files.js';
-import { toLocal } from '../ui/format.js';
-import { readableUrl } from '../urls/international.js';
-import { readUtm } from '../urls/utm.js';
+import { afterDrawing } from '../ui/redraw.js';
+import { keepFocus, showProgress } from './actions.js';
+import { reloadPages } from './pages.js';
 
 /** @typedef {Api.Link} Link */
 
-/** Returns the clicks without bots, plus imported visits. A link's total includes its other codes. */
-const clicksOf = (/** @type {Link} */ { clicks, importedVisits, movedTo }) =>
-  movedTo ? '' : clicks.total - clicks.bots + importedVisits;
+/** The server's limit for one request. */
+const MAX_LINKS = 1_000;
 
-/** @type {[heading: string, cell: (link: Link) => string | number][]} */
-const COLUMNS = [
-  [t.link.bulk.columns.shortUrl, (link) => readableUrl(link.shortUrl)],
-  [t.fields.title.label, (link) => link.title ?? ''],
-  [t.fields.longUrl.label, (link) => link.longUrl],
-  [t.utm.campaign, (link) => readUtm(link.longUrl, 'campaign')],
-  [t.links.tags, (link) => link.tags.join(', ')],
-  [t.link.bulk.columns.clicks, clicksOf],
-  [t.link.bulk.columns.createdAt, (link) => toLocal(link.createdAt).replace(/T(\d+:\d+).*/, ' $1')],
-];
+async function fetchCsv(/** @type {Link[]} */ links) {
+  const body = { links: links.map(({ shortCode, domain }) => ({ shortCode, domain })) };
+  try {
+    const response = await call('POST', 'links.csv', { body });
+    return await response.text().catch(() => Promise.reject(new Problem(0, {})));
+  } catch (error) {
+    if (error instanceof Problem && error.status === 422) {
+      // This also removes the missing links from the selection.
+      await reloadPages();
+      throw new Error(t.link.bulk.notExported, { cause: error });
+    }
+    throw error;
+  }
+}
 
-const toCsv = (/** @type {Link[]} */ links) =>
-  csvOf([COLUMNS.map(([heading]) => heading), ...links.map((link) => COLUMNS.map(([, cell]) => cell(link)))]);
+export async function saveCsv(/** @type {Link[]} */ links) {
+  // The server sorts only within a request.
+  const oldestFirst = links.toReversed().sort((one, other) => Date.parse(one.createdAt) - Date.parse(other.createdAt));
+  // Decoding a response removes its byte order mark, which Excel needs.
+  const parts = ['\uFEFF', await fetchCsv(oldestFirst.slice(0, MAX_LINKS))];
+  try {
+    for (let done = MAX_LINKS; done < links.length; done += MAX_LINKS) {
+      showProgress({ done, total: links.length });
+      const csv = await fetchCsv(oldestFirst.slice(done, done + MAX_LINKS));
+      parts.push(csv.slice(csv.indexOf('\n') + 1));
+    }
+  } finally {
+    showProgress(null);
+    afterDrawing(keepFocus);
+  }
+  save('goto-links.csv', 'text/csv', parts);
+}
 
 const toLines = (/** @type {Link[]} */ links) => links.map((link) => `${JSON.stringify(link)}\n`).join('');
-
-export const saveCsv = (/** @type {Link[]} */ links) => save('goto-links.csv', 'text/csv', toCsv(links));
 
 export const saveLines = (/** @type {Link[]} */ links) =>
   save('goto-links.ndjson', 'application/x-ndjson', toLines(links));

@@ -74,7 +74,8 @@ export const link = {
     bulk: {
       destinationTitle: (count) => `Ziel von ${many(count, ['Link', 'Links'])} ändern`,
       destinationChanged: (count) => `Ziel von ${many(count, ['Link', 'Links'])} geändert.`,
-      columns: { shortUrl: 'Kurzlink', clicks: 'Klicks', createdAt: 'Erstellt' },
+      notExported:
+        'Einige ausgewählte Links sind nicht mehr verfügbar, daher wurde nichts exportiert. Die Liste wurde aktualisiert. Exportieren Sie die übrigen Links erneut.',
       keepUtm: 'UTM-Parameter der einzelnen Links behalten',
       keepUtmHint: 'Parameter in der neuen URL haben Vorrang.',
       removeRules: (count) => `Weiterleitungsregeln und URL-Vorlagen von ${many(count, ['Link', 'Links'])} entfernen`,

@@ -73,7 +73,8 @@ export const link = {
     bulk: {
       destinationTitle: (/** @type {number} */ count) => `Change the destination of ${many(count, ['link', 'links'])}`,
       destinationChanged: (/** @type {number} */ count) => `Destination of ${many(count, ['link', 'links'])} changed.`,
-      columns: { shortUrl: 'Short link', clicks: 'Clicks', createdAt: 'Created' },
+      notExported:
+        'Some selected links are no longer available, so nothing was exported. The list has been refreshed. Export again to get the other links.',
       keepUtm: 'Keep the UTM parameters of each link',
       keepUtmHint: 'Parameters in the new URL take precedence.',
       removeRules: (/** @type {number} */ count) =>

@@ -72,7 +72,8 @@ export const link = {
     bulk: {
       destinationTitle: (n) => `Cambiar el destino de ${linkCount(n)}`,
       destinationChanged: (n) => `Se ha cambiado el destino de ${linkCount(n)}.`,
-      columns: { shortUrl: 'Enlace corto', clicks: 'Clics', createdAt: 'Creado' },
+      notExported:
+        'Algunos enlaces seleccionados ya no están disponibles, así que no se ha exportado nada. La lista se ha actualizado. Vuelve a exportar para obtener los demás.',
       keepUtm: 'Conservar los parámetros UTM de cada enlace',
       keepUtmHint: 'Los parámetros de la nueva URL tienen prioridad.',
       removeRules: (n) => `Eliminar las reglas de redirección y las plantillas de URL de ${linkCount(n)}`,

@@ -72,7 +72,8 @@ export const link = {
     bulk: {
       destinationTitle: (n) => `Changer la destination de ${linkCount(n)}`,
       destinationChanged: (n) => `Destination modifiée pour ${linkCount(n)}.`,
-      columns: { shortUrl: 'Lien court', clicks: 'Clics', createdAt: 'Création' },
+      notExported:
+        'Certains liens sélectionnés ne sont plus disponibles, donc rien n’a été exporté. La liste a été actualisée. Relancez l’export pour obtenir les autres liens.',
       keepUtm: 'Conserver les paramètres UTM de chaque lien',
       keepUtmHint: 'Les paramètres de la nouvelle URL sont prioritaires.',
       removeRules: (n) => `Supprimer les règles de redirection et les modèles d’URL de ${linkCount(n)}`,

@@ -72,7 +72,8 @@ export const link = {
     bulk: {
       destinationTitle: (n) => `${number(n)}件のリンク先を変更`,
       destinationChanged: (n) => `${number(n)}件のリンク先を変更しました。`,
-      columns: { shortUrl: '短縮リンク', clicks: 'クリック数', createdAt: '作成日時' },
+      notExported:
+        '選択したリンクの一部が利用できなくなったため、エクスポートされませんでした。一覧を更新しました。残りのリンクをもう一度エクスポートしてください。',
       keepUtm: '各リンクのUTMパラメータを保持',
       keepUtmHint: '新しいURLのパラメータが優先されます。',
       removeRules: (n) => `${number(n)}件のリンクのリダイレクトルールとURLテンプレートを削除`,

@@ -71,7 +71,7 @@ export const link = {
     bulk: {
       destinationTitle: (n) => `更改 ${number(n)} 个链接的目标网址`,
       destinationChanged: (n) => `已更改 ${number(n)} 个链接的目标网址。`,
-      columns: { shortUrl: '短链接', clicks: '点击次数', createdAt: '创建时间' },
+      notExported: '部分所选链接已不可用，因此未导出任何内容。列表已刷新，请重新导出其余链接。',
       keepUtm: '保留各链接的 UTM 参数',
       keepUtmHint: '新网址中的参数优先。',
       removeRules: (n) => `移除 ${number(n)} 个链接的跳转规则和网址模板`,

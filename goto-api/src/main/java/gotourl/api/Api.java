@@ -166,6 +166,7 @@ public final class Api {
                     quotas,
                     directory,
                     new TagReferences(shares, webhooks, services.keys()),
+                    transfer,
                     features,
                     urls,
                     queries),

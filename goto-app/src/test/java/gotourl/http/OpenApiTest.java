@@ -662,21 +662,18 @@ class OpenApiTest {
       client.get(preview + "?code=a//b");
     }
     clients[0].send("GET", preview, BODY, "Expect: x");
-    String zip = "/-/api/v1/qr.zip";
     String json = "Content-Type: application/json";
     String links = "{\"links\": [{\"shortCode\": \"%s\"}]}";
-    for (ApiClient client : clients) {
-      client.send(
-          "POST",
-          zip + "?format=svg&titles=true",
-          links.formatted(link.substring(link.lastIndexOf('/') + 1)),
-          json);
-      client.send("POST", zip, links.formatted("no-such-link"), json);
-      client.send("POST", zip, "{}", json);
-      client.send("POST", zip, "", png);
+    for (String file : List.of("/-/api/v1/qr.zip?format=svg&titles=true", "/-/api/v1/links.csv")) {
+      for (ApiClient client : clients) {
+        client.send("POST", file, links.formatted(link.substring(link.lastIndexOf('/') + 1)), json);
+        client.send("POST", file, links.formatted("no-such-link"), json);
+        client.send("POST", file, "{}", json);
+        client.send("POST", file, "", png);
+      }
+      clients[0].send("POST", file, BODY, "Expect: x");
+      clients[0].send("POST", file, ",".repeat(100_000), json);
     }
-    clients[0].send("POST", zip, BODY, "Expect: x");
-    clients[0].send("POST", zip, ",".repeat(100_000), json);
   }
 
   private void useDomains(ApiClient all, ApiClient reader, ApiClient stranger) throws IOException {
@@ -1233,6 +1230,7 @@ class OpenApiTest {
             "IdentityRequest",
             "LinkChange",
             "LinkRow",
+            "LinkSelection",
             "NewDomain",
             "NewLink",
             "NewPasskey",

@@ -7,6 +7,7 @@ import gotourl.http.api.link.ApiCodeChangeTest;
 import gotourl.http.api.link.ApiDomainMoveTest;
 import gotourl.http.api.link.ApiGroupCodesTest;
 import gotourl.http.api.link.ApiHistoryTest;
+import gotourl.http.api.link.ApiLinksCsvTest;
 import gotourl.http.api.link.ApiRetryTest;
 import gotourl.http.api.link.ApiSimulationsTest;
 import gotourl.http.api.link.ApiTagsTest;
@@ -127,6 +128,11 @@ abstract class HttpSuites {
   @Nested
   class DomainMoves extends ApiDomainMoveTest {
     DomainMoves() throws IOException {}
+  }
+
+  @Nested
+  class SelectionsAsCsv extends ApiLinksCsvTest {
+    SelectionsAsCsv() throws IOException {}
   }
 
   @Nested

@@ -46,7 +46,7 @@ public record CallerJobs(CallerAccess access, CallerLimits limits) {
 
   /** Creates an export of the caller's links and domains. */
   public ExportTask exporting(Transfer transfer) {
-    return transfer.exporting(access.links().restrictions(), limits.userDomains());
+    return transfer.exporting(access.links().restrictions(), limits.domains());
   }
 
   /** Narrows the filter of a replacement to the links that the caller may change. */

@@ -28,8 +28,13 @@ record CallerLimits(Credential credential, Set<TagName> tags) {
     return !tags.isEmpty();
   }
 
+  /** Returns the names of the domains that the caller is limited to, or an empty set. */
+  Set<String> domains() {
+    return credential.limits().domains();
+  }
+
   boolean hasDomains() {
-    return !credential.limits().domains().isEmpty();
+    return !domains().isEmpty();
   }
 
   boolean allowsDomain(String name) {
@@ -55,7 +60,7 @@ record CallerLimits(Credential credential, Set<TagName> tags) {
 
   /** Returns the domain names of a {@linkplain #isLimitedUser limited user}, or an empty set. */
   Set<String> userDomains() {
-    return isLimitedUser() ? credential.limits().domains() : Set.of();
+    return isLimitedUser() ? domains() : Set.of();
   }
 
   boolean seesOnlyOwnLinks() {

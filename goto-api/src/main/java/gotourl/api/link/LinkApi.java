@@ -37,6 +37,8 @@ import gotourl.owner.OwnerDirectory;
 import gotourl.qr.ImageFormat;
 import gotourl.qr.QrArchive;
 import gotourl.reference.TagReferences;
+import gotourl.transfer.Transfer;
+import gotourl.transfer.export.ExportFormat;
 import java.util.List;
 
 /** The API of links, with their tags, owners and UTM templates. */
@@ -52,6 +54,7 @@ public final class LinkApi {
   private final LookupResource lookup;
   private final QrCodeResource qrCodes;
   private final QrArchiveResource qrArchives;
+  private final LinksCsvResource csv;
   private final IconResource icons;
   private final TagsResource tags;
   private final HostResource hosts;
@@ -68,6 +71,7 @@ public final class LinkApi {
       CreationQuotas quotas,
       OwnerDirectory directory,
       TagReferences tagReferences,
+      Transfer transfer,
       Features features,
       ShortUrls urls,
       QueryPool queries) {
@@ -84,7 +88,9 @@ public final class LinkApi {
     this.simulations = new SimulationResource(mapper);
     this.lookup = new LookupResource(mapper, urls);
     this.qrCodes = new QrCodeResource(passwords, urls);
-    this.qrArchives = new QrArchiveResource(urls);
+    SelectedLinks selected = new SelectedLinks();
+    this.qrArchives = new QrArchiveResource(selected, urls);
+    this.csv = new LinksCsvResource(selected, transfer);
     this.icons = new IconResource(features.icons());
     this.tags = new TagsResource(links.tags(), tagReferences);
     this.hosts = new HostResource(links.changes().hostDisabling());
@@ -156,6 +162,7 @@ public final class LinkApi {
           SimulationResource.Json.RESULTS,
           LookupResource.Json.RESULT,
           QrArchiveInput.JSON,
+          LinksCsvResource.SELECTION,
           HostResource.Json.DISABLED,
           row,
           row.list().named("LinkRows"),
@@ -380,6 +387,19 @@ public final class LinkApi {
           .returns(200, List.of(Content.file(QrArchive.CONTENT_TYPE)), CONTENT_DISPOSITION)
           .problems(Problem.REFUSED, Problem.TOO_LARGE)
           .streams(Streaming.FILE, (api, call, stream) -> api.qrArchives.write(call, stream));
+      route("POST", "/links.csv", "linksCsv", "Download selected links as CSV")
+          .describe(
+              """
+              The file has the same columns as the CSV export of all links, and the rows of the \
+              selected links, their aliases and their previous codes in the same order. An alias \
+              or a previous code selects its link. If a link is not found, the response is 422. \
+              The body may have up to 512 KiB.\
+              """)
+          .needs(READ)
+          .body(Content.json("LinkSelection"))
+          .returns(200, List.of(Content.file(ExportFormat.CSV.type())), CONTENT_DISPOSITION)
+          .problems(Problem.REFUSED, Problem.TOO_LARGE)
+          .streams(Streaming.FILE, (api, call, stream) -> api.csv.write(call, stream));
     }
 
     /** Adds a route that changes one link. A caller without read access gets 204 on success. */

@@ -12,19 +12,15 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.OptionParameter;
-import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
-import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
-import gotourl.memory.MemoryBudget;
 import gotourl.memory.SpooledOutput;
 import gotourl.qr.ImageFormat;
 import gotourl.qr.QrArchive;
 import gotourl.qr.QrArchive.Entry;
 import gotourl.qr.QrOption;
-import gotourl.transfer.model.QuotedText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashSet;
@@ -32,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
@@ -47,7 +42,6 @@ final class QrArchiveResource {
           .<RequestField>flatMap(List::stream)
           .toList();
 
-  private final MemoryBudget parsing = new MemoryBudget(QrArchiveInput.MAX_PARSED_BYTES);
   private final QueryPool pool = QueryPool.forQrArchives("goto-qr-zip-");
 
   /** Admins have their own threads, so other callers' archives do not slow theirs down. */
@@ -56,9 +50,11 @@ final class QrArchiveResource {
   /** Two archives keep their decoded logo between turns. Any others decode it in every turn. */
   private final Semaphore keptLogos = new Semaphore(2);
 
+  private final SelectedLinks selected;
   private final ShortUrls urls;
 
-  QrArchiveResource(ShortUrls urls) {
+  QrArchiveResource(SelectedLinks selected, ShortUrls urls) {
+    this.selected = selected;
     this.urls = urls;
   }
 
@@ -71,7 +67,7 @@ final class QrArchiveResource {
     }
     boolean hasTitles = RequestField.flag(texts, TITLES, faults);
     Options options = QrParameter.parse(texts, faults);
-    QrArchiveInput input = QrArchiveInput.read(stream, parsing);
+    QrArchiveInput input = selected.read(stream, QrArchiveInput.JSON, new QrArchiveInput());
     List<Entry> entries = find(call.access(), input.links, hasTitles);
     try (var drawing =
         new QrArchiveDrawing(
@@ -96,20 +92,11 @@ final class QrArchiveResource {
 
   private List<Entry> find(CallerAccess access, List<LinkName> names, boolean hasTitles)
       throws ApiException {
-    FieldErrors faults = new FieldErrors();
     Set<Entry> entries = new LinkedHashSet<>();
-    try {
-      for (LinkName name : names) {
-        access
-            .find(name)
-            .ifPresentOrElse(
-                link -> entries.add(entry(link.key(), hasTitles ? title(access, link) : "")),
-                () -> faults.add(missing(name)));
-      }
-    } catch (UnreachableException | CompletionException e) {
-      throw StoreFailures.ofQuery(e);
-    }
-    faults.throwIfAny();
+    SelectedLinks.findEach(
+        access,
+        names,
+        link -> entries.add(entry(link.key(), hasTitles ? title(access, link) : "")));
     return List.copyOf(entries);
   }
 
@@ -121,11 +108,5 @@ final class QrArchiveResource {
   private Entry entry(LinkKey key, String title) {
     String host = urls.isInDefaultDomain(key) ? urls.base().host() : urls.domainName(key);
     return new Entry(host, key.code(), urls.shortUrl(key), title);
-  }
-
-  private static FieldError missing(LinkName name) {
-    String text = name.domain().map(domain -> domain + "/").orElse("") + name.code();
-    return FieldError.value(
-        QrArchiveInput.LINKS.name(), "has " + QuotedText.of(text) + ", which is not a short link");
   }
 }

@@ -87,6 +87,7 @@ final class Examples {
      "LinkExplanation": {"value": {"shortCode": "docs", "at": "2026-01-31T12:00:00.000Z", "leadsTo": "https://example.org/manual",
        "needsPassword": false, "obstacle": null, "decidedBy": null, "rules": []}},
      "QrCodes": {"value": {"links": [{"shortCode": "docs"}, {"shortCode": "sale", "domain": "shop.example"}]}},
+     "LinkSelection": {"value": {"links": [{"shortCode": "docs"}, {"shortCode": "sale", "domain": "shop.example"}]}},
      "SimulationRequest": {"value": {"urls": ["https://go.example/docs"]}},
      "SimulationResults": {"value": {"results": [{"status": 302, "location": "https://example.org/manual", "domain": "DEFAULT",
        "shortCode": "docs", "available": false, "imported": false, "link": %1$s}]}},

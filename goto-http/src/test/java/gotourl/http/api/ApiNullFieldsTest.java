@@ -78,6 +78,7 @@ class ApiNullFieldsTest {
     String replacement = "'mode': 'text', 'find': 'a', 'replace': 'b'";
     check("Replacement", admin, "POST", "replacements/preview", replacement);
     check("QrCodes", admin, "POST", "qr.zip", "'links': [{'shortCode': 'a'}]");
+    check("LinkSelection", admin, "POST", "links.csv", "'links': [{'shortCode': 'a'}]");
     check("SimulationRequest", admin, "POST", "simulations", "'urls': ['http://goto.example/a']");
     String secret = String.valueOf(admin.post("secrets", "{" + key + "}").field("secret"));
     check("SignIn", accounts.anonymous(), "POST", "session", "'secret': '" + secret + "'");

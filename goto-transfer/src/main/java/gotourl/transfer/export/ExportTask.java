@@ -13,6 +13,7 @@ import gotourl.link.DomainMoveRules;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
+import gotourl.link.LinkService.NumberLookup;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Page;
@@ -41,10 +42,12 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -162,13 +165,10 @@ public final class ExportTask {
       throws IOException {
     switch (options.format()) {
       case GOTO -> everything(out, options.isSensitive());
-      case CSV -> {
-        LinkValues values = new LinkValues(urls, states(), codeNames(), this::countedAs);
-        as(new CsvLinkWriter(out, values, clickTotals(), omissions), this::shown);
-      }
+      case CSV -> as(csv(out, omissions), exportedLinks(), this::shown);
       case CLICKS -> asClicks(ClickWriter.lines(out), omissions);
       case CLICKS_CSV -> asClicks(ClickWriter.csv(out), omissions);
-      case PARQUET -> as(new ParquetLinks(out, this::countedAs), this::shown);
+      case PARQUET -> as(new ParquetLinks(out, this::countedAs), exportedLinks(), this::shown);
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
       case HTML_DIR -> {
@@ -177,6 +177,20 @@ public final class ExportTask {
         }
       }
     }
+  }
+
+  /**
+   * Writes the rows that {@link ExportFormat#CSV} has for the records with these numbers, without
+   * reading any other link.
+   */
+  public void selectionAsCsv(OutputStream out, SortedSet<Long> numbers) throws IOException {
+    // A selection has no report, but its columns show which links have passwords or rules.
+    as(csv(out, _ -> {}), exportedLinks(each -> walk(numbers, each)), this::shown);
+  }
+
+  private FormatWriter csv(OutputStream out, Consumer<String> omissions) {
+    LinkValues values = new LinkValues(urls, states(), codeNames(), this::countedAs);
+    return new CsvLinkWriter(out, values, clickTotals(), omissions);
   }
 
   /** Returns the owners whose links are exported, or an empty set for all owners. */
@@ -288,11 +302,11 @@ public final class ExportTask {
    * becomes a separate link.
    */
   private void asStatic(FormatWriter writer) throws IOException {
-    as(writer, this::current);
+    as(writer, exportedLinks(), this::current);
   }
 
-  private void as(FormatWriter writer, UnaryOperator<Link> conversion) throws IOException {
-    ExportedLinks all = exportedLinks();
+  private void as(FormatWriter writer, ExportedLinks all, UnaryOperator<Link> conversion)
+      throws IOException {
     links.set(
         writer.write(
             new ExportedLinks() {
@@ -359,7 +373,15 @@ public final class ExportTask {
     return new LinkStates(Instant.now(), store::visits);
   }
 
+  private interface Walk {
+    void forEach(ExportedLinks.Each each) throws IOException;
+  }
+
   private ExportedLinks exportedLinks() {
+    return exportedLinks(this::walk);
+  }
+
+  private ExportedLinks exportedLinks(Walk walk) {
     return new ExportedLinks() {
       @Override
       public DomainList domains() {
@@ -372,7 +394,7 @@ public final class ExportTask {
 
       @Override
       public void forEach(Each each) throws IOException {
-        walk(each);
+        walk.forEach(each);
       }
     };
   }
@@ -394,6 +416,21 @@ public final class ExportTask {
         return;
       }
       listing = listing.from(page.next().get());
+    }
+  }
+
+  private void walk(SortedSet<Long> numbers, ExportedLinks.Each each) throws IOException {
+    Iterator<NumberLookup> lookups =
+        new LinkService(store, policy).restrictedTo(filter).findAll(numbers.stream()).iterator();
+    while (lookups.hasNext()) {
+      NumberLookup lookup = lookups.next();
+      // The number of a code that has just been deleted leads to its link.
+      Optional<Link> link = lookup.link().filter(found -> found.number() == lookup.number());
+      Optional<NamedDomain> domain =
+          link.flatMap(found -> store.domains().current().of(found.key().domain()));
+      if (domain.isPresent()) {
+        each.link(link.orElseThrow(), domain.get());
+      }
     }
   }
 

@@ -144,7 +144,8 @@ public final class LinkRouteChecks {
       case "GET /links/{shortCode}/qr.png" -> reads(kind -> kind.path() + "/qr.png", false);
       case "POST /links/{shortCode}/qr.svg" -> each(kind -> drawsLogo(kind, "/qr.svg"));
       case "POST /links/{shortCode}/qr.png" -> each(kind -> drawsLogo(kind, "/qr.png"));
-      case "POST /qr.zip" -> each(this::zips);
+      case "POST /qr.zip" -> each(kind -> downloads(kind, "qr.zip?titles=true"));
+      case "POST /links.csv" -> each(kind -> downloads(kind, "links.csv"));
       case "POST /links" -> each(this::creates);
       case "PATCH /links/{shortCode}" -> each(this::edits);
       case "DELETE /links/{shortCode}" -> each(this::deletes);
@@ -221,9 +222,9 @@ public final class LinkRouteChecks {
     assertThat(ada.post(kind.path() + file, "{}").status()).isEqualTo(sees(kind) ? 415 : 404);
   }
 
-  private void zips(Kind kind) throws IOException {
+  private void downloads(Kind kind, String file) throws IOException {
     String body = "{\"links\": [{\"shortCode\": \"%s\"}]}".formatted(kind.code);
-    assertThat(ada.post("qr.zip?titles=true", body).status()).isEqualTo(sees(kind) ? 200 : 422);
+    assertThat(ada.post(file, body).status()).isEqualTo(sees(kind) ? 200 : 422);
   }
 
   private void lists() throws IOException {

@@ -134,6 +134,7 @@ class RoutePermissionsTest {
       DELETE /links/{shortCode}/broken/dismissal          | write     | write-all
       POST /changes                                       | write     | write-all | changes [{'shortCode': 'LINK', 'domain': 'DOMAIN'}]
       POST /qr.zip                                        | read
+      POST /links.csv                                     | read
       GET /qr.svg                                         | create
       DELETE /clicks                                      | write     | write-all | clicks?code=LINK
       GET /shares                                         | share
