@@ -73,7 +73,7 @@ browserTest('a link whose code is taken is skipped, or imported with another cod
   await server.add({ shortCode: 'menu', longUrl: 'https://example.org/lunch' });
   await choose(page, 'bitly.csv', bitly('menu'));
   await heading(page, 'Nothing new to import').waitFor();
-  await page.getByRole('group', { name: '1 short code is already in use' }).getByLabel('Keep both').check();
+  await page.getByRole('group', { name: 'links that already exist' }).getByLabel('Keep both').check();
   await heading(page, '1 link ready to import').waitFor();
   await startImport(page);
   await heading(page, '1 link imported').waitFor();

@@ -20,8 +20,12 @@ import { messageOf, notice, redirectWarning, remarks, seriousWarnings, valuesWit
 
 /** @typedef {Api.Job} Job */
 
-/** The ways to handle an imported short code that already exists with a different target. */
-const POLICIES = /** @type {const} */ (['keep', 'update', 'rename', 'replace']);
+/** The ways to handle an imported short code that already exists. */
+const POLICIES = /** @type {const} */ (['keep', 'replace', 'update', 'rename']);
+
+const policy = () => state.options['onConflict'] || 'keep';
+
+const existingRows = (/** @type {Job} */ { rows }) => rows.same + rows.taken + rows.replaced + rows.renamed;
 
 export function preview() {
   const { dryRun, error, step, upload } = state;
@@ -150,9 +154,17 @@ function found(/** @type {Job} */ dryRun) {
       ? head(t.transfer.ready(changedText(dryRun)), t.transfer.undoable)
       : clicks > 0
         ? head(many(clicks, t.transfer.clicksReady))
-        : head(t.transfer.nothingNew, dryRun.rows.same > 0 ? t.transfer.trashHint : '');
+        : head(t.transfer.nothingNew, nothingNewHint(dryRun));
   return html`${heading}
     ${dryRun.state === 'done' ? nothing : notice(html`${t.transfer.truncated}${failureOf(dryRun)}`, true)}`;
+}
+
+/** A row that keeps its destination counts as unchanged under "Skip", even if its other cells were edited. */
+function nothingNewHint(/** @type {Job} */ dryRun) {
+  if (policy() !== 'replace' && existingRows(dryRun) > 0) {
+    return t.transfer.updateHint;
+  }
+  return dryRun.redirects?.binned ? t.transfer.trashHint : '';
 }
 
 function startControls(/** @type {Job} */ dryRun) {
@@ -160,16 +172,16 @@ function startControls(/** @type {Job} */ dryRun) {
   return html`<div class="import-start">${domainChoice()}${changed(dryRun) > 0 || dryRun.clicks?.new ? start : nothing}</div>`;
 }
 
-function conflicts(/** @type {Job} */ { rows }) {
-  const policy = state.options['onConflict'] || 'keep';
-  const count = rows.taken + rows.replaced + rows.renamed;
-  if (count + rows.same === 0) {
+function conflicts(/** @type {Job} */ dryRun) {
+  if (existingRows(dryRun) === 0) {
     return nothing;
   }
   return html`<fieldset class="conflicts">
-    <legend>${count > 0 ? many(count, t.transfer.conflicts) : t.transfer.noConflicts}</legend>
+    <legend>${t.transfer.conflicts}</legend>
     ${POLICIES.map(
-      (each) => html`<label class="choice"><input type="radio" name="conflict" value=${each} .checked=${each === policy}
+      (
+        each,
+      ) => html`<label class="choice"><input type="radio" name="conflict" value=${each} .checked=${each === policy()}
           @change=${() => setOption('onConflict', each)}>
         <span>${t.transfer.policies[each]}</span></label>`,
     )}

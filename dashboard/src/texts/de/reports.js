@@ -171,7 +171,7 @@ export const CODES = {
 const OUTCOMES = {
   new: 'Der Link ist neu.',
   same: 'Der Link ist bereits mit demselben Ziel vorhanden.',
-  replaced: 'Der vorhandene Link wird überschrieben. Sein Verlauf bleibt erhalten.',
+  replaced: 'Der vorhandene Link wird aktualisiert. Sein Verlauf bleibt erhalten.',
   renamed: 'Der Link erhält einen neuen Kurzcode.',
   taken: 'Der Kurzcode ist bereits vergeben.',
   refused: 'Die Zeile ist nicht lesbar, enthält ungültige Angaben oder lässt sich auf diesem Server nicht übernehmen.',

@@ -94,17 +94,17 @@ export const transfer = {
     emptyFile: 'Die Datei ist leer.',
     needsDestinations: 'Die Datei benötigt eine Spalte mit Ziel-URLs. Kurzcodes sind optional.',
     needsCodes: 'Wählen Sie die Spalte mit den Kurzcodes, oder erzeugen Sie neue.',
-    trashHint: 'Links im Papierkorb gelten als vorhanden. Wählen Sie „Überschreiben“, um sie wiederherzustellen.',
-    conflicts: [
-      'Kurzcode ist bereits vergeben. Was soll damit geschehen?',
-      'Kurzcodes sind bereits vergeben. Was soll damit geschehen?',
-    ],
-    noConflicts: 'Was soll mit bereits vergebenen Kurzcodes geschehen?',
+    updateHint:
+      'Vorhandene Links bleiben unverändert. Wählen Sie „Aktualisieren“, um die Änderungen aus dieser Datei zu übernehmen.',
+    trashHint: 'Links im Papierkorb gelten als vorhanden. Stellen Sie sie dort wieder her, um sie erneut zu verwenden.',
+    conflicts: 'Was soll mit bereits vorhandenen Links geschehen?',
     policies: {
-      keep: 'Überspringen: Vorhandene Links bleiben unverändert',
-      update: 'Aktualisieren: Änderungen seit einem früheren Import werden übernommen, eigene bleiben erhalten',
+      keep: 'Überspringen: Die Links bleiben unverändert',
+      replace:
+        'Aktualisieren: Die Werte aus dieser Datei werden übernommen, etwa Änderungen aus einer Tabellenkalkulation',
+      update:
+        'Mit dem alten Dienst synchronisieren: Nur dessen Änderungen seit dem letzten Import werden übernommen, eigene bleiben erhalten',
       rename: 'Beide behalten: Importierte Links erhalten einen neuen Kurzcode, etwa docs-2',
-      replace: 'Überschreiben: Vorhandene Links werden ersetzt, auch im Papierkorb, und ihr Verlauf bleibt erhalten',
     },
     undoable: 'Sie können den Import später rückgängig machen.',
     start: 'Import starten',
@@ -112,7 +112,7 @@ export const transfer = {
     outcomes: {
       new: 'neu',
       same: 'unverändert',
-      replaced: 'überschrieben',
+      replaced: 'aktualisiert',
       renamed: 'umbenannt',
       taken: 'übersprungen',
       refused: 'abgelehnt',

@@ -169,7 +169,7 @@ export const CODES = {
 const OUTCOMES = {
   new: 'El enlace es nuevo.',
   same: 'El enlace ya existe con el mismo destino.',
-  replaced: 'El enlace existente se sobrescribe. Su historial se conserva.',
+  replaced: 'El enlace existente se actualiza. Su historial se conserva.',
   renamed: 'El enlace recibe un código corto nuevo.',
   taken: 'El código corto ya está en uso.',
   refused: 'La fila es ilegible, contiene datos no válidos o no se puede importar en este servidor.',

@@ -90,17 +90,16 @@ export const transfer = {
     emptyFile: 'El archivo está vacío.',
     needsDestinations: 'El archivo necesita una columna con las URL de destino. Los códigos cortos son opcionales.',
     needsCodes: 'Selecciona la columna de los códigos cortos o genera otros nuevos.',
-    trashHint: 'Los enlaces de la papelera cuentan como existentes. Selecciona «Sobrescribir» para restaurarlos.',
-    conflicts: forms(
-      'código corto ya está en uso. ¿Qué quieres hacer?',
-      'códigos cortos ya están en uso. ¿Qué quieres hacer?',
-    ),
-    noConflicts: '¿Qué quieres hacer con los códigos cortos existentes?',
+    updateHint: 'Los enlaces existentes no cambian. Selecciona «Actualizar» para aplicar los cambios de este archivo.',
+    trashHint:
+      'Los enlaces de la papelera cuentan como existentes. Restáuralos desde la papelera para volver a usarlos.',
+    conflicts: '¿Qué quieres hacer con los enlaces que ya existen?',
     policies: {
-      keep: 'Omitir: conservar los enlaces existentes',
-      update: 'Actualizar: aplicar los cambios desde una importación anterior y conservar lo editado aquí',
+      keep: 'Omitir: dejarlos como están',
+      replace: 'Actualizar: aplicar los valores de este archivo, como los cambios hechos en una hoja de cálculo',
+      update:
+        'Sincronizar con el servicio anterior: aplicar solo sus cambios desde la última importación y conservar lo editado aquí',
       rename: 'Conservar ambos: dar a los enlaces importados un código corto nuevo, como docs-2',
-      replace: 'Sobrescribir: sustituir los enlaces existentes, incluso en la papelera, y conservar su historial',
     },
     undoable: 'Puedes deshacer la importación más tarde.',
     start: 'Iniciar importación',
@@ -108,7 +107,7 @@ export const transfer = {
     outcomes: {
       new: 'nuevo(s)',
       same: 'sin cambios',
-      replaced: 'sobrescrito(s)',
+      replaced: 'actualizado(s)',
       renamed: 'renombrado(s)',
       taken: 'omitido(s)',
       refused: 'rechazado(s)',

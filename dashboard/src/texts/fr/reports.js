@@ -170,7 +170,7 @@ export const CODES = {
 const OUTCOMES = {
   new: 'Le lien est nouveau.',
   same: 'Le lien existe déjà avec la même destination.',
-  replaced: 'Le lien existant est écrasé. Son historique est conservé.',
+  replaced: 'Le lien existant est mis à jour. Son historique est conservé.',
   renamed: 'Le lien reçoit un nouveau code court.',
   taken: 'Le code court est déjà utilisé.',
   refused: 'La ligne est illisible, contient des valeurs invalides ou ne peut pas être importée sur ce serveur.',

@@ -93,19 +93,18 @@ export const transfer = {
     emptyFile: 'Le fichier est vide.',
     needsDestinations: 'Le fichier doit contenir une colonne d’URL de destination. Les codes courts sont facultatifs.',
     needsCodes: 'Sélectionnez la colonne des codes courts ou générez-en de nouveaux.',
+    updateHint:
+      'Les liens existants restent inchangés. Sélectionnez « Mettre à jour » pour appliquer les modifications de ce fichier.',
     trashHint:
-      'Les liens de la corbeille sont considérés comme existants. Sélectionnez « Écraser » pour les restaurer.',
-    conflicts: forms(
-      'code court est déjà utilisé. Que faut-il en faire ?',
-      'codes courts sont déjà utilisés. Que faut-il en faire ?',
-    ),
-    noConflicts: 'Que faire des codes courts déjà utilisés ?',
+      'Les liens de la corbeille sont considérés comme existants. Restaurez-les depuis la corbeille pour les réutiliser.',
+    conflicts: 'Que faire des liens qui existent déjà ?',
     policies: {
-      keep: 'Ignorer : garder les liens existants',
+      keep: 'Ignorer : les laisser tels quels',
+      replace:
+        'Mettre à jour : appliquer les valeurs de ce fichier, par exemple les modifications faites dans un tableur',
       update:
-        'Mettre à jour : appliquer les changements depuis un import précédent et garder les modifications faites ici',
+        'Synchroniser avec l’ancien service : appliquer uniquement ses changements depuis le dernier import et garder les modifications faites ici',
       rename: 'Garder les deux : donner un nouveau code court aux liens importés, comme docs-2',
-      replace: 'Écraser : remplacer les liens existants, même dans la corbeille, et garder leur historique',
     },
     undoable: 'Vous pourrez annuler l’import plus tard.',
     start: 'Lancer l’import',
@@ -113,7 +112,7 @@ export const transfer = {
     outcomes: {
       new: 'nouveau(x)',
       same: 'inchangé(s)',
-      replaced: 'écrasé(s)',
+      replaced: 'mis à jour',
       renamed: 'renommé(s)',
       taken: 'ignoré(s)',
       refused: 'rejeté(s)',

@@ -133,7 +133,7 @@ export const CODES = {
 const OUTCOMES = {
   new: '这是新链接。',
   same: '该链接已存在，且目标网址相同。',
-  replaced: '现有链接会被覆盖，其历史记录仍会保留。',
+  replaced: '现有链接会被更新，其历史记录仍会保留。',
   renamed: '该链接会获得新短码。',
   taken: '该短码已被使用。',
   refused: '此行无法读取、包含无效的值，或无法导入此服务器。',
