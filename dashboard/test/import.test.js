@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
+import { chooseForSelection } from './support/menus.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -80,6 +81,42 @@ browserTest('a link whose code is taken is skipped, or imported with another cod
   await page.getByRole('row', { name: /menu-2.*renamed/ }).waitFor();
   assert.equal((await server.call('GET', 'links/menu')).longUrl, 'https://example.org/lunch');
   assert.equal((await server.call('GET', 'links/menu-2')).longUrl, 'https://example.org/menu');
+});
+
+browserTest('selected links are exported, edited in a spreadsheet and updated', async ({ page, server }) => {
+  const longUrl = `https://example.org/${'catalog/'.repeat(30)}boots?color=red&${'size=42&'.repeat(30)}end`;
+  await server.add(
+    { shortCode: 'sheet-boots', longUrl, title: 'Boots', password: 'open sesame', aliases: ['sheet-shoes'] },
+    { shortCode: 'sheet-hats', longUrl: 'https://example.org/hats', title: 'Hats' },
+  );
+  await page.getByRole('searchbox').fill('sheet-');
+  await page.getByRole('status').getByText('2 links', { exact: true }).waitFor();
+  await page.getByRole('checkbox', { name: 'Select all links' }).check();
+  const [exported] = await Promise.all([page.waitForEvent('download'), chooseForSelection(page, 'More', 'CSV')]);
+  const retitled = (await readFile(await exported.path(), 'utf8')).replace(',Boots,', ',<b>Winter</b> boots,');
+
+  await choose(page, 'edited.csv', retitled);
+  await page.getByText('To apply the edits in this file, select “Update”.').waitFor();
+  await page.getByRole('button', { name: 'Change file' }).click();
+  await page.getByLabel('Choose file').setInputFiles(file('edited.csv', retitled.replaceAll('=red', '=blue')));
+  await page.getByRole('radio', { name: /^Update/ }).check();
+  await heading(page, '1 link ready to import').waitFor();
+  const changes = page.getByRole('row', { name: /sheet-boots.*updated/ }).getByRole('listitem');
+  await changes.getByText('<b>Winter</b> boots').waitFor();
+  assert.match(await changes.first().innerText(), /^Destination URL:.*….{25}red.{24}….*….{25}blue.{24}…$/s);
+  await startImport(page);
+  await heading(page, '1 link imported').waitFor();
+  await eventually(() => changes.count(), 2);
+
+  const [saved] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download report' }).click(),
+  ]);
+  const newUrl = longUrl.replace('=red', '=blue');
+  const details = `updated,"Destination URL: ${longUrl} → ${newUrl}\nTitle: Boots → <b>Winter</b> boots"`;
+  assert.ok((await readFile(await saved.path(), 'utf8')).includes(details));
+  const link = await server.call('GET', 'links/sheet-boots');
+  assert.deepEqual([link.longUrl, link.hasPassword, link.aliases], [newUrl, true, ['sheet-shoes']]);
 });
 
 browserTest('an import can be undone, and so can the undo', async ({ page, server }) => {

@@ -458,11 +458,11 @@ browserTest('thousands of selected links are exported as one CSV file with one h
   await page.locator('#select-all').check();
   await page.getByRole('button', { name: /^Select all/ }).click();
   await page.getByText(/^1,\d+ links selected/).waitFor();
-  const count = Number((await page.getByText(/links selected/).innerText()).replace(/\D/g, ''));
+  const selected = Number((await page.getByText(/links selected/).innerText()).replace(/\D/g, ''));
   const [header, ...lines] = await exportedLines(page);
   assert.match(header ?? '', /^\uFEFFshortCode,shortUrl,longUrl,/);
   const numbers = lines.map((line) => Number(/^page-(\d+),/.exec(line)?.[1]));
-  assert.equal(new Set(numbers).size, count);
+  assert.equal(new Set(numbers).size, selected);
   assert.ok(numbers.every((number, index) => number > (numbers[index - 1] ?? 0)));
 });
 

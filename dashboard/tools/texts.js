@@ -84,7 +84,10 @@ export const serverCodes = async () => ({
     /"([a-z]+(?:-[a-z]+)+)"/g,
   ),
   'settings.server.translation.settings': found(await source('docs/reference/settings.md'), /^\| `-([a-z\d-]+)/gm),
-  'reports.js': (await constantsOf('transfer/model/Diagnostic')).filter((code) => code !== 'none'),
+  // Changed fields are shown with the labels of the fields.
+  'reports.js': (await constantsOf('transfer/model/Diagnostic')).filter(
+    (code) => !['none', 'changed-fields'].includes(code),
+  ),
 });
 
 /** Returns the texts that a language lacks, and those that it has in vain because English has changed. */

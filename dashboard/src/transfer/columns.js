@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { locale } from '../language.js';
 import { selectField } from '../ui/select-field.js';
 import { t } from '../texts.js';
+import { nameOf } from './field-names.js';
 import { setOption, state } from './importer.js';
 
 /** @typedef {Api.ColumnReading['columns'][number]} Column */
@@ -16,13 +17,6 @@ const COMMON =
 /** The fields of particular formats, which a menu has only if the file uses them. */
 const PECULIAR = `hasPassword restricted banned archiveOn pin ttl secretKey targeting statusCode includeSubdomains
   subpathMatching preservePathSuffix rules`.split(/\s+/);
-
-const LINK_FIELDS = /** @type {Record<string, {label?: string}>} */ (t.fields);
-
-/** @type {Record<string, string>} */
-const NAMES = { domain: t.fields.newDomain.label, ...t.transfer.columnFields };
-
-const nameOf = (/** @type {string} */ field) => NAMES[field] ?? LINK_FIELDS[field]?.label ?? field;
 
 /** @type {WeakMap<Blob, Set<string>>} the fields that a file has had, so that the user can select them again */
 const usedFields = new WeakMap();

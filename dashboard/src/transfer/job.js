@@ -13,7 +13,7 @@ import { toastError } from '../ui/toasts.js';
 import { columns } from './columns.js';
 import { lastImport, showStep } from './importer.js';
 import { failureOf, jobName } from './job-labels.js';
-import { changed, changedText, isUndoable, undo } from './jobs.js';
+import { added, changed, changedText, isUndoable, undo } from './jobs.js';
 import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
 import { EMPTY_REPORT, readReport, saveReport, MAX_SHOWN } from './report.js';
@@ -141,7 +141,7 @@ function importResult(/** @type {Job} */ now) {
   return result(now, title, [
     seriousWarnings(report.rows),
     redirectWarning(now, report.rows),
-    remarks(report.rows, reading, links > 0),
+    remarks(report.rows, reading, links > 0 && added(now) > 0),
     columns(reading, { withMenus: false }),
     outcomes(now, report.rows),
   ]);

@@ -34,6 +34,9 @@ let listener = null;
 let nextPoll;
 let isWhole = false;
 
+/** Returns the number of links and aliases that an import created. */
+export const added = (/** @type {Job} */ { rows }) => rows.new + rows.renamed;
+
 /** Returns the number of links and aliases that an import created or changed. A dry run reports the expected number. */
 export const changed = (/** @type {Job} */ { rows }) => rows.new + rows.replaced + rows.renamed;
 

@@ -8,6 +8,7 @@ import { redraw } from '../ui/redraw.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { technicalDetails } from '../ui/states.js';
 import { many, t } from '../texts.js';
+import { changedFields, hasChangedFields } from './changed-fields.js';
 import { isPlainAlias, positionOf } from './report.js';
 import { secondLinks } from './warnings.js';
 
@@ -31,6 +32,11 @@ function filter(/** @type {Outcome} */ outcome) {
 
 const isSecondCode = (/** @type {ReportRow} */ { code }) => code === 'second-code';
 
+const explanation = (/** @type {ReportRow} */ row, /** @type {string} */ colour) =>
+  hasChangedFields(row)
+    ? changedFields(row)
+    : html`<p class="server-message ${colour}" title=${row.words}>${t.transfer.rowMessage(row)}</p>`;
+
 /**
  * @param {ReportRow} row
  * @param {ReportRow | undefined} second the warning about the row's second code
@@ -47,7 +53,7 @@ function tableRow(row, second, aliases) {
       ${link?.title ? html`<p><bdi>${link.title}</bdi></p>` : nothing}
       ${link ? html`<p class="row-target" title=${link.longUrl}>${readable(link.longUrl)}</p>` : nothing}
       ${aliases.length > 0 ? html`<p class="hint">${t.transfer.aliasList(aliases.map((each) => each.shortCode ?? ''))}</p>` : nothing}
-      ${isPlain ? nothing : html`<p class="server-message ${BADGES[outcome]}" title=${row.words}>${t.transfer.rowMessage(row)}</p>`}
+      ${isPlain ? nothing : explanation(row, BADGES[outcome])}
       ${second ? html`<p class="server-message">${t.transfer.secondCode(secondLinks(second))}</p>` : nothing}
     </td>
     <td class="row-tags">${link?.tags.map((tag) => html`${tagLabel(tag)} `)}</td>

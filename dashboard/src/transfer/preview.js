@@ -11,7 +11,7 @@ import { charsetSamples, isCharsetSample } from './charset.js';
 import { columnActions, columns, columnsButton } from './columns.js';
 import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
-import { changed, changedText, hasLinks } from './jobs.js';
+import { added, changed, changedText, hasLinks } from './jobs.js';
 import { domainChoice, requestedOptions, options, requiredOptions } from './options.js';
 import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
@@ -91,7 +91,7 @@ function checked(/** @type {Job} */ dryRun) {
     ${dryRun.code === 'unknown-charset' ? nothing : columns(dryRun.reading, { withMenus: true })}
     ${columnActions()}
     ${needsChoice(dryRun) || (lacksColumns(dryRun) && dryRun.done <= 1) ? nothing : outcomes(dryRun, rows)}
-    ${remarks(rows, dryRun.reading, isReady && changed(dryRun) > 0)}
+    ${remarks(rows, dryRun.reading, isReady && added(dryRun) > 0)}
     ${isReady ? startControls(dryRun) : nothing}`;
 }
 

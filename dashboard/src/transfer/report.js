@@ -4,6 +4,8 @@ import { call, path } from '../api/client.js';
 import { csvLine, csvOf } from '../ui/csv.js';
 import { save } from '../ui/files.js';
 import { isTranslated, t } from '../texts.js';
+import { changedFieldsText, hasChangedFields, loadOwnerNames } from './changed-fields.js';
+import { withFieldNames } from './field-names.js';
 
 /**
  * @typedef {Api.JobRow} ReportRow
@@ -71,7 +73,14 @@ export async function readReport(id) {
       rows.push(row);
     }
   }
+  await loadOwnerNames(rows);
   return { rows };
+}
+
+/** The server's message is the most detailed one, so the file has it unless the changed fields say the same. */
+function detailsOf(/** @type {ReportRow} */ row) {
+  const changes = hasChangedFields(row) ? changedFieldsText(row) : undefined;
+  return isTranslated ? [changes ?? t.transfer.rowMessage(withFieldNames(row)), row.words] : [changes ?? row.words];
 }
 
 /**
@@ -85,8 +94,7 @@ export async function saveReport(id, kind = 'import') {
   const lines = [csvOf([columns])];
   for await (const row of rowsOf(id)) {
     const cells = [positionOf(row), row.shortCode ?? '', row.outcome ? t.transfer.outcomes[row.outcome] : ''];
-    // The server's message is the most detailed one, so the file always has it.
-    lines.push(csvLine([...cells, ...(isTranslated ? [t.transfer.rowMessage(row)] : []), row.words]));
+    lines.push(csvLine([...cells, ...detailsOf(row)]));
   }
   save(`goto-${kind}-${id}.csv`, 'text/csv', lines);
 }

@@ -5,6 +5,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { many, t } from '../texts.js';
+import { withFieldNames } from './field-names.js';
 import { positionOf } from './report.js';
 
 /** @typedef {Api.JobRow} ReportRow */
@@ -38,7 +39,7 @@ export const secondLinks = (/** @type {ReportRow} */ { values = [] }) => values.
 
 /** A message without a code has no translation. */
 export const messageOf = (/** @type {ReportRow} */ row) =>
-  row.code ? t.transfer.rowMessage(row.wholeFile ? { ...row, row: '' } : row) : row.words;
+  row.code ? t.transfer.rowMessage(withFieldNames(row.wholeFile ? { ...row, row: '' } : row)) : row.words;
 
 const list = (/** @type {string[]} */ entries, classes = 'remarks') =>
   html`<ul class=${classes} tabindex=${entries.length > MAX_LISTED ? 0 : nothing}>${entries.map((entry) => html`<li>${entry}</li>`)}</ul>`;
@@ -87,7 +88,7 @@ export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts
  *
  * @param {ReportRow[]} rows
  * @param {Api.ColumnReading | undefined} reading
- * @param {boolean} hasLinks whether links are imported, whose published short links do not reach Goto by themselves
+ * @param {boolean} hasLinks whether links are created, whose published short links do not reach Goto by themselves
  */
 export function remarks(rows, reading, hasLinks) {
   const named = [

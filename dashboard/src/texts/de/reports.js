@@ -74,6 +74,10 @@ export const CODES = {
     `Importierte Links, die in dieser Quelle fehlen, bleiben erhalten (insgesamt ${count}): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `„${code}“ steht im Konflikt mit einer Änderung in Goto. Diese Felder behalten ihre Werte: ${fields.join(', ')}`,
+  'outdated-row': ([code, ...fields]) =>
+    `„${code}“ wurde nach dem Export dieser Datei bearbeitet. Die Zeile überschreibt diese Änderungen.${fields.length > 0 ? ` Nur diese Felder behalten ihre Werte: ${fields.join(', ')}` : ''}`,
+  'alias-kept': ([code, ...aliases]) =>
+    `„${code}“ behält diese Aliasse, weil ein Import nie einen Kurzlink löscht: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>
     `Die Domain ${quoted(name)} ist in der Datei privat, bleibt hier aber öffentlich. Nur die Links, die der Import speichert, werden privat.`,
   'domain-added': ([host]) =>

@@ -66,6 +66,10 @@ const CODES = {
     `Imported links that were not found in this source are kept (${count} in total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `“${code}” conflicts with a change made here. These fields keep their values: ${fields.join(', ')}`,
+  'outdated-row': ([code, ...fields]) =>
+    `“${code}” was edited after this file was exported. The row overwrites those edits.${fields.length > 0 ? ` Only these fields keep their values: ${fields.join(', ')}` : ''}`,
+  'alias-kept': ([code, ...aliases]) =>
+    `“${code}” keeps these aliases, because an import never deletes a short link: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>
     `The domain ${quoted(name)} is private in the file, but stays public here. Only the links that the import saves become private.`,
   'domain-added': ([host]) =>

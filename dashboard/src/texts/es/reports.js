@@ -68,6 +68,10 @@ export const CODES = {
     `Se conservan los enlaces importados que no están en este origen (${total} en total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `«${code}» está en conflicto con un cambio hecho aquí. Estos campos conservan su valor: ${fields.join(', ')}`,
+  'outdated-row': ([code, ...fields]) =>
+    `«${code}» se editó después de exportar este archivo. La fila sobrescribe esos cambios.${fields.length > 0 ? ` Solo estos campos conservan su valor: ${fields.join(', ')}` : ''}`,
+  'alias-kept': ([code, ...aliases]) =>
+    `«${code}» conserva estos alias porque una importación nunca elimina un enlace corto: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>
     `El dominio ${quoted(name)} es privado en el archivo, pero aquí sigue siendo público. Solo serán privados los enlaces que guarde la importación.`,
   'domain-added': ([host]) =>

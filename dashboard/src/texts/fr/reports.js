@@ -71,6 +71,10 @@ export const CODES = {
     `Les liens importés absents de cette source sont conservés (${total} au total) : ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `« ${code} » est en conflit avec une modification faite ici. Ces champs gardent leur valeur : ${fields.join(', ')}`,
+  'outdated-row': ([code, ...fields]) =>
+    `« ${code} » a été modifié après l’export de ce fichier. La ligne écrase ces modifications.${fields.length > 0 ? ` Seuls ces champs gardent leur valeur : ${fields.join(', ')}` : ''}`,
+  'alias-kept': ([code, ...aliases]) =>
+    `« ${code} » garde ces alias, car un import ne supprime jamais un lien court : ${quoted(aliases)}`,
   'domain-stays-public': (name) =>
     `Le domaine ${quoted(name)} est privé dans le fichier, mais reste public ici. Seuls les liens enregistrés par l’import deviennent privés.`,
   'domain-added': ([host]) =>

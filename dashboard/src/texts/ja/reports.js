@@ -67,6 +67,10 @@ export const CODES = {
     `このインポート元にないインポート済みリンクは保持されます（合計 ${count} 件）：${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `「${code}」はこのサーバーでの変更と競合しています。次の項目は現在の値のままです：${fields.join('、')}`,
+  'outdated-row': ([code, ...fields]) =>
+    `「${code}」はこのファイルのエクスポート後に編集されています。その編集はこの行で上書きされます。${fields.length > 0 ? `ただし、次の項目は現在の値のままです：${fields.join('、')}` : ''}`,
+  'alias-kept': ([code, ...aliases]) =>
+    `インポートで短縮リンクが削除されることはないため、「${code}」の次のエイリアスは残ります：${quoted(aliases)}`,
   'domain-stays-public': (name) =>
     `ドメイン${quoted(name)}はファイルでは非公開ですが、このサーバーでは公開のままです。インポートで保存されるリンクだけが非公開になります。`,
   'domain-added': ([host]) =>
