@@ -76,6 +76,8 @@ export const CODES = {
     `„${code}“ steht im Konflikt mit einer Änderung in Goto. Diese Felder behalten ihre Werte: ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
     `„${code}“ wurde nach dem Export dieser Datei bearbeitet. Die Zeile überschreibt diese Änderungen.${fields.length > 0 ? ` Nur diese Felder behalten ihre Werte: ${fields.join(', ')}` : ''}`,
+  'alias-row': ([alias, link]) =>
+    `„${alias}“ leitet wie sein Link „${link}“ weiter. Um das Ziel zu ändern, bearbeiten Sie die Zeile von „${link}“.`,
   'alias-kept': ([code, ...aliases]) =>
     `„${code}“ behält diese Aliasse, weil ein Import nie einen Kurzlink löscht: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

@@ -68,6 +68,8 @@ const CODES = {
     `“${code}” conflicts with a change made here. These fields keep their values: ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
     `“${code}” was edited after this file was exported. The row overwrites those edits.${fields.length > 0 ? ` Only these fields keep their values: ${fields.join(', ')}` : ''}`,
+  'alias-row': ([alias, link]) =>
+    `“${alias}” redirects like its link “${link}”. To change the destination, edit the row of “${link}”.`,
   'alias-kept': ([code, ...aliases]) =>
     `“${code}” keeps these aliases, because an import never deletes a short link: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

@@ -70,6 +70,8 @@ export const CODES = {
     `«${code}» está en conflicto con un cambio hecho aquí. Estos campos conservan su valor: ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
     `«${code}» se editó después de exportar este archivo. La fila sobrescribe esos cambios.${fields.length > 0 ? ` Solo estos campos conservan su valor: ${fields.join(', ')}` : ''}`,
+  'alias-row': ([alias, link]) =>
+    `«${alias}» redirige igual que su enlace «${link}». Para cambiar el destino, edita la fila de «${link}».`,
   'alias-kept': ([code, ...aliases]) =>
     `«${code}» conserva estos alias porque una importación nunca elimina un enlace corto: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

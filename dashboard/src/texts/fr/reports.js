@@ -73,6 +73,8 @@ export const CODES = {
     `« ${code} » est en conflit avec une modification faite ici. Ces champs gardent leur valeur : ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
     `« ${code} » a été modifié après l’export de ce fichier. La ligne écrase ces modifications.${fields.length > 0 ? ` Seuls ces champs gardent leur valeur : ${fields.join(', ')}` : ''}`,
+  'alias-row': ([alias, link]) =>
+    `« ${alias} » redirige comme son lien « ${link} ». Pour changer la destination, modifiez la ligne de « ${link} ».`,
   'alias-kept': ([code, ...aliases]) =>
     `« ${code} » garde ces alias, car un import ne supprime jamais un lien court : ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

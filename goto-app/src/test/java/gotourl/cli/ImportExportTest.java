@@ -83,10 +83,7 @@ class ImportExportTest {
     assertThat(run("import", rows().toString(), "-file", data("d"))).isEqualTo(ExitCode.FAILED);
     assertThat(said())
         .containsExactly(
-            rows()
-                + ": 1 links added, 0 already there, 1 taken by other targets, 1 refused (in "
-                + data("d")
-                + ")");
+            rows() + ": 1 links added, 0 already there, 1 taken, 1 refused (in " + data("d") + ")");
     assertThat(complained())
         .hasSize(2)
         .anyMatch(line -> line.startsWith("line 2: code \"add\": "))
@@ -113,7 +110,7 @@ class ImportExportTest {
         .containsExactly(
             "line 1: new: code \"a\" redirects to \"http://a/\"",
             rows()
-                + ": 1 links added, 0 already there, 1 taken by other targets, 1 refused;"
+                + ": 1 links added, 0 already there, 1 taken, 1 refused;"
                 + " nothing was changed (in "
                 + data("d")
                 + ")");

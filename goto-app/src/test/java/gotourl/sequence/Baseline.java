@@ -1,6 +1,7 @@
 package gotourl.sequence;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -40,6 +41,10 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
       this.copier = (from, to) -> setter.apply(to, getter.apply(from));
     }
 
+    Content copy(Content from, Content to) {
+      return copier.apply(from, to);
+    }
+
     Object of(Content content) {
       return getter.apply(content);
     }
@@ -60,6 +65,21 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
     return new Baseline(row.url.code(), row.createdAt, valuesOf(row.content()));
   }
 
+  /** Returns the baseline of a row that was edited in Goto, whose values are no source's. */
+  static Baseline unknown(ModelLink row) {
+    return new Baseline(row.url.code(), row.createdAt, unknownValues());
+  }
+
+  private static Map<Field, Object> unknownValues() {
+    Map<Field, Object> values = valuesOf(DEFAULTS);
+    values.keySet().removeAll(List.of(Field.TARGET, Field.ENABLED, Field.MAX_VISITS));
+    return values;
+  }
+
+  static boolean hasValues(@Nullable Baseline baseline) {
+    return baseline != null && !baseline.values.equals(unknownValues());
+  }
+
   private static Map<Field, Object> valuesOf(Content content) {
     Map<Field, Object> values = new EnumMap<>(Field.class);
     for (Field field : Field.values()) {
@@ -77,13 +97,16 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
   }
 
   /** Merges a row into a link. A link that does not come from the row keeps all its values. */
-  static Merge merge(ModelLink link, ModelLink row, boolean isMatched) {
+  static Merge merge(ModelLink link, ModelLink row, Overlay overlay, boolean isMatched) {
     Content merged = link.content();
     if (!isMatched && !comesFrom(link, row)) {
       return new Merge(merged, link.baseline);
     }
-    Content source = row.content().replacing(link.content());
-    Map<Field, Object> base = link.baseline == null ? assumed(link, row) : link.baseline.values;
+    Content source = overlay.content();
+    Map<Field, Object> base =
+        overlay.isCurrent() && !hasValues(link.baseline)
+            ? valuesOf(link.content())
+            : link.baseline == null ? assumed(link, row) : link.baseline.values;
     Baseline next =
         link.baseline == null
             ? of(row)
@@ -92,11 +115,14 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
       Object old = base.get(field);
       Object ours = field.of(link.content());
       Object theirs = field.of(source);
+      if (!overlay.taken().contains(field)) {
+        next.values.compute(field, (_, _) -> old);
+      }
       if (theirs.equals(ours) || theirs.equals(old)) {
         continue;
       }
       if (ours.equals(old)) {
-        merged = field.copier.apply(source, merged);
+        merged = field.copy(source, merged);
       } else {
         // Both sides have changed the field. The conflict remains until they agree.
         next.values.compute(field, (_, _) -> old);

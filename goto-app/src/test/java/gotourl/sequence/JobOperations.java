@@ -49,6 +49,9 @@ final class JobOperations {
     @Override
     public boolean send(Server server, Model model) {
       String file = server.exports.get(format);
+      if (file != null && format == ExportFile.CSV) {
+        model.revisions = Revisions.of(file, server.export(format));
+      }
       boolean isAccepted = file != null && importFile(server, format.mediaType, file, onConflict);
       if (isAccepted && format == ExportFile.CSV) {
         acceptTagsOfRefusedLinks(server, model);
@@ -83,11 +86,9 @@ final class JobOperations {
         configureDefaultDomain(model, export);
         return importWithDomains(model, export, export.links, ModelImport.Source.GOTO, onConflict);
       }
-      // CSV cannot hold rules, so the import refuses the links that have them.
       List<ModelLink> rows =
           export.links.stream()
-              .filter(link -> link.content().variant().isEmpty())
-              .map(ModelLink::inCsv)
+              .map(link -> link.inCsv(export.isPrivate(link.url.domain())))
               .toList();
       return ModelImport.run(model, ModelImport.Source.CSV, onConflict, rows);
     }

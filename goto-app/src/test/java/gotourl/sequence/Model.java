@@ -35,6 +35,8 @@ final class Model {
 
   @Nullable Model backup;
 
+  Revisions revisions = Revisions.NONE;
+
   /**
    * A shared statistics page of the link with this ID. If the link is deleted and then imported
    * again, {@code origin} and {@code url} identify the recreated link.

@@ -108,6 +108,9 @@ final class ModelImport {
 
   /** Adds a row. All creation times in a test are close enough for an update to accept them. */
   private void match(ModelLink row) {
+    if (source == Source.CSV && !row.content().variant().isEmpty() && !hasRules(row)) {
+      return;
+    }
     boolean isExport = source == Source.GOTO || (source == Source.CSV && !row.otherCodes.isEmpty());
     List<Url> codes = onConflict == OnConflict.UPDATE ? codesOf(row) : List.of();
     for (Url code : codes) {
@@ -138,6 +141,15 @@ final class ModelImport {
       }
     }
     addUnmatched(row);
+  }
+
+  /** CSV cannot hold rules, so the import refuses a row with rules unless its link has them. */
+  private boolean hasRules(ModelLink row) {
+    return model
+        .find(row.url)
+        .filter(link -> !link.content().variant().isEmpty() && !link.isUndone(link.url))
+        .filter(link -> onConflict != OnConflict.RENAME || hasSameTarget(link, row))
+        .isPresent();
   }
 
   private void addUnmatched(ModelLink row) {
@@ -197,6 +209,7 @@ final class ModelImport {
 
   private void apply(ModelLink link, Match match) {
     ModelLink row = new ModelLink(match.row.id, match.to, match.row.content());
+    row.exportedUrl = match.row.url;
     row.otherCodes.putAll(match.row.otherCodes);
     if (!match.by.equals(match.row.url)) {
       row.saveCode(match.row.url, OtherCode.ALIAS);
@@ -274,7 +287,7 @@ final class ModelImport {
     link.createdAt = row.createdAt;
     link.visitsCounted = row.visitsCounted;
     // The values of a later version were edited in Goto, so they do not come from a source.
-    link.baseline = row.version() == 1 ? Baseline.of(row) : null;
+    link.baseline = row.version() == 1 ? Baseline.of(row) : Baseline.unknown(row);
     addCodes(link, row);
     if (source != Source.ROWS) {
       link.origin = row.origin;
@@ -297,8 +310,10 @@ final class ModelImport {
 
   /** Adds the row's new codes too, but never changes or removes one. */
   private void update(ModelLink link, ModelLink row) {
-    Baseline.Merge merge = Baseline.merge(link, row, matched.contains(row));
-    boolean hasNewBaseline = link.baseline != null && !link.baseline.equals(merge.baseline());
+    Baseline.Merge merge =
+        Baseline.merge(link, row, Overlay.of(model, source, row, link), matched.contains(row));
+    boolean hasNewBaseline =
+        Baseline.hasValues(link.baseline) && !Objects.equals(link.baseline, merge.baseline());
     if (addCodes(link, row) || !merge.content().equals(link.content()) || hasNewBaseline) {
       link.addVersion(merge.content());
       link.baseline = merge.baseline();
@@ -307,7 +322,10 @@ final class ModelImport {
   }
 
   private void replace(ModelLink link, ModelLink row) {
-    Content content = row.content().replacing(link.content());
+    Content content = Overlay.of(model, source, row, link).content();
+    boolean hasFollowed =
+        !content.tags().equals(link.content().tags())
+            || content.isArchived() != link.content().isArchived();
     if (addCodes(link, row) || !content.shown().equals(link.content().shown())) {
       link.addVersion(content);
       model.tags.addAll(content.tags());
@@ -315,7 +333,14 @@ final class ModelImport {
     row.otherCodes.forEach((url, state) -> {
       OtherCode code = link.otherCodes.get(url);
       if (code != null && source != Source.ROWS) {
-        link.saveCode(url, code.withStateOf(state));
+        // An outdated row neither enables a code nor takes it out of the trash.
+        boolean isOutdated =
+            source == Source.CSV && (hasFollowed || model.revisions.compare(url, url) < 0);
+        OtherCode allowed =
+            state
+                .withEnabled(state.isEnabled() && code.isEnabled())
+                .withTrash(code.trash().isTrashed() ? code.trash() : state.trash());
+        link.saveCode(url, code.withStateOf(isOutdated ? allowed : state));
       }
     });
   }

@@ -54,6 +54,9 @@ final class ModelLink {
 
   Url url;
 
+  /** The short URL of a row in its file, even if an update applies it to another spelling. */
+  Url exportedUrl;
+
   /** The URL that the link was created with, or null if that code has been deleted. */
   @Nullable Url firstUrl;
 
@@ -89,6 +92,7 @@ final class ModelLink {
     this.id = id;
     this.origin = id;
     this.url = url;
+    this.exportedUrl = url;
     this.firstUrl = url;
     history.add(content);
   }
@@ -113,9 +117,10 @@ final class ModelLink {
    * Returns a copy of the link as it appears in an export, which does not record why a link or a
    * code is in the trash.
    */
-  ModelLink inCsv() {
+  ModelLink inCsv(boolean isInPrivateDomain) {
     ModelLink row = copy();
-    row.history.set(latest(), content().shown());
+    row.history.set(
+        latest(), content().shown().withPrivate(content().isPrivate() || isInPrivateDomain));
     row.otherCodes.replaceAll((_, code) -> code.withTrash(code.trash().shown()));
     return row;
   }

@@ -130,6 +130,13 @@ record AccessWarning(String message, Diagnostic diagnostic) {
                     Code.ALIAS_KEPT, Stream.concat(Stream.of(code), aliases.stream()).toList())));
   }
 
+  static AccessWarning aliasRow(String alias, String link) {
+    return new AccessWarning(
+        "%s redirects like its link %s, so its own longUrl is ignored; edit the row of %2$s instead"
+            .formatted(QuotedText.code(alias), QuotedText.of(link)),
+        Code.ALIAS_ROW.of(alias, link));
+  }
+
   static AccessWarning domainStaysPublic(String name) {
     return new AccessWarning(
         "domain "

@@ -61,6 +61,11 @@ final class FieldChecksums {
           LinkField.CONFIRM_VISIT,
           LinkField.EXPIRED_URL);
 
+  /** The fields that stop a link from redirecting, so that it matters if a row lacks them. */
+  static final List<LinkField> STOPS =
+      List.of(
+          LinkField.ENABLED, LinkField.VALID_SINCE, LinkField.VALID_UNTIL, LinkField.MAX_VISITS);
+
   /** The checksum of a field with its default value. All other values have odd checksums. */
   static final int DEFAULT = 0;
 
@@ -91,6 +96,19 @@ final class FieldChecksums {
   /** Returns the baseline of the same row as {@code row}, but with other checksums. */
   static ImportBaseline baseline(ImportBaseline row, int[] checksums) {
     return encode(row(row), checksums);
+  }
+
+  /** Returns a baseline that identifies the same row, but knows none of the values that matter. */
+  static ImportBaseline unknown(ImportBaseline row) {
+    int[] checksums = new int[FIELDS.size()];
+    checksums[0] = UNKNOWN;
+    STOPS.forEach(field -> checksums[FIELDS.indexOf(field)] = UNKNOWN);
+    return baseline(row, checksums);
+  }
+
+  /** Returns whether a link has a baseline with any of the source's values. */
+  static boolean hasValues(ImportBaseline baseline) {
+    return !baseline.isNone() && !baseline.equals(unknown(baseline));
   }
 
   static boolean isSameRow(ImportBaseline one, ImportBaseline other) {

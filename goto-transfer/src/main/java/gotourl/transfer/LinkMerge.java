@@ -29,11 +29,6 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
   private static final List<LinkField> DATES =
       List.of(LinkField.VALID_SINCE, LinkField.VALID_UNTIL);
 
-  /** The fields that stop a link from redirecting, so that it matters if a row lacks them. */
-  private static final List<LinkField> STOPS =
-      List.of(
-          LinkField.ENABLED, LinkField.VALID_SINCE, LinkField.VALID_UNTIL, LinkField.MAX_VISITS);
-
   /** Returns whether the link is the one that the row describes, rather than just has its code. */
   static boolean isRelated(Valid row, Link link) {
     return FieldChecksums.isSameRow(baseline(row), link.metadata().baseline())
@@ -98,6 +93,12 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
   /** Returns the checksums of the source's earlier state. An unknown field can only conflict. */
   private static int[] base(Valid row, Link link, RowAge age) {
     ImportBaseline stored = link.metadata().baseline();
+    // Whatever differs in a CSV export of the current version is an edit of that file.
+    if (age == RowAge.CURRENT
+        && row.stated().cells().isOurs()
+        && !FieldChecksums.hasValues(stored)) {
+      return FieldChecksums.of(link.content());
+    }
     if (FieldChecksums.isSameRow(baseline(row), stored)) {
       return FieldChecksums.of(stored);
     }
@@ -106,13 +107,11 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     boolean isUnedited =
         stored.isNone() && link.editedVersion() == 1 && hasSameCreationTime(row, link);
     int[] base = FieldChecksums.of(link.content());
-    if (stored.isNone() && age == RowAge.CURRENT && row.stated().cells().isOurs()) {
-      return base;
-    }
     int[] stated = FieldChecksums.of(baseline(row));
     for (int i = 0; i < base.length; i++) {
       if (!isUnedited || FIELDS.get(i) == LinkField.TAGS) {
-        boolean matters = stated[i] != FieldChecksums.DEFAULT || STOPS.contains(FIELDS.get(i));
+        boolean matters =
+            stated[i] != FieldChecksums.DEFAULT || FieldChecksums.STOPS.contains(FIELDS.get(i));
         base[i] = matters ? FieldChecksums.UNKNOWN : FieldChecksums.DEFAULT;
       }
     }

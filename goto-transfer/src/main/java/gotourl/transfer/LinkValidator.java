@@ -75,9 +75,10 @@ final class LinkValidator {
      * are no baseline.
      */
     LinkContent newContent() {
-      return origin.version() == 1
+      ImportBaseline baseline = content.metadata().baseline();
+      return origin.version() == 1 || baseline.isNone()
           ? content
-          : content.withMetadata(content.metadata().withBaseline(ImportBaseline.NONE));
+          : content.withMetadata(content.metadata().withBaseline(FieldChecksums.unknown(baseline)));
     }
 
     /** Returns the key of the link if this is the row of an alias or a previous code. */

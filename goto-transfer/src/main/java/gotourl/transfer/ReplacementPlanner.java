@@ -163,7 +163,9 @@ final class ReplacementPlanner {
     // If both sides have made the same change, only the baseline has to follow.
     ImportBaseline baseline = existing.metadata().baseline();
     boolean saves =
-        !isUnchanged || (!baseline.isNone() && !baseline.equals(content.metadata().baseline()));
+        !isUnchanged
+            || (FieldChecksums.hasValues(baseline)
+                && !baseline.equals(content.metadata().baseline()));
     List<AccessWarning> lost = access.ofReplacing(existing, content.settings());
     return new Plan(Optional.of(content).filter(_ -> saves), done.with(lost));
   }

@@ -51,7 +51,18 @@ class DeletedRowFilterTest {
 
     assertThat(load(KEEP, A)).containsExactly("a new");
     assertThat(load(UPDATE, "code,url\na,http://u/\nb,http://t/\n"))
-        .containsExactly("a replaced", "b same");
+        .containsExactly("a replaced changed-fields", "b same");
+  }
+
+  @Test
+  void aLinkThatWasEditedBeforeItsExportIsRememberedToo() throws Exception {
+    String export = "{\"shortCode\":\"a\",\"longUrl\":\"http://t/\",\"version\":3}\n";
+    load(KEEP, export);
+    assertThat(load(UPDATE, export)).containsExactly("a same");
+    assertThat(find("a").orElseThrow().version()).isEqualTo(3);
+    delete("a");
+
+    assertThat(load(UPDATE, export)).containsExactly("a " + SKIPPED);
   }
 
   @Test
@@ -142,7 +153,7 @@ class DeletedRowFilterTest {
     changes.edit(key("a"), VersionMatch.ANY, LinkEdit.NONE.withAliases(Optional.of(List.of("z"))));
 
     assertThat(load(UPDATE, file.replace("//t/", "//u/")))
-        .contains("x " + SKIPPED, "y " + SKIPPED, "a replaced");
+        .contains("x " + SKIPPED, "y " + SKIPPED, "a replaced changed-fields");
     assertThat(find("a").orElseThrow().metadata().aliases()).containsExactly("z");
     assertThat(store.size()).isEqualTo(2);
   }

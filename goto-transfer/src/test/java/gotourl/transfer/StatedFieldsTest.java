@@ -260,6 +260,16 @@ class StatedFieldsTest {
   }
 
   @Test
+  void aTargetThatIsEditedOnlyInTheRowOfAnAliasIsReported() throws Exception {
+    server.replace(server.sheet().set("board", "aliases", "b1"));
+
+    assertThat(server.replace(server.sheet().set("b1", "longUrl", "http://b/")))
+        .containsExactly("same", "alias-row [b1, board]", "same");
+    assertThat(server.replace(server.sheet().set("board", "longUrl", "http://b/")))
+        .containsExactly(NEW_TARGET, "same");
+  }
+
+  @Test
   void aDateInEitherOrderIsNoEditButAnAmbiguousEditIsRejected() throws Exception {
     change(each -> each.withValidUntil(Optional.of(Instant.parse("2040-02-01T12:00:00Z"))));
 

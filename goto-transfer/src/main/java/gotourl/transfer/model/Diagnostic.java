@@ -134,6 +134,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     OUTDATED_ROW,
     /** The values are the short code and the aliases that its row omits. */
     ALIAS_KEPT,
+    /** The values are an alias or previous code whose row has an edited target, and its link. */
+    ALIAS_ROW,
     /** The value is the name of a domain that is private only in the source. */
     DOMAIN_STAYS_PUBLIC,
     /** The values are the short code of a recreated link and the ID of its share. */

@@ -107,7 +107,7 @@ public record Report(
         + " already there, "
         + unlessZero(replaced, " replaced, ")
         + unlessZero(renamed, " under another code, ")
-        + unlessZero(taken, " taken by other targets, ")
+        + unlessZero(taken, " taken, ")
         + refused
         + " refused";
   }
