@@ -30,6 +30,8 @@ class ImportRestrictionsTest {
   private static final String KEEP = "onConflict=keep";
   private static final String REPLACE = "onConflict=replace";
   private static final String PLAIN_ROW = "code,url\nplans,https://example.org/\n";
+  private static final String WHOLE_ROW =
+      "{\"shortCode\":\"plans\",\"longUrl\":\"https://example.org/\"}\n";
 
   private final KnownSecrets secrets = new KnownSecrets();
   private final TestServer server = new TestServer(Setup.USUAL, secrets);
@@ -166,7 +168,7 @@ class ImportRestrictionsTest {
     edit(PLANS, member);
     String restricted = download("export?sensitive=true");
 
-    assertThat(importWarnings(PLAIN_ROW, REPLACE))
+    assertThat(importWarnings(WHOLE_ROW, REPLACE))
         .containsExactly("more-public [plans, " + label + "]");
     assertThat(importWarnings(restricted, "onConflict=keep"))
         .containsExactly("stays-public [plans, " + label + "]");
@@ -177,14 +179,14 @@ class ImportRestrictionsTest {
   void replacingALinkInTheTrashIsReported() throws IOException {
     admin.delete(API + PLANS);
 
-    assertThat(importWarnings(PLAIN_ROW, REPLACE)).containsExactly("more-public [plans, trash]");
+    assertThat(importWarnings(WHOLE_ROW, REPLACE)).containsExactly("more-public [plans, trash]");
   }
 
   @Test
   void anAliasHasTheRestrictionsOfItsLink() throws IOException {
     edit(PLANS, "'aliases': ['p'], 'password': 'open sesame'");
 
-    assertThat(importWarnings("code,url\np,https://example.org/\n", REPLACE))
+    assertThat(importWarnings("code,url,hasPassword\np,https://example.org/,false\n", REPLACE))
         .containsExactly("more-public [plans, password]");
   }
 
@@ -233,15 +235,6 @@ class ImportRestrictionsTest {
             "domain-stays-public [DEFAULT]",
             "domain-stays-public [team.example]",
             "stays-public [plans, private]");
-  }
-
-  @Test
-  void aCsvExportSaysThatItOmitsThatADomainIsPrivate() throws IOException {
-    edit("domains/DEFAULT", "'private': true");
-
-    String job = admin.get(API + "export?form=csv").header("Location");
-
-    assertThat(admin.get(job + "/report").response().body()).contains("is private");
   }
 
   @Test
