@@ -75,9 +75,10 @@ export const CODES = {
   'update-conflict': ([code, ...fields]) =>
     `„${code}“ steht im Konflikt mit einer Änderung in Goto. Diese Felder behalten ihre Werte: ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
-    `„${code}“ wurde nach dem Export dieser Datei bearbeitet. Die Zeile überschreibt diese Änderungen.${fields.length > 0 ? ` Nur diese Felder behalten ihre Werte: ${fields.join(', ')}` : ''}`,
+    `„${code}“ wurde nach dem Export dieser Datei bearbeitet. Die Zeile überschreibt diese Änderungen.${fields.length > 0 ? ` Um diese Felder zu ändern, exportieren Sie den Link erneut: ${fields.join(', ')}` : ''}`,
   'alias-row': ([alias, link]) =>
     `„${alias}“ leitet wie sein Link „${link}“ weiter. Um das Ziel zu ändern, bearbeiten Sie die Zeile von „${link}“.`,
+  'in-trash': ([code]) => `„${code}“ bleibt im Papierkorb. Stellen Sie den Link wieder her, damit er weiterleitet.`,
   'alias-kept': ([code, ...aliases]) =>
     `„${code}“ behält diese Aliasse, weil ein Import nie einen Kurzlink löscht: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

@@ -67,9 +67,10 @@ const CODES = {
   'update-conflict': ([code, ...fields]) =>
     `“${code}” conflicts with a change made here. These fields keep their values: ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
-    `“${code}” was edited after this file was exported. The row overwrites those edits.${fields.length > 0 ? ` Only these fields keep their values: ${fields.join(', ')}` : ''}`,
+    `“${code}” was edited after this file was exported. The row overwrites those edits.${fields.length > 0 ? ` To change these fields, export the link again: ${fields.join(', ')}` : ''}`,
   'alias-row': ([alias, link]) =>
     `“${alias}” redirects like its link “${link}”. To change the destination, edit the row of “${link}”.`,
+  'in-trash': ([code]) => `“${code}” stays in the trash. Restore the link, so that it redirects.`,
   'alias-kept': ([code, ...aliases]) =>
     `“${code}” keeps these aliases, because an import never deletes a short link: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

@@ -69,9 +69,10 @@ export const CODES = {
   'update-conflict': ([code, ...fields]) =>
     `«${code}» está en conflicto con un cambio hecho aquí. Estos campos conservan su valor: ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
-    `«${code}» se editó después de exportar este archivo. La fila sobrescribe esos cambios.${fields.length > 0 ? ` Solo estos campos conservan su valor: ${fields.join(', ')}` : ''}`,
+    `«${code}» se editó después de exportar este archivo. La fila sobrescribe esos cambios.${fields.length > 0 ? ` Para cambiar estos campos, vuelve a exportar el enlace: ${fields.join(', ')}` : ''}`,
   'alias-row': ([alias, link]) =>
     `«${alias}» redirige igual que su enlace «${link}». Para cambiar el destino, edita la fila de «${link}».`,
+  'in-trash': ([code]) => `«${code}» sigue en la papelera. Restaura el enlace para que redirija.`,
   'alias-kept': ([code, ...aliases]) =>
     `«${code}» conserva estos alias porque una importación nunca elimina un enlace corto: ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

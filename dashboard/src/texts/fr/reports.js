@@ -72,9 +72,10 @@ export const CODES = {
   'update-conflict': ([code, ...fields]) =>
     `« ${code} » est en conflit avec une modification faite ici. Ces champs gardent leur valeur : ${fields.join(', ')}`,
   'outdated-row': ([code, ...fields]) =>
-    `« ${code} » a été modifié après l’export de ce fichier. La ligne écrase ces modifications.${fields.length > 0 ? ` Seuls ces champs gardent leur valeur : ${fields.join(', ')}` : ''}`,
+    `« ${code} » a été modifié après l’export de ce fichier. La ligne écrase ces modifications.${fields.length > 0 ? ` Pour modifier ces champs, exportez de nouveau le lien : ${fields.join(', ')}` : ''}`,
   'alias-row': ([alias, link]) =>
     `« ${alias} » redirige comme son lien « ${link} ». Pour changer la destination, modifiez la ligne de « ${link} ».`,
+  'in-trash': ([code]) => `« ${code} » reste dans la corbeille. Restaurez le lien pour qu’il redirige.`,
   'alias-kept': ([code, ...aliases]) =>
     `« ${code} » garde ces alias, car un import ne supprime jamais un lien court : ${quoted(aliases)}`,
   'domain-stays-public': (name) =>

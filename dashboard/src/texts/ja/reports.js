@@ -68,9 +68,10 @@ export const CODES = {
   'update-conflict': ([code, ...fields]) =>
     `「${code}」はこのサーバーでの変更と競合しています。次の項目は現在の値のままです：${fields.join('、')}`,
   'outdated-row': ([code, ...fields]) =>
-    `「${code}」はこのファイルのエクスポート後に編集されています。その編集はこの行で上書きされます。${fields.length > 0 ? `ただし、次の項目は現在の値のままです：${fields.join('、')}` : ''}`,
+    `「${code}」はこのファイルのエクスポート後に編集されています。その編集はこの行で上書きされます。${fields.length > 0 ? `次の項目を変更するには、リンクをもう一度エクスポートしてください：${fields.join('、')}` : ''}`,
   'alias-row': ([alias, link]) =>
     `「${alias}」はリンク「${link}」と同じ宛先にリダイレクトします。リンク先を変更するには、「${link}」の行を編集してください。`,
+  'in-trash': ([code]) => `「${code}」はゴミ箱に残ります。リダイレクトさせるには、リンクを復元してください。`,
   'alias-kept': ([code, ...aliases]) =>
     `インポートで短縮リンクが削除されることはないため、「${code}」の次のエイリアスは残ります：${quoted(aliases)}`,
   'domain-stays-public': (name) =>

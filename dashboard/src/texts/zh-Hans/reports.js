@@ -57,9 +57,10 @@ export const CODES = {
   'not-in-source': ([count, ...codes]) => `此来源中没有的已导入链接将保留（共 ${count} 个）：${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) => `“${code}”与在此处所做的更改冲突。以下字段保持不变：${fields.join('、')}`,
   'outdated-row': ([code, ...fields]) =>
-    `“${code}”在导出此文件后被编辑过，此行会覆盖这些编辑。${fields.length > 0 ? `仅以下字段保持不变：${fields.join('、')}` : ''}`,
+    `“${code}”在导出此文件后被编辑过，此行会覆盖这些编辑。${fields.length > 0 ? `要更改以下字段，请重新导出该链接：${fields.join('、')}` : ''}`,
   'alias-row': ([alias, link]) =>
     `“${alias}”与其链接“${link}”的跳转目标相同。要更改目标网址，请编辑“${link}”所在的行。`,
+  'in-trash': ([code]) => `“${code}”仍在回收站中。恢复该链接后才会跳转。`,
   'alias-kept': ([code, ...aliases]) => `导入不会删除短链接，因此“${code}”会保留以下别名：${quoted(aliases)}`,
   'domain-stays-public': (name) =>
     `域名${quoted(name)}在文件中为私有，但在此处仍为公开。只有此次导入保存的链接会设为私有。`,

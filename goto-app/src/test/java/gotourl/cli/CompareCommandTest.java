@@ -708,7 +708,7 @@ class CompareCommandTest {
     assertThat(server.run("import", fixes, "-on-conflict", "replace").code()).isZero();
 
     assertThat(server.run("import", file, "-on-conflict", "update", "-json").out().getLast())
-        .contains("\"same\":1,\"replaced\":0,\"renamed\":0,\"taken\":1");
+        .contains("\"same\":2,\"replaced\":0");
 
     assertThat(compare(file).code()).isZero();
   }

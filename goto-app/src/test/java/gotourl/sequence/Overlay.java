@@ -3,6 +3,7 @@ package gotourl.sequence;
 import gotourl.sequence.Baseline.Field;
 import gotourl.sequence.ModelImport.Source;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -29,7 +30,7 @@ record Overlay(Content content, Set<Field> taken, boolean isCurrent) {
     }
     if (age < 0) {
       taken.removeIf(field ->
-          (field == Field.ENABLED || field == Field.TRASHED || field == Field.VARIANT)
+          List.of(Field.ENABLED, Field.TRASHED, Field.MAX_VISITS, Field.VARIANT).contains(field)
               && field.of(stated).equals(field.of(Content.to("")))
               && !field.of(stated).equals(field.of(own)));
     }

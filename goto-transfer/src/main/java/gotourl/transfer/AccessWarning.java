@@ -114,7 +114,9 @@ record AccessWarning(String message, Diagnostic diagnostic) {
     return new AccessWarning(
         QuotedText.code(code)
             + " was changed after this row was exported, and gets the row's values"
-            + (names.isEmpty() ? "" : ", except for: " + String.join(", ", names)),
+            + (names.isEmpty()
+                ? ""
+                : ", except for these, which need a new export: " + String.join(", ", names)),
         new Diagnostic(Code.OUTDATED_ROW, Stream.concat(Stream.of(code), names.stream()).toList()));
   }
 
@@ -128,6 +130,12 @@ record AccessWarning(String message, Diagnostic diagnostic) {
                     .formatted(QuotedText.code(code), QuotedText.of(String.join(" ", aliases))),
                 new Diagnostic(
                     Code.ALIAS_KEPT, Stream.concat(Stream.of(code), aliases.stream()).toList())));
+  }
+
+  static AccessWarning inTrash(String code) {
+    return new AccessWarning(
+        QuotedText.code(code) + " stays in the trash; restore the link, so that it redirects",
+        Code.IN_TRASH.of(code));
   }
 
   static AccessWarning aliasRow(String alias, String link) {

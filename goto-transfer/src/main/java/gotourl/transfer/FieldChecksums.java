@@ -111,6 +111,12 @@ final class FieldChecksums {
     return !baseline.isNone() && !baseline.equals(unknown(baseline));
   }
 
+  /** Returns whether the field is known to have had a value in the source of a link. */
+  static boolean wasSet(ImportBaseline baseline, LinkField field) {
+    int checksum = baseline.isNone() ? UNKNOWN : of(baseline)[FIELDS.indexOf(field)];
+    return checksum != DEFAULT && checksum != UNKNOWN;
+  }
+
   static boolean isSameRow(ImportBaseline one, ImportBaseline other) {
     return !one.isNone() && !other.isNone() && row(one) == row(other);
   }

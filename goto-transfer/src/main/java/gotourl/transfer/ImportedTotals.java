@@ -41,12 +41,15 @@ record ImportedTotals(ToLongFunction<Link> visits, Predicate<String> isOwnHost) 
         || cells.shows(LinkField.IMPORTED_VISITS, known)) {
       return true;
     }
-    if (row.stated().isWhole() || cells.has(LinkField.IMPORTED_VISITS)) {
+    String host = row.details().sourceDomain();
+    boolean isOwnUrl = !host.isEmpty() && isOwnHost.test(host);
+    if (row.stated().isWhole()
+        || cells.has(LinkField.IMPORTED_VISITS)
+        || (!host.isEmpty() && !isOwnUrl)
+        || (row.origin().created().isPresent() && !RowIdentity.hasSimilarTime(row, link))) {
       return false;
     }
     long total = row.content().metadata().importedVisits();
-    String host = row.details().sourceDomain();
-    boolean isOwnUrl = !host.isEmpty() && isOwnHost.test(host);
     ImportBaseline baseline = link.metadata().baseline();
     boolean hasTotal = known > 0 || FieldChecksums.pastVisits(baseline) > 0;
     if (isOwnUrl && !hasTotal && baseline.isNone()) {
@@ -54,7 +57,7 @@ record ImportedTotals(ToLongFunction<Link> visits, Predicate<String> isOwnHost) 
     }
     // The link may have been clicked since the export. But the old service of an imported link can
     // have this server's host, and any total between the two.
-    return cells.has(LinkField.CLICKS) || (!hasTotal && (isOwnUrl || host.isEmpty()))
+    return (cells.has(LinkField.CLICKS) || !hasTotal)
         ? total >= known && total <= visits.applyAsLong(link)
         : isOwnUrl && total > known && total == visits.applyAsLong(link);
   }

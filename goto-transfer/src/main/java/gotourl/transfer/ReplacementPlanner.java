@@ -111,6 +111,9 @@ final class ReplacementPlanner {
     } else if (overwrites || !kept.isEmpty()) {
       warnings.add(AccessWarning.outdated(code, kept));
     }
+    if (content.settings().trashed() && !link.stated().states(LinkField.STATE, link.content())) {
+      warnings.add(AccessWarning.inTrash(code));
+    }
     warnings.addAll(privacyWarnings(link, overlay, content));
     return plan(link, existing, content, warnings);
   }

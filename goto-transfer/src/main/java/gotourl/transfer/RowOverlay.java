@@ -24,10 +24,17 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
 
   /**
    * What an old table would remove only because it is old. A whole link is a backup, which is meant
-   * to bring back everything but an open door.
+   * to bring back the earlier values.
    */
   private static final Set<LinkField> GUARDED_IN_TABLES =
-      EnumSet.of(LinkField.STATE, LinkField.ENABLED, LinkField.RULES);
+      EnumSet.of(
+          LinkField.STATE,
+          LinkField.ENABLED,
+          LinkField.VALID_SINCE,
+          LinkField.VALID_UNTIL,
+          LinkField.MAX_VISITS,
+          LinkField.CONFIRM_VISIT,
+          LinkField.RULES);
 
   /**
    * Lays the row over the link. The link keeps its visit total, which {@link ImportedTotals} sets.
@@ -42,7 +49,10 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
     Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
     List<LinkField> guarded = new ArrayList<>();
     for (LinkField field : FieldChecksums.FIELDS) {
-      if (stated.states(field, row.content())) {
+      if (stated.states(field, row.content())
+          || (field == LinkField.ENABLED
+              && stated.isUnmarked()
+              && FieldChecksums.wasSet(own.metadata().baseline(), field))) {
         taken.add(field);
       }
       if (FieldValues.isSame(field, content, own)) {
@@ -54,7 +64,7 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
         taken.remove(field);
         guarded.add(field);
       }
-      if (!taken.contains(field) || isUnedited(field, stated, own, state, isInPrivateDomain)) {
+      if (!taken.contains(field) || isUnedited(field, row, link, state, isInPrivateDomain)) {
         content = FieldValues.copy(field, own, content);
       }
     }
@@ -70,27 +80,34 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
     return new RowOverlay(content, age, taken, guarded);
   }
 
-  /**
-   * Goto's CSV files and API responses have {@code false} for each link that was public at the
-   * time. That value is a request only if someone must have written it.
-   */
-  private static boolean isGuarded(LinkField field, StatedFields stated, RowAge age) {
-    return field == LinkField.PRIVATE
-        ? age == RowAge.OLDER || age == RowAge.OTHER
-        : age == RowAge.OLDER
-            && (field == LinkField.PASSWORD
-                || (!stated.isWhole() && GUARDED_IN_TABLES.contains(field)));
+  /** Returns whether the field's default may be in the row only because the link had it then. */
+  private static boolean isGuarded(LinkField field, StatedFields row, RowAge age) {
+    if (field == LinkField.PRIVATE) {
+      return age == RowAge.OLDER || age == RowAge.OTHER;
+    }
+    // The read-only state shows that someone has enabled the link in the file.
+    if (age != RowAge.OLDER
+        || (field == LinkField.ENABLED
+            && row.cells().shows(LinkField.STATE, LinkState.DISABLED.label()))) {
+      return false;
+    }
+    return field == LinkField.PASSWORD || (!row.isWhole() && GUARDED_IN_TABLES.contains(field));
   }
 
   private static boolean isUnedited(
-      LinkField field, StatedFields row, LinkContent link, LinkState state, boolean isPrivate) {
-    ExportedCells cells = row.cells();
+      LinkField field, Valid row, Link link, LinkState state, boolean isInPrivateDomain) {
+    ExportedCells cells = row.stated().cells();
+    boolean showsValue = cells.shows(field, FieldValues.get(field, link.content()));
     return switch (field) {
       case STATE, RULES, PASSWORD -> false; // These cells do not hold the field's value.
-      case PRIVATE -> cells.shows(field, isPrivate || link.settings().isPrivate());
+      case PRIVATE -> cells.shows(field, isInPrivateDomain || link.settings().isPrivate());
       // Without its neighbors, "state" is read as another product's status.
-      case ENABLED -> !cells.has(field) && cells.shows(LinkField.STATE, state.label());
-      default -> cells.shows(field, FieldValues.get(field, link));
+      case ENABLED ->
+          (showsValue || !cells.has(field)) && cells.shows(LinkField.STATE, state.label());
+      // The exported row of an alias or previous code does not have these texts of its link.
+      case TITLE, NOTE ->
+          showsValue || (!row.sourceKey().equals(link.key()) && cells.shows(field, ""));
+      default -> showsValue;
     };
   }
 }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import gotourl.transfer.model.Diagnostic.Code;
@@ -170,6 +171,19 @@ class ImportCharsetTest {
 
     load(DUMP.getBytes(WINDOWS), Map.of("charset", "windows-1252"));
     assertThat(titles(server)).containsExactlyInAnyOrder("Plain", "Größe");
+  }
+
+  @Test
+  void aDumpThatDeclaresUtf8LosesOnlyADamagedTitle() throws IOException {
+    load(("/*!40101 SET NAMES utf8mb4 */;\n" + DUMP).getBytes(WINDOWS), Map.of());
+
+    assertThat(titles(server)).containsExactlyInAnyOrder("", "Plain");
+  }
+
+  @Test
+  void aTinyFileWithAnAccentAsItsSecondByteAsksForItsCharset() {
+    assertThatThrownBy(() -> load("Kürzel;url\na;http://t/\n".getBytes(WINDOWS), Map.of()))
+        .hasMessageContaining("-charset windows-1252");
   }
 
   @Test

@@ -66,6 +66,19 @@ class ImportedTotalsTest {
     assertThat(server.visits(docs)).isEqualTo(73);
   }
 
+  @Test
+  void anotherHostOrCreationTimeShowsThatATotalIsNotThisServers() throws Exception {
+    server.create(docs, LinkContent.to("http://a/"));
+    server.click(docs, 50);
+
+    server.load(
+        REPLACE, "link,url,clicks,created\nhttps://go.example/docs,http://a/,9,2001-01-01\n");
+    assertThat(server.visits(docs)).isEqualTo(59);
+
+    server.load(UPDATE, "shortUrl,longUrl,clicks\nhttps://bit.ly/docs,http://a/,12\n");
+    assertThat(server.visits(docs)).isEqualTo(62);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"REPLACE", "UPDATE"})
   void aLaterTotalExcludesTheVisitsThatWereImportedOneByOne(OnConflict policy) throws Exception {

@@ -71,6 +71,7 @@ class StatedFieldsTest {
       strings = {
         "code,url\nboard,http://b/\n",
         "code,url\n/board,http://b/\n",
+        "[{\"shortCode\": \"board\", \"longUrl\": \"http://b/\"}]",
         "code,url,title,expires\nboard,http://b/\n",
         "code,url,enabled,private,hasPassword,deletedAt\nboard,http://b/,,,,\n",
         "code,url,owner,expiredUrl\nboard,http://b/,nobody@example.org,javascript:x\n",
@@ -166,15 +167,66 @@ class StatedFieldsTest {
   void anOutdatedRowNeverOpensALink(String droppedColumn) throws Exception {
     LinkSettings closed = board().settings().withEnabled(false).withTrashed(true).withPrivate(true);
     change(each -> each.withPassword(Optional.empty()).withRules(LinkSettings.NONE.rules()));
+    change(each -> each.withValidUntil(Optional.empty()));
     Sheet old = server.sheet().set("board", "longUrl", "http://b/").drop(droppedColumn);
     change(_ -> closed);
 
     assertThat(server.replace(old))
         .containsExactly(
             NEW_TARGET,
-            "outdated-row [board, state, enabled, rules, password]",
+            "outdated-row [board, state, enabled, validUntil, rules, password]",
             "stays-private [board]");
     assertThat(board().settings()).isEqualTo(closed);
+  }
+
+  @Test
+  void aRowThatEnablesALinkCanBeImportedAgainAfterAnUndo() throws Exception {
+    change(settings -> settings.withEnabled(false));
+    Sheet sheet = server.sheet().set("board", "enabled", "true");
+    server.replace(sheet);
+    server.undo(server.lastJob());
+
+    server.replace(sheet);
+
+    assertThat(board().settings().enabled()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "code,url,deletedAt;sale,http://a/,VALUE | ''",
+        "[{\"slug\":\"sale\",\"url\":\"http://a/\",\"deletedAt\":VALUE}] | null"
+      })
+  void aSourceCanLiftWhatItHasDisabledItself(String file, String empty) throws Exception {
+    server.load(KEEP, file.replace(';', '\n').replace("VALUE", "\"2024-01-01\""));
+
+    assertThat(server.load(UPDATE, file.replace(';', '\n').replace("VALUE", empty) + "\n"))
+        .contains("replaced changed-fields [enabled, false, true]");
+  }
+
+  @Test
+  void aRowWhoseLinkStaysInTheTrashIsNamed() throws Exception {
+    change(settings -> settings.withTrashed(true));
+
+    assertThat(server.load(REPLACE, "code,url\nboard,http://b/\n"))
+        .containsExactly(NEW_TARGET, "in-trash [board]");
+  }
+
+  @Test
+  void theRowOfAnAliasNeverClearsTheTitleOfItsLink() throws Exception {
+    server.replace(server.sheet().set("board", "aliases", "b1"));
+    Sheet sheet = server.sheet().keep("shortCode", "longUrl", "title", "note");
+
+    assertThat(server.replace(new Sheet(List.of(sheet.row("b1"))))).containsExactly("same");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true,banned", "true,expired", ",disabled"})
+  void aHandwrittenFileWithGotosColumnNamesKeepsItsMeaning(String cells) throws Exception {
+    server.load(KEEP, "shortCode,longUrl,domain,enabled,state\nx,http://a/,bit.ly," + cells + "\n");
+
+    assertThat(server.link("x").settings().enabled()).isFalse();
   }
 
   @Test

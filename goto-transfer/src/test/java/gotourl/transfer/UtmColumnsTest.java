@@ -189,7 +189,6 @@ class UtmColumnsTest {
   @ValueSource(
       strings = {
         "code,url, UTM_Medium ,utm_source\na,http://t/,mail,news\n",
-        "code,url,UTM Source,utmMedium\na,http://t/,news,mail\n",
         "- {code: a, url: 'http://t/', utm_source: news, utm_medium: mail}",
         "INSERT INTO links (code,url,utm_source,utm_medium) VALUES ('a','http://t/','news','mail');"
       })
@@ -198,6 +197,15 @@ class UtmColumnsTest {
 
     assertThat(server.redirects()).containsExactly("a http://t/?utm_source=news&utm_medium=mail");
     assertThat(server.reported("ignored-columns")).isEmpty();
+  }
+
+  @Test
+  void aColumnWithASimilarNameIsNotGuessed() throws IOException {
+    ImportServer server = load("code,url,UTM Source,utmMedium\na,http://t/,news,mail\n", "");
+
+    assertThat(server.redirects()).containsExactly("a http://t/");
+    assertThat(server.reported("ignored-columns"))
+        .containsExactly(List.of("UTM Source", "utmMedium"));
   }
 
   @ParameterizedTest

@@ -89,6 +89,10 @@ final class LinkJson {
   static final JsonObject<LinkView> LINK =
       attributes()
           .optional(
+              "privateDomain", FLAG.readOnly(), view -> view.isInPrivateDomain() ? true : null)
+          .doc(
+              "Present and true if the link's domain is private, so that visitors must sign in even if private is false.")
+          .optional(
               "ownerName",
               TEXT.asOptional().readOnly(),
               view -> view.owners().name(view.link().owner()))

@@ -59,6 +59,10 @@ record LinkView(
     return views;
   }
 
+  boolean isInPrivateDomain() {
+    return values.urls().domains().current().isPrivate(link.key().domain());
+  }
+
   private static int[][] daily(List<Link> links, LinkClicks clicks, ClickDays days, Instant now) {
     return clicks.daily(links, LocalDate.ofInstant(now, days.zone()), days.days(), days.zone());
   }

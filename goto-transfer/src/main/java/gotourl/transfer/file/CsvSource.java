@@ -73,7 +73,7 @@ final class CsvSource implements Source {
 
   /** Returns whether Goto wrote the file, in which case its domains come from a Goto server. */
   static boolean isOursAt(LookaheadBuffer window, TextOptions options) throws IOException {
-    return headerAt(window, options).filter(TableHeader::isOurs).isPresent();
+    return headerAt(window, options).filter(TableHeader::isExport).isPresent();
   }
 
   /** Returns the rules of a file, after the warning if their two URLs may be in the other order. */

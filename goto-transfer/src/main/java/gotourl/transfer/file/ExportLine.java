@@ -33,6 +33,7 @@ import gotourl.transfer.click.ClickFields;
 import gotourl.transfer.click.ClickFileColumn;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.ExportNames;
+import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonValues;
 import gotourl.transfer.model.OptionalValues;
@@ -49,6 +50,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -89,6 +91,7 @@ final class ExportLine {
   private final JsonValues values;
 
   private final List<String> seen = new ArrayList<>();
+  private final List<String> nulls = new ArrayList<>();
 
   private String type = LINK;
   private String name = "";
@@ -149,7 +152,11 @@ final class ExportLine {
     while (in.nextToken() == JsonToken.PROPERTY_NAME) {
       String member = in.currentName();
       rejectDuplicate(member);
-      if (in.nextToken() != JsonToken.VALUE_NULL) {
+      if (in.nextToken() == JsonToken.VALUE_NULL) {
+        if (nulls.size() < MAX_MEMBERS) {
+          nulls.add(member);
+        }
+      } else {
         int depth =
             in.streamReadContext().getNestingDepth() - (in.currentToken().isStructStart() ? 1 : 0);
         try {
@@ -165,6 +172,29 @@ final class ExportLine {
         }
       }
     }
+  }
+
+  /**
+   * Makes an object in a JSON document state only its own fields, unless the API has written it.
+   */
+  void stateOwnFields() {
+    if (!seen.contains(VERSION) && !seen.contains(ExportNames.FIELDS)) {
+      stated = StatedFields.NONE.and(LinkField.ALL.stream().filter(this::states).toList());
+    }
+  }
+
+  /** A null clears its field, but opens no link. */
+  private boolean states(LinkField field) {
+    return switch (field) {
+      case PASSWORD -> hasValue(HAS_PASSWORD);
+      case STATE -> hasValue(STATE) || hasValue(BINNED);
+      case PRIVATE, ENABLED -> hasValue(field.label());
+      default -> seen.contains(field.label());
+    };
+  }
+
+  private boolean hasValue(String member) {
+    return seen.contains(member) && !nulls.contains(member);
   }
 
   /** Reports the invalid values that the link was read without. */
@@ -411,6 +441,15 @@ final class ExportLine {
   }
 
   private SourceLink link() throws InvalidRowException {
+    // An API response has no row for the domain, so its links would be public on another server.
+    if (domainOptions != null
+        && Objects.equals(domainOptions.get(DomainOption.PRIVATE), true)
+        && !settings.isPrivate()) {
+      settings = settings.withPrivate(true);
+      stated =
+          stated.withCells(
+              new ExportedCells(Map.of(LinkField.PRIVATE, "true"), false, ZoneOffset.UTC));
+    }
     if (changed.isPresent() && created.map(changed.get()::isBefore).orElse(true)) {
       ignored.add(new InvalidRowException("changedAt needs a createdAt that is not later"));
       changed = Optional.empty();

@@ -242,7 +242,9 @@ public enum ImportFormat {
     }
     try (LookaheadBuffer window =
         new LookaheadBuffer(new ByteArrayInputStream(head), GOB.lookaheadBytes)) {
-      if (GobSource.isTruncatedDefinition(window)) {
+      // A few lines of text can begin like one if their second byte is a letter with an accent.
+      if (GobSource.isTruncatedDefinition(window)
+          && !FileKind.latin(head).matches("[^\\x00-\\x08\\n]{4,}\\n[^\\x00-\\x08]*")) {
         return Optional.of(GOB);
       }
       while (window.offset() < MAX_DAMAGED_HEAD_BYTES && window.has(1)) {

@@ -92,14 +92,16 @@ final class SqlDump implements Source {
   @Override
   public @Nullable Row next() throws IOException {
     Row row = nextRow();
-    if (options.charset().isPresent()) {
+    if (options.charset().isPresent() || (rows != null && rows.declaresUtf8())) {
       return row;
     }
     // A link that was saved without its title would not get it from an import with the charset.
     return switch (row) {
       case Row.Read(RowPosition place, SourceLink link)
           when !Utf16.isWellFormed(link.title()) || !Utf16.isWellFormed(link.note()) ->
-          askForCharset(place, TextReader.INVALID_BYTES + "UTF-8").about(link);
+          askForCharset(
+                  place, QuotedText.code(link.code()) + ": " + TextReader.INVALID_BYTES + "UTF-8")
+              .about(link);
       case Row.Unreadable refused when refused.reason().contains(TextReader.INVALID_BYTES) ->
           askForCharset(refused.position(), refused.reason());
       case null, default -> row;

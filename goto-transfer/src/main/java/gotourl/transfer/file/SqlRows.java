@@ -39,6 +39,9 @@ final class SqlRows {
   private static final Pattern TABLES =
       Pattern.compile("(?im)^\\h*(?:CREATE TABLE|INSERT INTO|COPY) \\S[^(,\\n]*(?:\\(|VALUES)");
 
+  private static final Pattern UTF8 =
+      Pattern.compile("(?i)SET (?:NAMES|client_encoding =) '?utf-?8");
+
   /** Matches the statements and comments that only PostgreSQL's and SQLite's dumps have. */
   private static final Pattern STANDARD =
       Pattern.compile(
@@ -90,6 +93,7 @@ final class SqlRows {
 
   private final SqlTokens tokens;
   private final boolean isStandard;
+  private final boolean declaresUtf8;
   private final Predicate<SqlTable> isWanted;
   private final Map<String, SqlTable> definitions = new HashMap<>();
   private int definitionChars;
@@ -113,6 +117,7 @@ final class SqlRows {
     byte[] head = in.readNBytes(LOOKAHEAD_BYTES);
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
     Charset charset = options.charset().orElse(UTF_8);
+    this.declaresUtf8 = UTF8.matcher(FileKind.latin(head)).find();
     this.isStandard = STANDARD.matcher(new String(head, charset)).find();
     this.tokens = new SqlTokens(new TextReader(whole, charset), isStandard);
     this.options = options;
@@ -442,5 +447,10 @@ final class SqlRows {
         tokens.lastLine() > row.line ? "; skipped through line " + tokens.lastLine() : "";
     return new SqlRow(
         row.table, row.line, row.values, row.faults, (isAtEnd ? CUT_OFF : reason) + skipped);
+  }
+
+  /** Returns whether the dump says that it is UTF-8, so that invalid bytes are mere damage. */
+  boolean declaresUtf8() {
+    return declaresUtf8;
   }
 }

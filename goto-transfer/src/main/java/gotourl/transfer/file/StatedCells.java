@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 /** Collects what the cells of one row say about an existing link. */
 final class StatedCells {
 
+  /** The columns that mark inactive links, and are usually empty for the others. */
+  private static final Set<TableColumn> MARKS =
+      Set.of(TableColumn.DELETED, TableColumn.DISABLED, TableColumn.BANNED, TableColumn.EXPIRED);
+
   /** The field that each column states. Most columns have the name of theirs. */
   private static final Map<TableColumn, LinkField> FIELDS = new HashMap<>();
 
@@ -35,11 +39,8 @@ final class StatedCells {
             TableColumn.ARCHIVE_ON, LinkField.VALID_UNTIL,
             TableColumn.TTL, LinkField.VALID_UNTIL,
             TableColumn.STATUS_CODE, LinkField.REDIRECT_STATUS,
-            TableColumn.STATUS, LinkField.ENABLED,
-            TableColumn.DELETED, LinkField.ENABLED,
-            TableColumn.DISABLED, LinkField.ENABLED,
-            TableColumn.BANNED, LinkField.ENABLED,
-            TableColumn.EXPIRED, LinkField.ENABLED));
+            TableColumn.STATUS, LinkField.ENABLED));
+    MARKS.forEach(column -> FIELDS.put(column, LinkField.ENABLED));
   }
 
   /** The fields that an empty cell does not clear, because that would open the link to visitors. */
@@ -48,15 +49,18 @@ final class StatedCells {
 
   private final Set<LinkField> fields = EnumSet.noneOf(LinkField.class);
   private Map<LinkField, InvalidRowException> withheld = Map.of();
+  private boolean isUnmarked;
 
   /** Returns whether an empty cell in this column clears a field. */
   static boolean canClear(TableColumn column) {
     LinkField field = FIELDS.get(column);
-    return field != null && field.access().isClearable() && !NEED_A_VALUE.contains(field);
+    return MARKS.contains(column)
+        || (field != null && field.access().isClearable() && !NEED_A_VALUE.contains(field));
   }
 
   /** Notes a valid cell. An HTTP status does not say that a link is enabled. */
   void add(TableColumn column, String cell) {
+    isUnmarked |= cell.isBlank() && MARKS.contains(column);
     LinkField field = FIELDS.get(column);
     if (field != null
         && !(cell.isBlank() && NEED_A_VALUE.contains(field))
@@ -82,7 +86,7 @@ final class StatedCells {
   }
 
   StatedFields build(OptionalInt version, Optional<Instant> changed, ExportedCells cells) {
-    return new StatedFields(fields, Set.of(), withheld, false, version, changed, cells);
+    return new StatedFields(fields, Set.of(), withheld, isUnmarked, false, version, changed, cells);
   }
 
   /** Returns the indexes of the export's columns, or none if the table is another product's. */

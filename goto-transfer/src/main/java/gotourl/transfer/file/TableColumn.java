@@ -307,15 +307,8 @@ final class TableColumn implements Comparable<TableColumn> {
           (cell, link) -> link.changed = link.time(cell),
           "changedAt");
 
-  /** Only "binned" (in the trash) is imported. Other states are derived from other columns. */
   static final TableColumn STATE =
-      add(
-          FileKind.GOTO,
-          Necessity.REQUIRED,
-          (cell, link) ->
-              link.settings(
-                  settings -> settings.withTrashed(cell.strip().equals(CsvLinkWriter.BINNED))),
-          "state");
+      add(FileKind.GOTO, Necessity.OPTIONAL, (cell, link) -> link.state(cell), "state");
 
   static final TableColumn STATUS =
       add(FileKind.ANY, Necessity.OPTIONAL, TableColumn::readStatus, "status linkStatus state");

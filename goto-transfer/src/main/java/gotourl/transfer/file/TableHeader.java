@@ -284,6 +284,11 @@ record TableHeader(
         && (plain.contains("banned") || plain.contains("visitcount"));
   }
 
+  /** Returns whether this is Goto's export for certain, so that its domains can be created. */
+  boolean isExport() {
+    return isOurs && names.stream().map(ColumnName::normalize).anyMatch(ONLY_OURS::contains);
+  }
+
   boolean hasHeader() {
     return !names.isEmpty();
   }

@@ -138,6 +138,7 @@ final class TableLink {
   /** The source's word for why the link is inactive, such as "deleted"; empty if it is active. */
   private String inactive = "";
 
+  private boolean hasEnabledCell;
   private boolean isArchived;
 
   private List<Warning> warnings = List.of();
@@ -287,8 +288,28 @@ final class TableLink {
     }
   }
 
+  /**
+   * Parses the state in a file with Goto's columns. The states that follow from other cells are
+   * left to those, so that editing them is enough.
+   */
+  void state(String cell) throws InvalidRowException {
+    String word = Whitespace.trim(cell);
+    settings = settings.withTrashed(word.equals(CsvLinkWriter.BINNED));
+    boolean isDerived =
+        switch (word) {
+          case "binned", "scheduled", "used-up", "moved" -> true;
+          case "disabled" -> hasEnabledCell;
+          case "expired" -> header.indexes().containsKey(TableColumn.VALID_UNTIL);
+          default -> false;
+        };
+    if (!isDerived) {
+      status(cell);
+    }
+  }
+
   /** Parses a boolean or a status word. */
   void enabled(String cell) throws InvalidRowException {
+    hasEnabledCell = true;
     String word = Whitespace.trim(cell).toLowerCase(Locale.ROOT);
     boolean enabled =
         ACTIVE.contains(word)

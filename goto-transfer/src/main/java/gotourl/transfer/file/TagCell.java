@@ -23,9 +23,11 @@ final class TagCell {
 
   static List<String> parse(String cell, boolean isOurs) {
     String text = cell.strip();
-    if (!isOurs
-        && ((text.startsWith("[") && text.endsWith("]"))
-            || (text.startsWith("{") && text.endsWith("}")))) {
+    // The lists of a JSON file have this form even if it is Goto's.
+    if (isOurs
+        ? text.startsWith("[\"") && text.endsWith("\"]")
+        : (text.startsWith("[") && text.endsWith("]"))
+            || (text.startsWith("{") && text.endsWith("}"))) {
       return array(text.substring(1, text.length() - 1));
     }
     List<String> names = new ArrayList<>();

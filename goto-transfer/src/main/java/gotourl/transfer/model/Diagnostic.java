@@ -136,6 +136,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     ALIAS_KEPT,
     /** The values are an alias or previous code whose row has an edited target, and its link. */
     ALIAS_ROW,
+    /** The value is the short code of a link in the trash, which its row does not mention. */
+    IN_TRASH,
     /** The value is the name of a domain that is private only in the source. */
     DOMAIN_STAYS_PUBLIC,
     /** The values are the short code of a recreated link and the ID of its share. */

@@ -103,6 +103,7 @@ public final class ExportNames {
   public static final String AUTHOR_NAME = "authorName";
   public static final String OWNER_NAME = "ownerName";
   public static final String PRIVATE = "private";
+  private static final String PRIVATE_DOMAIN = "privateDomain";
   public static final String MOVED_TO = "movedTo";
   public static final String FORMER_CODES = "formerCodes";
   public static final String ALL_FORMER_CODES = "allFormerCodes";
@@ -132,6 +133,7 @@ public final class ExportNames {
           BINNED,
           UNDONE,
           FIELDS,
+          PRIVATE_DOMAIN,
           STATE,
           VISITS_COUNTED,
           HAS_PASSWORD,
@@ -175,7 +177,7 @@ public final class ExportNames {
 
   /** Returns an option's name, which must differ from the members of all other row types. */
   public static String of(DomainOption option) {
-    return option == DomainOption.PRIVATE ? "privateDomain" : option.label();
+    return option == DomainOption.PRIVATE ? PRIVATE_DOMAIN : option.label();
   }
 
   /** Finds a domain option by name, or returns null. */

@@ -22,6 +22,8 @@ import java.util.Set;
  *     source's product
  * @param withheld the fields that have a value which the row does not reveal, each with the reason
  *     for rejecting the row. Their values in the row are placeholders, which must never be saved.
+ * @param isUnmarked whether a column that marks inactive links, such as {@code deletedAt}, is
+ *     empty. That enables only a link which its source has disabled.
  * @param isWhole whether the row is a whole link in Goto's NDJSON
  * @param version the version of the link that Goto has exported as this row
  * @param changed when that version was saved
@@ -31,6 +33,7 @@ public record StatedFields(
     Set<LinkField> fields,
     Set<LinkField> assumed,
     Map<LinkField, InvalidRowException> withheld,
+    boolean isUnmarked,
     boolean isWhole,
     OptionalInt version,
     Optional<Instant> changed,
@@ -42,6 +45,7 @@ public record StatedFields(
           Set.of(),
           Set.of(),
           Map.of(),
+          false,
           false,
           OptionalInt.empty(),
           Optional.empty(),
@@ -88,7 +92,7 @@ public record StatedFields(
 
   /** A date is withheld if its cell is ambiguous, and one reading of it must be the link's. */
   private boolean hasWithheld(LinkContent link, LinkField field) {
-    return field == LinkField.PASSWORD || field == LinkField.RULES
+    return (field == LinkField.PASSWORD || field == LinkField.RULES)
         ? !FieldValues.isDefault(field, link)
         : cells.shows(field, FieldValues.get(field, link));
   }

@@ -364,8 +364,8 @@ class CsvSourceTest {
 
     assertThat(isOurs(ours)).isTrue();
     assertThat(isOurs(ours.replace("longUrl", "url"))).isFalse();
-    assertThat(isOurs("shortUrl,longUrl,version,changedAt\n")).isTrue();
-    assertThat(isOurs("short_url,long_url,version,changed_at\n")).isFalse();
+    assertThat(isOurs("ShortUrl,LongUrl,Former Codes\n")).isTrue();
+    assertThat(isOurs("shortUrl,longUrl,version,changedAt\n")).isFalse();
     assertThat(isOurs("code,url\n")).isFalse();
   }
 

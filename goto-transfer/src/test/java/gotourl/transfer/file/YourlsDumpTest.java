@@ -47,7 +47,7 @@ class YourlsDumpTest {
   void readsADamagedMariadbDump() throws IOException {
     assertThat(file("mariadb-damaged.sql"))
         .containsExactly(
-            "line 12 refused: the row contains bytes that are not valid UTF-8; "
+            "line 12 refused: code \"a\": the row contains bytes that are not valid UTF-8; "
                 + InvalidTextException.NAME_CHARSET,
             "line 13 refused: code \"b\": expected a comma or the end of the row",
             "line 14 c -> https://example.com/c [title=C, visits=3, created=2024-02-01T12:00:00Z]",

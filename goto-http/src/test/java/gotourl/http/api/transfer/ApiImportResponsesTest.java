@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -87,6 +88,26 @@ class ApiImportResponsesTest {
         .ignoringFields("author", "authorName")
         .isEqualTo(from.get(LINKS + "/app").json());
     assertThat(to.get(LINKS + "/load").field("movedTo")).isEqualTo("app");
+  }
+
+  @Test
+  void theLinksOfAPrivateDomainStayPrivateElsewhereAndUnchangedHere() throws IOException {
+    ApiClient from = new ApiClient(first, secrets.of(Scope.ADMIN));
+    ApiClient to = new ApiClient(second, secrets.of(Scope.ADMIN));
+    from.post("{\"shortCode\": \"salaries\", \"longUrl\": \"https://example.org/\"}");
+    from.patch("/-/api/v1/domains/DEFAULT", "{\"private\": true}");
+    String page = JsonTree.write(from.get(LINKS).json());
+
+    for (ApiClient each : List.of(from, to)) {
+      each.send(
+          "POST",
+          "/-/api/v1/import?onConflict=replace",
+          page,
+          "Content-Type: application/octet-stream");
+    }
+
+    assertThat(to.get(LINKS + "/salaries").json()).containsEntry("private", true);
+    assertThat(from.get(LINKS + "/salaries").json()).containsEntry("private", false);
   }
 
   private static String lines(List<?> values) {

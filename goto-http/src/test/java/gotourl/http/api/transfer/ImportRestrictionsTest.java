@@ -29,7 +29,6 @@ class ImportRestrictionsTest {
   private static final String PLANS = "links/plans";
   private static final String KEEP = "onConflict=keep";
   private static final String REPLACE = "onConflict=replace";
-  private static final String PLAIN_ROW = "code,url\nplans,https://example.org/\n";
   private static final String WHOLE_ROW =
       "{\"shortCode\":\"plans\",\"longUrl\":\"https://example.org/\"}\n";
 
