@@ -87,6 +87,7 @@ final class ExportLine {
 
   private final List<InvalidRowException> ignored = new ArrayList<>();
   private final JsonParser in;
+  private final boolean isListed;
   private final RowPosition place;
   private final JsonValues values;
 
@@ -143,6 +144,7 @@ final class ExportLine {
 
   ExportLine(JsonParser in, RowPosition place) {
     this.in = in;
+    this.isListed = in.streamReadContext().getNestingDepth() > 1;
     this.place = place;
     this.values = new JsonValues(in);
   }
@@ -171,15 +173,6 @@ final class ExportLine {
           }
         }
       }
-    }
-  }
-
-  /**
-   * Makes an object in a JSON document state only its own fields, unless the API has written it.
-   */
-  void stateOwnFields() {
-    if (!seen.contains(VERSION) && !seen.contains(ExportNames.FIELDS)) {
-      stated = StatedFields.NONE.and(LinkField.ALL.stream().filter(this::states).toList());
     }
   }
 
@@ -441,6 +434,14 @@ final class ExportLine {
   }
 
   private SourceLink link() throws InvalidRowException {
+    // An object in a JSON list is no line of an export, so it is whole only if the API wrote it.
+    if (isListed && !seen.contains(VERSION) && !seen.contains(ExportNames.FIELDS)) {
+      stated =
+          stated
+              .withIsWhole(false)
+              .withFields(Set.of())
+              .and(LinkField.ALL.stream().filter(this::states).toList());
+    }
     // An API response has no row for the domain, so its links would be public on another server.
     if (domainOptions != null
         && Objects.equals(domainOptions.get(DomainOption.PRIVATE), true)

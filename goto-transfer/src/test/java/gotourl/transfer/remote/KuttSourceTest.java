@@ -14,6 +14,7 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Rows;
 import gotourl.transfer.model.SourceDomain;
 import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.StatedFields;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +98,7 @@ class KuttSourceTest {
             .with("domain_id", "null"));
 
     assertThat(Rows.links(rows()))
+        .map(link -> link.withStated(StatedFields.NONE))
         .containsExactly(
             SourceLink.of("abc", "https://example.org/?a=\"b\"")
                 .withNote("for the fair")
