@@ -30,6 +30,10 @@ class AuditCommandTest {
   private String errors = "";
 
   private List<String> run(String... words) {
+    return run(ExitCode.DONE, words);
+  }
+
+  private List<String> run(int exitCode, String... words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal =
@@ -40,7 +44,7 @@ class AuditCommandTest {
             InputStream.nullInputStream());
     int code = Main.run(terminal, Map.of(), words);
     errors = err.toString(StandardCharsets.UTF_8);
-    assertThat(code).as(errors).isEqualTo(ExitCode.DONE);
+    assertThat(code).as(errors).isEqualTo(exitCode);
     return out.toString(StandardCharsets.UTF_8).lines().toList();
   }
 
@@ -131,7 +135,7 @@ class AuditCommandTest {
         {"type":"audit","event":{"id":"ffff00000000000000000000","action":"a","actor":{"type":"cli","name":""},"changes":[],"details":{}}}
         {"type":"end","links":0}
         """);
-    run("import", path("rows"), "-file", path("data"));
+    run(ExitCode.FAILED, "import", path("rows"), "-file", path("data"));
     assertThat(errors).contains("the audit event is invalid", "its time is in the future");
     assertThat(actions("data")).containsExactly("domain.created");
   }
