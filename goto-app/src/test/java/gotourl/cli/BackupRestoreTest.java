@@ -229,11 +229,13 @@ class BackupRestoreTest {
   @Test
   void aRepeatedRestoreTellsItsLinksFromOthersWithTheSameCreationTime() throws Exception {
     String file =
-        "code,url,created\n"
-            + "a,https://example.org/a,2020-01-01\n"
-            + "b,https://example.org/b,2020-01-01\n"
-            + "c,https://example.org/c,2020-01-01\n"
-            + "d,https://example.org/d,2020-01-01\n";
+        """
+        code,url,created
+        a,https://example.org/a,2020-01-01
+        b,https://example.org/b,2020-01-01
+        c,https://example.org/c,2020-01-01
+        d,https://example.org/d,2020-01-01
+        """;
     try (CliTestServer server = new CliTestServer(dir)) {
       server.run("import", Files.writeString(dir.resolve("links.csv"), file).toString());
       backUp();

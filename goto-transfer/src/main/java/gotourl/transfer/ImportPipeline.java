@@ -257,7 +257,10 @@ final class ImportPipeline implements AutoCloseable {
   private void save(Saving saving) {
     LinkValidator.Valid link = saving.row.link();
     conflicts.renamedFrom(link.key()).ifPresent(this::settle);
-    int bytes = link.content().footprint() + Footprint.of(link.details().tags());
+    int bytes =
+        link.content().footprint()
+            + Footprint.of(link.details().tags())
+            + link.stated().cells().footprint();
     rows.add(List.of(conflicts.conflictKey(link.key())), bytes, saving);
     // Otherwise each garbage collection would copy MAX_ROWS rows, even if the disk keeps up. But
     // the row at which a conflict stops the import must not depend on the speed of the disk.

@@ -19,6 +19,8 @@ record LinkRow(RowPosition place, String code, LinkValidator.Valid link) {
   }
 
   int footprint() {
-    return link.content().footprint() + link.details().footprint();
+    return link.content().footprint()
+        + link.details().footprint()
+        + link.stated().cells().footprint();
   }
 }

@@ -24,7 +24,9 @@ import gotourl.link.Tags;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -369,7 +371,16 @@ public enum LinkField {
   }
 
   public @Nullable Object defaultValue() {
-    return get(LinkSettings.NONE, LinkMetadata.EMPTY);
+    return Defaults.VALUES.get(this);
+  }
+
+  /** Imports and exports compare every field of every link with its default. */
+  private static final class Defaults {
+    private static final Map<LinkField, @Nullable Object> VALUES = new EnumMap<>(LinkField.class);
+
+    static {
+      SIMPLE.forEach(field -> VALUES.put(field, field.get(LinkSettings.NONE, LinkMetadata.EMPTY)));
+    }
   }
 
   /** Returns the settings with this field updated. Has no effect if the field is not a setting. */

@@ -374,9 +374,10 @@ final class TableLink {
     ShortUrlText address = ShortUrlText.of(customUrls.isEmpty() ? shortUrl : customUrls.getFirst());
     String name = domain.isEmpty() && !isOurs ? host(given, address) : domain;
     String path = address.code();
-    if (isOurs && ownUrls.contains(shortUrl)) {
+    boolean hasDomain = header.indexes().containsKey(TableColumn.DOMAIN);
+    if (isOurs && !(hasDomain && path.equals(code)) && ownUrls.contains(shortUrl)) {
       path = Objects.requireNonNullElse(ownUrls.path().relativize("/" + path), path);
-      name = header.indexes().containsKey(TableColumn.DOMAIN) ? domain : address.host();
+      name = hasDomain ? domain : address.host();
     }
     code = withSecretKey(code(given.code(), path));
     metadata = isArchived ? metadata.withArchived(true) : metadata;

@@ -114,7 +114,11 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
     return code.equalsIgnoreCase("true") || code.equalsIgnoreCase("false");
   }
 
-  int footprint() {
-    return cells.isEmpty() ? 0 : Footprint.of(List.copyOf(cells.values()));
+  public int footprint() {
+    int bytes = 0;
+    for (String cell : cells.values()) {
+      bytes += cell.isEmpty() ? 0 : Footprint.of(cell);
+    }
+    return bytes;
   }
 }

@@ -45,7 +45,9 @@ public final class FieldValues {
   }
 
   public static boolean isDefault(LinkField field, LinkContent content) {
-    return isSame(field, content, BLANK);
+    return field.isSimple()
+        ? field.getUnlessDefault(content.settings(), content.metadata()) == null
+        : isSame(field, content, BLANK);
   }
 
   /** Returns {@code to} with the value that the field has in {@code from}. */
