@@ -19,6 +19,9 @@ public final class Footprint {
   }
 
   public static int of(List<String> texts) {
+    if (texts.isEmpty()) {
+      return 0; // Most lists are, and then need no iterator.
+    }
     int bytes = 0;
     for (String text : texts) {
       bytes += of(text);

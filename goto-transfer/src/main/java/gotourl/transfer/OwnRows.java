@@ -34,11 +34,13 @@ record OwnRows(ImportDomains domains, CodeImport codes, OnConflict onConflict) {
 
   /** Restores the aliases and previous codes that a spreadsheet has rewritten, such as 007. */
   SourceLink withExportedCodes(SourceLink row) {
+    if (!row.stated().cells().isOurs()) {
+      return row;
+    }
     List<String> movedTo = row.settings().movedTo().stream().toList();
     List<String> aliases = row.metadata().aliases();
     List<String> previous = row.origin().previousCodes();
-    if (!row.stated().cells().isOurs()
-        || (movedTo.isEmpty() && aliases.isEmpty() && previous.isEmpty())) {
+    if (movedTo.isEmpty() && aliases.isEmpty() && previous.isEmpty()) {
       return row;
     }
     Link record = find(row).map(CodeHolder::record).orElse(null);

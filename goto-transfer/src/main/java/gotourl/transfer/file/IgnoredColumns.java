@@ -85,8 +85,11 @@ final class IgnoredColumns {
 
   /** Notes the other cells of a link, and returns whether they could change its redirect. */
   boolean drop(TableRow row, TableHeader.Layout layout, TableLink link) {
-    Set<String> fields = new LinkedHashSet<>();
     rows++;
+    if (layout.ignored().isEmpty()) {
+      return false;
+    }
+    Set<String> fields = new LinkedHashSet<>();
     for (int index : layout.ignored()) {
       String value = row.url(index);
       String name = layout.header().name(index);

@@ -60,11 +60,13 @@ final class StatedCells {
 
   /** Notes a valid cell. An HTTP status does not say that a link is enabled. */
   void add(TableColumn column, String cell) {
-    isUnmarked |= cell.isBlank() && MARKS.contains(column);
     LinkField field = FIELDS.get(column);
-    if (field != null
-        && !(cell.isBlank() && NEED_A_VALUE.contains(field))
-        && !(column == TableColumn.STATUS && RedirectCells.isStatus(cell))) {
+    if (field == null || (column == TableColumn.STATUS && RedirectCells.isStatus(cell))) {
+      return;
+    }
+    if (NEED_A_VALUE.contains(field) && cell.isBlank()) {
+      isUnmarked |= MARKS.contains(column);
+    } else {
       fields.add(field);
     }
   }

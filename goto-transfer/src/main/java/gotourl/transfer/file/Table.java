@@ -55,8 +55,10 @@ interface Table extends Closeable {
   record TableRow(
       long line, List<String> cells, String damage, List<SheetCell> sheetCells, BitSet absent) {
 
+    private static final BitSet NONE_ABSENT = new BitSet(0);
+
     TableRow(long line, List<String> cells, String damage, List<SheetCell> sheetCells) {
-      this(line, cells, damage, sheetCells, new BitSet(0));
+      this(line, cells, damage, sheetCells, NONE_ABSENT);
     }
 
     TableRow(long line, List<String> cells, String damage) {

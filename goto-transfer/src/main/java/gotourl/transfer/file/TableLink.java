@@ -435,6 +435,9 @@ final class TableLink {
    */
   private List<SourceName> otherNames(
       ShortUrlText given, List<String> customUrls, String host, String linkDomain) {
+    if (customUrls.isEmpty() && (isOurs || metadata.aliases().isEmpty())) {
+      return List.of();
+    }
     List<ShortUrlText> others = new ArrayList<>();
     if (!customUrls.isEmpty()) {
       others.add(shortUrl.isEmpty() ? given : ShortUrlText.of(shortUrl));
@@ -446,9 +449,6 @@ final class TableLink {
           .flatMap(item -> Stream.of(item.split(" ")))
           .map(ShortUrlText::ofCode)
           .forEach(others::add);
-    }
-    if (others.isEmpty()) {
-      return List.of();
     }
     SourceName own = new SourceName(code, linkDomain);
     return others.stream()

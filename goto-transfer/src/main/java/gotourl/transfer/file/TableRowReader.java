@@ -8,7 +8,6 @@ import gotourl.transfer.file.TableHeader.Layout;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.Diagnostic.Code;
-import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
@@ -99,7 +98,7 @@ final class TableRowReader {
 
   void read(TableRow row, Layout layout, Optional<DateOrder> dates) {
     TableHeader head = layout.header();
-    layout.cells().forEach(cell -> ignored.use(cell.getValue()));
+    use(layout);
     if (row.isDamaged() && (row.isMalformed() || hasInvalidBytes(row, layout))) {
       pending.add(new Row.Unreadable(row.place(), row.damage()));
       return;
@@ -125,7 +124,7 @@ final class TableRowReader {
       if (link.code.isEmpty() && link.shortUrl.isEmpty() && !(hasCodes && head.hasHeader())) {
         link.code = TargetCode.of(link.taggedTarget());
       }
-      link.exported = exportedCells(row, layout, link);
+      link.exported = StatedCells.exported(row, exportedColumns, link, options.zone());
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
       if (isShlink) {
         built =
@@ -171,12 +170,13 @@ final class TableRowReader {
     }
   }
 
-  private ExportedCells exportedCells(TableRow row, Layout layout, TableLink link) {
-    if (!layout.equals(lastLayout)) {
+  @SuppressWarnings("ReferenceEquality") // Equal layouts are nearly always the same object.
+  private void use(Layout layout) {
+    if (layout != lastLayout) {
       lastLayout = layout;
+      layout.cells().forEach(cell -> ignored.use(cell.getValue()));
       exportedColumns = StatedCells.exportedColumns(layout);
     }
-    return StatedCells.exported(row, exportedColumns, link, options.zone());
   }
 
   /** Works like {@link #readCell}, but passes over a value that the existing link may have. */

@@ -115,6 +115,9 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
   }
 
   public int footprint() {
+    if (cells.isEmpty()) {
+      return 0;
+    }
     int bytes = 0;
     for (String cell : cells.values()) {
       bytes += cell.isEmpty() ? 0 : Footprint.of(cell);
