@@ -37,7 +37,7 @@ const FORMATS = {
 };
 
 /** @returns {Change} */
-function changeOf(/** @type {string[]} */ [field = '', before = '', after = '']) {
+function changeOf(/** @type {{ field: string, from: string, to: string }} */ { field, from: before, to: after }) {
   const { turnedOn, turnedOff } = fieldTexts(field);
   if (turnedOn && turnedOff) {
     return { label: after === 'true' ? turnedOn : turnedOff };
@@ -51,15 +51,13 @@ function changeOf(/** @type {string[]} */ [field = '', before = '', after = ''])
   return { label: nameOf(field), values: isAlike ? [before, after] : [format(before), format(after)] };
 }
 
-export const hasChangedFields = (/** @type {Api.JobRow} */ { code }) => code === 'changed-fields';
+export const hasChangedFields = (/** @type {Api.JobRow} */ { changes }) => changes !== undefined;
 
-/** The values of such a row are triples of a field, its old value and its new value. */
-const changesOf = (/** @type {Api.JobRow} */ { values = [] }) =>
-  Array.from({ length: values.length / 3 }, (_, index) => changeOf(values.slice(3 * index, 3 * index + 3)));
+const changesOf = (/** @type {Api.JobRow} */ { changes = [] }) => changes.map(changeOf);
 
 /** Loads the names of users if a row changes an owner. Users beyond the first hundred are shown by their IDs. */
 export async function loadOwnerNames(/** @type {Api.JobRow[]} */ rows) {
-  if (rows.some((row) => hasChangedFields(row) && row.values?.includes('owner'))) {
+  if (rows.some((row) => row.changes?.some(({ field }) => field === 'owner'))) {
     const { owners } = await get('owners', { limit: 100 });
     owners.forEach(({ owner, name }) => ownerNames.set(owner, name));
   }

@@ -9,6 +9,7 @@ import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.RowReport.RowLink;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,15 @@ public record JobReportLine(
           .optional("changed", JsonType.FLAG, link -> link.isChanged() ? true : null)
           .doc("True if the link redirects differently than in the source.");
 
+  private static final JsonObject<List<String>> CHANGE =
+      new JsonObject<List<String>>()
+          .field("field", TEXT, List::getFirst)
+          .doc("The name of the link's field, or binned for being in the trash.")
+          .field("from", TEXT, change -> change.get(1))
+          .doc("The old value, spelled as in the CSV export. Rules have one line each.")
+          .field("to", TEXT, List::getLast)
+          .doc("The new value.");
+
   public static final JsonObject<JobReportLine> JSON =
       new JsonObject<JobReportLine>()
           .optional("row", TEXT, line -> unlessEmpty(line.position))
@@ -51,14 +61,22 @@ public record JobReportLine(
           .doc("The short code in the source.")
           .optional("outcome", JsonType.oneOf(OUTCOMES, Outcome::word), JobReportLine::outcome)
           .field("words", TEXT, JobReportLine::message)
-          .optional("code", TEXT, line -> unlessEmpty(line.diagnostic.code().word()))
+          .optional(
+              "code",
+              TEXT,
+              line -> line.hasChanges() ? null : unlessEmpty(line.diagnostic.code().word()))
           .doc(
               "Identifies a common message, such as invalid-url or second-code. Codes never change, but later versions may add more.")
           .optional(
               "values",
               TEXT.list(),
-              line -> line.diagnostic.values().isEmpty() ? null : line.diagnostic.values())
+              line ->
+                  (line.hasChanges() || line.diagnostic.values().isEmpty())
+                      ? null
+                      : line.diagnostic.values())
           .doc("The parts of the source that the code refers to, such as the invalid URL.")
+          .optional("changes", CHANGE.list(), line -> line.hasChanges() ? line.changes() : null)
+          .doc("The fields that a row of an import changes in an existing link.")
           .optional("link", LINK, JobReportLine::link)
           .doc("The link in a valid row of an import.")
           .optional(
@@ -79,6 +97,14 @@ public record JobReportLine(
 
   JobReportLine(String shortCode, @Nullable Outcome outcome, String message) {
     this("", shortCode, outcome, message, Diagnostic.NONE, null);
+  }
+
+  private boolean hasChanges() {
+    return diagnostic.code() == Diagnostic.Code.CHANGED_FIELDS;
+  }
+
+  private List<List<String>> changes() {
+    return diagnostic.values().stream().gather(Gatherers.windowFixed(3)).toList();
   }
 
   int estimatedBytes() {

@@ -104,9 +104,12 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
       // Without its neighbors, "state" is read as another product's status.
       case ENABLED ->
           (showsValue || !cells.has(field)) && cells.shows(LinkField.STATE, state.label());
-      // The exported row of an alias or previous code does not have these texts of its link.
+      // This may be the row of an alias, which does not have these texts of its link.
       case TITLE, NOTE ->
-          showsValue || (!row.sourceKey().equals(link.key()) && cells.shows(field, ""));
+          showsValue
+              || (!row.sourceKey().equals(link.key())
+                  && !cells.has(LinkField.MOVED_TO)
+                  && cells.shows(field, ""));
       default -> showsValue;
     };
   }

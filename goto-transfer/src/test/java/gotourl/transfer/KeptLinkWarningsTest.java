@@ -90,7 +90,7 @@ class KeptLinkWarningsTest {
         .map(JsonTree::object)
         .map(line ->
             (line.getOrDefault("outcome", "")
-                    + (line.containsKey("code") && !"replaced".equals(line.get("outcome"))
+                    + (line.containsKey("code")
                         ? " " + line.get("code") + " " + line.get("values")
                         : ""))
                 .strip())

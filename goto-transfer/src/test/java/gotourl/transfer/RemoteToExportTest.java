@@ -104,7 +104,7 @@ class RemoteToExportTest {
     server.load(OnConflict.KEEP, "code,url,title,note,enabled\na,https://example.org/,T,N,false\n");
 
     assertThat(server.load(OnConflict.REPLACE, rows.toString(UTF_8)))
-        .containsExactly("replaced changed-fields [title, T, , forwardQuery, false, true]");
+        .containsExactly("replaced [title, T, , forwardQuery, false, true]");
   }
 
   @Test

@@ -129,9 +129,20 @@ final class RoundTrips {
                     + " "
                     + line.getOrDefault("code", "")
                     + " "
-                    + line.getOrDefault("values", ""))
+                    + line.getOrDefault("values", "")
+                    + changes(line))
+                .replaceFirst("  ", " ")
                 .strip())
         .toList();
+  }
+
+  private static String changes(Map<String, ?> line) {
+    return line.get("changes") instanceof List<?> changes
+        ? changes.stream()
+            .flatMap(change -> ((Map<?, ?>) change).values().stream())
+            .toList()
+            .toString()
+        : "";
   }
 
   String report(ImportOptions options, boolean allRows, String file) throws Exception {

@@ -39,8 +39,7 @@ class StatedFieldsTest {
   private static final Optional<PasswordHash> PASSWORD =
       Optional.of(new PasswordHash("pbkdf2-sha256$1$" + "a".repeat(22) + "$" + "b".repeat(43)));
 
-  private static final String NEW_TARGET =
-      "replaced changed-fields [longUrl, http://a/, http://b/]";
+  private static final String NEW_TARGET = "replaced [longUrl, http://a/, http://b/]";
 
   private final AtomicLong millis = new AtomicLong(1_700_000_000_000L);
   private final InstantSource clock = () -> Instant.ofEpochMilli(millis.addAndGet(1_001));
@@ -89,10 +88,9 @@ class StatedFieldsTest {
   @Test
   void anEmptyCellOrANullClearsItsField() throws Exception {
     assertThat(server.load(REPLACE, "code,url,title,tags,owner\nboard,http://a/,,,\n"))
-        .containsExactly(
-            "replaced changed-fields [title, =Board, , tags, a|b, , owner, group:staff, ]");
+        .containsExactly("replaced [title, =Board, , tags, a|b, , owner, group:staff, ]");
     assertThat(server.load(REPLACE, "[{\"slug\":\"board\",\"url\":\"http://a/\",\"note\":null}]"))
-        .containsExactly("replaced changed-fields [note, N, ]");
+        .containsExactly("replaced [note, N, ]");
   }
 
   @Test
@@ -104,7 +102,7 @@ class StatedFieldsTest {
   @Test
   void aRedirectListStatesOnlyWhatItsFormatHas() throws Exception {
     assertThat(server.load(REPLACE, "/board http://a/ 301\n"))
-        .containsExactly("replaced changed-fields [redirectStatus, 307, 301]");
+        .containsExactly("replaced [redirectStatus, 307, 301]");
   }
 
   @Test
@@ -122,7 +120,7 @@ class StatedFieldsTest {
 
     assertThat(server.load(UPDATE, "code,url\nsale,http://b/\n")).containsExactly(NEW_TARGET);
     assertThat(server.load(UPDATE, "code,url,title\nsale,http://b/,Two\n"))
-        .containsExactly("replaced changed-fields [title, One, Two]");
+        .containsExactly("replaced [title, One, Two]");
   }
 
   @Test
@@ -202,7 +200,7 @@ class StatedFieldsTest {
     server.load(KEEP, file.replace(';', '\n').replace("VALUE", "\"2024-01-01\""));
 
     assertThat(server.load(UPDATE, file.replace(';', '\n').replace("VALUE", empty) + "\n"))
-        .contains("replaced changed-fields [enabled, false, true]");
+        .contains("replaced [enabled, false, true]");
   }
 
   @Test

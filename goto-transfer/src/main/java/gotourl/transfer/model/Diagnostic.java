@@ -66,7 +66,7 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     DELETED_LINK,
     /** The value is the new short code. */
     RENAMED,
-    /** The values are the name, the old value and the new value of each changed field. */
+    /** The values are each changed field with its old and new value. The API lists them instead. */
     CHANGED_FIELDS,
 
     // Warnings.
