@@ -83,7 +83,8 @@ public abstract class CsvRoundTripContract {
     }
     Map<LinkKey, LinkContent> expected = new HashMap<>();
     for (int i = 0; i < keys.size(); i++) {
-      expected.put(keys.get(i), edit(sheet.rows().get(i), before.get(keys.get(i)), random));
+      LinkContent link = server.link(keys.get(i)).content().withoutAuthor();
+      expected.put(keys.get(i), edit(sheet.rows().get(i), link, random));
     }
 
     assertThat(server.replace(sheet)).noneMatch(it -> it.startsWith("refused"));

@@ -121,11 +121,13 @@ class ImportedTotalsTest {
   /** Returns a link with a total, after some of the visits that it includes. */
   private static String withVisits(int listed, int total) {
     String visit = "{'type':'visit','shortCode':'docs','time':'2025-01-0%dT10:00:00Z'}\n";
-    String link = "{'type':'link','shortCode':'docs','longUrl':'http://a/','importedVisits':%d}\n";
+    String link =
+        "{'type':'link','shortCode':'docs','longUrl':'http://a/','importedVisits':%d}\n"
+            .formatted(total);
     return (IntStream.rangeClosed(1, listed)
                 .mapToObj(visit::formatted)
                 .collect(Collectors.joining())
-            + link.formatted(total))
+            + link)
         .replace('\'', '"');
   }
 }

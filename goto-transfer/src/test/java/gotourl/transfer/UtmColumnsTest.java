@@ -161,10 +161,11 @@ class UtmColumnsTest {
         "#####"
       })
   void aSpreadsheetsErrorChangesNothing(String error) throws IOException {
-    String file = "code,url,utm_source\na,http://t/,%s\nb,http://t/?utm_source=x,%1$s\n";
+    String file =
+        "code,url,utm_source\na,http://t/,%s\nb,http://t/?utm_source=x,%1$s\n".formatted(error);
 
     for (String columns : List.of("", "3=utmSource")) {
-      assertThat(load(file.formatted(error), columns).redirects())
+      assertThat(load(file, columns).redirects())
           .containsExactly("a http://t/", "b http://t/?utm_source=x");
     }
   }

@@ -211,9 +211,10 @@ class JsonTableTest {
           """)
   void readsTheFieldsThatOnlyGotosApiHas(String fields, String details) throws IOException {
     String link =
-        "{'shortCode': 'a', 'longUrl': 'https://a.test/', 'version': 2, 'state': 'active', %s}";
+        "{'shortCode': 'a', 'longUrl': 'https://a.test/', 'version': 2, 'state': 'active', %s}"
+            .formatted(fields);
 
-    assertThat(AnyFile.rows(link.formatted(fields).replace('\'', '"')))
+    assertThat(AnyFile.rows(link.replace('\'', '"')))
         .containsExactly("line 1 a -> https://a.test/ [" + details + "]");
   }
 
