@@ -27,6 +27,7 @@ public final class StoreMaintenance {
   private final SecondaryIndexBuilder indexing;
   private final Maintenance.Task compaction = this::compact;
   private final Maintenance maintenance;
+  private volatile boolean isServer;
   private volatile BooleanSupplier isCompactionPostponed = () -> false;
 
   StoreMaintenance(
@@ -50,7 +51,7 @@ public final class StoreMaintenance {
                 compaction,
                 checkpointing,
                 indexing,
-                links.summaries()::warmUp,
+                this::warmUpSummaries,
                 timeline));
   }
 
@@ -63,11 +64,18 @@ public final class StoreMaintenance {
   }
 
   /**
-   * Makes the store erase expired history regularly. Only a server calls this, because a command
-   * may have been started without the server's history settings.
+   * Starts the work that only a server needs. It erases expired history, whose settings a command
+   * may lack, and prepares the summaries for lists, which an import would never read.
    */
-  public void enableSweeps() {
+  public void enableServerTasks() {
+    isServer = true;
     compactor.sweep().enable();
+  }
+
+  private void warmUpSummaries() {
+    if (isServer) {
+      links.summaries().warmUp();
+    }
   }
 
   /** Leaves the segments as they are while a condition holds, unless a purge is pending. */
