@@ -352,6 +352,16 @@ class StatedFieldsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"007,a b", "007,7 a", "mar1,a1 b2", "true,a b"})
+  void severalAliasesAreNoSpellingOfOne(String alias, String edited) throws Exception {
+    server.replace(server.sheet().set("board", "aliases", alias));
+
+    server.replace(server.sheet().set("board", "aliases", edited));
+
+    assertThat(board().metadata().aliases()).contains(edited.split(" "));
+  }
+
   @Test
   void aDryRunListsEachChangeWithBothValues() throws Exception {
     ImportOptions options = ImportOptions.DEFAULT.onConflict(REPLACE).dry();

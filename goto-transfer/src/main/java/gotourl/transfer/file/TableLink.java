@@ -372,12 +372,11 @@ final class TableLink {
     ShortUrlText given = isOurs ? new ShortUrlText("", code) : ShortUrlText.ofCode(code);
     List<String> customUrls = customUrl.isEmpty() ? List.of() : TagCell.parse(customUrl, false);
     ShortUrlText address = ShortUrlText.of(customUrls.isEmpty() ? shortUrl : customUrls.getFirst());
-    String name = domain.isEmpty() && !isOurs ? host(given, address) : domain;
     String path = address.code();
     boolean hasDomain = header.indexes().containsKey(TableColumn.DOMAIN);
+    String name = domain.isEmpty() && !(isOurs && hasDomain) ? host(given, address) : domain;
     if (isOurs && !(hasDomain && path.equals(code)) && ownUrls.contains(shortUrl)) {
       path = Objects.requireNonNullElse(ownUrls.path().relativize("/" + path), path);
-      name = hasDomain ? domain : address.host();
     }
     code = withSecretKey(code(given.code(), path));
     metadata = isArchived ? metadata.withArchived(true) : metadata;

@@ -31,6 +31,9 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
           "(?i)\\d[-\\d./]*(?:e-?\\d+)?|true|false"
               + "|(?=.*\\d)[-\\d]*(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[-\\d]*");
 
+  /** Finds the day or year of a date that has several words, unlike a list of codes. */
+  private static final Pattern NUMBER_AS_WORD = Pattern.compile("(?:^| )\\d[-\\d./,:]*(?: |$)");
+
   public boolean has(LinkField field) {
     return cells.containsKey(field);
   }
@@ -106,7 +109,9 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
       return SourceValue.count(code) == SourceValue.count(cell);
     } catch (InvalidRowException notBothCounts) {
       // No other code is a spelling, unless it is one of a boolean or a date, too.
-      return !cell.matches("[\\w-]+") || VALUE.matcher(cell).matches() || isFlag(code);
+      return cell.contains(" ")
+          ? !code.matches("\\d+") && NUMBER_AS_WORD.matcher(cell).find()
+          : !cell.matches("[\\w-]+") || VALUE.matcher(cell).matches() || isFlag(code);
     }
   }
 

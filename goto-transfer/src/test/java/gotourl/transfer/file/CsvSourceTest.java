@@ -147,6 +147,12 @@ class CsvSourceTest {
   }
 
   @Test
+  void anExportWithoutItsDomainColumnHasTheDomainOfItsShortUrl() throws IOException {
+    assertThat(rows("shortUrl,longUrl,enabled,state\nhttps://s.example/a,http://x/,true,active\n"))
+        .containsExactly("line 2 a -> http://x/ [domain=s.example]");
+  }
+
+  @Test
   void theShortUrlWinsOverAConflictingCode() throws IOException {
     assertThat(
             rows(
