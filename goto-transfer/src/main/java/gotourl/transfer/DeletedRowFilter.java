@@ -70,7 +70,7 @@ final class DeletedRowFilter implements AutoCloseable {
     return isDeleted;
   }
 
-  /** Saves a row without those of its other codes that were deleted. */
+  /** Saves a row without its deleted aliases and previous codes. */
   void save(RowPosition place, SourceLink source, Valid row) {
     RowLink alias = row.details().asAliasOf(row.key().code());
     List<SourceName> names = new ArrayList<>();

@@ -16,7 +16,6 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -170,7 +169,12 @@ final class FieldChecksums {
 
   static int[] of(LinkContent content) {
     int[] checksums = new int[FIELDS.size()];
-    Arrays.setAll(checksums, i -> checksum(text(FIELDS.get(i), content)));
+    boolean hasSettings = !content.settings().equals(LinkSettings.NONE);
+    for (int i = 0; i < checksums.length; i++) {
+      if (hasSettings || !FIELDS.get(i).isSetting()) {
+        checksums[i] = checksum(text(FIELDS.get(i), content));
+      }
+    }
     return checksums;
   }
 

@@ -75,7 +75,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
         conflicts.add(LinkField.STATE);
       }
     }
-    Set<LinkField> unsettled = EnumSet.copyOf(FIELDS);
+    Set<LinkField> unsettled = EnumSet.allOf(LinkField.class);
     unsettled.removeAll(overlay.taken());
     unsettled.addAll(conflicts);
     // A total only shrinks when some of its visits are imported as clicks.
@@ -132,7 +132,11 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     }
     int[] next = FieldChecksums.of(baseline(row));
     next[RULES] = rules;
-    unsettled.stream().map(FIELDS::indexOf).forEach(i -> next[i] = base[i]);
+    for (int i = 0; i < next.length; i++) {
+      if (unsettled.contains(FIELDS.get(i))) {
+        next[i] = base[i];
+      }
+    }
     return FieldChecksums.baseline(baseline(row), next);
   }
 

@@ -167,8 +167,8 @@ final class ReplacementPlanner {
     ImportBaseline baseline = existing.metadata().baseline();
     boolean saves =
         !isUnchanged
-            || (FieldChecksums.hasValues(baseline)
-                && !baseline.equals(content.metadata().baseline()));
+            || (!baseline.equals(content.metadata().baseline())
+                && FieldChecksums.hasValues(baseline));
     List<AccessWarning> lost = access.ofReplacing(existing, content.settings());
     return new Plan(Optional.of(content).filter(_ -> saves), done.with(lost));
   }

@@ -48,6 +48,7 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
     LinkContent content = row.content().keepingCodesOf(link);
     Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
     List<LinkField> guarded = new ArrayList<>();
+    boolean hasSameSettings = content.settings().equals(own.settings());
     for (LinkField field : FieldChecksums.FIELDS) {
       if (stated.states(field, row.content())
           || (field == LinkField.ENABLED
@@ -55,7 +56,7 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
               && FieldChecksums.wasSet(own.metadata().baseline(), field))) {
         taken.add(field);
       }
-      if (FieldValues.isSame(field, content, own)) {
+      if ((hasSameSettings && field.isSetting()) || FieldValues.isSame(field, content, own)) {
         continue;
       }
       if (taken.contains(field)

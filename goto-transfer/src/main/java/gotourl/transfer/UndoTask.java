@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -223,11 +224,7 @@ final class UndoTask implements BatchSaver.Stoppable {
    * Returns the last versions that the job has saved, as far as they are stored, by link number.
    */
   private Map<Long, Link> asLeft(List<Changed> links) throws IOException {
-    Map<LinkKey, Integer> wanted = new HashMap<>();
-    links.forEach(each -> wanted.put(each.key(), each.last()));
-    Map<Long, Link> versions = new HashMap<>();
-    BlockingReads.page(() -> search(wanted)).links().forEach(it -> versions.put(it.number(), it));
-    return versions;
+    return byNumber(versions(links, Changed::last));
   }
 
   /** A later import that has only noted more past visits creates a version, but is no edit. */
@@ -273,27 +270,31 @@ final class UndoTask implements BatchSaver.Stoppable {
    * versions are too large for one query, in which case the caller splits the batch.
    */
   private Optional<Map<Long, Link>> before(List<Changed> links) throws IOException {
+    List<Changed> replaced = links.stream().filter(each -> !each.isNew()).toList();
+    if (replaced.isEmpty()) {
+      return Optional.of(Map.of());
+    }
+    return Optional.of(versions(replaced, each -> each.first() - 1))
+        .filter(page -> !page.hasReached(LinkStore.MAX_VERSIONS_BYTES))
+        .map(UndoTask::byNumber);
+  }
+
+  private LinkStore.Page versions(List<Changed> links, ToIntFunction<Changed> version)
+      throws IOException {
     Map<LinkKey, Integer> wanted = new HashMap<>();
-    for (Changed each : links) {
-      if (!each.isNew()) {
-        wanted.put(each.key(), each.first() - 1);
-      }
-    }
-    Map<Long, Link> before = new HashMap<>();
-    if (wanted.isEmpty()) {
-      return Optional.of(before);
-    }
+    links.forEach(each -> wanted.put(each.key(), version.applyAsInt(each)));
     try {
-      LinkStore.Page page = BlockingReads.page(() -> search(wanted));
-      if (page.hasReached(LinkStore.MAX_VERSIONS_BYTES)) {
-        return Optional.empty();
-      }
-      page.links().forEach(link -> before.put(link.number(), link));
+      return BlockingReads.page(() -> search(wanted));
     } catch (IOException e) {
       throwIfCancelled();
       throw e;
     }
-    return Optional.of(before);
+  }
+
+  private static Map<Long, Link> byNumber(LinkStore.Page page) {
+    Map<Long, Link> versions = new HashMap<>();
+    page.links().forEach(link -> versions.put(link.number(), link));
+    return versions;
   }
 
   private PendingPage search(Map<LinkKey, Integer> wanted) {

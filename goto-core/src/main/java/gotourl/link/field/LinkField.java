@@ -351,6 +351,11 @@ public enum LinkField {
     return accessor != null;
   }
 
+  /** Returns whether the field is simple and belongs to {@link LinkSettings}. */
+  public boolean isSetting() {
+    return accessor != null && accessor.defaults() instanceof LinkSettings;
+  }
+
   /**
    * Returns whether API responses omit the field while it has its default. This holds for every
    * simple field after {@link #PRIVATE}, so a new field changes no response until it is used.

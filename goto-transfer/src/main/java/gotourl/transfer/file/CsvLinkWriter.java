@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * CsvSource} can read the file back, even if a spreadsheet has reordered its columns.
  *
  * <p>Redirect rules and passwords are not exported. Their columns only show whether a link has
- * them. An import keeps those of the existing link, and otherwise rejects the row, because the
- * imported link would redirect elsewhere or be unprotected.
+ * them. An import keeps the existing link's rules and password, and otherwise rejects the row,
+ * because the imported link would redirect elsewhere or be unprotected.
  *
  * <p>The click total is empty for an alias or a previous code, whose clicks count for its link.
  */

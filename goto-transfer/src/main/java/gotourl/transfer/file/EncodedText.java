@@ -99,16 +99,18 @@ final class EncodedText {
     @Override
     public int read(char[] chars, int from, int length) throws IOException {
       int count = in.read(chars, from, length);
+      char before = previous;
       for (int i = from; i < from + count; i++) {
         char c = chars[i];
-        if (c == '\r' || (c == '\n' && previous != '\r')) {
-          line++;
-        } else if (c == INVALID && !Character.isHighSurrogate(previous)) {
+        if (c <= '\r') {
+          line += c == '\r' || (c == '\n' && before != '\r') ? 1 : 0;
+        } else if (c == INVALID && !Character.isHighSurrogate(before)) {
           chars[i] = REPLACEMENT;
           invalidLine = invalidLine == 0 ? line : invalidLine;
         }
-        previous = c;
+        before = c;
       }
+      previous = before;
       return count;
     }
   }

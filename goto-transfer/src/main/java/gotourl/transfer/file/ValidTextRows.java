@@ -77,7 +77,7 @@ final class ValidTextRows implements Source {
     return line < text.invalidLine() && held.size() < MAX_HELD && !hasInvalidText(row);
   }
 
-  /** A link can have text from a later line, such as that of another rule for the same code. */
+  /** A link can have text from a later line, such as another rule for the same code. */
   private static boolean hasInvalidText(Row row) {
     return row instanceof Row.Read read && REPLACED.matcher(read.link().toString()).find();
   }
