@@ -42,7 +42,7 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
     LinkContent source = overlay.content();
     int[] base = base(row, link, overlay.age());
     int[] ours = FieldChecksums.of(link.content());
-    int[] theirs = FieldChecksums.of(source);
+    int[] theirs = source.equals(link.content()) ? ours.clone() : FieldChecksums.of(source);
     // Shlink's rules have not changed just because Goto reads them better. Goto's own rows have a
     // number.
     if (!source.settings().rules().isEmpty()

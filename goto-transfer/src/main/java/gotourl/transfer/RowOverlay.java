@@ -46,16 +46,14 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
     RowAge age = RowAge.of(stated, link);
     LinkContent own = link.content();
     LinkContent content = row.content().keepingCodesOf(link);
-    Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
+    Set<LinkField> taken = stated.among(FieldChecksums.FIELDS, row.content());
+    if (stated.isUnmarked()
+        && FieldChecksums.wasSet(own.metadata().baseline(), LinkField.ENABLED)) {
+      taken.add(LinkField.ENABLED);
+    }
     List<LinkField> guarded = new ArrayList<>();
     boolean hasSameSettings = content.settings().equals(own.settings());
     for (LinkField field : FieldChecksums.FIELDS) {
-      if (stated.states(field, row.content())
-          || (field == LinkField.ENABLED
-              && stated.isUnmarked()
-              && FieldChecksums.wasSet(own.metadata().baseline(), field))) {
-        taken.add(field);
-      }
       if ((hasSameSettings && field.isSetting()) || FieldValues.isSame(field, content, own)) {
         continue;
       }

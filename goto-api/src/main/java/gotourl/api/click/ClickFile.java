@@ -49,8 +49,7 @@ enum ClickFile {
   }
 
   ApiResponse head() {
-    return ApiResponse.streamed(200, type)
-        .with("Content-Disposition", "attachment; filename=\"goto-clicks." + ending + "\"");
+    return ApiResponse.download(type, "goto-clicks." + ending);
   }
 
   /** Writes all clicks that match the filter, grouped by link as they are in the store. */

@@ -42,9 +42,7 @@ final class ExportResource {
   }
 
   private static ApiResponse head(ExportOptions options) {
-    return ApiResponse.streamed(200, options.format().type())
-        .with(
-            "Content-Disposition", "attachment; filename=\"" + options.format().fileName() + "\"");
+    return ApiResponse.download(options.format().type(), options.format().fileName());
   }
 
   void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {

@@ -40,11 +40,7 @@ final class LinksCsvResource {
         selected.read(stream, SELECTION, new ArrayList<>()),
         link ->
             access.links().withCodes(link).records().forEach(code -> numbers.add(code.number())));
-    ApiResponse head =
-        ApiResponse.streamed(200, ExportFormat.CSV.type())
-            .with(
-                "Content-Disposition",
-                "attachment; filename=\"" + ExportFormat.CSV.fileName() + "\"");
+    ApiResponse head = ApiResponse.download(ExportFormat.CSV.type(), ExportFormat.CSV.fileName());
     access.jobs().exporting(transfer).selectionAsCsv(stream.begin(head), numbers);
   }
 }

@@ -86,8 +86,7 @@ final class QrArchiveResource {
   }
 
   private static ApiResponse head() {
-    return ApiResponse.streamed(200, QrArchive.CONTENT_TYPE)
-        .with("Content-Disposition", "attachment; filename=\"qr-codes.zip\"");
+    return ApiResponse.download(QrArchive.CONTENT_TYPE, "qr-codes.zip");
   }
 
   private List<Entry> find(CallerAccess access, List<LinkName> names, boolean hasTitles)

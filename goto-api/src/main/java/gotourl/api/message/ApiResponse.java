@@ -43,6 +43,12 @@ public record ApiResponse(int status, List<Field> fields, byte[] body) {
     return new ApiResponse(status, List.of(new Field("Content-Type", type)), NO_BODY).uncached();
   }
 
+  /** Creates the head of a streamed file that a browser saves under this ASCII name. */
+  public static ApiResponse download(String type, String fileName) {
+    return streamed(200, type)
+        .with("Content-Disposition", "attachment; filename=\"" + fileName + "\"");
+  }
+
   public static ApiResponse empty(int status) {
     return new ApiResponse(status, List.of(), NO_BODY);
   }

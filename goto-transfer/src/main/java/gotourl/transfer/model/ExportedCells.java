@@ -83,7 +83,7 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
   /** Returns the link's aliases that the row's cell of aliases omits. */
   public List<String> omitted(List<String> aliases) {
     String cell = cells.get(LinkField.ALIASES);
-    if (cell == null) {
+    if (cell == null || aliases.isEmpty()) {
       return List.of();
     }
     List<String> listed =

@@ -1,6 +1,7 @@
 package gotourl.transfer.model;
 
 import gotourl.link.LinkContent;
+import gotourl.link.LinkSettings;
 import gotourl.link.field.LinkField;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -82,12 +83,26 @@ public record StatedFields(
         && (fields.contains(field) || !FieldValues.isDefault(field, row));
   }
 
+  /** Returns the candidates that a row with this content {@linkplain #states states}. */
+  public Set<LinkField> among(List<LinkField> candidates, LinkContent row) {
+    Set<LinkField> stated = EnumSet.noneOf(LinkField.class);
+    boolean hasSettings = !row.settings().equals(LinkSettings.NONE);
+    for (LinkField field : candidates) {
+      if ((hasSettings || !field.isSetting() || fields.contains(field)) && states(field, row)) {
+        stated.add(field);
+      }
+    }
+    return stated;
+  }
+
   /** Returns the reason for rejecting the row, unless the link has all withheld values. */
   public Optional<InvalidRowException> lackedBy(LinkContent link) {
-    return withheld.entrySet().stream()
-        .filter(each -> !hasWithheld(link, each.getKey()))
-        .map(Map.Entry::getValue)
-        .findFirst();
+    for (Map.Entry<LinkField, InvalidRowException> each : withheld.entrySet()) {
+      if (!hasWithheld(link, each.getKey())) {
+        return Optional.of(each.getValue());
+      }
+    }
+    return Optional.empty();
   }
 
   /** A date is withheld if its cell is ambiguous, and one reading of it must be the link's. */
