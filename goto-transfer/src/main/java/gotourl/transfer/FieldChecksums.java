@@ -17,6 +17,7 @@ import gotourl.link.rule.Rules;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -193,12 +194,12 @@ final class FieldChecksums {
       case STATE -> settings.trashed() ? "true" : "";
       case RULES -> text(settings.rules().texts(), MAIN_LANGUAGE);
       case PASSWORD -> settings.password().map(PasswordHash::text).orElse("");
-      default ->
-          switch (field.getUnlessDefault(settings, metadata)) {
-            case null -> "";
-            case Instant time -> Long.toString(time.toEpochMilli());
-            case Object value -> value.toString();
-          };
+      default -> {
+        Object value = field.getUnlessDefault(settings, metadata);
+        yield value instanceof Instant time
+            ? Long.toString(time.toEpochMilli())
+            : Objects.toString(value, "");
+      }
     };
   }
 

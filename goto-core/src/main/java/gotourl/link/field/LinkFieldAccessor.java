@@ -39,12 +39,14 @@ record LinkFieldAccessor<R, V>(R defaults, Function<R, V> getter, BiFunction<R, 
   @SuppressWarnings("unchecked") // The class of defaults is R, and it selects the record.
   @Nullable Object get(LinkSettings settings, LinkMetadata metadata, ValueType type) {
     Object stored = getter.apply((R) (defaults instanceof LinkSettings ? settings : metadata));
-    return switch (stored) {
-      case Optional<?> optional -> optional.orElse(null);
-      case Number number -> number.longValue() < type.min() ? null : number.longValue();
-      case String text -> text.isEmpty() ? null : text;
-      default -> stored;
-    };
+    // A pattern switch takes several times as long, and imports read every field of every link.
+    if (stored instanceof Optional<?> optional) {
+      return optional.orElse(null);
+    }
+    if (stored instanceof Number number) {
+      return number.longValue() < type.min() ? null : number.longValue();
+    }
+    return "".equals(stored) ? null : stored;
   }
 
   /**
@@ -63,6 +65,8 @@ record LinkFieldAccessor<R, V>(R defaults, Function<R, V> getter, BiFunction<R, 
           case Long number when unset instanceof Integer -> Math.toIntExact(number);
           default -> unset instanceof Optional ? Optional.of(value) : value;
         };
-    return (T) setter.apply((R) record, (V) stored);
+    return stored.equals(getter.apply((R) record))
+        ? record
+        : (T) setter.apply((R) record, (V) stored);
   }
 }
