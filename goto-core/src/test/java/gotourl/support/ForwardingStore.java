@@ -1,6 +1,5 @@
 package gotourl.support;
 
-import gotourl.click.GroupHistory;
 import gotourl.link.AddOptions;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
@@ -206,11 +205,6 @@ public class ForwardingStore implements LinkStore {
   @Override
   public PendingPage history(LinkKey key) {
     return store.history(key);
-  }
-
-  @Override
-  public CompletionStage<GroupHistory> earlierGroups(Link link) {
-    return store.earlierGroups(link);
   }
 
   @Override

@@ -244,7 +244,8 @@ class SchemaUpgradeTest {
                   CLICK_DAYS,
                   InstantSource.system(),
                   InstantSource.system(),
-                  () -> OldestServer.CURRENT)
+                  () -> OldestServer.CURRENT,
+                  () -> true)
               .sums();
       sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }

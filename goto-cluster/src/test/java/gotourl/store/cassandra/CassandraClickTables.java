@@ -20,7 +20,8 @@ public final class CassandraClickTables implements AutoCloseable {
 
   /** Returns the click tables as one server uses them. */
   public CassandraClicks clicks(int fullDays, InstantSource clock) {
-    return CassandraClicks.of(keyspace.session, fullDays, clock, clock, () -> OldestServer.CURRENT);
+    return CassandraClicks.of(
+        keyspace.session, fullDays, clock, clock, () -> OldestServer.CURRENT, () -> true);
   }
 
   @Override

@@ -123,24 +123,6 @@ class IndexRebuildTest {
   }
 
   @Test
-  void theIndexStillKnowsWhichLinksHaveLeftATag() throws Exception {
-    Link tagged = saved(store.add(key("left"), TAGGED));
-    LinkContent untagged = LinkContent.to("http://a/");
-    saved(store.add(key("never"), untagged));
-    LinkContent hidden = untagged.withSettings(untagged.settings().withIsPrivate(true));
-    Link left = saved(store.replace(tagged.key(), tagged.version(), hidden));
-
-    rebuild(_ -> {});
-    restart();
-
-    var since =
-        new LinkFilter.PrivateAfterLeaving(WITH_TAG.conditions().getFirst(), tagged.created());
-    assertThat(Listings.all(store, Order.NEWEST, LinkFilter.of(since), 100))
-        .extracting(Link::key)
-        .containsExactly(left.key());
-  }
-
-  @Test
   void newerIndexesHideNeitherTheLinksNorTheirLaterEdits() throws Exception {
     Link edited = saved(store.add(key("edited"), "http://b/"));
     Link trashed = saved(store.add(key("trashed"), TAGGED));

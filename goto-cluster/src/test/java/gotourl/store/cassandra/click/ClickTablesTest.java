@@ -10,7 +10,6 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.Dimension;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
@@ -37,8 +36,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -86,7 +83,8 @@ class ClickTablesTest {
   }
 
   private CassandraClicks server() {
-    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now, () -> oldest);
+    return CassandraClicks.of(
+        keyspace.session, FULL_DAYS, () -> now, () -> now, () -> oldest, () -> true);
   }
 
   private static List<Row> run(String statement, Object... values) {
@@ -347,7 +345,8 @@ class ClickTablesTest {
     Instant yesterday = now.minus(DAY);
     blocks.write(List.of(visits(yesterday, 0)));
     CassandraClicks raised =
-        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> oldest);
+        CassandraClicks.of(
+            keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> oldest, () -> true);
     assertThat(reportedClicks(raised.blocks())).isEqualTo(50);
     String read = "SELECT ttl(summary) FROM click_days WHERE link = ? AND month = ? AND day < 0";
     assertThat(run(read, link, ClickTimes.month(yesterday)).getFirst().getInt(0))
@@ -540,7 +539,7 @@ class ClickTablesTest {
     Instant real = Instant.now();
     writeSums(shared, journal, link + 1, "a");
     shared.sums().finish(journal);
-    shared.sums().erase(List.of(new ClickDeletion(link, real, Set.of(), Set.of(), false, false)));
+    shared.sums().erase(List.of(new ClickDeletion(link, real, Set.of(), Set.of(), false)));
 
     now = real.plus(DAY.multipliedBy(1_000));
     shared.cleanUp();
@@ -559,9 +558,7 @@ class ClickTablesTest {
     writeSums(shared, UUID.randomUUID(), link + 1, "public");
     shared.sums().finish(finished);
     cleanUpAfter(HOUR);
-    server()
-        .sums()
-        .erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false, false)));
+    server().sums().erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false)));
     assertThat(count(today, Dimension.REFERRER_PAGE)).isEqualTo(Map.of("public", 1L));
 
     cleanUpAfter(Duration.ofMinutes(1));
@@ -578,33 +575,12 @@ class ClickTablesTest {
   }
 
   @Test
-  void theRecordOfAResetOutlastsTheCleanupUntilItIsForgotten() {
-    LinkGroup tag = LinkGroup.ofTag("news");
-    SortedMap<Long, Long> hours = new TreeMap<>(Map.of(24 * today, 3L));
-    GroupCounts clicks = GroupCounts.of(link, now, hours, Map.of(tag, hours));
-    GroupCounts neighbors = GroupCounts.of(link + 64, now, hours, Map.of());
-    ClickDeletion reset = new ClickDeletion(link, now, Set.of(today), Set.of(), false, true);
-    shared.sums().erase(List.of(reset));
-    shared.sums().recordResets(List.of(clicks, neighbors));
-    assertThat(server().sums().deletions().byLink()).containsEntry(link, reset);
-
-    cleanUpAfter(HOUR.multipliedBy(2));
-
-    assertThat(server().sums().resets(LinkNumbers.of(link, link + 1, link + 128)))
-        .containsExactly(clicks);
-    assertThat(server().sums().deletions().byLink()).isEmpty();
-
-    shared.sums().forgetResets(List.of(link));
-    assertThat(server().sums().resets(LinkNumbers.of(link, link + 64))).containsExactly(neighbors);
-  }
-
-  @Test
   void aLongSeriesOfDeletionsIsSpreadOverPartitions() {
     List<ClickDeletion> deletions =
         IntStream.range(0, 30)
             .mapToObj(i ->
                 new ClickDeletion(
-                    link + i, now.plus(Duration.ofMinutes(i)), Set.of(), Set.of(), false, false))
+                    link + i, now.plus(Duration.ofMinutes(i)), Set.of(), Set.of(), false))
             .toList();
     shared.sums().erase(deletions);
     assertThat(run("SELECT link FROM click_deletions WHERE period = ? ", start))
@@ -625,13 +601,10 @@ class ClickTablesTest {
     writeSums(shared, journal, link, "private");
     Set<Integer> many = Set.copyOf(IntStream.range(0, 20_000).boxed().toList());
     for (int i = 1; i <= 10; i++) {
-      ClickDeletion earlier =
-          new ClickDeletion(link + i, now.minus(DAY), Set.of(), many, false, false);
+      ClickDeletion earlier = new ClickDeletion(link + i, now.minus(DAY), Set.of(), many, false);
       shared.sums().erase(List.of(earlier));
     }
-    shared
-        .sums()
-        .erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false, false)));
+    shared.sums().erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false)));
     assertThat(shared.sums().deletions().byLink()).doesNotContainKey(link);
     cleanUpAfter(HOUR.multipliedBy(2));
     assertThat(text(sumRows(today).getFirst(), "details")).doesNotContain("private");

@@ -6,15 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
-import gotourl.click.LinkGroup;
-import gotourl.click.UnnamedClicks;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DaySumTest {
@@ -64,8 +60,7 @@ class DaySumTest {
       for (long link = 0; link < links; link++) {
         sum.add(Click.withoutDetails(link, Instant.EPOCH), false, Map.of());
         purged.put(
-            link,
-            new ClickDeletion(link, Instant.ofEpochSecond(1), Set.of(0L), Set.of(), false, false));
+            link, new ClickDeletion(link, Instant.ofEpochSecond(1), Set.of(0L), Set.of(), false));
       }
       DaySum stored = reloaded(sum);
 
@@ -73,27 +68,6 @@ class DaySumTest {
       assertThat(reloaded(stored).hasDroppedValues(Dimension.LINK))
           .isEqualTo(links > FrequentValues.MAX_VALUES);
     }
-  }
-
-  @Test
-  void combinedAggregatesKeepAllHoursOfAResetLink() {
-    Instant end = Instant.EPOCH.plus(Duration.ofDays(1));
-    var reset = Map.of(7L, new ClickDeletion(7, end, Set.of(0L), Set.of(), false, true));
-    DaySum combined = new DaySum();
-    for (int hour : List.of(3, 23)) {
-      DaySum sum = new DaySum();
-      sum.add(Click.withoutDetails(7, Instant.EPOCH.plus(Duration.ofHours(hour))), false, Map.of());
-      assertThat(sum.erase(0, reset)).isTrue();
-      assertThat(combined.tryAdd(reloaded(sum))).isTrue();
-    }
-
-    UnnamedClicks unnamed = new UnnamedClicks();
-    reloaded(combined).addUnnamedTo(unnamed, LinkGroup.ofDomain(0), 0);
-
-    assertThat(
-            LongStream.of(3, 4, 23).map(hour -> unnamed.countReset(7, LinkGroup.ofDomain(0), hour)))
-        .containsExactly(1L, 0L, 1L);
-    assertThat(unnamed.groups()).isEmpty();
   }
 
   @Test

@@ -280,7 +280,6 @@ public final class MemoryBlocks implements BlockStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
-    private final List<GroupCounts> resets = new CopyOnWriteArrayList<>();
     private volatile Deletions deletions = new Deletions(0, Map.of());
 
     @Override
@@ -304,21 +303,6 @@ public final class MemoryBlocks implements BlockStore {
       Map<Long, ClickDeletion> byLink = new HashMap<>(deletions.byLink());
       more.forEach(each -> byLink.merge(each.link(), each, ClickDeletion::plus));
       deletions = new Deletions(deletions.revision() + 1, byLink);
-    }
-
-    @Override
-    public void recordResets(Collection<GroupCounts> clicks) {
-      resets.addAll(clicks);
-    }
-
-    @Override
-    public void forgetResets(Collection<Long> links) {
-      resets.removeIf(reset -> links.contains(reset.link()));
-    }
-
-    @Override
-    public List<GroupCounts> resets(LinkNumbers links) {
-      return resets.stream().filter(reset -> links.has(reset.link())).toList();
     }
 
     @Override
