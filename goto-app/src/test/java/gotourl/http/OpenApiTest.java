@@ -492,7 +492,9 @@ class OpenApiTest {
     long first = shared.store().nextNumber();
     all.post("{\"longUrl\":\"https://example.org/\",\"private\":true}");
     var campaign = new Click.Campaign("", "", "x");
-    LongStream.concat(LongStream.of(first), LongStream.range(first, first + 1_100))
+    var hidden = new Click.Campaign("secret", "", "x");
+    shared.clicks().add(Click.at(first, Instant.now()).campaign(hidden).build());
+    LongStream.range(first, first + 1_100)
         .forEach(
             link -> shared.clicks().add(Click.at(link, Instant.now()).campaign(campaign).build()));
   }
@@ -536,7 +538,7 @@ class OpenApiTest {
               .field("url");
       String token = "Share-Token: " + String.valueOf(url).replaceAll(".*=", "");
       clickManyLinksAndAPrivateOne(shared, all);
-      all.get("/-/api/v1/shared-stats", token, "Share-Password: right");
+      all.get("/-/api/v1/shared-stats?by=source", token, "Share-Password: right");
       shared
           .clicks()
           .beforeQuery(_ -> {

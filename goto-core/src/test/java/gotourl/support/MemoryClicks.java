@@ -7,7 +7,9 @@ import static java.util.Comparator.reverseOrder;
 import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 
 import gotourl.click.Aggregates;
 import gotourl.click.Click;
@@ -62,6 +64,7 @@ public final class MemoryClicks implements ClickStore {
   private volatile boolean full;
   private volatile boolean isIncomplete;
   private volatile Instant privatePartsSince = Instant.MIN;
+  private volatile Instant examplesSince = Instant.MIN;
   private volatile Instant detailsSince = Instant.MIN;
   private volatile Consumer<QueryBudget> beforeQuery = _ -> {};
 
@@ -238,6 +241,26 @@ public final class MemoryClicks implements ClickStore {
             .toList(),
         by,
         isIncomplete);
+  }
+
+  @Override
+  public Map<Dimension, Map<String, List<Long>>> exampleLinks(
+      ClickFilter filter, Periods range, Map<Dimension, Set<String>> values, QueryBudget budget) {
+    List<Click> known =
+        within(range, withoutGroup(filter)).stream()
+            .filter(click -> !click.time().isBefore(examplesSince))
+            .toList();
+    return values.keySet().stream()
+        .collect(
+            toMap(
+                dimension -> dimension,
+                dimension ->
+                    known.stream()
+                        .collect(groupingBy(dimension::of, mapping(Click::link, toList())))));
+  }
+
+  public void keepExamplesSince(Instant time) {
+    examplesSince = time;
   }
 
   private List<Click> within(Periods periods, ClickFilter filter) {

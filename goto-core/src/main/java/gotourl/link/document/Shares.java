@@ -86,7 +86,7 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return domain(shared.domain())
         .flatMap(domain ->
             LinkKey.parse(domain.domain(), shared.code()) instanceof LinkKey.Valid(LinkKey key)
-                ? links.find(key)
+                ? links.findUncached(key)
                 : Optional.empty());
   }
 

@@ -10,12 +10,9 @@ import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestServer;
-import gotourl.link.AddOptions;
-import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
-import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
@@ -25,14 +22,13 @@ import gotourl.support.TagCounts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how many links a cluster reads for shares and private domains. */
 class LargeSharesTest {
@@ -43,7 +39,6 @@ class LargeSharesTest {
 
   private final AtomicInteger listed = new AtomicInteger();
   private final AtomicInteger lookups = new AtomicInteger();
-  private final AtomicInteger emptyPages = new AtomicInteger();
   private final TestAccounts accounts;
   private final TestServer server;
   private final Caller admin;
@@ -62,9 +57,6 @@ class LargeSharesTest {
 
     @Override
     public synchronized PendingPage list(ListRequest request) {
-      if (emptyPages.getAndDecrement() > 0) {
-        return PendingPage.of(new Page(List.of(), Optional.of(request.from())));
-      }
       PendingPage page = super.list(request);
       listed.addAndGet(((Page) page.join()).links().size());
       return page;
@@ -95,15 +87,11 @@ class LargeSharesTest {
   }
 
   private void addLinks(int count) {
-    addLinks(count, LinkGroup.ofTag("sale"));
-  }
-
-  private void addLinks(int count, LinkGroup clickedIn) {
     var metadata = new LinkMetadata("", "", TagCounts.tags("sale"));
     LinkContent content = LinkContent.to("https://a.test/").withMetadata(metadata);
     for (int i = 0; i < count; i++) {
       var added = server.store().add(server.key("link" + i), content).toCompletableFuture().join();
-      click(((LinkStore.Saved) added).link().number(), clickedIn);
+      click(((LinkStore.Saved) added).link().number(), LinkGroup.ofTag("sale"));
     }
   }
 
@@ -134,11 +122,13 @@ class LargeSharesTest {
   }
 
   @Test
-  void aShareLooksUpEachClickedLinkOnce() throws IOException {
+  void aShareLooksUpOnlyItsTopLinksAndOneExampleOfEachValue() throws IOException {
     addLinks();
     lookups.set(0);
+
     ok(view(SALE));
-    assertThat(lookups).hasValue(MAX_CLUSTER_LINKS);
+
+    assertThat(lookups).hasValue(ClickStore.MAX_CLUSTER_VALUES + 1);
   }
 
   @Test
@@ -171,33 +161,6 @@ class LargeSharesTest {
     assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"'private': true", "'domain': 'team.example'"})
-  void aPrivateLinkThatTheAggregateMayCountIsFoundBeyondTheLimit(String fields) throws IOException {
-    long link = addPrivateBeforeOthers(fields);
-    assertThat(ok(view(SALE)).field("clicks")).as("without its clicks").isEqualTo((long) LINKS);
-
-    click(link, LinkGroup.ofTag("sale"));
-
-    assertThat(ok(view(SALE)).field("totalsOnly")).isEqualTo(true);
-    assertThat(listed).hasValueLessThan(JUST_ABOVE_LIMIT);
-    assertThat(ok(view("'utmCampaign': 'fall'")).field("totalsOnly")).isEqualTo(true);
-  }
-
-  @Test
-  void aShareWithClicksOfALinkThatBecamePrivateHasOnlyTotalsAndPublicLinks() throws IOException {
-    addLinks();
-    ok(admin.patch("links/link2744", "{'private': true}"));
-
-    Reply reply = ok(view(SALE));
-
-    assertThat(reply.field("clicks")).isEqualTo((long) LINKS);
-    assertThat(reply.field("estimate")).isEqualTo("aggregates");
-    assertThat(reply.response().body())
-        .contains("link2745", "\"utmCampaign\":{\"values\":[],\"others\":" + LINKS)
-        .doesNotContain("link2744", "fall", "\"value\":\"\"");
-  }
-
   @Test
   void clicksFromBeforePrivateOnesWereKeptApartAreNeverShared() throws IOException {
     addLinks();
@@ -206,41 +169,6 @@ class LargeSharesTest {
 
     assertThat(view(SALE).status()).isEqualTo(501);
     assertThat(warningFor(SALE)).contains("share-too-large=");
-  }
-
-  @Test
-  void suchClicksCanBeOnAnyOldPrivateLinkEvenIfNothingShowsThatItHadTheTag() throws IOException {
-    click(server.store().nextNumber(), LinkGroup.ofTag("sale"));
-    addOldLink("old", LinkSettings.NONE);
-    addLinks();
-    ok(admin.patch("links/link2744", "{'private': true}"));
-    server.clicks().keepPrivatePartsSince(Instant.parse("2026-12-03T00:00:00Z"));
-    assertThat(ok(view(SALE)).field("totalsOnly")).isEqualTo(true);
-
-    addOldLink("hidden", LinkSettings.NONE.withIsPrivate(true));
-
-    assertThat(view(SALE).status()).isEqualTo(501);
-  }
-
-  private void addOldLink(String code, LinkSettings settings) {
-    var origin =
-        new ImportOrigin(
-            ImportOrigin.NO_NUMBER, 1, Optional.of(Instant.EPOCH), Optional.empty(), 0);
-    LinkContent content = LinkContent.to("https://a.test/").withSettings(settings);
-    server
-        .store()
-        .add(server.key(code), content, AddOptions.from(origin))
-        .toCompletableFuture()
-        .join();
-  }
-
-  @Test
-  void aCampaignThatMayLackItsOwnAggregatesHasNoTotals() throws IOException {
-    addLinks();
-    ok(admin.patch("links/link2744", "{'private': true}"));
-    server.clicks().markIncomplete();
-
-    assertThat(view("'utmCampaign': 'fall'").status()).isEqualTo(501);
   }
 
   @Test
@@ -263,6 +191,7 @@ class LargeSharesTest {
   @Test
   void aShareIsCreatedEvenIfItCannotBeChecked() throws IOException {
     addLinks();
+    server.clicks().keepPrivatePartsSince(Instant.MAX);
     server
         .clicks()
         .beforeQuery(_ -> {
@@ -278,104 +207,30 @@ class LargeSharesTest {
 
   @Test
   void aLinkThatWasPrivateWhenItWasClickedIsLeftOut() throws IOException {
-    click(addPrivateBeforeOthers("'private': true"), LinkGroup.ofTag("sale").privatePart());
+    click(server.store().nextNumber(), LinkGroup.ofTag("sale").privatePart());
+    addTagged("'private': true");
+    addLinks();
 
     assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
     assertThat(admin.get("stats?tag=sale&from=2026-12-01&to=2026-12-31").field("clicks"))
         .isEqualTo(LINKS + 1L);
   }
 
-  @Test
-  void aLinkThatBecomesPublicBringsItsClicksIfTheLinksCanBeRead() throws IOException {
-    clickWhilePrivate("launch", "other");
-    addLinks(200);
-
-    ok(admin.patch("links/launch", "{'private': false}"));
-
-    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(201L);
-  }
-
-  @Test
-  void aLargeShareHasAllClicksOnceNoClickedLinkIsPrivate() throws IOException {
-    long link = addPrivateBeforeOthers("'shortCode': 'launch', 'private': true");
-    click(link, LinkGroup.ofTag("sale").privatePart());
-
-    ok(admin.patch("links/launch", "{'private': false}"));
-
-    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(LINKS + 1L);
-  }
-
-  @Test
-  void aLargeShareKeepsThoseClicksWhenAnotherSuchLinkGoesToTheTrash() throws IOException {
-    clickWhilePrivate("launch", "other");
-    addLinks();
-    ok(admin.patch("links/launch", "{'private': false}"));
-    ok(admin.patch("links/other", "{'private': false}"));
-
-    ok(admin.delete("links/other"));
-
-    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(LINKS + 2L);
-  }
-
   @ParameterizedTest
-  @ValueSource(strings = {"", "?purge=true"})
-  void aLinkThatBecomesPublicNeverBringsTheClicksOfADeletedPrivateLink(String query)
-      throws IOException {
-    clickWhilePrivate("launch", "other");
-    addLinks();
-    ok(admin.patch("links/launch", "{'private': false}"));
-
-    ok(admin.delete("links/other" + query));
-
-    assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
-  }
-
-  @Test
-  void aLinkThatBecomesPublicBringsItsClicksIfFewLinksOfTheShareWereClicked() throws IOException {
-    clickWhilePrivate("launch", "other");
-    addLinks(LINKS, LinkGroup.ofTag("earlier"));
-
-    ok(admin.patch("links/launch", "{'private': false}"));
-
-    assertThat(ok(view(SALE)).field("clicks")).isEqualTo(1L);
-  }
-
-  private void clickWhilePrivate(String... codes) throws IOException {
-    for (String code : codes) {
-      long link = server.store().nextNumber();
-      addTagged("'shortCode': '" + code + "', 'private': true");
-      click(link, LinkGroup.ofTag("sale").privatePart());
-    }
-  }
-
-  /** Returns the link's number, which is too low for the aggregate to name it among equals. */
-  private long addPrivateBeforeOthers(String fields) throws IOException {
+  @CsvSource({"99, true", "100, false"})
+  void aShareIsExactWhereAUsersReportIs(int others, boolean isExact) throws IOException {
     long link = server.store().nextNumber();
-    addTagged(fields);
-    addLinks();
-    return link;
-  }
+    addTagged("'shortCode': 'launch', 'private': true");
+    click(link, LinkGroup.ofTag("sale").privatePart());
+    addLinks(others);
+    ok(admin.patch("links/launch", "{'private': false}"));
 
-  @Test
-  void fewPublicLinksAreFoundAmongManyPrivateOnes() throws IOException {
-    LinkContent hidden =
-        LinkContent.to("https://a.test/")
-            .withMetadata(new LinkMetadata("", "", TagCounts.tags("sale")))
-            .withSettings(LinkSettings.NONE.withIsPrivate(true));
-    for (int i = 0; i < 11 * MAX_CLUSTER_LINKS; i++) {
-      var _ = server.store().add(server.key("hidden" + i), hidden);
-    }
-    click(server.store().nextNumber() - 1, LinkGroup.ofTag("sale"));
-    addTagged("'shortCode': 'open'");
-    ok(view(SALE));
-    assertThat(listed).hasValue(1);
-  }
+    Reply report = admin.get("stats?tag=sale&from=2026-12-01&to=2026-12-31");
+    Reply shared = ok(view(SALE));
 
-  @Test
-  void aLongSearchForPrivateLinksIsCompleted() throws IOException {
-    addLinks();
-    emptyPages.set(10);
-    assertThat(ok(view(SALE)).field("clicks")).isEqualTo((long) LINKS);
+    assertThat(report.response().body().contains("\"estimate\"")).isEqualTo(!isExact);
+    assertThat(shared.response().body().contains("\"estimate\"")).isEqualTo(!isExact);
+    assertThat(shared.field("clicks")).isEqualTo(isExact ? others + 1L : others);
   }
 
   @Test

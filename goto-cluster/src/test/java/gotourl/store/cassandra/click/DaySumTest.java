@@ -115,8 +115,8 @@ class DaySumTest {
   @Test
   void aNewerVersionIsRefusedWithAdvice() {
     byte[] values = new DaySum().values();
-    values[0]++;
+    values[0] = 3;
     assertThatThrownBy(() -> DaySum.read(values, new byte[0]))
-        .hasMessageContaining("version 2; upgrade Goto");
+        .hasMessageContaining("version 3; upgrade Goto");
   }
 }

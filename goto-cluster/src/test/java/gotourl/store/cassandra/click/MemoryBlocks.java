@@ -43,6 +43,7 @@ public final class MemoryBlocks implements BlockStore {
           .thenComparing(block -> block.key().journal().toString())
           .thenComparingLong(block -> block.key().position());
 
+  private volatile boolean keepsExamples = true;
   private final int fullDays;
   private final InstantSource clock;
 
@@ -276,6 +277,10 @@ public final class MemoryBlocks implements BlockStore {
     links.stream().forEach(link -> deletions.put(link, time));
   }
 
+  void keepExamples(boolean isOn) {
+    keepsExamples = isOn;
+  }
+
   private final class Sums implements SumStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
@@ -303,6 +308,11 @@ public final class MemoryBlocks implements BlockStore {
       Map<Long, ClickDeletion> byLink = new HashMap<>(deletions.byLink());
       more.forEach(each -> byLink.merge(each.link(), each, ClickDeletion::plus));
       deletions = new Deletions(deletions.revision() + 1, byLink);
+    }
+
+    @Override
+    public boolean keepsExamples() {
+      return keepsExamples;
     }
 
     @Override
