@@ -115,14 +115,18 @@ browserTest('a share explains a refusal and marks an estimate, but offers no job
   assert.equal(await button(page, 'Count exactly').count(), 0);
 });
 
-browserTest('a share with only totals has no empty cards, and says what is missing', async ({ page, server }) => {
-  await page.route(/shared-stats/, async (route) =>
-    route.fulfill({ json: { ...(await (await route.fetch()).json()), estimate: 'aggregates', totalsOnly: true } }),
-  );
-  await page.goto((await server.call('POST', 'shares', { tag: 'shop' })).url);
+browserTest('a share says so where it hides values, even if it shows none', async ({ page, server }) => {
+  await page.route(/shared-stats/, async (route) => {
+    const json = await (await route.fetch()).json();
+    const utmCampaign = { values: [], others: json.clicks, valuesHidden: true };
+    await route.fulfill({ json: { ...json, estimate: 'aggregates', by: { ...json.by, utmCampaign } } });
+  });
+  const { url } = await server.call('POST', 'shares', { tag: 'shop' });
+  await page.goto(`${url}&tabs=utmCampaign`);
   await hasReport(page);
-  await page.getByText('are not available for this period').waitFor();
-  assert.deepEqual(await page.locator('.breakdowns h2').allTextContents(), ['Top links']);
+  const card = page.locator('section[aria-labelledby="by-utmCampaign"]');
+  await card.getByText('they may come from private links').waitFor();
+  assert.equal(await page.getByText('they may come from private links').count(), 1);
 });
 
 browserTest('the share dialog warns of a share that can be too large', async ({ page }) => {

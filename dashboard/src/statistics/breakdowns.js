@@ -80,7 +80,8 @@ function explanation({ report, statistics, query, action, isPublic }, dimension)
   if (dimension === 'tag' && report.tagsNeedJob && action) {
     return jobOffer(action.job, action.task);
   }
-  if (!statistics.by[dimension] || hasValue(statistics, dimension) || query.has(dimension)) {
+  const breakdown = statistics.by[dimension];
+  if (!breakdown || breakdown.valuesHidden || hasValue(statistics, dimension) || query.has(dimension)) {
     return undefined;
   }
   switch (dimension) {
@@ -128,5 +129,6 @@ function list(context, dimension) {
         (each, index) => row(context, each, most, index < cardRows(dimension) ? '' : 'print-only'),
       )}
       ${restAfter(cardRows(dimension), 'screen-only')} ${restAfter(shown.length, 'print-only')}
-    </ul>`;
+    </ul>
+    ${breakdown.valuesHidden ? html`<p class="hint">${t.statistics.shared.valuesHidden}</p>` : nothing}`;
 }
