@@ -550,7 +550,7 @@
                   <executable>bash</executable>
                   <arguments>
                     <argument>-c</argument>
-                    <argument>[ -n "$GOTO_TEST_CLUSTER" ] || exec goto-cluster/src/test/cassandra/cluster start target/cluster "$PPID"</argument>
+                    <argument>[ -n "$GOTO_TEST_CLUSTER" ] || exec env COMMITLOG=fast goto-cluster/src/test/cassandra/cluster start target/cluster "$PPID"</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -10,6 +10,7 @@ function startNodes() {
   const directory = join(ROOT, 'target/browser-cluster');
   execFileSync(join(ROOT, 'goto-cluster/src/test/cassandra/cluster'), ['start', directory, String(process.pid)], {
     stdio: 'inherit',
+    env: { ...process.env, COMMITLOG: 'fast' },
   });
   return readFileSync(join(directory, 'READY'), 'utf8').trim();
 }

@@ -210,6 +210,11 @@ class ClusterTest(unittest.TestCase):
                 self.assertIn(job["metadata"]["annotations"]["helm.sh/hook"], annotations["helm.sh/hook"])
                 self.assertLess(int(annotations["helm.sh/hook-weight"]), 0)
 
+    def test_init_accepts_a_periodic_sync_only_on_request(self):
+        for accepts, expected in [(False, None), (True, "never")]:
+            resources = render(CLUSTER | {"cassandra": {"hosts": ["c1"], "init": {"acceptPeriodicSync": accepts}}})
+            self.assertEqual(environment(resources["Job/goto-init"]).get("GOTO_SYNC"), expected)
+
     def test_init_can_be_disabled(self):
         resources = render(CLUSTER | {"cassandra": {"hosts": ["c1"], "init": {"enabled": False}}})
         self.assertNotIn("Job", [resource["kind"] for resource in resources.values()])

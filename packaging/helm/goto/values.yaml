@@ -83,6 +83,8 @@ cassandra:
   # Runs "goto cluster init" before an installation, and before and after an upgrade.
   init:
     enabled: true
+    # Creates the keyspace even on nodes with "commitlog_sync: periodic", which can lose acknowledged links.
+    acceptPeriodicSync: false
 
 # Other settings from docs/reference/settings.md, by flag name. Quote "on", "off", "true" and "false".
 #   click-days: 90

@@ -48,6 +48,7 @@ spec:
             {{- include "goto.env" (dict
               "store" (include "goto.store" $)
               "case-insensitive" (get ($.Values.settings | default dict) "case-insensitive")
+              "sync" (empty $.Values.cassandra.init.acceptPeriodicSync | ternary "" "never")
               "java-opts" (include "goto.trustStoreOptions" $)) | indent 12 }}
           # A command has a heap of 128 MiB.
           resources:

@@ -52,7 +52,8 @@ final class ClusterCommand implements Command {
             ClusterInit::run)
         .paragraph(
             "A new keyspace has a replication factor of three, or the number of nodes if that"
-                + " is lower.")
+                + " is lower. It is not created on nodes with commitlog_sync: periodic, which can"
+                + " lose acknowledged links, unless you accept that with -sync never.")
         .paragraph(
             "With -case-insensitive, /AbC and /abc are the same link. This cannot be changed "
                 + "after the first run.")

@@ -4,7 +4,9 @@ import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
+import gotourl.journal.SyncPolicy;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.CommitLogCheck;
 import gotourl.store.cassandra.DataUpgrade.Completed;
 import gotourl.store.cassandra.DataUpgrade.NotNeeded;
 import gotourl.store.cassandra.DataUpgrade.Outcome;
@@ -24,6 +26,9 @@ final class ClusterInit {
 
   static void run(Configuration configuration, ClusterSettings cluster, ResultPrinter printer)
       throws ClusterException, CommandException {
+    if (configuration.store().sync() != SyncPolicy.NEVER) {
+      CommitLogCheck.requireSyncedForNew(cluster.address());
+    }
     InitResult tables = Schema.init(cluster.address(), configuration.store().foldsCase());
     Outcome upgrade =
         tables.needsUpgrade()

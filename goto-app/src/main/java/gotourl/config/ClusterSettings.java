@@ -1,5 +1,6 @@
 package gotourl.config;
 
+import gotourl.journal.SyncPolicy;
 import gotourl.store.cassandra.session.ClusterAddress;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -37,20 +38,25 @@ public record ClusterSettings(
   private static final int MAX_VISIT_LEASE = 10_000;
 
   /** The settings that apply only to the embedded store. */
-  static final Set<Setting> EMBEDDED_ONLY =
-      EnumSet.of(Setting.SYNC, Setting.ACCEPT_LOSS, Setting.BACKUP_DIR);
+  static final Set<Setting> EMBEDDED_ONLY = EnumSet.of(Setting.ACCEPT_LOSS, Setting.BACKUP_DIR);
 
   private static final Set<Setting> CLUSTER_ONLY =
       EnumSet.of(Setting.CACHE_TTL, Setting.CACHE_SIZE, Setting.VISIT_LEASE, Setting.REDIRECT_ONLY);
 
   /** Parses the cluster settings. Returns empty if the embedded store is selected. */
-  static Optional<ClusterSettings> of(SettingValues values) {
+  static Optional<ClusterSettings> of(SettingValues values, SyncPolicy sync) {
     Optional<ClusterAddress> address = values.read(Setting.STORE, ClusterSettings::address);
     if (address.isPresent()) {
       refuse(
           values,
           EMBEDDED_ONLY,
           "applies only to the embedded store and cannot be combined with -store");
+      if (sync == SyncPolicy.EACH_SECOND) {
+        values.addError(
+            Setting.SYNC,
+            "\"1s\" applies only to the embedded store; remove it, or use never to accept "
+                + "Cassandra nodes with commitlog_sync: periodic");
+      }
     } else if (!values.isGiven(Setting.STORE)) {
       refuse(values, CLUSTER_ONLY, "requires -store");
     }

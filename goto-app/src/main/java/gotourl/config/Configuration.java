@@ -152,7 +152,7 @@ public record Configuration(
                 Duration.ofDays(values.read(Setting.HISTORY_DAYS, SettingParsers::days)),
                 values.read(Setting.HISTORY_VERSIONS, SettingParsers::historyVersions)),
             values.read(Setting.REUSE_INDEX, SettingParsers::onOrOff) || apis.hasCompatibleApi());
-    Optional<ClusterSettings> cluster = ClusterSettings.of(values);
+    Optional<ClusterSettings> cluster = ClusterSettings.of(values, store.sync());
     Shortener.Options shortener =
         new Shortener.Options(
             values.read(Setting.KEY_LENGTH, SettingParsers::keyLength),

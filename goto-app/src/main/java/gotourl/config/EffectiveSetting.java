@@ -43,6 +43,7 @@ public record EffectiveSetting(
     return Arrays.stream(Setting.values())
         .filter(setting -> setting.appliesTo(Setting.Use.SERVE))
         .filter(setting -> !isInCluster || !ClusterSettings.EMBEDDED_ONLY.contains(setting))
+        .filter(setting -> !isInCluster || setting != Setting.SYNC)
         .map(setting -> of(setting, values))
         .filter(each -> !each.origins.isEmpty() || NOTABLE.contains(each.setting))
         .toList();

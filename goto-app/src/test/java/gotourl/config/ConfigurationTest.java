@@ -429,11 +429,15 @@ class ConfigurationTest {
     Map<Setting, String> flags =
         Map.of(
             Setting.STORE, "cassandra://a/links",
-            Setting.SYNC, "1s",
+            Setting.SYNC, "never",
             Setting.ACCEPT_LOSS, "true",
             Setting.BACKUP_DIR, "copy");
+    assertThat(mistakes(Map.of(Setting.STORE, "cassandra://a/links", Setting.SYNC, "1s"), Map.of()))
+        .singleElement()
+        .asString()
+        .startsWith("-sync: \"1s\" applies only to the embedded store");
     assertThat(mistakes(flags, Map.of()))
-        .hasSize(3)
+        .hasSize(2)
         .allMatch(line ->
             line.endsWith("applies only to the embedded store and cannot be combined with -store"));
     assertThat(mistakes(Map.of(), Map.of("GOTO_CACHE_TTL", "10s")))

@@ -47,6 +47,10 @@ record CommitLog(Safety safety, String settings, String period) {
     };
   }
 
+  boolean isPeriodic() {
+    return safety == Safety.BUFFERED || safety == Safety.MAPPED;
+  }
+
   private static CommitLog periodic(Map<String, String> settings) {
     String period = settings.getOrDefault(PERIOD, "10s");
     String access = settings.getOrDefault(ACCESS, "legacy");

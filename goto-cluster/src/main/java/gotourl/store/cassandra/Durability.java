@@ -101,7 +101,7 @@ public record Durability(boolean isSafe, String message) {
             .formatted(quorum(replicas), replicas);
   }
 
-  private static String name(List<String> nodes) {
+  static String name(List<String> nodes) {
     String named = String.join(", ", nodes.stream().sorted().limit(MAX_NAMED).toList());
     return nodes.size() > MAX_NAMED
         ? named + " and " + (nodes.size() - MAX_NAMED) + " more"

@@ -40,7 +40,21 @@ final class DurabilityProbe {
                         keyspace))
                 .one(),
             "the keyspace was dropped");
+    List<String> silent = readLogs();
+    return Durability.of(replicas(options), options.getBoolean("durable_writes"), logs, silent);
+  }
 
+  /** Returns the nodes that are known to sync periodically. The keyspace need not exist. */
+  List<String> readPeriodicNodes() {
+    var _ = readLogs();
+    return logs.entrySet().stream()
+        .filter(node -> node.getValue().isPeriodic())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Updates {@link #logs}, and returns the nodes that have never responded. */
+  private List<String> readLogs() {
     Map<String, CompletionStage<AsyncResultSet>> reads = new HashMap<>();
     for (Node node : session.nodes()) {
       // Each node knows only its own settings.
@@ -61,7 +75,7 @@ final class DurabilityProbe {
         }
       }
     });
-    return Durability.of(replicas(options), options.getBoolean("durable_writes"), logs, silent);
+    return silent;
   }
 
   private static CommitLog commitLog(CompletionStage<AsyncResultSet> read) {
