@@ -12,6 +12,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
 import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
+import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
@@ -25,12 +26,15 @@ import gotourl.server.AuditSetup;
 import gotourl.server.ShutdownHook;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.LinkReplica;
+import gotourl.store.cassandra.MigrationStage;
 import gotourl.store.cassandra.migration.ClickTransfer;
 import gotourl.store.cassandra.migration.ClusterRetry;
+import gotourl.store.cassandra.migration.HistoryCopy;
 import gotourl.store.cassandra.migration.LinkCopy;
 import gotourl.store.cassandra.migration.LinkFingerprints;
 import gotourl.store.cassandra.migration.ServerStateCopy;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.embedded.Retention;
 import gotourl.text.Plural;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
@@ -55,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * servers can take over.
  *
  * <p>Each pass scans all links and copies those that changed since the previous pass, so the import
- * can be interrupted and repeated at any time.
+ * can be interrupted and repeated until the {@linkplain MigrationStage switch}.
  */
 final class DataDirectoryImport {
 
@@ -157,6 +161,9 @@ final class DataDirectoryImport {
       LinkCopy links = new LinkCopy(cluster.store().replica(), state, terminal::printError);
       boolean isRunning = follow(source, cluster, state, links);
       copyAuditLog(cluster.store().access().auditEvents(configuration.audit().retention()));
+      if (!isRunning) {
+        new MigrationStage(cluster.store()).complete();
+      }
       printResult(links, isRunning);
     }
   }
@@ -224,6 +231,12 @@ final class DataDirectoryImport {
     Instant begin = Instant.now();
     try (SourceDirectory.State sourceState = source.read();
         Progress progress = Progress.of(terminal, rows::sum)) {
+      if (before == null && !ClusterRetry.call(new MigrationStage(cluster.store())::tryBegin)) {
+        throw new TransferException(
+            settings.address()
+                + ": the migration is complete, and servers have used the keyspace since, so "
+                + "another import would undo their changes; to migrate again, use a new keyspace");
+      }
       EmbeddedStore store = sourceState.store();
       progress.ofRows(store.size());
       LinkReplica replica = cluster.store().replica();
@@ -261,7 +274,10 @@ final class DataDirectoryImport {
     }
   }
 
-  /** Copies the changed links, and collects their deleted previous codes, which may have clicks. */
+  /**
+   * Copies the changed links with their histories, and collects their deleted previous codes, which
+   * may have clicks.
+   */
   private LinkFingerprints copyLinks(
       SourceDirectory.State sourceState,
       LinkReplica replica,
@@ -270,6 +286,7 @@ final class DataDirectoryImport {
       throws IOException {
     LinkFingerprints last = before;
     LinkFingerprints marks = new LinkFingerprints();
+    HistoryCopy history = new HistoryCopy(sourceState.store(), links, replica, retention());
     rows.reset();
     try (LinkCopy.Batch batch = links.begin(sourceState.store())) {
       LinkWalk walk = new LinkWalk(sourceState.store()::list, LinkFilter.ALL).withOtherCodes();
@@ -279,6 +296,7 @@ final class DataDirectoryImport {
           marks.add(link.number(), mark, sourceState.clicks().count(link.number()).total());
           if (last == null || last.fingerprint(link.number()) != mark) {
             batch.copy(link);
+            history.add(link);
             link.lineage().deletedCodes().forEach(deletedCodes::add);
           }
           rows.increment();
@@ -293,7 +311,18 @@ final class DataDirectoryImport {
               : last.numbers().toArray();
       LongStream.of(earlier).filter(number -> !marks.has(number)).forEach(batch::remove);
     }
+    history.run();
     return marks;
+  }
+
+  /** Limits the number of versions only on request, because the servers may keep more. */
+  private Retention retention() {
+    Retention configured = configuration.store().retention();
+    boolean isLimited =
+        configuration.settings().stream()
+            .anyMatch(
+                each -> each.setting() == Setting.HISTORY_VERSIONS && !each.origins().isEmpty());
+    return isLimited ? configured : new Retention(configured.age(), Retention.FOREVER.versions());
   }
 
   private static Page nextPage(LinkWalk walk) throws IOException {

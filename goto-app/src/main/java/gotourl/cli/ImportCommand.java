@@ -63,7 +63,8 @@ final class ImportCommand implements Command {
             + "via its server if one is running). A server requires an API key with the "
             + "admin scope. After goto login, an import needs -server or -file, unless goto-data exists.",
         "-from-data migrates a whole data directory into the cluster (-store). With "
-            + "-follow, it keeps copying changes until the source server stops.",
+            + "-follow, it keeps copying changes until the source server stops. It cannot be "
+            + "repeated once it is complete and a server has used the cluster.",
         "Clicks are imported only for existing links, so import the links first.",
         "Rows that were not imported are listed on standard error, where -dry-run "
             + "also shows how each column is read. The last line shows "

@@ -22,14 +22,14 @@ final class ClusterClickSetup {
 
   /**
    * Starts recording clicks in the data directory, uploading them to the cluster, and finishing
-   * pending purges. The same background task also runs the periodic check of {@code guard}.
+   * pending purges. The same background task also runs {@code recordUse}.
    */
   static ClusterClicks start(
       Configuration configuration,
       VisitorFactory visitors,
       CassandraClicks shared,
       CassandraStore links,
-      RestoreGuard guard) {
+      Runnable recordUse) {
     InstantSource clock = InstantSource.system();
     DailyVisitors daily =
         new DailyVisitors(
@@ -58,7 +58,7 @@ final class ClusterClickSetup {
       if (links.hasJoined()) {
         shared.salts().refresh();
         daily.endDay();
-        guard.checkIfDue();
+        recordUse.run();
         links.resumePurges();
       }
     });

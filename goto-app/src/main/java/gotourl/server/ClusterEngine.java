@@ -20,6 +20,7 @@ import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.CassandraLinkChecks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
+import gotourl.store.cassandra.MigrationStage;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.job.CassandraJobs;
@@ -70,6 +71,7 @@ final class ClusterEngine implements StorageEngine {
   private final ClusterDirectory directory;
   private final CassandraStore store;
   private final RestoreGuard guard;
+  private final MigrationStage migration;
   private final CassandraClicks clicks;
   private final AuditLog audit;
   private final TrustedClock trustedClock;
@@ -92,6 +94,7 @@ final class ClusterEngine implements StorageEngine {
     this.directory = directory;
     this.store = store;
     this.guard = new RestoreGuard(directory, address.keyspace(), store);
+    this.migration = new MigrationStage(store);
     this.trustedClock = TrustedClock.of(configuration.store().directory());
     this.clicks = store.clicks(configuration.clicks().fullDays(), trustedClock::estimate);
     this.audit =
@@ -204,6 +207,7 @@ final class ClusterEngine implements StorageEngine {
         () -> {
           clicks.salts().refresh();
           if (!settings.isRedirectOnly()) {
+            migration.noteServer();
             store
                 .access()
                 .runAtStart(
@@ -232,9 +236,17 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public ServerClicks clicks(Configuration configuration, VisitorFactory visitors) {
-    ClusterClicks started = ClusterClickSetup.start(configuration, visitors, clicks, store, guard);
+    ClusterClicks started =
+        ClusterClickSetup.start(configuration, visitors, clicks, store, this::recordUse);
     reports = started;
     return started;
+  }
+
+  private void recordUse() {
+    guard.checkIfDue();
+    if (!configuration.isRedirectOnly()) {
+      migration.noteRunningServer();
+    }
   }
 
   @Override

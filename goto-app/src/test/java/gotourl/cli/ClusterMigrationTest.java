@@ -12,25 +12,33 @@ import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.Scope;
+import gotourl.config.Setting;
+import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkWalk;
+import gotourl.link.PendingPage;
 import gotourl.link.Shortener;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.MigrationStage;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.support.AuditStoreContract;
@@ -45,6 +53,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -283,6 +292,7 @@ class ClusterMigrationTest {
     Done done = following.join();
     assertThat(done.code()).as(done.err()).isEqualTo(ExitCode.DONE);
     assertThat(done.out()).contains("0 skipped").doesNotContain("still running");
+    assertSameHistories();
     assertThat(export("goto", "-store", address())).isEqualTo(export("goto", "-file", path("d")));
   }
 
@@ -326,6 +336,178 @@ class ClusterMigrationTest {
     Done up = migrate();
     assertThat(up.code()).isEqualTo(ExitCode.FAILED);
     assertThat(up.err()).contains("already contains other links");
+  }
+
+  private CliTestServer serve() throws CommandException {
+    return new CliTestServer(
+        dir.resolve("server"), Map.of(Setting.HTTP, "127.0.0.1:0", Setting.STORE, address()));
+  }
+
+  @Test
+  void anImportAfterTheSwitchIsRefusedAndChangesNothing() throws Exception {
+    try (EmbeddedStore store = directory("d")) {
+      fill(store);
+    }
+    migrate();
+    try (CliTestServer server = serve()) {
+      assertThat(server.run("rm", "-purge", "tagged").code()).isZero();
+    }
+    try (CassandraStore shared = shared()) {
+      done(shared.access().credentials().revoke(1));
+      done(shared.tags().delete(TagName.ofStored("unused")));
+    }
+    List<String> before = export("goto", "-store", address());
+
+    Done again = migrate();
+
+    assertThat(export("goto", "-store", address())).isEqualTo(before);
+    assertThat(again.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(again.err()).contains("servers have used the keyspace since");
+  }
+
+  @Test
+  void aServerThatStartsEarlyTakesOverWhenTheImportIsComplete() throws Exception {
+    try (CliTestServer _ = serve()) {
+      try (EmbeddedStore store = directory("d")) {
+        fill(store);
+        assertThat(migrate().code()).isEqualTo(ExitCode.DONE);
+        assertThat(migrate().code()).isEqualTo(ExitCode.DONE);
+      }
+      assertThat(migrate().code()).isEqualTo(ExitCode.DONE);
+      try (CassandraStore shared = shared()) {
+        Eventually.until("the server has taken over", new MigrationStage(shared)::isSwitched);
+      }
+    }
+    assertThat(migrate().code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  void aServerThatRanOnlyBeforeTheImportIsNoSwitch() throws Exception {
+    serve().close();
+    try (EmbeddedStore store = directory("d")) {
+      fill(store);
+    }
+    migrate();
+    assertThat(migrate().code()).isEqualTo(ExitCode.DONE);
+  }
+
+  @Test
+  void aUsedKeyspaceThatAnEarlierReleaseMigratedIsRefused() throws Exception {
+    try (EmbeddedStore store = directory("d")) {
+      fill(store);
+    }
+    migrate();
+    serve().close();
+    CassandraKeyspaces.run(cluster, "DELETE zz_migration FROM sequences WHERE scope = 0");
+    assertThat(migrate().code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  /** Returns the histories of all codes and deleted codes, without the store's own numbering. */
+  private static List<String> histories(LinkStore store) {
+    List<String> lines = new ArrayList<>();
+    LinkWalk walk = new LinkWalk(store::list, LinkFilter.ALL).withOtherCodes();
+    while (walk.hasNext()) {
+      for (Link link : ((Page) walk.next()).links()) {
+        versions(store.history(link)).map(each -> describe(store, each)).forEach(lines::add);
+        link.lineage().deletedCodes().stream()
+            .flatMap(number -> versions(store.deletedHistory(number)))
+            .filter(Link::isCurrentCode)
+            .map(each -> describe(store, each))
+            .forEach(lines::add);
+      }
+    }
+    return lines;
+  }
+
+  private static Stream<Link> versions(PendingPage history) {
+    return ((Page) history.join()).links().stream();
+  }
+
+  private static String describe(LinkStore store, Link version) {
+    return List.of(
+            store.domains().current().of(version.key().domain()).map(NamedDomain::name),
+            version.key().code(),
+            version.version(),
+            version.target(),
+            version.metadata().tags().names(),
+            version.author(),
+            version.changed())
+        .toString();
+  }
+
+  private void assertSameHistories() throws Exception {
+    try (EmbeddedStore store = directory("d");
+        CassandraStore shared = shared()) {
+      assertThat(histories(shared)).containsExactlyElementsOf(histories(store));
+    }
+  }
+
+  private static void edit(LinkStore store, String code, int times) {
+    for (int i = 0; i < times; i++) {
+      LinkContent content = tagged("https://example.org/edit/" + i, "News").withAuthor(1 + i % 4);
+      saved(store.replace(key(code), LinkStore.ANY_VERSION, content));
+    }
+  }
+
+  @Test
+  void historiesArriveWholeAndOnce() throws Exception {
+    try (EmbeddedStore store = directory("d")) {
+      fill(store);
+      edit(store, "c3", 30);
+      edit(store, "new", 2);
+      done(store.remove(key("left"), LinkStore.ANY_VERSION));
+    }
+    migrate();
+    assertSameHistories();
+
+    try (EmbeddedStore store = directory("d")) {
+      change(store);
+      done(store.remove(key("new"), LinkStore.ANY_VERSION));
+    }
+    migrate();
+    migrate();
+    assertSameHistories();
+
+    try (CliTestServer server = serve()) {
+      assertThat(server.run("restore", "newer", "4").code()).isZero();
+    }
+    try (CassandraStore shared = shared()) {
+      assertThat(done(shared.find(key("newer"))).map(Link::target))
+          .contains("https://example.org/edit/1");
+    }
+  }
+
+  @Test
+  void historiesKeepToTheLimitsThatTheImportIsGiven() throws Exception {
+    try (EmbeddedStore store = directory("d")) {
+      fill(store);
+      edit(store, "c3", 5);
+    }
+    try (CassandraStore shared = shared()) {
+      migrate("-history-days", "0");
+      assertThat(versions(shared.history(key("c3"))).map(Link::version)).containsExactly(6);
+      migrate("-history-versions", "2");
+      assertThat(versions(shared.history(key("c3"))).map(Link::version)).containsExactly(6, 5, 4);
+    }
+  }
+
+  @Test
+  void aLinkThatIsPurgedInTheSourceLeavesNoVersionsInTheCluster() throws Exception {
+    long deletedCode;
+    try (EmbeddedStore store = directory("d")) {
+      fill(store);
+      deletedCode = done(store.find(key("old"))).orElseThrow().number();
+      done(store.remove(key("old"), LinkStore.ANY_VERSION));
+    }
+    migrate();
+    try (CassandraStore shared = shared()) {
+      assertThat(versions(shared.deletedHistory(deletedCode))).isNotEmpty();
+      try (EmbeddedStore store = directory("d")) {
+        done(store.purge(key("new"), LinkStore.ANY_VERSION));
+      }
+      migrate();
+      assertThat(versions(shared.deletedHistory(deletedCode))).isEmpty();
+    }
   }
 
   private CassandraStore shared() throws Exception {

@@ -38,15 +38,23 @@ final class DeletedCodes {
   /** Prepares the deletion of a previous code. Nothing reads these rows unless it follows. */
   void keep(Link code, Link heir) {
     links.copyHistory(code, partition(code.number()));
+    register(code, heir);
+  }
+
+  /** Keeps a version that a link had under a deleted code in another store. */
+  void keepVersion(Link version, Link heir, int ttl) {
+    register(version, heir);
+    links.insertCopy(version, partition(version.number()), ttl);
+  }
+
+  private void register(Link code, Link heir) {
     session.run(
         entry(code.number(), heir)
             .setInt("domain", code.key().domain())
             .setString("code", code.key().code()));
   }
 
-  /**
-   * Registers the deleted codes of a link that is copied from another store without its history.
-   */
+  /** Registers the deleted codes of a link that is copied from another store. */
   void keepAllOf(Link link) {
     link.lineage().deletedCodes().forEach(number -> session.run(entry(number, link)));
   }

@@ -25,6 +25,8 @@ import gotourl.link.ReuseRule;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.VersionWriter.Precondition;
 import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.TimeToLive;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -215,6 +217,28 @@ final class LinkEditor {
       }
       state = links.readSerial(link.key());
     }
+  }
+
+  /** Saves an earlier version of a copied link, as described in {@link LinkReplica#copyVersion}. */
+  Added copyVersion(Link version, Link record, Duration lifetime) {
+    Optional<LinkContent> interned = tags.intern(version.content());
+    if (interned.isEmpty()) {
+      return TOO_MANY_TAGS;
+    }
+    Link wanted = version.withContent(interned.get());
+    int ttl = TimeToLive.seconds(lifetime, writer.now());
+    if (wanted.number() == record.number()) {
+      links.insertEarlier(wanted, record.version(), ttl);
+    } else if (wanted.isCurrentCode()) {
+      codeChanges.deletedCodes().keepVersion(wanted, record, ttl);
+    }
+    return new Saved(wanted);
+  }
+
+  /** Deletes what is kept for a deleted previous code. */
+  Removed removeDeletedCode(long number) {
+    codeChanges.deletedCodes().erase(number);
+    return new Missing();
   }
 
   private static boolean isEarlier(Link one, Link other) {

@@ -59,6 +59,7 @@ final class LinkPartition {
   private final PreparedQuery read;
   private final PreparedQuery readVersions;
   private final PreparedQuery readTtls;
+  private final PreparedQuery readWriteTimes;
   private final PreparedQuery readClaims;
   private final PreparedQuery readClaimsOf;
   private final PreparedQuery readClaimsFrom;
@@ -84,6 +85,11 @@ final class LinkPartition {
     String ofNumber = key + " AND number = :number";
     readVersions = session.prepare(select + ofNumber);
     readTtls = session.prepare("SELECT version, TTL(target) FROM links" + ofNumber);
+    readWriteTimes =
+        session.prepare(
+            "SELECT version, WRITETIME(target) FROM links"
+                + ofNumber
+                + " AND version IN (:version, :later)");
     readClaims = session.prepare("SELECT claim, claims FROM links" + key);
     readClaimsOf = session.prepare("SELECT claim, claims FROM links" + ofNumber);
     String fromNumber = key + " AND number >= :number";
@@ -186,12 +192,34 @@ final class LinkPartition {
     for (Link version : versions(record.key(), record.number())) {
       Integer ttl = ttls.get(version.version());
       if (version.isCurrentCode() && ttl != null) {
-        session.run(rows.insert(version.withKey(to), null, ttl));
+        insertCopy(version, to, ttl);
       }
     }
   }
 
-  /** Deletes the rows that {@link #copyHistory} has written. */
+  /** Writes a version to a partition that no code can name. */
+  void insertCopy(Link version, LinkKey to, int ttl) {
+    session.run(rows.insert(version.withKey(to), null, ttl));
+  }
+
+  /**
+   * Adds an earlier version if it is missing and the version {@code later} exists. The row gets the
+   * write time of that version, so that a concurrent deletion of the link covers it on any clock.
+   */
+  void insertEarlier(Link earlier, int later, int ttl) {
+    List<Row> found =
+        session
+            .run(version(readWriteTimes, earlier, earlier.version()).setInt("later", later))
+            .all()
+            .stream()
+            .filter(row -> !row.isNull(1))
+            .toList();
+    if (found.size() == 1 && found.getFirst().getInt(0) == later) {
+      session.run(rows.insert(earlier, null, ttl).setQueryTimestamp(found.getFirst().getLong(1)));
+    }
+  }
+
+  /** Deletes the rows that {@link #insertCopy} has written. */
   void eraseCopy(LinkKey key, long number) {
     session.run(bind(dropFrom, key).setLong("number", number));
   }

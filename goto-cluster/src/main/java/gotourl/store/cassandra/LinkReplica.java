@@ -7,6 +7,7 @@ import gotourl.link.LinkStore.Adopted;
 import gotourl.link.LinkStore.Removed;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.store.cassandra.session.ClusterExecutor;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 
@@ -80,6 +81,21 @@ public final class LinkReplica {
    */
   public CompletionStage<Added> copy(Link link, int visits) {
     return calls.save(() -> editor.copy(link, visits), unsaved -> unsaved);
+  }
+
+  /**
+   * Adds an earlier version to the history of a copied link, unless the cluster already has it.
+   *
+   * @param record the record with the version's number, or the link that has inherited that number
+   *     from a deleted code
+   */
+  public CompletionStage<Added> copyVersion(Link version, Link record, Duration lifetime) {
+    return calls.save(() -> editor.copyVersion(version, record, lifetime), unsaved -> unsaved);
+  }
+
+  /** Deletes the versions that a link had under a deleted previous code. */
+  public CompletionStage<Removed> removeDeletedCode(long number) {
+    return calls.save(() -> editor.removeDeletedCode(number), unsaved -> unsaved);
   }
 
   /** Deletes the link with this number, but not its previous codes. */

@@ -39,6 +39,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -378,6 +380,14 @@ public final class EmbeddedStore implements LinkStore {
   @Override
   public PendingPage deletedHistory(long deletedCode) {
     return searches.loop().submit(searches.historySearch(deletedCode));
+  }
+
+  /**
+   * Passes every stored version with one of these link numbers to {@code action}, in no particular
+   * order. This blocks while it reads the whole journal, which must not change meanwhile.
+   */
+  public void scanVersions(LongPredicate numbers, Consumer<Link> action) throws IOException {
+    searches.scanVersions(numbers, action);
   }
 
   @Override

@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import gotourl.journal.Disk;
 import gotourl.journal.RawFrameReader;
 import gotourl.journal.Segments;
+import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Total;
@@ -11,8 +12,11 @@ import gotourl.link.PendingPage;
 import gotourl.link.TagStore;
 import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.ScanLoop.Search;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -75,6 +79,10 @@ final class LinkSearches {
 
   Search historySearch(long deletedCode) {
     return new VersionHistory(links, segments, disk, deletedCode);
+  }
+
+  void scanVersions(LongPredicate numbers, Consumer<Link> action) throws IOException {
+    new VersionScan(links.tags(), numbers, action).run(segments, disk);
   }
 
   Search earlierSearch(Map<LinkKey, Integer> versions) {

@@ -26,7 +26,7 @@ public final class LinkCopy {
    * The maximum number of links that are copied concurrently. At 15 ms per link, this allows a few
    * thousand links per second without slowing down the cluster's servers.
    */
-  private static final int MAX_COPIES = 64;
+  static final int MAX_COPIES = 64;
 
   /** The limit on attempts to free a code. The second attempt normally finds it free. */
   private static final int MAX_ATTEMPTS = 10;
@@ -84,7 +84,7 @@ public final class LinkCopy {
     }
 
     public void remove(long number) {
-      copies.run(() -> LinkCopy.this.remove(number));
+      copies.run(() -> LinkCopy.this.remove(source, number));
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class LinkCopy {
             refuse(link, holder);
             return;
           }
-          remove(holder.number());
+          remove(source, holder.number());
         }
         case LinkStore.Reserved _, LinkStore.Unsaved _ ->
             throw new TransferException(link.key().code() + " cannot be saved");
@@ -122,9 +122,8 @@ public final class LinkCopy {
   }
 
   /** Maps a link's domains and author to their numbers in the cluster. */
-  private Link toTarget(Link sourceLink) {
-    LinkKey key =
-        LinkKey.ofStored(state.domain(sourceLink.key().domain()), sourceLink.key().code());
+  Link toTarget(Link sourceLink) {
+    LinkKey key = toTarget(sourceLink.key());
     UnaryOperator<String> mapped =
         stored -> key.referenceTo(toTarget(sourceLink.key().resolve(stored)));
     LinkSettings settings = sourceLink.settings();
@@ -142,9 +141,9 @@ public final class LinkCopy {
         sourceLink.lineage());
   }
 
-  /** Maps another code of a link. The number of a deleted domain may be in use in the cluster. */
-  private LinkKey toTarget(LinkKey other) {
-    return LinkKey.ofStored(state.findDomain(other.domain()).orElse(NO_DOMAIN), other.code());
+  /** Maps a code. The number of a deleted domain may be in use in the cluster. */
+  private LinkKey toTarget(LinkKey key) {
+    return LinkKey.ofStored(state.findDomain(key.domain()).orElse(NO_DOMAIN), key.code());
   }
 
   /** Returns whether a link was copied to the cluster and then deleted from the source. */
@@ -160,12 +159,17 @@ public final class LinkCopy {
     }
   }
 
-  private void remove(long number) {
+  private void remove(EmbeddedStore source, long number) {
     LinkStore.Removed outcome =
         ClusterRetry.saveLink(
             () -> replica.remove(number), LinkStore.Deleted::new, unsaved -> unsaved);
-    if (outcome instanceof LinkStore.Deleted) {
+    if (outcome instanceof LinkStore.Deleted deleted) {
       removed.incrementAndGet();
+      for (long code : deleted.link().lineage().deletedCodes()) {
+        if (await(source.findClicked(code)).isEmpty()) {
+          var _ = ClusterRetry.save(() -> replica.removeDeletedCode(code));
+        }
+      }
     }
   }
 }

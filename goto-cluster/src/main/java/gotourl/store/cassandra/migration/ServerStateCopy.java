@@ -235,8 +235,10 @@ public final class ServerStateCopy {
       }
     }
     Map<Integer, Instant> uses = new HashMap<>();
+    RetiredKeyCopy retired = new RetiredKeyCopy(source, credentials, authors);
     for (StoredCredential inSource : source.all()) {
       if (!inSource.isAdminSecret()) {
+        retired.copyBelow(inSource.credential().number());
         int inCluster = take(inSource).credential().number();
         authors.put(inSource.credential().number(), inCluster);
         if (inSource.lastUsed() != null) {
@@ -244,6 +246,7 @@ public final class ServerStateCopy {
         }
       }
     }
+    retired.copyBelow(Integer.MAX_VALUE);
     if (!uses.isEmpty()) {
       var _ = ClusterRetry.save(() -> credentials.recordUses(uses));
     }
@@ -283,7 +286,7 @@ public final class ServerStateCopy {
     return Optional.ofNullable(domains.get(inSource));
   }
 
-  DomainKey domain(int inSource) {
+  private DomainKey domain(int inSource) {
     return findDomain(inSource).orElseThrow();
   }
 

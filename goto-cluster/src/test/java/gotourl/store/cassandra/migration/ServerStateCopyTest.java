@@ -3,6 +3,11 @@ package gotourl.store.cassandra.migration;
 import static gotourl.concurrent.Blocking.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
+import gotourl.access.CredentialLimits;
+import gotourl.access.CredentialStore;
+import gotourl.access.NewCredential;
+import gotourl.access.Scope;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.DeletedRow;
 import gotourl.link.LinkStore;
@@ -67,6 +72,31 @@ class ServerStateCopyTest {
       new ServerStateCopy(cluster, cluster.access().credentials()).update(source, false);
 
       assertThat(await(cluster.deletedRows().find(5))).containsExactly(row);
+    }
+  }
+
+  private static NewCredential named(String name) {
+    return new NewCredential(name, Set.of(Scope.CREATE), CredentialLimits.NONE, null);
+  }
+
+  @Test
+  void authorsWhoseKeysDoNotWorkInTheClusterKeepTheirNames() throws Exception {
+    try (EmbeddedStore source =
+            EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 1_000, false));
+        CassandraStore cluster = TestStores.open(CassandraKeyspaces.empty(false))) {
+      await(source.credentials().replaceAdminSecret(named("admin"), SecretHash.ofText("a")));
+      await(source.credentials().add(named("former"), SecretHash.ofText("b")));
+      await(source.credentials().add(named("current"), SecretHash.ofText("c")));
+      await(source.credentials().revoke(2));
+      CredentialStore keys = cluster.access().credentials();
+
+      new ServerStateCopy(cluster, keys).update(source, true);
+      new ServerStateCopy(cluster, keys).update(source, false);
+
+      assertThat(keys.revoked())
+          .map(key -> key.number() + " " + key.name())
+          .containsExactly("1 admin", "2 former");
+      assertThat(keys.all()).map(key -> key.credential().number()).containsExactly(3);
     }
   }
 
