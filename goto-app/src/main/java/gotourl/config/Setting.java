@@ -374,8 +374,8 @@ public enum Setting {
           + "acknowledged is lost), 1s (a power failure can lose up to the last second of "
           + "acknowledged writes), or never (a power failure loses whatever the operating "
           + "system has not flushed). In every mode, a crash of the process loses nothing. In a "
-          + "cluster, Cassandra's settings decide instead, and the value never lets goto cluster init "
-          + "create a keyspace on nodes with commitlog_sync: periodic",
+          + "cluster, Cassandra's settings decide instead. There, -sync never allows "
+          + "goto cluster init to create a keyspace on nodes with commitlog_sync: periodic",
       EnumSet.of(SERVE, IMPORT, CLUSTER)),
   SAVE_QUEUE(
       "COUNT",
