@@ -1,19 +1,25 @@
 package gotourl.link.document;
 
 import static gotourl.concurrent.Blocking.await;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import gotourl.link.Allowance;
 import gotourl.link.DocumentStore;
 import gotourl.link.DocumentStore.Outcome;
 import gotourl.link.DomainRules;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.LinkWalk;
 import gotourl.link.SharedCode;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +35,9 @@ import java.util.function.Predicate;
 public record Shares(LinkService links, OwnerDirectory owners) {
 
   private static final Outcome DONE = new DocumentStore.Done();
+
+  /** The time after which the search for any private link assumes that there is one. */
+  private static final Duration MAX_SEARCH = Duration.ofSeconds(3);
 
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public List<Share> all() {
@@ -110,6 +119,28 @@ public record Shares(LinkService links, OwnerDirectory owners) {
 
   public boolean isPrivate(Link link) {
     return DomainRules.isPrivate(links.domains().current(), link);
+  }
+
+  /**
+   * Returns false only if there is known to be no private link or domain, not even in the trash.
+   */
+  public boolean mayHavePrivateLinks() {
+    if (links.domains().current().all().stream().anyMatch(NamedDomain::isPrivate)) {
+      return true;
+    }
+    long end = System.nanoTime() + MAX_SEARCH.toNanos();
+    Unlisted tooSlow = new Unlisted(Unlisted.Reason.BUSY, Duration.ZERO);
+    LinkWalk walk =
+        links.walk(LinkFilter.of(new LinkFilter.MarkedPrivate())).newestFirst().pageSize(1);
+    walk.watchedBy(search -> {
+      var _ = search.completeOnTimeout(tooSlow, end - System.nanoTime(), NANOSECONDS);
+    });
+    while (walk.hasNext() && end - System.nanoTime() > 0) {
+      if (!(walk.next() instanceof Page page) || !page.links().isEmpty()) {
+        return true;
+      }
+    }
+    return walk.hasNext();
   }
 
   /** Returns the link that a code belongs to, or empty for a leftover that no link lists. */
