@@ -113,4 +113,17 @@ describe('the reports of a large cluster', { skip: !IS_CLUSTER && 'needs the clu
       assert.equal(await button(page, 'Estimate').count(), 0);
     },
   );
+
+  browserTest('a share hides the source of a link that has become private, and says so', async ({ page, server }) => {
+    await server.import('clicks', [
+      { shortCode: 'link40', utmSource: 'board-memo', time: daysAgo(1) },
+      { shortCode: 'link41', utmSource: 'spring-flyer', time: daysAgo(1) },
+    ]);
+    await server.call('PATCH', 'links/link40', { private: true });
+    await page.goto((await server.call('POST', 'shares', { tag: 'blog' })).url);
+    await page.getByText('spring-flyer').waitFor();
+    await page.getByText('they may come from private links').waitFor();
+    assert.doesNotMatch(await page.locator('main').innerText(), /board-memo|link40/);
+    await page.screenshot({ path: '/tmp/w/share.png', fullPage: true });
+  });
 });
