@@ -112,7 +112,7 @@ browserTest('the focus stays on an edited link when the reload moves its row', a
 });
 
 browserTest('the sort menu names the order that the server has used', async ({ page }) => {
-  await page.route(/v1\/links\?.*order=created/, (route) => route.fulfill({ status: 501, json: {} }));
+  await page.route(/v1\/links\?.*order=created/, (route) => route.fulfill({ status: 503, json: {} }));
   await page.goto('/-/#/links?domain=DEFAULT&order=created');
   await eventually(() => page.getByLabel('Sort by').inputValue(), 'newest');
 });

@@ -47,8 +47,8 @@ export async function fetchFirstPage(query, limit, signal) {
   try {
     return await fetchNextPage({ query, position: '' }, limit, signal);
   } catch (error) {
-    // A cluster cannot sort very many links by date (501), and any server may be unable to for a while (503).
-    if (!(error instanceof Problem && [501, 503].includes(error.status) && query.get('order') === 'created')) {
+    // A server may be unable to sort very many links by date for a while.
+    if (!(error instanceof Problem && error.status === 503 && query.get('order') === 'created')) {
       throw error;
     }
     const simpler = new URLSearchParams(query);

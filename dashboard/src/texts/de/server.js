@@ -36,10 +36,6 @@ const CHECKS = {
     'Bestätigte Links überstehen einen Absturz oder Stromausfall aller Knoten.',
     'Bestätigte Links können verloren gehen, oder die Einstellungen der Knoten sind nicht lesbar. Details stehen im Log.',
   ],
-  upgrade: [
-    'Das Upgrade ist abgeschlossen.',
-    'Das Upgrade ist erst abgeschlossen, wenn „goto cluster init“ nach dem letzten Server erneut läuft.',
-  ],
   certificates: ['Alle Zertifikate sind gültig.', 'Ein Zertifikat fehlt, läuft bald ab oder ist abgelaufen.'],
   host: [
     'Alle Kurz-URLs führen zu ihrem Link.',

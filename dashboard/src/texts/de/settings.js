@@ -439,7 +439,6 @@ export const settings = {
         host: 'Doppelte Kurzcodes',
         nodes: 'Cluster-Knoten',
         durability: 'Dauerhaftigkeit',
-        upgrade: 'Cluster-Upgrade',
         reload: 'Konfigurationsdateien',
         certificates: 'Zertifikate',
         audit: 'Audit-Log',

@@ -432,7 +432,6 @@ export const settings = {
         host: 'Duplicate short codes',
         nodes: 'Cluster nodes',
         durability: 'Durability',
-        upgrade: 'Cluster upgrade',
         reload: 'Configuration files',
         certificates: 'Certificates',
         audit: 'Audit log',

@@ -30,10 +30,6 @@ const CHECKS = {
     'Los enlaces confirmados se conservan aunque todos los nodos fallen o se queden sin corriente.',
     'Los enlaces confirmados podrían perderse, o no se puede leer la configuración de los nodos. Los detalles están en el registro.',
   ],
-  upgrade: [
-    'La actualización se ha completado.',
-    'Para completar la actualización, vuelve a ejecutar «goto cluster init» tras actualizar el último servidor.',
-  ],
   certificates: ['Todos los certificados son válidos.', 'Un certificado falta, caduca pronto o ha caducado.'],
   host: [
     'Todas las URL cortas llevan a su enlace.',

@@ -419,7 +419,6 @@ export const settings = {
         host: 'Códigos cortos duplicados',
         nodes: 'Nodos del clúster',
         durability: 'Durabilidad',
-        upgrade: 'Actualización del clúster',
         reload: 'Archivos de configuración',
         certificates: 'Certificados',
         audit: 'Registro de auditoría',

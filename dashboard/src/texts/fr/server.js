@@ -36,10 +36,6 @@ const CHECKS = {
     'Les liens confirmés résistent à une panne ou à une coupure de courant de tous les nœuds.',
     'Des liens confirmés peuvent être perdus, ou les paramètres des nœuds sont illisibles. Les détails figurent dans le journal.',
   ],
-  upgrade: [
-    'La mise à niveau est terminée.',
-    'Pour terminer la mise à niveau, relancez « goto cluster init » après avoir mis à niveau le dernier serveur.',
-  ],
   certificates: ['Tous les certificats sont valides.', 'Un certificat est manquant, expire bientôt ou a expiré.'],
   host: [
     'Toutes les URL courtes mènent à leur lien.',

@@ -421,7 +421,6 @@ export const settings = {
         host: 'Codes courts en double',
         nodes: 'Nœuds du cluster',
         durability: 'Durabilité',
-        upgrade: 'Mise à niveau du cluster',
         reload: 'Fichiers de configuration',
         certificates: 'Certificats',
         audit: 'Journal d’audit',

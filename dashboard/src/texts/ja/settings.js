@@ -411,7 +411,6 @@ export const settings = {
         host: '短縮コードの重複',
         nodes: 'クラスタのノード',
         durability: '永続性',
-        upgrade: 'クラスターのアップグレード',
         reload: '設定ファイル',
         certificates: '証明書',
         audit: '監査ログ',

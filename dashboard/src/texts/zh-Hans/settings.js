@@ -399,7 +399,6 @@ export const settings = {
         host: '重复的短码',
         nodes: '集群节点',
         durability: '持久性',
-        upgrade: '集群升级',
         reload: '配置文件',
         certificates: '证书',
         audit: '审计日志',

@@ -47,8 +47,8 @@ final class ClusterCommand implements Command {
     return new Subcommands<Action>(name(), List.of())
         .add(
             "init: creates or upgrades the keyspace (-store) and its tables. Run it once "
-                + "before the first server starts. For an upgrade, run it before the first server is replaced "
-                + "and again after the last one.",
+                + "before the first server starts. For an upgrade, run it before the first server is replaced. "
+                + "To upgrade from a release before 0.8.0, stop all servers first.",
             ClusterInit::run)
         .paragraph(
             "A new keyspace has a replication factor of three, or the number of nodes if that"

@@ -25,7 +25,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
   static ClusterConnection open(
       Configuration configuration, ClusterSettings cluster, Path temporary)
       throws CommandException {
-    CassandraStore store = store(configuration, cluster);
+    CassandraStore store = store(configuration, cluster, CassandraStore::open);
     CassandraClicks shared =
         store.clicks(configuration.clicks().fullDays(), InstantSource.system());
     ClusterClicks clicks =
@@ -47,11 +47,6 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
   }
 
   /** Connects to the links only. */
-  static CassandraStore store(Configuration configuration, ClusterSettings cluster)
-      throws CommandException {
-    return store(configuration, cluster, CassandraStore::open);
-  }
-
   static CassandraStore store(Configuration configuration, ClusterSettings cluster, Opener opener)
       throws CommandException {
     CassandraStore.Options options =

@@ -49,8 +49,9 @@ final class ClusterInit {
 
   private static Outcome upgrade(
       Configuration configuration, ClusterSettings cluster, Terminal terminal)
-      throws CommandException {
-    try (CassandraStore store = ClusterConnection.store(configuration, cluster)) {
+      throws ClusterException, CommandException {
+    try (CassandraStore store =
+        ClusterConnection.store(configuration, cluster, CassandraStore::openForUpgrade)) {
       return store.upgrade().run(new IndexingProgress(terminal));
     }
   }
@@ -60,10 +61,12 @@ final class ClusterInit {
     return switch (upgrade) {
       case NotNeeded _ -> describe(tables);
       case Completed(long links) ->
-          changed + "completed the upgrade and indexed " + Plural.of(links, "link");
+          changed
+              + "completed the upgrade"
+              + (links == 0 ? "" : " and indexed " + Plural.of(links, "link"));
       case Postponed(int servers) ->
           ("%sthe upgrade is incomplete, because %s of an earlier version ran within the last "
-                  + "minute; run \"goto cluster init\" again when all servers have this version")
+                  + "minute; replace all servers, and the new ones will complete it by themselves")
               .formatted(changed, Plural.of(servers, "server"));
     };
   }

@@ -6,7 +6,6 @@ import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.DataUpgrade;
-import gotourl.store.cassandra.IndexRebuild;
 import gotourl.store.cassandra.IndexRebuild.Rebuilt;
 import gotourl.store.cassandra.Schema;
 import gotourl.store.cassandra.session.ClusterException;
@@ -23,36 +22,31 @@ final class ClusterRestored {
       throws ClusterException, CommandException {
     Schema.markRestored(cluster.address());
     Terminal terminal = printer.terminal();
-    long links = 0;
-    boolean isComplete = false;
-    if (rebuild(configuration, cluster, terminal) instanceof Rebuilt rebuilt) {
-      links = rebuilt.links();
-      boolean isUpgraded = !rebuilt.needsUpgrade() || tryUpgrade(configuration, cluster, terminal);
-      isComplete = rebuilt.isCounted() && isUpgraded;
-      for (String name : rebuilt.lostDomains()) {
-        terminal.printError(
-            "warning: the snapshot lacks the domain of some links, which are now on "
-                + name
-                + "; add their domain again, and move them there");
-      }
+    Rebuilt rebuilt = rebuild(configuration, cluster, terminal);
+    upgrade(configuration, cluster, rebuilt, terminal);
+    for (String name : rebuilt.lostDomains()) {
+      terminal.printError(
+          "warning: the snapshot lacks the domain of some links, which are now on "
+              + name
+              + "; add their domain again, and move them there");
     }
-    if (!isComplete) {
+    if (!rebuilt.isCounted()) {
       terminal.printError(
           "warning: lists and totals may be wrong, because servers are running; stop them, and"
               + " run \"goto cluster restored\" again");
     }
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("keyspace", cluster.address().keyspace());
-    result.put("links", links);
-    result.put("rebuildComplete", isComplete);
+    result.put("links", rebuilt.links());
+    result.put("rebuildComplete", rebuilt.isCounted());
     printer.print(
         result,
         cluster.address()
             + ": new short codes will be generated from an unused range, and any webhooks are paused");
-    printer.note("rebuilt the indexes of " + Plural.of(links, "link"));
+    printer.note("rebuilt the indexes of " + Plural.of(rebuilt.links(), "link"));
   }
 
-  private static IndexRebuild.Outcome rebuild(
+  private static Rebuilt rebuild(
       Configuration configuration, ClusterSettings cluster, Terminal terminal)
       throws CommandException {
     try (CassandraStore store =
@@ -65,12 +59,15 @@ final class ClusterRestored {
     }
   }
 
-  private static boolean tryUpgrade(
-      Configuration configuration, ClusterSettings cluster, Terminal terminal)
-      throws CommandException {
-    try (CassandraStore store = ClusterConnection.store(configuration, cluster)) {
-      return store.upgrade().repeat(new IndexingProgress(terminal))
-          instanceof DataUpgrade.Completed;
+  /** Upgrades an older snapshot. If the last step is postponed, the servers complete it. */
+  private static void upgrade(
+      Configuration configuration, ClusterSettings cluster, Rebuilt rebuilt, Terminal terminal)
+      throws ClusterException, CommandException {
+    try (CassandraStore store =
+        ClusterConnection.store(configuration, cluster, CassandraStore::openForUpgrade)) {
+      DataUpgrade upgrade = store.upgrade();
+      IndexingProgress progress = new IndexingProgress(terminal);
+      var _ = rebuilt.needsUpgrade() ? upgrade.repeat(progress) : upgrade.run(progress);
     }
   }
 }

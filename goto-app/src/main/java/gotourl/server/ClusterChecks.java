@@ -19,7 +19,6 @@ final class ClusterChecks {
   static final String NODES = "cluster:nodes";
   static final String ANSWERS = "cluster:answers";
   static final String DURABILITY = "cluster:durability";
-  static final String UPGRADE = "cluster:upgrade";
 
   private ClusterChecks() {}
 
@@ -35,16 +34,6 @@ final class ClusterChecks {
         DURABILITY,
         durability.isSafe() ? Verdict.PASS : Verdict.WARN,
         durability.message(),
-        null,
-        Instant.now());
-  }
-
-  static Check pendingUpgrade() {
-    return new Check(
-        UPGRADE,
-        Verdict.WARN,
-        "the upgrade of the keyspace is incomplete; run \"goto cluster init\" again when all "
-            + "servers have this version",
         null,
         Instant.now());
   }

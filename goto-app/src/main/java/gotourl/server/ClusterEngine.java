@@ -21,6 +21,7 @@ import gotourl.store.cassandra.CassandraLinkChecks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
 import gotourl.store.cassandra.MigrationStage;
+import gotourl.store.cassandra.UpgradeWatch;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.job.CassandraJobs;
@@ -72,6 +73,7 @@ final class ClusterEngine implements StorageEngine {
   private final CassandraStore store;
   private final RestoreGuard guard;
   private final MigrationStage migration;
+  private final UpgradeWatch upgrade;
   private final CassandraClicks clicks;
   private final AuditLog audit;
   private final TrustedClock trustedClock;
@@ -95,6 +97,7 @@ final class ClusterEngine implements StorageEngine {
     this.store = store;
     this.guard = new RestoreGuard(directory, address.keyspace(), store);
     this.migration = new MigrationStage(store);
+    this.upgrade = new UpgradeWatch(store);
     this.trustedClock = TrustedClock.of(configuration.store().directory());
     this.clicks = store.clicks(configuration.clicks().fullDays(), trustedClock::estimate);
     this.audit =
@@ -222,6 +225,9 @@ final class ClusterEngine implements StorageEngine {
     membership = started;
     started.start(address.timeout().multipliedBy(START_TIMEOUTS));
     aggregateCleanup.start();
+    if (!settings.isRedirectOnly()) {
+      upgrade.start();
+    }
   }
 
   @Override
@@ -305,9 +311,6 @@ final class ClusterEngine implements StorageEngine {
     List<Check> checks = new ArrayList<>(ClusterChecks.of(store.status(), problem));
     store.durability().map(ClusterChecks::durability).ifPresent(checks::add);
     AuditSetup.check(audit).ifPresent(checks::add);
-    if (store.needsUpgrade()) {
-      checks.add(ClusterChecks.pendingUpgrade());
-    }
     return checks;
   }
 
@@ -326,6 +329,7 @@ final class ClusterEngine implements StorageEngine {
     ClusterMembership started = membership;
     try (directory;
         store;
+        upgrade;
         aggregateCleanup;
         audit) {
       if (started != null) {

@@ -43,7 +43,6 @@ final class HealthMessages {
           finding("saving", check, "Saving to the cluster is working normally.", sentence(detail));
       case ClusterChecks.DURABILITY ->
           finding("durability", check, sentence(detail), sentence(detail));
-      case ClusterChecks.UPGRADE -> finding("upgrade", check, "", sentence(detail));
       case AuditSetup.CHECK -> finding("audit", check, "", sentence(detail));
       case WebhookSetup.CHECK ->
           finding("webhooks", check, "Webhooks are working normally.", sentence(detail));

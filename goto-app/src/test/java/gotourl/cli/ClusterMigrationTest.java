@@ -398,7 +398,7 @@ class ClusterMigrationTest {
     }
     migrate();
     serve().close();
-    CassandraKeyspaces.run(cluster, "DELETE zz_migration FROM sequences WHERE scope = 0");
+    CassandraKeyspaces.run(cluster, "DELETE migration_stage FROM sequences WHERE scope = 0");
     assertThat(migrate().code()).isEqualTo(ExitCode.FAILED);
   }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +42,9 @@ class RollingUpgradeTest {
   /** The number of links to import. It is large enough that a search has to use the index. */
   private static final int IMPORTED = 1_200;
 
+  /** The server with {@code -redirect-only}, which is never upgraded. */
+  private static final int EDGE = 2;
+
   private static final int TEMPORARY_FAILURE = 3;
   private static final int MAX_ATTEMPTS = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -56,7 +60,7 @@ class RollingUpgradeTest {
           .collect(
               joining(",", "cassandra://", "/" + CassandraNodes.newKeyspace() + "?timeout=60s"));
   private final List<Server> servers = List.of(new Server(), new Server());
-  private final GotoProcess[] processes = new GotoProcess[2];
+  private final GotoProcess[] processes = new GotoProcess[EDGE + 1];
   private String secret = "";
 
   @AfterEach
@@ -92,6 +96,14 @@ class RollingUpgradeTest {
                 .get("secret"));
     List<String> versions = versions(report);
     importLinks(release);
+    processes[EDGE] =
+        start(
+            release,
+            Files.createDirectories(dir.resolve("edge")),
+            "-http",
+            "127.0.0.1:0",
+            "-redirect-only");
+    processes[EDGE].out().await(line -> line.startsWith("Server listening at "));
     ClusterLoad load = new ClusterLoad(servers, secret);
     load.prepare(5, 20);
 
@@ -115,17 +127,47 @@ class RollingUpgradeTest {
     assertThat(codes(1, "links?search=quarterly")).containsExactly(report);
     assertThat(codes(1, "links?search=files.example")).containsExactly(report);
     assertThat(call(1, "POST", "links?reuse=true", REPORT)).containsEntry("shortCode", report);
+    assertAnOldRedirectOnlyServerStillCountsClicks(report);
+    try (GotoProcess late = start(release, dir, "-http", "127.0.0.1:0")) {
+      assertThat(late.exitCode(TIMEOUT)).isOne();
+      assertThat(String.join("\n", late.err().all())).contains("newer version of Goto");
+    }
+  }
+
+  /** Both versions add to the same day of one tag, but only this one with example links. */
+  private void assertAnOldRedirectOnlyServerStillCountsClicks(String code) throws Exception {
+    Server edge = new Server();
+    edge.setAddress(processes[EDGE].address());
+    long clicks = 0;
+    for (Server server : List.of(servers.getFirst(), edge)) {
+      try (FailoverClient visitor = new FailoverClient(List.of(server), 0, secret)) {
+        String browser =
+            "User-Agent: Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
+        assertThat(visitor.send("GET", "/" + code, "", browser).status()).isEqualTo(302);
+      }
+      Long expected = ++clicks;
+      await(
+          TIMEOUT,
+          () -> call(1, "GET", "stats?bots=include&tag=finance", "").get("clicks"),
+          expected::equals);
+    }
   }
 
   private void upgrade(ClusterLoad load) throws Exception {
-    run(CURRENT, "cluster", "init");
+    assertThat(run(CURRENT, "cluster", "init")).contains("incomplete, because 2 servers");
     serve(0, CURRENT);
     load.awaitMore(Kind.EDIT, 4);
     assertBothVersionsListEachOthersLinks();
     assertBothVersionsServeNewerLinks();
     assertBothVersionsEditEachOthersPrivateLink();
     serve(1, CURRENT);
-    run(CURRENT, "cluster", "init");
+    await(TIMEOUT, this::hasLoggedCompletion, Boolean::booleanValue);
+  }
+
+  private boolean hasLoggedCompletion() {
+    return Stream.of(processes)
+        .flatMap(server -> server.err().all().stream())
+        .anyMatch(line -> line.contains("completed the upgrade"));
   }
 
   private GotoProcess start(String jar, Path home, String... words) throws IOException {

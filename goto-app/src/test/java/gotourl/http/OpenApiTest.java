@@ -518,7 +518,7 @@ class OpenApiTest {
             }
             return PendingPage.of(
                 listing.filter().matchesMostLinks()
-                    ? new Unlisted(Unlisted.Reason.TOO_MANY_TO_SORT, Duration.ZERO)
+                    ? new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ZERO)
                     : new Page(List.of(), Optional.empty()).withExactSearch(false));
           }
         });

@@ -23,8 +23,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the statistics of the YOURLS API with more links than fit on one page of the store. */
 class YourlsLargeListTest {
@@ -101,15 +99,15 @@ class YourlsLargeListTest {
     assertThat(yourls.listed("limit=999999")).hasSize(300);
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"TOO_MANY_TO_SORT", "TIMEOUT"})
-  void usesTheAggregatesOfALargeCluster(LinkStore.Unlisted.Reason unsorted) throws IOException {
+  @Test
+  void usesTheAggregatesOfALargeCluster() throws IOException {
     TestServer.storeIn(() ->
         new ClusterLikeStore() {
           @Override
           public PendingPage list(ListRequest request) {
             return request.from().order() == ListRequest.Order.CREATED
-                ? PendingPage.of(new LinkStore.Unlisted(unsorted, Duration.ZERO))
+                ? PendingPage.of(
+                    new LinkStore.Unlisted(LinkStore.Unlisted.Reason.TIMEOUT, Duration.ZERO))
                 : super.list(request);
           }
         });

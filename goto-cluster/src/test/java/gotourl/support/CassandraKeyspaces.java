@@ -149,7 +149,7 @@ public final class CassandraKeyspaces {
     byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     ThreadLocalRandom.current().nextBytes(secret);
     Session.OPEN.execute(
-        ("INSERT INTO %s.sequences (scope, secret, folds_case, sharded_from, x_indexed, z_current)"
+        ("INSERT INTO %s.sequences (scope, secret, folds_case, sharded_from, z_current, keeps_examples)"
                 + " VALUES (0, ?, ?, 0, true, true)")
             .formatted(address.keyspace()),
         ByteBuffer.wrap(secret),

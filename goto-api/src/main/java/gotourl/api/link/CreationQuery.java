@@ -102,13 +102,6 @@ final class CreationQuery {
                   "The server is still building its index of targets. Try again in a few "
                       + "seconds.",
                   LOADING_SECONDS));
-      case UPGRADING ->
-          throw new ApiException(
-              Problem.later(
-                  Problem.BUSY,
-                  "Links cannot be reused until the upgrade of the cluster is complete. Update "
-                      + "all servers, and then run \"goto cluster init\" again.",
-                  LOADING_SECONDS));
       case READY -> {}
     }
   }

@@ -192,7 +192,7 @@ public final class LinkApi {
           .needs(READ)
           .query(ListParameter.values())
           .returns(200, "LinkPage")
-          .problems(Problem.BUSY, Problem.NOT_SUPPORTED)
+          .problems(Problem.BUSY)
           .handler((api, call) -> api.links.list(call));
       route("POST", "/links", "makeLink", "Create a link")
           .describe("To create many links, send NDJSON. " + BULK)

@@ -56,11 +56,6 @@ public final class StoreFailures {
   }
 
   public static ApiResponse of(Unlisted unlisted) {
-    if (unlisted.reason() == Unlisted.Reason.TOO_MANY_TO_SORT) {
-      return Problem.of(
-          Problem.NOT_SUPPORTED,
-          "The links cannot be listed: " + unlisted.reason().message() + ".");
-    }
     return failure(unlisted).response();
   }
 
@@ -85,7 +80,6 @@ public final class StoreFailures {
     LinkField refused =
         switch (unsaved.cause()) {
           case TOO_MANY_TAGS -> LinkField.TAGS;
-          case UPGRADING -> LinkField.RULES;
           case TOO_LARGE -> LinkField.EXPIRED_URL;
           default -> null;
         };

@@ -1,23 +1,25 @@
 package gotourl.store.cassandra;
 
 import static gotourl.store.cassandra.click.ReleasedKeyspace.SCHEMA_1;
+import static gotourl.store.cassandra.click.ReleasedKeyspace.SCHEMA_8_RESETS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.cli.Main;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.DaySum;
-import gotourl.store.cassandra.click.OldestServer;
 import gotourl.store.cassandra.click.ReleasedKeyspace;
 import gotourl.store.cassandra.click.ReleasedKeyspace.Entry;
 import gotourl.store.cassandra.click.SumStore;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.cassandra.session.Rows;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.CassandraNodes;
 import gotourl.support.GotoProcess;
@@ -32,10 +34,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,21 +86,12 @@ class SchemaUpgradeTest {
   @Test
   void aKeyspaceOfSchema1KeepsItsDataAndAcceptsNewClicks() throws Exception {
     load(SCHEMA_1);
-    assertThat(run(ExitCode.FAILED, "export", dir.resolve("early").toString()))
-        .contains("older version of Goto", "goto cluster init");
-    try (GotoProcess early = GotoProcess.start(dir, "-http", "127.0.0.1:0", "-store", store)) {
-      assertThat(early.exitCode()).isEqualTo(ExitCode.FAILED);
-      assertThat(String.join("\n", early.err().all())).contains("older version of Goto");
-    }
+    assertRefused("older version of Goto: stop all servers");
+    assertARunningServerKeepsTheTablesUnchanged(SCHEMA_1);
 
-    try (CassandraSession released = CassandraSession.open(address)) {
-      // A server that still runs the earlier release keeps using the statements that it prepared
-      // before the upgrade. They must return the same rows afterwards.
-      PreparedStatement allLinks = released.cql().prepare("SELECT * FROM links");
-      List<String> before = contents(released, allLinks);
-      assertThat(run(ExitCode.DONE, "cluster", "init")).containsPattern(upgradeOf(SCHEMA_1));
-      assertThat(contents(released, allLinks)).isNotEmpty().isEqualTo(before);
-    }
+    Schema.init(address, false); // This is what an interrupted upgrade leaves behind.
+    assertRefused("unfinished upgrade");
+    assertThat(run(ExitCode.DONE, "cluster", "init")).contains("completed the upgrade and indexed");
     assertThat(run(ExitCode.DONE, "cluster", "init")).contains("already up to date");
     assertExports(SCHEMA_1);
     try (GotoProcess server = serve()) {
@@ -106,6 +101,78 @@ class SchemaUpgradeTest {
       assertResponses(SCHEMA_1, server);
       assertNewClicksAreAdded(server);
     }
+  }
+
+  /** Asserts that neither commands nor servers use the keyspace. */
+  private void assertRefused(String reason) throws Exception {
+    assertThat(run(ExitCode.FAILED, "export", dir.resolve("early").toString()))
+        .contains(reason, "goto cluster init");
+    try (GotoProcess early = GotoProcess.start(dir, "-http", "127.0.0.1:0", "-store", store)) {
+      assertThat(early.exitCode()).isEqualTo(ExitCode.FAILED);
+      assertThat(String.join("\n", early.err().all())).contains(reason, "goto cluster init");
+    }
+  }
+
+  private void assertARunningServerKeepsTheTablesUnchanged(ReleasedKeyspace released)
+      throws Exception {
+    setLease(Instant.now().plusSeconds(600));
+    for (String command : List.of("init", "restored")) {
+      assertThat(run(ExitCode.FAILED, "cluster", command))
+          .contains("was not changed", "1 server ran", "stop all servers");
+    }
+    assertThat(select("SELECT version FROM schema_version").getFirst().getInt(0))
+        .isEqualTo(released.schema());
+    setLease(CounterTables.RELEASED);
+  }
+
+  private void setLease(Instant until) {
+    CassandraKeyspaces.run(
+        address,
+        "UPDATE tallies SET holder = %s, held_until = %d, revision = 1 WHERE slot = 9"
+            .formatted(UUID.randomUUID(), until.toEpochMilli()));
+  }
+
+  private List<Row> select(String query) throws ClusterException {
+    try (CassandraSession session = CassandraSession.open(address)) {
+      return session.run(SimpleStatement.newInstance(query)).all();
+    }
+  }
+
+  @Test
+  void aKeyspaceOfRelease080KeepsItsDataAndLosesTheRecordsOfResets() throws Exception {
+    load(SCHEMA_8_RESETS);
+    CassandraKeyspaces.run(address, "UPDATE sequences SET z_current = false WHERE scope = 0");
+    assertARunningServerKeepsTheTablesUnchanged(SCHEMA_8_RESETS);
+    CassandraKeyspaces.run(address, "UPDATE sequences SET z_current = true WHERE scope = 0");
+    assertThat(countResets()).doesNotContain(0L);
+
+    setLease(Instant.now().plusSeconds(600));
+    assertThat(run(ExitCode.DONE, "cluster", "init")).contains("8 to 9", "incomplete");
+    try (GotoProcess server = serve()) {
+      Files.write(dir.resolve("goto-data/admin-secret"), SCHEMA_8_RESETS.lines("admin-secret"));
+      assertResponses(SCHEMA_8_RESETS, server);
+
+      setLease(CounterTables.RELEASED);
+      assertThat(run(ExitCode.DONE, "cluster", "init")).contains("completed the upgrade");
+
+      assertThat(countResets()).containsOnly(0L);
+      assertExports(SCHEMA_8_RESETS);
+      assertResponses(SCHEMA_8_RESETS, server);
+      assertTotalsMatchLists(server);
+      assertNewClicksAreAdded(server);
+    }
+  }
+
+  /** Counts the records of resets, and the aggregates that have the number of a reset link. */
+  private List<Long> countResets() throws ClusterException {
+    return List.of(
+        select("SELECT period FROM click_deletions").stream()
+            .filter(row -> Objects.requireNonNull(row.getInstant(0)).isBefore(Instant.EPOCH))
+            .count(),
+        select("SELECT sums FROM click_sums").stream()
+            .map(row -> Rows.bytes(row, "sums"))
+            .filter(values -> DaySum.read(values, new byte[0]).values().length < values.length)
+            .count());
   }
 
   @ParameterizedTest
@@ -126,7 +193,7 @@ class SchemaUpgradeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SCHEMA_1", "SCHEMA_7"})
+  @EnumSource(names = {"SCHEMA_1", "SCHEMA_7", "SCHEMA_8_RESETS"})
   void aSnapshotWithoutItsIndexIsRestored(ReleasedKeyspace released) throws Exception {
     load(released);
     CassandraKeyspaces.run(address, "TRUNCATE numbers");
@@ -153,8 +220,7 @@ class SchemaUpgradeTest {
 
   private static String upgradeOf(ReleasedKeyspace released) {
     String tables = "from version " + released.schema() + " to " + Schema.versions().size();
-    // Later versions have only added tables.
-    return released.schema() >= 8 ? tables : tables + ".* completed the upgrade";
+    return tables + ".* completed the upgrade";
   }
 
   private GotoProcess serve() throws Exception {
@@ -185,17 +251,6 @@ class SchemaUpgradeTest {
     assertDay(server, "code=docs", 6, 3, 3);
     assertDay(server, "tag=shop", 8, 4, 4);
     assertDay(server, "zone=UTC", 8, 4, 4);
-  }
-
-  private static List<String> contents(CassandraSession session, PreparedStatement query) {
-    return session.run(query.bind()).all().stream()
-        .map(row ->
-            row.getString("target")
-                + " "
-                + row.getString("title")
-                + " "
-                + row.getInstant("valid_until"))
-        .toList();
   }
 
   private void load(ReleasedKeyspace released) throws Exception {
@@ -240,12 +295,7 @@ class SchemaUpgradeTest {
     try (CassandraSession session = CassandraSession.open(address)) {
       SumStore sums =
           CassandraClicks.of(
-                  session,
-                  CLICK_DAYS,
-                  InstantSource.system(),
-                  InstantSource.system(),
-                  () -> OldestServer.CURRENT,
-                  () -> true)
+                  session, CLICK_DAYS, InstantSource.system(), InstantSource.system(), () -> true)
               .sums();
       sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }

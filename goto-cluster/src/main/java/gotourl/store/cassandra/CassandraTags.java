@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The cluster's {@link TagStore}, which maps tag numbers to names in a {@link CachedTable}. */
@@ -32,7 +31,6 @@ final class CassandraTags implements TagStore, TagList.Source {
   private static final String NUMBERED = ",";
 
   private final ClusterExecutor calls;
-  private final BooleanSupplier isCurrent;
   private final CachedTable<TagList> table;
   private final PreparedQuery set;
   private final PreparedQuery delete;
@@ -49,9 +47,7 @@ final class CassandraTags implements TagStore, TagList.Source {
     long of(int tag);
   }
 
-  /** Creates the store. {@code isCurrent} tells whether all servers know fixed aggregate keys. */
-  CassandraTags(CassandraSession session, ClusterExecutor calls, BooleanSupplier isCurrent) {
-    this.isCurrent = isCurrent;
+  CassandraTags(CassandraSession session, ClusterExecutor calls) {
     this.calls = calls;
     table =
         new CachedTable<>(
@@ -233,16 +229,12 @@ final class CassandraTags implements TagStore, TagList.Source {
 
     @Override
     public void put(Map<Integer, TagName> names) {
-      // A fixed key shows that the upgrade is complete, even if this server has not seen that yet.
-      boolean fixesKeys = isCurrent.getAsBoolean() || tags.hasFixedKeys();
       Map<Integer, String> keys = new HashMap<>();
       names.forEach((number, name) -> {
-        BoundStatement row = set.bind().setInt("id", number).setString("name", name.text());
-        if (fixesKeys) {
-          keys.put(number, tags.aggregateKey(number).orElse(NUMBERED + number));
-          row = row.setString("fixed", keys.get(number));
-        }
-        statements.add(row);
+        String key = tags.aggregateKey(number).orElse(NUMBERED + number);
+        keys.put(number, key);
+        statements.add(
+            set.bind().setInt("id", number).setString("name", name.text()).setString("fixed", key));
         next = Math.max(next, number + 1);
       });
       tags = tags.with(new TagList(names, keys));

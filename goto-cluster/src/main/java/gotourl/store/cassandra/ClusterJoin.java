@@ -70,13 +70,23 @@ public final class ClusterJoin {
    * @throws UnreachableException if too few nodes respond
    */
   public void attempt(Step beforeWrites, Step beforeApi) throws ClusterException {
+    Step checked =
+        () -> {
+          Schema.checkUpgraded(session, address);
+          beforeWrites.run();
+        };
     try {
-      join(beforeWrites, beforeApi);
+      join(checked, beforeApi);
       hasFoundMistake = false;
     } catch (ClusterException | RuntimeException e) {
       hasFoundMistake = !(e instanceof UnreachableException);
       throw e;
     }
+  }
+
+  /** Joins even if the upgrade of the keyspace is unfinished, for the commands that finish it. */
+  void attemptUnchecked() throws ClusterException {
+    join(Step.NONE, Step.NONE);
   }
 
   /** Returns whether the last attempt failed for another reason than an outage. Thread-safe. */

@@ -5,6 +5,8 @@ import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.cql.Statement;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -36,15 +38,15 @@ final class CounterTables {
 
   /**
    * A change of the counts or the holder raises a slot's revision to the next multiple of this. A
-   * renewal raises it by 1, as every save of a release before 0.6.0 does.
+   * renewal raises it by 1.
    */
   private static final long REVISION_STEP = 1 << 12;
 
-  /**
-   * The first half of this version's run IDs. It has the last schema version that needs a {@link
-   * DataUpgrade}. Releases before 0.6.0 use random UUIDs.
-   */
-  private static final long RUN_PREFIX = (8L << 32) | 0x8000;
+  /** The first half of this version's run IDs. Releases before 0.6.0 use random UUIDs. */
+  private static final long RUN_PREFIX = ((long) Schema.VERSION << 32) | 0x8000;
+
+  private static final String HEAD = "slot, holder, held_until, revision";
+  private static final String SCAN = "SELECT DISTINCT " + HEAD + " FROM tallies";
 
   /** Returns a unique run ID, which also tells whether this server is of an earlier version. */
   static UUID newRun() {
@@ -69,11 +71,10 @@ final class CounterTables {
 
     /** Returns whether the slot's counts may have changed since it had the given state. */
     boolean hasNewerCountsThan(Head known) {
-      long step = isOfThisVersion() ? REVISION_STEP : 1;
-      return revision / step > known.revision / step;
+      return countsRevision() > known.countsRevision();
     }
 
-    /** Returns the part of the revision that the renewals of this version rarely change. */
+    /** Returns the part of the revision that renewals rarely change. */
     long countsRevision() {
       return revision / REVISION_STEP;
     }
@@ -115,7 +116,6 @@ final class CounterTables {
   private final CassandraSession session;
   private final PreparedQuery readListed;
   private final PreparedQuery announce;
-  private final PreparedQuery scanHeads;
   private final PreparedQuery readSums;
   private final PreparedQuery save;
   private final PreparedQuery insertPlaceholder;
@@ -127,17 +127,15 @@ final class CounterTables {
 
   CounterTables(CassandraSession session) {
     this.session = session;
-    String head = "slot, holder, held_until, revision";
-    readListed = session.prepare("SELECT " + head + " FROM tally_slots WHERE scope = 0");
+    readListed = session.prepare("SELECT " + HEAD + " FROM tally_slots WHERE scope = 0");
     announce =
         session.prepare(
             "INSERT INTO tally_slots (scope, "
-                + head
+                + HEAD
                 + ")"
                 + " VALUES (0, :slot, :holder, :held_until, :revision) USING TIMESTAMP :revision");
-    scanHeads = session.prepare("SELECT DISTINCT " + head + " FROM tallies");
     readSums =
-        session.prepare("SELECT DISTINCT " + head + ", sums FROM tallies WHERE slot = :slot");
+        session.prepare("SELECT DISTINCT " + HEAD + ", sums FROM tallies WHERE slot = :slot");
     save =
         session.prepare(
             "UPDATE tallies SET holder = :holder, held_until = :held_until, revision = :revision,"
@@ -162,7 +160,7 @@ final class CounterTables {
 
   /** Returns the slots as their holders last announced them. */
   List<Head> listed() {
-    return heads(readListed);
+    return heads(session, readListed.bind());
   }
 
   /**
@@ -170,17 +168,24 @@ final class CounterTables {
    * queries every token range, so it is used only for an upgrade or a restore.
    */
   List<Head> scan() {
-    return heads(scanHeads);
+    return heads(session, SimpleStatement.newInstance(SCAN));
   }
 
-  /** Counts the servers of earlier versions that hold a slot at this time. */
-  int earlierServers(Instant time) {
+  /**
+   * Counts the servers and commands of earlier versions that may be running, in a keyspace of any
+   * schema version. Servers with {@code -redirect-only} hold no slot, and are not counted.
+   */
+  static int earlierServers(CassandraSession session) {
+    // A server whose lease has only just lapsed may be about to renew it.
+    Instant time = Instant.now().minus(LinkCounters.LEASE.multipliedBy(2));
     return (int)
-        scan().stream().filter(head -> head.isHeld(time) && !head.isOfThisVersion()).count();
+        heads(session, SimpleStatement.newInstance(SCAN)).stream()
+            .filter(head -> head.isHeld(time) && !head.isOfThisVersion())
+            .count();
   }
 
-  private List<Head> heads(PreparedQuery query) {
-    return session.readPages(query.bind(), rows -> rows.map(CounterTables::head).all());
+  private static List<Head> heads(CassandraSession session, Statement<?> query) {
+    return session.readPages(query, rows -> rows.map(CounterTables::head).all());
   }
 
   private static Head head(Row row) {

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -24,15 +23,11 @@ import java.util.stream.Stream;
  * Lists links by creation time. Following the {@link CreationIndex} is fast if many links pass the
  * filter, and sorting all its candidates is fast if few do. The two take turns filling one page.
  * Links are usually added in the order of their creation, so the first candidates fill it, and the
- * index only confirms that no other link belongs on it. Until the {@link DataUpgrade} is complete,
- * only sorting works, and it has to read the links.
+ * index only confirms that no other link belongs on it.
  */
-record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexed) {
+record CreatedLists(LinkLists lists) {
 
   private static final Duration TIME_LIMIT = Duration.ofSeconds(5);
-
-  /** Roughly how many links can be read within the time limit. */
-  private static final int MAX_UNINDEXED = 10_000;
 
   /** The steps of sorting in each turn, which cost about as much as one step in the index. */
   private static final int SORT_STEPS = 3;
@@ -51,24 +46,20 @@ record CreatedLists(LinkLists lists, LongSupplier size, BooleanSupplier isIndexe
     BooleanSupplier hasTime =
         () -> !pending.isDone() && System.nanoTime() - begin < TIME_LIMIT.toNanos();
     LinkFilter filter = request.filter();
-    boolean follows = isIndexed.getAsBoolean();
-    if (!follows && lists.scansAll(filter) && size.getAsLong() > MAX_UNINDEXED) {
-      return new Unlisted(Unlisted.Reason.TOO_MANY_TO_SORT, Duration.ZERO);
-    }
     int steps = filter.has(TextFilter.class) ? SEARCH_STEPS : SORT_STEPS;
-    CandidateScan scan = follows && lists.scansAll(filter) ? null : lists.candidates(filter);
+    CandidateScan scan = lists.scansAll(filter) ? null : lists.candidates(filter);
     CreatedPage page = new CreatedPage(request);
     IndexWalk walk = new IndexWalk(request, page);
     while (hasTime.getAsBoolean()) {
       for (int i = 0;
-          scan != null && i < steps && hasTime.getAsBoolean() && !(follows && walk.isAboutToEnd());
+          scan != null && i < steps && hasTime.getAsBoolean() && !walk.isAboutToEnd();
           i++) {
         read(scan.next(), filter, page).forEach(page::offer);
         if (scan.isAtEnd()) {
           return page.page().withExactSearch(scan.isExact());
         }
       }
-      if (follows && !walk.step(scan == null ? Long.MAX_VALUE : scan.position())) {
+      if (!walk.step(scan == null ? Long.MAX_VALUE : scan.position())) {
         return page.page().withExactSearch(scan == null || scan.isExact());
       }
       if (scan == null && walk.isAmongHidden) {

@@ -20,9 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Lists overdue and crawlable links through {@link LinkHints}. Servers of earlier versions write no
- * hints, so these lists are complete only after the schema upgrade. All methods make blocking
- * queries.
+ * Lists overdue and crawlable links through {@link LinkHints}. All methods make blocking queries.
  */
 final class HintedLists {
 

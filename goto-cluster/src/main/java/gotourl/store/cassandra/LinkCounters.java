@@ -84,7 +84,8 @@ final class LinkCounters {
   /**
    * Creates the counters, which accept writes after the first successful {@link #refresh}.
    *
-   * @param isUpgraded returns whether all servers announce their slots
+   * @param isUpgraded returns false until the {@link DataUpgrade} has announced the slots of schema
+   *     version 1
    * @param isObsolete selects the labels that are no longer counted, such as a deleted tag
    */
   LinkCounters(
@@ -180,11 +181,6 @@ final class LinkCounters {
   /** Returns the number of running servers that can write links, which is at least 1. */
   int servers() {
     return servers;
-  }
-
-  /** Queries whether a server of an earlier version is running, and can write links. */
-  boolean hasEarlierServers() {
-    return tables.earlierServers(clock.instant()) > 0;
   }
 
   private List<Head> slots() {

@@ -40,8 +40,6 @@ final class LinkEditor {
       new Unsaved(Unsaved.Cause.DOMAIN, CassandraSession.RETRY_AFTER);
   static final Unsaved TOO_MANY_TAGS =
       new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, CassandraSession.RETRY_AFTER);
-  private static final Unsaved UPGRADING =
-      new Unsaved(Unsaved.Cause.UPGRADING, CassandraSession.RETRY_AFTER);
 
   private final LinkPartition links;
   private final LinkDirectory directory;
@@ -81,19 +79,11 @@ final class LinkEditor {
     if (!domains.acceptsLinks(key.domain())) {
       return NO_DOMAIN;
     }
-    boolean isTooNew = isTooNew(content);
-    if (!options.reuses() && (isTooNew || !tags.hasAll(content) || isProbablyTaken(key, options))) {
+    if (!options.reuses() && (!tags.hasAll(content) || isProbablyTaken(key, options))) {
       LinkKeyState now = links.readSerial(key);
       if (now.link() != null) {
         return new Taken(now.link());
       }
-    }
-    if (isTooNew) {
-      return options
-          .reuse()
-          .flatMap(rule -> findReusable(key.domain(), content, rule))
-          .<Added>map(Existing::new)
-          .orElse(UPGRADING);
     }
     Optional<LinkContent> interned = tags.intern(content);
     if (interned.isEmpty()) {
@@ -113,21 +103,6 @@ final class LinkEditor {
         .filter(tags::hasAll)
         .flatMap(tags::intern)
         .flatMap(numbered -> reuse.find(domain, numbered, rule));
-  }
-
-  /** Returns whether a running server of an earlier version could not read this content. */
-  private boolean isTooNew(LinkContent content) {
-    return content.settings().rules().needsSchema8()
-        && !writer.sequences().isCurrent()
-        && writer.counters().hasEarlierServers();
-  }
-
-  private boolean becomesTooNew(Link link, LinkContent next) {
-    return !hasNewCondition(link) && isTooNew(next);
-  }
-
-  private static boolean hasNewCondition(@Nullable Link link) {
-    return link != null && link.settings().rules().needsSchema8();
   }
 
   private Added create(Link link, AddOptions options, UUID claim, Precondition precondition) {
@@ -191,9 +166,6 @@ final class LinkEditor {
   Added copy(Link link, int visits) {
     if (!domains.acceptsLinks(link.key().domain())) {
       return NO_DOMAIN;
-    }
-    if (isTooNew(link.content()) && !hasNewCondition(links.readSerial(link.key()).link())) {
-      return UPGRADING;
     }
     Optional<LinkContent> interned = tags.intern(link.content());
     if (interned.isEmpty()) {
@@ -270,9 +242,6 @@ final class LinkEditor {
         new Missing(),
         Stale::new,
         (state, link) -> {
-          if (becomesTooNew(link, content)) {
-            return UPGRADING;
-          }
           Optional<LinkContent> interned = tags.intern(content);
           if (interned.isEmpty()) {
             return TOO_MANY_TAGS;
@@ -331,9 +300,6 @@ final class LinkEditor {
         version,
         new Missing(),
         Stale::new,
-        (state, link) ->
-            becomesTooNew(link, content)
-                ? UPGRADING
-                : codeChanges.move(state, link, to, content, redirectsOldCode));
+        (state, link) -> codeChanges.move(state, link, to, content, redirectsOldCode));
   }
 }

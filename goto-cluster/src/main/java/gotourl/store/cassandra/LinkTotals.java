@@ -15,25 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
  * Counts the links that pass a filter. It uses the {@link LinkCounters} if they have the answer,
  * and otherwise reads links until its time is up.
  */
-record LinkTotals(
-    LinkLists lists, LinkCounters counters, CassandraTags tags, BooleanSupplier isIndexed) {
+record LinkTotals(LinkLists lists, LinkCounters counters, CassandraTags tags) {
 
   /** The time limit of a scan, which is enough to read several thousand links. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
   /** Counts with blocking queries, and stops early if {@code pending} is cancelled. */
   Total count(LinkFilter filter, PendingPage pending) {
-    if (!isIndexed.getAsBoolean() && filter.countedTag().isPresent()) { // All releases count tags.
-      Optional<Integer> number = filter.countedTag().flatMap(tags.now()::number);
-      return new Total(number.map(Labels::tag).map(counters::count).orElse(0L), true);
-    }
     return counted(filter).map(sum -> new Total(sum, true)).orElseGet(() -> scan(filter, pending));
   }
 
@@ -64,7 +58,7 @@ record LinkTotals(
 
   private Optional<TagCounts> sums(String prefix, List<Condition> conditions) {
     Optional<Predicate<LinkCategory>> selected = LinkCategory.selectedBy(conditions);
-    if (selected.isEmpty() || !isIndexed.getAsBoolean()) {
+    if (selected.isEmpty()) {
       return Optional.empty();
     }
     Map<Integer, Long> sums = new HashMap<>();

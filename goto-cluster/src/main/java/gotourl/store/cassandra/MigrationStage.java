@@ -69,17 +69,17 @@ public final class MigrationStage {
   }
 
   private static @Nullable String stage(Row row) {
-    return row.getString("zz_migration");
+    return row.getString("migration_stage");
   }
 
   private Row read() {
-    String query = "SELECT zz_migration, used FROM sequences WHERE scope = 0 LIMIT 1";
+    String query = "SELECT migration_stage, used FROM sequences WHERE scope = 0 LIMIT 1";
     return Objects.requireNonNull(
         store.session().run(SimpleStatement.newInstance(query)).one(), "the keyspace was emptied");
   }
 
   private boolean tryChange(@Nullable String seen, String next) {
-    String change = "UPDATE sequences SET zz_migration = ? WHERE scope = 0 IF zz_migration = ?";
+    String change = "UPDATE sequences SET migration_stage = ? WHERE scope = 0 IF migration_stage = ?";
     return store.session().compareAndSet(SimpleStatement.newInstance(change, next, seen)) == null;
   }
 }

@@ -179,10 +179,7 @@ final class SpellingIndex {
   void deleteAsync(Link link) {
     for (Entry entry : entries(link.key())) {
       CleanUp.start(session, () -> withdrawal(entry, link));
-      // Older servers do not add their link numbers, so they could lose the row of a new link.
-      if (sequences.isUpgraded()) {
-        CleanUp.start(session, () -> deletion(entry, CLOCK_MARGIN));
-      }
+      CleanUp.start(session, () -> deletion(entry, CLOCK_MARGIN));
     }
   }
 
@@ -192,12 +189,10 @@ final class SpellingIndex {
     entries.forEach(entry ->
         session.run(
             bind(removeNumber, entry, number, sequences.timestamp(Integer.MAX_VALUE, true))));
-    if (sequences.isUpgraded()) {
-      LinkKeyState now = links.readSerial(key);
-      if (now.link() == null) {
-        Duration offset = now.head() == null ? CLOCK_MARGIN.negated() : CLOCK_MARGIN;
-        entries.forEach(entry -> session.run(deletion(entry, offset)));
-      }
+    LinkKeyState now = links.readSerial(key);
+    if (now.link() == null) {
+      Duration offset = now.head() == null ? CLOCK_MARGIN.negated() : CLOCK_MARGIN;
+      entries.forEach(entry -> session.run(deletion(entry, offset)));
     }
   }
 

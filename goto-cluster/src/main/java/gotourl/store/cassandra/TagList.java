@@ -45,10 +45,6 @@ final class TagList {
     return name(number).map(name -> fixedKeys.getOrDefault(number, name.folded()));
   }
 
-  boolean hasFixedKeys() {
-    return !fixedKeys.isEmpty();
-  }
-
   Optional<Integer> number(TagName name) {
     return Optional.ofNullable(numbers.get(name));
   }

@@ -169,42 +169,28 @@ record VersionWriter(
   private boolean tryAdd(
       LinkKeyState seen, Link link, int visits, boolean isGenerated, UUID claim) {
     List<CompletionStage<AsyncResultSet>> before = index(seen, link, isGenerated);
-    if (!sequences.hasIndexingBegun()) {
-      // In this order, either this server learns of the upgrade, or the upgrade finds the entry.
-      CassandraSession.await(before.getFirst());
-      sequences.refresh();
-    }
-    boolean isCounted = sequences.hasIndexingBegun();
     boolean added =
         write(
             link.key(),
             claim,
             seen.head(),
             Set.of(),
-            Labels.counted(link, isCounted),
+            Labels.counted(link, true),
             () -> {
               before.forEach(CassandraSession::await);
-              return links.add(seen.withCounted(isCounted), link, visits, claim);
+              return links.add(seen.withCounted(true), link, visits, claim);
             });
     if (added) {
-      updateCache(link.key(), new LinkKeyState(link, claim, claim, visits, isCounted));
+      updateCache(link.key(), new LinkKeyState(link, claim, claim, visits, true));
     }
     return added;
   }
 
-  /**
-   * Counts and indexes an entry's link for the {@link DataUpgrade}, and returns whether it exists.
-   * If not, an add that does not count the link may be in progress, and is made to retry.
-   */
+  /** Counts and indexes an entry's link for the {@link DataUpgrade}. Returns whether it exists. */
   boolean upgrade(LinkDirectory.Entry entry) {
-    LinkKey key = entry.key();
-    LinkKeyState seen = links.readSerial(key);
-    if (seen.link() == null) {
-      boolean _ = links.settle(key, seen.head(), UUID.randomUUID());
-    }
     return decide(
-        key,
-        seen,
+        entry.key(),
+        null,
         LinkStore.ANY_VERSION,
         false,
         _ -> false,

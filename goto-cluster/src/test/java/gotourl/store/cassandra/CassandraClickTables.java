@@ -1,7 +1,6 @@
 package gotourl.store.cassandra;
 
 import gotourl.store.cassandra.click.CassandraClicks;
-import gotourl.store.cassandra.click.OldestServer;
 import gotourl.store.cassandra.session.ClusterException;
 import java.time.InstantSource;
 
@@ -20,8 +19,7 @@ public final class CassandraClickTables implements AutoCloseable {
 
   /** Returns the click tables as one server uses them. */
   public CassandraClicks clicks(int fullDays, InstantSource clock) {
-    return CassandraClicks.of(
-        keyspace.session, fullDays, clock, clock, () -> OldestServer.CURRENT, () -> true);
+    return CassandraClicks.of(keyspace.session, fullDays, clock, clock, () -> true);
   }
 
   @Override

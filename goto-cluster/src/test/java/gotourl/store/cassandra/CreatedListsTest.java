@@ -78,7 +78,7 @@ class CreatedListsTest {
           assertThat(store)
               .extracting("lists", InstanceOfAssertFactories.type(LinkLists.class))
               .actual();
-      CreatedLists large = new CreatedLists(lists, () -> 1_000_000, () -> true);
+      CreatedLists large = new CreatedLists(lists);
       PendingPage ended = new PendingPage();
       ended.cancel(true); // This ends the search in the same way as its time limit.
 

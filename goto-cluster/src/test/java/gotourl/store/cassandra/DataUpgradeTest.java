@@ -16,29 +16,29 @@ import gotourl.link.ListRequest;
 import gotourl.link.TagStore;
 import gotourl.link.TextFilter;
 import gotourl.link.UnreachableException;
-import gotourl.store.cassandra.CounterTables.Sums;
+import gotourl.store.cassandra.click.SumStore;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.LostResponses;
 import gotourl.store.cassandra.session.StatementLog;
+import gotourl.store.cassandra.session.TestSessions;
 import gotourl.support.CassandraKeyspaces;
+import gotourl.support.Eventually;
 import gotourl.support.Listings;
 import gotourl.support.TagCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the links of an earlier version get today's labels and counters. */
+/** Tests how the keyspace of an earlier version is completed after its tables have changed. */
 @Tag("cluster")
 class DataUpgradeTest {
 
@@ -52,10 +52,10 @@ class DataUpgradeTest {
 
   private final ClusterAddress address = CassandraKeyspaces.empty(false);
   private final LostResponses faults = new LostResponses();
-  private final CassandraStore store;
+  private final CassandraSession session = TestSessions.open(address);
+  private CassandraStore store;
 
   DataUpgradeTest() throws ClusterException {
-    CassandraKeyspaces.run(address, "DELETE x_indexed, z_current FROM sequences WHERE scope = 0");
     CassandraKeyspaces.run(address, "DELETE z_indexed_until FROM schema_version WHERE id = 0");
     store = TestStores.open(address, faults);
   }
@@ -74,30 +74,38 @@ class DataUpgradeTest {
     return ((Saved) join(store.add(key(code), content))).link();
   }
 
-  private DataUpgrade.Outcome upgrade() {
+  /** Deletes marks of completed upgrades, and opens the store as {@code goto cluster init} does. */
+  private void unmark(String marks) throws ClusterException {
+    store.close();
+    CassandraKeyspaces.run(address, "DELETE " + marks + " FROM sequences WHERE scope = 0");
+    store =
+        CassandraStore.openUnchecked(faults.open(address), TestStores.options(address, 1), false);
+  }
+
+  private void returnToSchema6() throws ClusterException {
+    store.close();
+    EarlierVersions.uncountLinks(session);
+    unmark("z_current, keeps_examples");
+  }
+
+  private DataUpgrade.Outcome upgrade() throws ClusterException {
     return store.upgrade().run(_ -> {});
   }
 
   @Test
-  void totalsComeFromCountersAfterAnUpgradeWithConcurrentEdits() throws Exception {
-    for (int i = 0; i < 16; i++) {
-      add("old-" + i, i % 3 == 0 ? ARCHIVED : TAGGED);
-    }
-    try (CassandraStore upgrader = TestStores.open(address)) {
-      var upgrade =
-          CompletableFuture.supplyAsync(
-              () -> upgrader.upgrade().run(_ -> {}), Thread::startVirtualThread);
-      for (int i = 0; i < 12; i += 3) {
-        add("new-" + i, LinkContent.to("http://b/"));
-        join(store.replace(key("old-" + i), 1, TRASHED));
-        join(store.move(key("old-" + (i + 1)), 1, key("moved-" + i), TAGGED, true));
-        join(store.remove(key("old-" + (i + 2)), 1));
-      }
-      assertThat(upgrade.join()).isInstanceOf(DataUpgrade.Completed.class);
-    }
-    assertThat(join(store.replace(key("old-12"), 1, TRASHED))).isInstanceOf(Saved.class);
-    join(store.remove(key("old-12"), LinkStore.ANY_VERSION));
+  void aKeyspaceIsRefusedUntilItsLinksAreUpgradedAndThenHasTotalsFromCounters() throws Exception {
+    add("a", TAGGED);
+    add("b", ARCHIVED);
+    add("c", TRASHED);
+    join(store.move(key("a"), 1, key("moved"), TAGGED, true));
     List<Link> links = Listings.newest(store);
+    returnToSchema6();
+    assertThatThrownBy(() -> TestStores.open(address))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContainingAll("unfinished upgrade", "goto cluster init");
+
+    assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(4));
+    assertThat(upgrade()).isEqualTo(new DataUpgrade.NotNeeded());
     store.close();
 
     StatementLog log = new StatementLog();
@@ -136,10 +144,11 @@ class DataUpgradeTest {
   void anInterruptedUpgradeCountsEachLinkOnce() throws Exception {
     List<Link> links = List.of(add("a", TAGGED), add("b", ARCHIVED), add("c", TRASHED));
     CassandraKeyspaces.run(address, "TRUNCATE creation_order");
+    returnToSchema6();
     faults.afterApplying("a");
 
     assertThatThrownBy(this::upgrade).isInstanceOf(UnreachableException.class);
-    assertThat(store.needsUpgrade()).isTrue();
+    assertThatThrownBy(() -> TestStores.open(address)).isInstanceOf(ClusterException.class);
     assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(3));
     store.close();
     new IntentResolver(new CounterTables(faults.open(address)), partition())
@@ -157,49 +166,35 @@ class DataUpgradeTest {
   }
 
   @Test
-  void theUpgradeWaitsForAnEarlierServerAndRestoresTheLabelsThatItRemoved() {
+  void theUpgradeRestoresTheLabelsThatAnEarlierVersionHasRemoved() throws Exception {
     long number = add("a", TAGGED).number();
     join(store.replace(key("a"), 1, ARCHIVED));
     CassandraKeyspaces.run(
         address,
         "DELETE labels FROM numbers USING TIMESTAMP 5 WHERE bucket = %d AND number = %d"
             .formatted(Buckets.SHARDED.of(number), number));
-    CounterTables tables = new CounterTables(store.session());
-    Sums held = tables.read(9).next(UUID.randomUUID(), Instant.now().plusSeconds(600), Map.of());
-    assertThat(tables.save(tables.read(9), held, List.of())).isTrue();
-    tables.announce(held.head());
-
-    assertThat(upgrade()).isEqualTo(new DataUpgrade.Postponed(1));
-    Sums released = held.next(UUID.randomUUID(), CounterTables.RELEASED, Map.of());
-    assertThat(tables.save(held, released, List.of())).isTrue();
+    returnToSchema6();
 
     assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(1));
     assertThat(Listings.all(store, ListRequest.Order.NEWEST, WITH_TAG, 9)).hasSize(1);
   }
 
   @Test
-  void aKeyspaceOfSchema7KeepsItsTotalsWhileTheUpgradeWaits() throws Exception {
-    CassandraKeyspaces.run(address, "UPDATE sequences SET x_indexed = true WHERE scope = 0");
+  void theUpgradeOfLinksStartsOverIfAnEarlierServerAppears() throws Exception {
     List<Link> links = List.of(add("a", TAGGED), add("b", ARCHIVED));
-    CounterTables tables = new CounterTables(store.session());
-    UUID run = new UUID((7L << 32) | 0x8000, 1);
-    Sums held = tables.read(9).next(run, Instant.now().plusSeconds(600), Map.of());
-    assertThat(tables.save(tables.read(9), held, List.of())).isTrue();
+    unmark("z_current, keeps_examples");
 
-    assertThat(upgrade()).isEqualTo(new DataUpgrade.Postponed(1));
-    assertThat(store.needsUpgrade()).isTrue();
-    assertTotals(store, links);
+    assertThatThrownBy(() -> store.upgrade().run(_ -> EarlierVersions.startServer(session, 7)))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContaining("stop it");
+    EarlierVersions.stopServer(session);
 
-    assertThat(tables.save(held, held.next(run, CounterTables.RELEASED, Map.of()), List.of()))
-        .isTrue();
     assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(2));
-    assertThat(new CassandraSequences(store.session()).isCurrent()).isTrue();
     assertTotals(store, links);
   }
 
   @Test
   void theUpgradeCorrectsTheLabelsThatRelease060HasLeft() throws Exception {
-    CassandraKeyspaces.run(address, "UPDATE sequences SET x_indexed = true WHERE scope = 0");
     Link archived = add("archived", ARCHIVED);
     Link live = add("live", LinkContent.to("http://a/?utm_medium=paid_social"));
     Link newest = add("newest", TAGGED);
@@ -214,8 +209,7 @@ class DataUpgradeTest {
         address,
         update.formatted("'archived'", Buckets.SHARDED.of(archived.number()), archived.number()));
     LinkFilter unarchived = LinkFilter.of(new LinkFilter.Archived(false));
-    assertThat(Listings.all(store, ListRequest.Order.NEWEST, unarchived, 9))
-        .containsExactly(newest, live);
+    unmark("z_current, keeps_examples");
 
     upgrade();
 
@@ -235,7 +229,6 @@ class DataUpgradeTest {
 
   @Test
   void aFailedWriteNeverHidesALink() {
-    upgrade();
     add("a", TAGGED);
     add("b", TRASHED);
     faults.beforeApplying("a");
@@ -250,16 +243,53 @@ class DataUpgradeTest {
   }
 
   @Test
-  void anAddThatWasDelayedUntilAfterTheUpgradeHasToStartAgain() throws Exception {
-    CassandraSession session = store.session();
-    CassandraSequences sequences = new CassandraSequences(session);
-    long number = sequences.claim(LinkStore.NUMBERS, 0, 1).first();
-    Link link = new Link(number, 1, key("late"), "http://a/", Instant.EPOCH, Instant.EPOCH);
-    LinkHints hints = new LinkHints(session, InstantSource.system());
-    session.run(new LinkDirectory(session, sequences, hints).entry(link));
+  void theLastStepWaitsForRelease080WhileThisVersionServes() throws Exception {
+    unmark("keeps_examples");
+    EarlierVersions.startServer(session, 8);
 
-    assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(0));
+    assertThat(upgrade()).isEqualTo(new DataUpgrade.Postponed(1));
+    try (CassandraStore server = TestStores.open(address)) {
+      SumStore sums = server.clicks(1, InstantSource.system()).sums();
+      assertThat(sums.keepsExamples()).isFalse();
 
-    assertThat(partition().add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isFalse();
+      EarlierVersions.stopServer(session);
+      assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(0));
+
+      Eventually.until("the server sees the upgrade", sums::keepsExamples);
+    }
+  }
+
+  @Test
+  void aServerCompletesTheLastStepOnceRelease080HasStayedAway() throws Exception {
+    unmark("keeps_examples");
+    UpgradeWatch watch = new UpgradeWatch(store);
+    for (int absence = 0; absence < 2; absence++) {
+      EarlierVersions.startServer(session, 8);
+      watch.poll();
+      EarlierVersions.stopServer(session);
+      IntStream.range(1, UpgradeWatch.QUIET_POLLS).forEach(_ -> watch.poll());
+      assertThat(store.isUpgraded()).isFalse();
+    }
+
+    watch.poll();
+
+    assertThat(store.isUpgraded()).isTrue();
+  }
+
+  @Test
+  void laterRunsKeepTheTimeSinceWhichPrivateClicksAreKeptApart() throws Exception {
+    add("a", TAGGED);
+    unmark("keeps_examples");
+    upgrade();
+    store.upgrade().repeat(_ -> {});
+    assertThat(store.upgrade().completedAt()).isEqualTo(Instant.MIN);
+
+    returnToSchema6();
+    upgrade();
+    Instant completed = store.upgrade().completedAt();
+    unmark("keeps_examples");
+    upgrade();
+    store.upgrade().repeat(_ -> {});
+    assertThat(store.upgrade().completedAt()).isEqualTo(completed).isAfter(Instant.EPOCH);
   }
 }

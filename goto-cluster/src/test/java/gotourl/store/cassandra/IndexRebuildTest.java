@@ -17,7 +17,6 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
-import gotourl.store.cassandra.CounterTables.Sums;
 import gotourl.store.cassandra.IndexRebuild.Rebuilt;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
@@ -27,7 +26,6 @@ import gotourl.store.cassandra.session.TestSessions;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.Listings;
 import gotourl.support.TagCounts;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -87,7 +85,7 @@ class IndexRebuildTest {
     Stream.of(tables).forEach(table -> CassandraKeyspaces.run(address, "TRUNCATE " + table));
   }
 
-  private IndexRebuild.Outcome rebuild(LongConsumer progress) throws Exception {
+  private Rebuilt rebuild(LongConsumer progress) throws Exception {
     try (var command = CassandraStore.openWithoutCounters(TestStores.options(address, 1))) {
       return command.rebuild().run(progress, _ -> {});
     }
@@ -276,22 +274,13 @@ class IndexRebuildTest {
   }
 
   @Test
-  void noEpochBeginsWhileAnEarlierServerRuns() throws Exception {
-    Sums held = counters.read(9).next(UUID.randomUUID(), Instant.now().plusSeconds(600), Map.of());
-    assertThat(counters.save(counters.read(9), held, List.of())).isTrue();
-
-    assertThat(rebuild(_ -> {})).isEqualTo(new IndexRebuild.EarlierServers(1));
-    assertThat(new CassandraSequences(session).epoch()).isZero();
-  }
-
-  @Test
   void aLinkThatTheUpgradeHasMissedIsCounted() throws Exception {
-    CassandraKeyspaces.run(address, "DELETE x_indexed, z_current FROM sequences WHERE scope = 0");
-    restart();
     Link missed = saved(store.add(key("missed"), TAGGED));
+    store.close();
+    EarlierVersions.uncountLinks(session);
     truncate("numbers");
+    restart();
     Link found = saved(store.add(key("found"), TAGGED));
-    store.upgrade().repeat(_ -> {});
     store.close();
 
     assertThat(rebuild(_ -> {})).isEqualTo(new Rebuilt(2, true, true, List.of()));

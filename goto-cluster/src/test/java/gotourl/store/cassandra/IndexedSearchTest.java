@@ -9,7 +9,6 @@ import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore.Page;
-import gotourl.link.LinkStore.Reuse;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Total;
 import gotourl.link.ListRequest;
@@ -137,30 +136,10 @@ class IndexedSearchTest {
   }
 
   @Test
-  void findsAnOlderLinkByItsOtherCodes() throws ClusterException {
+  void findsAnOlderLinkByItsOtherCodes() {
     assertThat(grouped("befo")).isEqualTo("after");
-
-    // Simulate a link from an earlier release, which did not index the words in a link's aliases
-    // and previous codes.
-    Link link = join(store.find(key("after"))).orElseThrow();
-    CassandraKeyspaces.run(
-        address,
-        "UPDATE numbers USING TIMESTAMP %d SET labels = labels - {'w:bef', 'w:before'} WHERE bucket = %d AND number = %d"
-            .formatted(2 * link.version() + 1, Buckets.SHARDED.of(link.number()), link.number()));
-    assertThat(grouped("befo")).isEmpty();
     assertThat(grouped("before")).isEqualTo("after");
     assertThat(grouped("go.test/before")).isEqualTo("after");
-
-    // Such a link exists only until the upgrade is complete, and an edit indexes it sooner.
-    CassandraKeyspaces.run(address, "DELETE x_indexed FROM sequences WHERE scope = 0");
-    try (CassandraStore upgrading = TestStores.open(address, 1)) {
-      join(
-          upgrading.replace(
-              link.key(), link.version(), link.content().withTarget("https://a.test/2")));
-    } finally {
-      CassandraKeyspaces.run(address, "UPDATE sequences SET x_indexed = true WHERE scope = 0");
-    }
-    assertThat(grouped("befo")).isEqualTo("after");
   }
 
   private String grouped(String search) {
@@ -198,7 +177,7 @@ class IndexedSearchTest {
   }
 
   @Test
-  void findsPrivateLinksByTheirLabelsOnlyOnceAllAreIndexed() throws ClusterException {
+  void findsPrivateLinksByTheirLabels() throws ClusterException {
     ClusterAddress other = CassandraKeyspaces.empty(false);
     try (CassandraStore opened = TestStores.open(other, 1)) {
       LinkContent open = content("https://a.test/", "", "sale");
@@ -217,10 +196,6 @@ class IndexedSearchTest {
 
       assertPrivateLinks(opened, "edited");
     }
-    CassandraKeyspaces.run(other, "DELETE x_indexed FROM sequences WHERE scope = 0");
-    try (CassandraStore upgrading = TestStores.open(other, 1)) {
-      assertPrivateLinks(upgrading, "edited old");
-    }
   }
 
   private static void assertPrivateLinks(CassandraStore store, String codes) {
@@ -231,23 +206,6 @@ class IndexedSearchTest {
             new LinkFilter.Tagged(Set.of(TagCounts.name("sale")), false))) {
       assertThat(codes(store, selection, new LinkFilter.MarkedPrivate())).isEqualTo(codes);
       assertThat(codes(store, selection, new LinkFilter.Shareable())).isEqualTo("open");
-    }
-  }
-
-  @Test
-  void readsAllLinksUntilTheUpgradeIsComplete() throws ClusterException {
-    ClusterAddress old = CassandraKeyspaces.empty(false);
-    CassandraKeyspaces.run(old, "DELETE sharded_from, x_indexed FROM sequences WHERE scope = 0");
-    try (CassandraStore upgrading = TestStores.open(old, 1)) {
-      Link link = ((Saved) join(upgrading.add(key("a"), "https://example.com/"))).link();
-      join(upgrading.add(key("b"), "https://b.test/"));
-      CassandraKeyspaces.run(
-          old, "DELETE labels FROM numbers WHERE bucket = 0 AND number = " + link.number());
-
-      assertThat(codes(upgrading, text("example"))).isEqualTo("a");
-      assertThat(codes(upgrading, new TargetHostFilter(new TargetHost("example.com"))))
-          .isEqualTo("a");
-      assertThat(upgrading.reuse()).isEqualTo(Reuse.UPGRADING);
     }
   }
 }

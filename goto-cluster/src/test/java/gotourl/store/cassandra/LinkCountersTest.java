@@ -185,10 +185,8 @@ class LinkCountersTest {
     outlastLease(writer, reader);
     assertThat(reader.count("probe")).isZero();
 
-    // An earlier release raises the revision by 1 for any change.
-    tables.announce(new Head(0, UUID.randomUUID(), now, tables.read(0).head().revision() + 1));
-    now = now.plusSeconds(1);
-    reader.refresh();
+    add(writer);
+    outlastLease(writer, reader);
     assertThat(reader.count("probe")).isOne();
   }
 

@@ -107,8 +107,7 @@ class PurgesTest {
   }
 
   private LinkPartition partition() throws ClusterException {
-    CassandraTags tags =
-        new CassandraTags(TestSessions.open(address), new ClusterExecutor(), () -> true);
+    CassandraTags tags = new CassandraTags(TestSessions.open(address), new ClusterExecutor());
     return new LinkPartition(TestSessions.open(address), Duration.ofDays(1), 1, tags::now);
   }
 

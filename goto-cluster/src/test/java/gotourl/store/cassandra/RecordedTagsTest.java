@@ -17,8 +17,8 @@ class RecordedTagsTest {
   @Test
   void aTagFromAnotherServerIsFoundBeforeTheNextPoll() throws ClusterException {
     try (TestKeyspace keyspace = new TestKeyspace()) {
-      CassandraTags creator = new CassandraTags(keyspace.session, keyspace.calls, () -> true);
-      CassandraTags uploader = new CassandraTags(keyspace.session, keyspace.calls, () -> true);
+      CassandraTags creator = new CassandraTags(keyspace.session, keyspace.calls);
+      CassandraTags uploader = new CassandraTags(keyspace.session, keyspace.calls);
       creator.refresh();
       uploader.refresh();
       TagName news = TagName.ofStored("news");
@@ -35,20 +35,25 @@ class RecordedTagsTest {
   @Test
   void anEarlierTagKeepsItsAggregatesAndANewOneWithItsNameGetsOthers() throws ClusterException {
     try (TestKeyspace keyspace = new TestKeyspace()) {
-      CassandraTags before = new CassandraTags(keyspace.session, keyspace.calls, () -> false);
-      CassandraTags upgraded = new CassandraTags(keyspace.session, keyspace.calls, () -> true);
+      CassandraTags tags = new CassandraTags(keyspace.session, keyspace.calls);
+      CassandraTags creator = new CassandraTags(keyspace.session, keyspace.calls);
       TagName news = TagName.ofStored("News");
       TagName press = TagName.ofStored("press");
-      before.create(news).toCompletableFuture().join();
-      assertThat(before.aggregateKey(news)).isEqualTo("news");
+      creator.create(news).toCompletableFuture().join();
+      int number = creator.now().number(news).orElseThrow();
+      keyspace
+          .session
+          .cql()
+          .execute("DELETE z_aggregate_key FROM tags WHERE scope = 0 AND id = ?", number);
+      tags.refresh();
+      assertThat(tags.aggregateKey(news)).isEqualTo("news");
 
-      upgraded.rename(news, press).toCompletableFuture().join();
-      before.refresh();
-      assertThat(before.aggregateKey(press)).isEqualTo("news");
-      assertThat(before.aggregateKey(news)).as("an unknown name").isNotEqualTo("news");
+      tags.rename(news, press).toCompletableFuture().join();
+      assertThat(tags.aggregateKey(press)).isEqualTo("news");
+      assertThat(tags.aggregateKey(news)).as("an unknown name").isNotEqualTo("news");
 
-      before.create(news).toCompletableFuture().join();
-      assertThat(TagName.parse(before.aggregateKey(news))).isInstanceOf(TagName.Invalid.class);
+      tags.create(news).toCompletableFuture().join();
+      assertThat(TagName.parse(tags.aggregateKey(news))).isInstanceOf(TagName.Invalid.class);
     }
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.ListRequest.Order;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -16,12 +15,10 @@ import gotourl.support.CassandraKeyspaces;
 import gotourl.support.Listings;
 import gotourl.support.TagCounts;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,8 +40,10 @@ class ShardingUpgradeTest {
     address = CassandraKeyspaces.empty(false);
     session = TestSessions.open(address);
     CassandraKeyspaces.run(
-        address, "DELETE sharded_from, x_indexed FROM sequences WHERE scope = 0");
-    store = TestStores.open(address);
+        address, "DELETE sharded_from, z_current FROM sequences WHERE scope = 0");
+    store =
+        CassandraStore.openUnchecked(
+            TestSessions.open(address), TestStores.options(address, 1), false);
   }
 
   @AfterEach
@@ -57,11 +56,6 @@ class ShardingUpgradeTest {
     return ((Saved) stage.toCompletableFuture().join()).link();
   }
 
-  private static void upgradeAndSkipToShards(CassandraSequences sequences) {
-    sequences.completeUpgrade();
-    sequences.claim(LinkStore.NUMBERS, 0, CassandraSequences.UPGRADE_GAP);
-  }
-
   private List<Link> addTen(String prefix) {
     return IntStream.range(0, 10)
         .mapToObj(i -> store.add(key(prefix + "-" + i), TagCounts.tagged("http://a/", "x")))
@@ -72,16 +66,13 @@ class ShardingUpgradeTest {
   }
 
   @Test
-  void noLinkIsLostIfTheUpgradeIsCompletedWhileAServerAddsLinks() throws Exception {
+  void listsHaveTheLinksFromBeforeAndAfterTheUpgrade() throws Exception {
     List<Link> links = new ArrayList<>(addTen("before"));
+    store.close();
     CassandraSequences upgrader = new CassandraSequences(session);
-    CompletableFuture<Void> upgrade =
-        CompletableFuture.runAsync(
-            () -> upgradeAndSkipToShards(upgrader), Thread::startVirtualThread);
-    while (!upgrade.isDone() || links.getLast().number() < upgrader.shardedFrom() + 30) {
-      links.addAll(addTen("k" + links.size()));
-      assertThat(upgrade).isNotCompletedExceptionally();
-    }
+    upgrader.markCurrent();
+    store = TestStores.open(address);
+    links.addAll(addTen("after"));
     links.sort(Comparator.comparingLong(Link::number));
 
     assertThat(session.run(SimpleStatement.newInstance("SELECT bucket, number FROM numbers")))
@@ -98,51 +89,10 @@ class ShardingUpgradeTest {
   }
 
   @Test
-  void aServerOfAnEarlierVersionCannotClaimNumbersAfterTheUpgrade() throws Exception {
-    CassandraSequences sequences = new CassandraSequences(session);
-    assertThat(passesConditionOfReleasedClaims()).isTrue();
-
-    sequences.completeUpgrade();
-    assertThat(passesConditionOfReleasedClaims()).isFalse();
-
-    sequences.forkAtNextClaim();
-    sequences.claim(1, 0, 1);
-    assertThat(passesConditionOfReleasedClaims()).isFalse();
-  }
-
-  private boolean passesConditionOfReleasedClaims() {
-    return session.compareAndSet(
-            SimpleStatement.newInstance(
-                "UPDATE sequences SET folds_case = false WHERE scope = 0 IF forks = null"))
-        == null;
-  }
-
-  @Test
   void aDataDirectoryCanBeCopiedIntoAnUpgradedKeyspaceWithoutLinks() throws Exception {
-    new CassandraSequences(session).completeUpgrade();
+    new CassandraSequences(session).markCurrent();
 
     assertThat(store.replica().tryReserveNumbers(100_000)).isTrue();
-  }
-
-  @Test
-  void aServerThatMissedTheUpgradeFindsTheRightBucket() throws Exception {
-    Link old = saved(store.add(key("old"), "http://a/"));
-    CassandraSequences stale = new CassandraSequences(session);
-    CassandraSequences claiming = new CassandraSequences(session);
-    CassandraSequences unloaded = new CassandraSequences(session, store.secret(), false);
-    upgradeAndSkipToShards(new CassandraSequences(session));
-    try (CassandraStore other = TestStores.open(address)) {
-      Link fresh = saved(other.add(key("new"), "http://b/"));
-      for (CassandraSequences sequences : List.of(stale, unloaded)) {
-        LinkDirectory directory =
-            new LinkDirectory(session, sequences, new LinkHints(session, InstantSource.system()));
-        assertThat(sequences.isUpgraded()).isFalse();
-        assertThat(directory.find(fresh.number())).contains(fresh.key());
-        assertThat(directory.find(old.number())).contains(old.key());
-      }
-    }
-    assertThat(claiming.claim(LinkStore.NUMBERS, 0, 1).first())
-        .isGreaterThan(claiming.shardedFrom());
   }
 
   @Test

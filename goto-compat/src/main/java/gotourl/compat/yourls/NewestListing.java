@@ -79,8 +79,8 @@ final class NewestListing implements YourlsListing {
     LinkStore.Page page =
         offset == 0
                 && listed instanceof Unlisted why
-                && (why.reason() == Unlisted.Reason.TOO_MANY_TO_SORT
-                    || (why.reason() == Unlisted.Reason.TIMEOUT && source.isCluster()))
+                && why.reason() == Unlisted.Reason.TIMEOUT
+                && source.isCluster()
             ? source.page(request.from(Cursor.start(Order.NEWEST)))
             : StoreFailures.orThrow(listed);
     List<Link> links = page.links();

@@ -68,17 +68,6 @@ public record Rules(List<Rule> rules) {
     return rules.isEmpty();
   }
 
-  /** Returns whether a condition is unknown to releases up to 0.6.0. */
-  public boolean needsSchema8() {
-    return rules.stream()
-        .flatMap(rule -> rule.conditions().stream())
-        .anyMatch(each ->
-            each instanceof Condition.InMainLanguage
-                || each instanceof Condition.InCity
-                || each instanceof Condition.InRegion
-                || each instanceof Condition.During);
-  }
-
   /** Returns the index of the first matching rule, or empty if none matches. */
   public OptionalInt first(Visit visit) {
     Visit ranked = withBestLanguage(visit);

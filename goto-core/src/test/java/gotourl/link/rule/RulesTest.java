@@ -357,18 +357,6 @@ class RulesTest {
   }
 
   @Test
-  void theConditionsOfSchema8AreRecognized() {
-    assertThat(rules(rule(page("a"), on("preferredLanguage", "de"))).needsSchema8()).isFalse();
-    assertThat(
-            List.of(
-                on("city", "Ulm"),
-                on("region", "Bavaria"),
-                on("mainLanguage", "de"),
-                new ConditionText("time", "UTC", "sat")))
-        .allMatch(each -> rules(rule(page("a"), each)).needsSchema8());
-  }
-
-  @Test
   void theIdThatStoredClicksReferToNeverChanges() {
     Rule rule = new Rule("https://example.org/", List.of(new Condition.WithParameter("a", "b")));
 

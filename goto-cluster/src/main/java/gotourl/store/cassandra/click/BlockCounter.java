@@ -77,10 +77,10 @@ final class BlockCounter {
             byQuarter(rows).forEach(total -> each.accept(slice.month(), total));
           }
         });
-    within(busy, 0, horizon.ofDays()).stream()
+    within(busy, 0, horizon.until()).stream()
         .gather(Gatherers.windowFixed(MONTHS_AT_ONCE))
         .forEach(some -> countAndCache(some, horizon, each));
-    addUp(within(busy, horizon.ofDays(), Integer.MAX_VALUE), each);
+    addUp(within(busy, horizon.until(), Integer.MAX_VALUE), each);
   }
 
   private static List<Slice> within(List<Slice> slices, long from, long until) {
@@ -98,7 +98,7 @@ final class BlockCounter {
     for (List<CountedDay> days : cached.values()) {
       for (int i = 0; i < days.size(); i++) {
         CountedDay day = days.get(i);
-        long end = Math.min(ClickTimes.firstQuarter(day.day() + 1), horizon.ofDays());
+        long end = Math.min(ClickTimes.firstQuarter(day.day() + 1), horizon.until());
         if (day.until() < end) {
           append(missing, new Slice(day.month(), day.until(), end));
           days.set(i, new CountedDay(day.month(), day.day(), end, new ArrayList<>(day.quarters())));

@@ -16,7 +16,6 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * written to a server's local disk.
  *
  * <p>Cassandra keeps a copy of each compare-and-set, which would outlive the day. A server
- * therefore proposes a salt with a plain write, and only its ID is chosen by compare-and-set. Until
- * the schema upgrade is complete, servers insert the salt itself, as earlier versions do.
+ * therefore proposes a salt with a plain write, and only its ID is chosen by compare-and-set. The
+ * column {@code salt} has a salt only if schema version 1 has chosen it.
  */
 public final class CassandraSalts implements SaltSource {
 
@@ -35,23 +34,17 @@ public final class CassandraSalts implements SaltSource {
 
   private final CassandraSession session;
   private final InstantSource clock;
-  private final BooleanSupplier isUpgraded;
   private final PreparedQuery read;
-  private final PreparedQuery insert;
   private final PreparedQuery propose;
   private final PreparedQuery choose;
 
   /** The salts by date: today's salt and, shortly before midnight, tomorrow's salt. */
   private final Map<LocalDate, byte[]> salts = new ConcurrentHashMap<>();
 
-  CassandraSalts(CassandraSession session, InstantSource clock, BooleanSupplier isUpgraded) {
+  CassandraSalts(CassandraSession session, InstantSource clock) {
     this.session = session;
     this.clock = clock;
-    this.isUpgraded = isUpgraded;
     read = session.prepare("SELECT salt, chosen, proposals FROM visitor_salts WHERE day = ?");
-    insert =
-        session.prepare(
-            "INSERT INTO visitor_salts (day, salt) VALUES (?, ?) IF NOT EXISTS USING TTL ?");
     propose =
         session.prepare("UPDATE visitor_salts USING TTL ? SET proposals[?] = ? WHERE day = ?");
     choose =
@@ -94,17 +87,11 @@ public final class CassandraSalts implements SaltSource {
     int ttl = Math.toIntExact(Duration.between(now, end.plus(ClickTimes.MAX_SKEW)).toSeconds());
     byte[] random = new byte[BYTES];
     new SecureRandom().nextBytes(random);
+    UUID id = UUID.randomUUID();
+    session.run(propose.bind(ttl, id, ByteBuffer.wrap(random), key));
     // Whichever compare-and-set wins, the serial read returns its salt.
-    if (!isUpgraded.getAsBoolean()) {
-      var _ = session.compareAndSet(insert.bind(key, ByteBuffer.wrap(random), ttl));
-      salt = agreed(session.readSerial(read.bind(key)).one());
-    }
-    if (salt == null) {
-      UUID id = UUID.randomUUID();
-      session.run(propose.bind(ttl, id, ByteBuffer.wrap(random), key));
-      var _ = session.compareAndSet(choose.bind(ttl, id, key));
-      salt = agreed(session.readSerial(read.bind(key)).one());
-    }
+    var _ = session.compareAndSet(choose.bind(ttl, id, key));
+    salt = agreed(session.readSerial(read.bind(key)).one());
     if (salt == null) {
       throw new IllegalStateException(
           "the visitor salt for " + day + " has already expired; check the servers' clocks");

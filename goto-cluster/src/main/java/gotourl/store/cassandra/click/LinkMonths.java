@@ -129,7 +129,7 @@ final class LinkMonths {
         horizon,
         (month, total) -> {
           totals.merge(month.link(), total, BlockCounter::sum);
-          if (ClickTimes.quarter(total.last()) < horizon.ofMonths()) {
+          if (ClickTimes.quarter(total.last()) < horizon.until()) {
             toCache.merge(month, total, BlockCounter::sum);
           }
         });
@@ -138,7 +138,7 @@ final class LinkMonths {
       if (cached != null) {
         totals.merge(each.month().link(), cached, BlockCounter::sum);
         boolean hasJustEnded =
-            !each.uncounted().isEmpty() && each.uncounted().until() <= horizon.ofMonths();
+            !each.uncounted().isEmpty() && each.uncounted().until() <= horizon.until();
         if (hasJustEnded || toCache.containsKey(each.month())) {
           toCache.merge(each.month(), cached, BlockCounter::sum);
         }
@@ -159,7 +159,7 @@ final class LinkMonths {
               each.getKey()
                   .bind(cacheTotal)
                   .setLong("written", horizon.written())
-                  .setInt("until", Math.toIntExact(horizon.ofMonths()))
+                  .setInt("until", Math.toIntExact(horizon.until()))
                   .setInt("life", Math.max(TimeToLive.NO_EXPIRY, ttl))
                   .setLong("clicks", total.count().total())
                   .setLong("bots", total.count().bots())

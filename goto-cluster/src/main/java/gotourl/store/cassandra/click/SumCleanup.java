@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Rewrites stored aggregates. Servers of earlier versions must no longer be running. */
+/** Rewrites stored aggregates. */
 record SumCleanup(SumRows rows, SumDirectory directory, DeletionLog log, InstantSource clock) {
 
   /** How many snapshots of the log a run applies, enough for a million rarely clicked links. */

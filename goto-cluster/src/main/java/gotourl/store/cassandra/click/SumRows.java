@@ -88,8 +88,8 @@ final class SumRows {
     this.retention = retention;
     insert =
         session.prepare(
-            "INSERT INTO click_sums (label, month, day, journal, end, sums, y_current)"
-                + " VALUES (:label, :month, :day, :journal, :end, :sums, :current)"
+            "INSERT INTO click_sums (label, month, day, journal, end, sums)"
+                + " VALUES (:label, :month, :day, :journal, :end, :sums)"
                 + " USING TIMESTAMP :written");
     String table = " click_sums USING TIMESTAMP :written";
     setDetails = session.prepare("UPDATE" + table + " AND TTL :life SET details = :details" + KEY);
@@ -103,8 +103,7 @@ final class SumRows {
     readOne = session.prepare(read + KEY);
     readDays = session.prepare(read + MONTH + " AND day >= :first AND day < :until");
     readAll = session.prepare(read);
-    readWriters =
-        session.prepare("SELECT journal, y_current FROM click_sums" + MONTH + " AND day = :day");
+    readWriters = session.prepare("SELECT journal FROM click_sums" + MONTH + " AND day = :day");
     readMonths =
         session.prepare(
             "SELECT DISTINCT label, month FROM click_sums WHERE label = ? AND month IN ?");
@@ -130,10 +129,7 @@ final class SumRows {
         sums,
         sum ->
             insertions(
-                sum,
-                Math.multiplyExact(sum.end(), TIMESTAMPS_PER_POSITION),
-                ttl(sum.key().day()),
-                true));
+                sum, Math.multiplyExact(sum.end(), TIMESTAMPS_PER_POSITION), ttl(sum.key().day())));
   }
 
   private int ttl(long day) {
@@ -142,15 +138,12 @@ final class SumRows {
         : retention.remainingTtl(ClickTimes.start(ClickTimes.firstQuarter(day)));
   }
 
-  private List<BoundStatement> insertions(Sum sum, long written, int ttl, boolean isUpload) {
+  private List<BoundStatement> insertions(Sum sum, long written, int ttl) {
     BoundStatement values =
         bind(insert, sum.key())
             .setLong("written", written)
             .setLong("end", sum.end())
             .setByteBuffer("sums", ByteBuffer.wrap(sum.values()));
-    if (isUpload) {
-      values = values.setBoolean("current", true);
-    }
     if (ttl == ClickRetention.EXPIRED) {
       return List.of(values);
     }
@@ -167,12 +160,20 @@ final class SumRows {
    * to it, before or after this call, that write wins.
    */
   void rewrite(Stored row, Instant now) {
+    long next = row.written + 2;
+    replace(row, row.journal().equals(FOLDED) ? Math.max(ClickTimes.micros(now), next) : next);
+  }
+
+  /** Replaces a row like {@link #rewrite}, but also loses against any concurrent rewrite. */
+  void rewriteUnlessChanged(Stored row) {
+    replace(row, row.written + 1);
+  }
+
+  private void replace(Stored row, long written) {
     SumKey key = row.sum.key();
-    boolean isFolded = row.journal().equals(FOLDED);
-    long written = isFolded ? Math.max(ClickTimes.micros(now), row.written + 1) : row.written + 1;
-    List<BoundStatement> writes = new ArrayList<>(insertions(row.sum, written, row.ttl, false));
+    List<BoundStatement> writes = new ArrayList<>(insertions(row.sum, written, row.ttl));
     writes.add(
-        isFolded
+        row.journal().equals(FOLDED)
             ? bind(setFolded, key)
                 .setLong("written", written)
                 .setSet("folded", row.folded, UUID.class)
@@ -213,19 +214,14 @@ final class SumRows {
   }
 
   /**
-   * The journals that have uploaded a day's clicks and are not folded, usually one per server.
-   *
-   * @param outdated the number of those that a server of an earlier version has written
+   * Counts the journals that have uploaded a day's clicks and are not folded. There is usually one
+   * per server, but a server that has just restarted counts twice.
    */
-  record Writers(long all, long outdated) {}
-
-  Writers writers(LinkGroup group, long day) {
+  long writers(LinkGroup group, long day) {
     BoundStatement read = readWriters.bind(group.label(), ClickTimes.month(day), (int) day);
-    List<Row> rows =
-        session.readPages(read, ResultSet::all).stream()
-            .filter(row -> !FOLDED.equals(row.getUuid("journal")))
-            .toList();
-    return new Writers(rows.size(), rows.stream().filter(row -> row.isNull("y_current")).count());
+    return session.readPages(read, ResultSet::all).stream()
+        .filter(row -> !FOLDED.equals(row.getUuid("journal")))
+        .count();
   }
 
   /**

@@ -72,7 +72,7 @@ final class TableChanges {
 
   /**
    * Returns the IDs of the rows that differ between two revisions. Returns empty if there are too
-   * many, or if an entry is missing because it has expired or an older server made the change.
+   * many, or if an entry is missing because it has expired.
    */
   Optional<Set<Integer>> between(Head from, Head to) {
     if (to.revision <= from.revision || to.revision - from.revision > MAX_ENTRIES) {

@@ -13,6 +13,7 @@ import gotourl.click.Dimension;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
+import gotourl.io.Varint;
 import gotourl.store.cassandra.TestKeyspace;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
@@ -68,7 +69,6 @@ class ClickTablesTest {
       Instant.now().truncatedTo(ChronoUnit.DAYS).plus(12, ChronoUnit.HOURS);
   private final long today = ClickTimes.day(start);
   private Instant now = start;
-  private OldestServer oldest = OldestServer.CURRENT;
   private final CassandraClicks shared = server();
   private final BlockStore blocks = shared.blocks();
 
@@ -83,8 +83,7 @@ class ClickTablesTest {
   }
 
   private CassandraClicks server() {
-    return CassandraClicks.of(
-        keyspace.session, FULL_DAYS, () -> now, () -> now, () -> oldest, () -> true);
+    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now, () -> true);
   }
 
   private static List<Row> run(String statement, Object... values) {
@@ -121,11 +120,8 @@ class ClickTablesTest {
   }
 
   @Test
-  void largeBlocksLeaveTheMonthlyPartitionOnceNoOldServerReadsIt() {
-    oldest = OldestServer.SCHEMA_1;
-    blocks.write(List.of(large(now, 0, 2)));
-    assertThat(payloads(now)).isEmpty();
-    oldest = OldestServer.SCHEMA_4;
+  void largeBlocksLeaveTheMonthlyPartition() {
+    writeInline(large(now, 0, 2));
     blocks.write(List.of(large(now, 1, 2), block(now, 3, 1, 100), large(now, 4, 4)));
     assertStored(large(now, 0, 2), large(now, 1, 2), block(now, 3, 1, 100), large(now, 4, 4));
     assertThat(payloads(now)).hasSize(2).allMatch(row -> row.getInt(0) > 0, "details expire");
@@ -140,9 +136,9 @@ class ClickTablesTest {
 
   @Test
   void largeInlineBlocksAreNotKeptBeforeTheirTurn() {
-    oldest = OldestServer.SCHEMA_1;
     Instant earlier = now.minus(DAY.multipliedBy(40));
-    blocks.write(List.of(block(earlier, 0, 2, 100), block(now, 1, 2, 100_000)));
+    blocks.write(List.of(block(earlier, 0, 2, 100), block(now, 1, 2, 100)));
+    writeInline(block(now.plusMillis(1), 1, 2, 100_000));
     Iterable<Block> reading = blocks.blocks(links, 0, Integer.MAX_VALUE).firstEntry().getValue();
     blocks.write(List.of(block(now, 2, 2, 100)));
     assertThat(reading).extracting(block -> block.key().position()).containsExactly(0L, 1L, 2L);
@@ -169,10 +165,6 @@ class ClickTablesTest {
     int busy = makeBusy(yesterday);
     now = start;
     blocks.write(List.of(block(now, 1_000, 5, 10)));
-    oldest = OldestServer.SCHEMA_1;
-    assertThat(total()).isEqualTo(busy + 5);
-    assertThat(rows("click_days", yesterday)).as("old servers would not invalidate it").isEmpty();
-    oldest = OldestServer.SCHEMA_4;
     assertThat(total()).isEqualTo(busy + 5);
 
     long quarter = ClickTimes.quarter(yesterday);
@@ -203,27 +195,19 @@ class ClickTablesTest {
   }
 
   @Test
-  void todaysEndedIntervalsAreCountedOnceUnlessOldServersCouldAddToThem() {
+  void todaysEndedIntervalsAreCountedOnce() {
     int busy = makeBusy(now);
     now = now.plus(HOUR);
-    String change =
-        "UPDATE click_blocks USING TIMESTAMP ? SET clicks = ?"
-            + " WHERE link = ? AND month = ? AND quarter = ? AND journal = ? AND position = 0";
-    int clicks = 1;
-    for (OldestServer each : List.of(OldestServer.SCHEMA_4, OldestServer.CURRENT)) {
-      oldest = each;
-      assertThat(List.of(total(), totalByQuarter(0))).containsOnly(busy - 1L + clicks);
-      clicks += 100;
-      run(
-          change,
-          ClickTimes.micros(now) + clicks,
-          clicks,
-          link,
-          ClickTimes.month(start),
-          (int) ClickTimes.quarter(start),
-          journal);
-    }
-    assertThat(List.of(total(), totalByQuarter(0))).containsOnly(busy + 100L);
+    assertThat(List.of(total(), totalByQuarter(0))).containsOnly((long) busy);
+    run(
+        "UPDATE click_blocks USING TIMESTAMP ? SET clicks = 101"
+            + " WHERE link = ? AND month = ? AND quarter = ? AND journal = ? AND position = 0",
+        ClickTimes.micros(now),
+        link,
+        ClickTimes.month(start),
+        (int) ClickTimes.quarter(start),
+        journal);
+    assertThat(List.of(total(), totalByQuarter(0))).containsOnly((long) busy);
   }
 
   @Test
@@ -275,29 +259,6 @@ class ClickTablesTest {
     assertThat(run(partitions, link)).isEmpty();
   }
 
-  @Test
-  void anOldServerWithoutALeaseIsKnownByItsUploads() {
-    now = start.minus(DAY.multipliedBy(330)); // No other test uses this week.
-    long day = ClickTimes.day(now);
-    run(
-        "UPDATE click_sums SET end = 1 WHERE label = ? AND month = ? AND day = ? AND journal = ?",
-        GroupSums.LINKS.label(),
-        ClickTimes.month(day),
-        (int) day,
-        journal);
-    SumRows rows = new SumRows(keyspace.session, new ClickRetention(1, () -> now, () -> now));
-    Uploaders uploaders = new Uploaders(rows, () -> now, () -> OldestServer.CURRENT);
-    now = now.plus(DAY);
-    assertThat(uploaders.oldest()).isEqualTo(OldestServer.SCHEMA_4);
-
-    run(
-        "DELETE FROM click_sums WHERE label = ? AND month = ?",
-        GroupSums.LINKS.label(),
-        ClickTimes.month(day));
-    now = now.plus(HOUR);
-    assertThat(uploaders.oldest()).isEqualTo(OldestServer.CURRENT);
-  }
-
   private Block visits(Instant time, long position) {
     return LinkBlock.of(
         new BlockKey(link, ClickTimes.quarter(time), journal, position),
@@ -345,8 +306,7 @@ class ClickTablesTest {
     Instant yesterday = now.minus(DAY);
     blocks.write(List.of(visits(yesterday, 0)));
     CassandraClicks raised =
-        CassandraClicks.of(
-            keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> oldest, () -> true);
+        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> true);
     assertThat(reportedClicks(raised.blocks())).isEqualTo(50);
     String read = "SELECT ttl(summary) FROM click_days WHERE link = ? AND month = ? AND day < 0";
     assertThat(run(read, link, ClickTimes.month(yesterday)).getFirst().getInt(0))
@@ -391,20 +351,27 @@ class ClickTablesTest {
   @Test
   void aBlockThatAReleasedServerWroteSurvivesAnotherUpload() {
     Block released = large(now.plusSeconds(2), 0, 3);
-    run(
-        "UPDATE click_blocks USING TIMESTAMP ?"
-            + " SET clicks = 3, bots = 0, last = ?, kept = ?, details = ?"
-            + " WHERE link = ? AND month = ? AND quarter = ? AND journal = ? AND position = 0",
-        ClickTimes.micros(released.recorded()),
-        released.last(),
-        ByteBuffer.wrap(released.kept()),
-        ByteBuffer.wrap(released.details()),
-        link,
-        ClickTimes.month(now),
-        (int) ClickTimes.quarter(now),
-        journal);
+    writeInline(released);
     blocks.write(List.of(large(now, 0, 2)));
     assertStored(released);
+  }
+
+  /** Writes a block as schema version 1 did, which had no payloads. */
+  private void writeInline(Block block) {
+    run(
+        "UPDATE click_blocks USING TIMESTAMP ?"
+            + " SET clicks = ?, bots = 0, last = ?, kept = ?, details = ?"
+            + " WHERE link = ? AND month = ? AND quarter = ? AND journal = ? AND position = ?",
+        ClickTimes.micros(block.recorded()),
+        (int) block.count().total(),
+        block.last(),
+        ByteBuffer.wrap(block.kept()),
+        ByteBuffer.wrap(block.details()),
+        link,
+        ClickTimes.month(block.last()),
+        (int) block.key().quarter(),
+        journal,
+        block.key().position());
   }
 
   /**
@@ -480,10 +447,6 @@ class ClickTablesTest {
     shared.sums().finish(journal);
     shared.sums().finish(second);
     Map<String, Long> pages = Map.of("a", 2L, "b", 1L, "c", 1L);
-    oldest = OldestServer.SCHEMA_1;
-    cleanUpAfter(HOUR);
-    assertThat(sumRows(today)).as("old servers would count a folded row too").hasSize(3);
-    oldest = OldestServer.SCHEMA_4;
     for (int run = 0; run < 2; run++) {
       cleanUpAfter(Duration.ofMinutes(1));
       assertThat(sumRows(today)).as("a reader may still need the journals' rows").hasSize(4);
@@ -653,25 +616,87 @@ class ClickTablesTest {
     assertThat(new SumDirectory(keyspace.session).groups(expired)).contains(group);
   }
 
+  /** Writes an aggregate in which schema version 8 has noted a reset click of {@link #link}. */
+  private Sum writeSumWithReset(UUID of, String page) {
+    DaySum day = new DaySum();
+    day.add(Click.at(link + 1, start).referrerPage(page).build(), false, Map.of());
+    ByteBuffer values = ByteBuffer.allocate(day.values().length + 2 * Varint.MAX_LONG_BYTES);
+    values.put(day.values());
+    Varint.writeZigzag(values, Long.MIN_VALUE + 1 + 24 * link + 12);
+    Varint.write(values, 1);
+    SumKey key = new SumKey(group, today, of);
+    byte[] withReset = Arrays.copyOf(values.array(), values.position());
+    shared.sums().write(List.of(new Sum(key, 1, withReset, day.details())));
+    return new Sum(key, 1, day.values(), day.details());
+  }
+
+  @Test
+  void theUpgradeRemovesResetsFromTheAggregatesAndThenTheirRecords() {
+    Sum expected = writeSumWithReset(journal, "a");
+    Instant partition = Instant.ofEpochMilli(-1 - link % 64);
+    run(
+        "INSERT INTO click_deletions (period, time, link, days) VALUES (?, ?, ?, ?)",
+        partition,
+        Instant.ofEpochMilli(link),
+        start.plus(DAY.multipliedBy(30)).toEpochMilli(),
+        Set.of(((24 * today + 12) << 28) | 1, (1L << 52) | 1));
+
+    shared.removeResets();
+
+    Row row = sumRows(today).getFirst();
+    assertThat(Rows.bytes(row, "sums")).isEqualTo(expected.values());
+    assertThat(row.getInt("remaining")).isPositive();
+    assertThat(count(today, Dimension.REFERRER_PAGE)).containsOnlyKeys("a");
+    assertThat(run("SELECT link FROM click_deletions WHERE period = ?", partition)).isEmpty();
+  }
+
+  /** Such a purge has already removed the record that would lead the upgrade to this day. */
+  @Test
+  void aPurgeThatSchema8HasLoggedRemovesTheLinksResets() {
+    Sum expected = writeSumWithReset(journal, "a");
+    shared.sums().erase(List.of(new ClickDeletion(link, now, Set.of(today), Set.of(), false)));
+
+    cleanUpAfter(HOUR.multipliedBy(2));
+
+    assertThat(Rows.bytes(sumRows(today).getFirst(), "sums")).isEqualTo(expected.values());
+  }
+
+  @Test
+  void aDelayedWriteOfTheUpgradeUndoesNeitherAnErasureNorAnUpload() {
+    SumRows rows = new SumRows(keyspace.session, new ClickRetention(1, () -> now, () -> now));
+    writeSumWithReset(journal, "private");
+    SumRows.Stored seen = rows.read(group, today, today + 1).iterator().next();
+    shared.sums().erase(List.of(new ClickDeletion(link + 1, now, Set.of(today), Set.of(), false)));
+    cleanUpAfter(HOUR.multipliedBy(2));
+
+    rows.rewriteUnlessChanged(seen.with(seen.decode()));
+    assertThat(count(today, Dimension.REFERRER_PAGE)).isEmpty();
+    assertThat(count(today, Dimension.LINK)).isEmpty();
+
+    writeSums(shared, journal, link + 2, "a", "b");
+    rows.rewriteUnlessChanged(seen.with(seen.decode()));
+    assertThat(count(today, Dimension.REFERRER_PAGE)).containsOnlyKeys("a", "b");
+  }
+
   private byte[] salt(CassandraClicks server) {
     server.salts().refresh();
     return Objects.requireNonNull(server.salts().of(LocalDate.ofInstant(now, ZoneOffset.UTC)));
   }
 
   @Test
-  void serversAgreeOnTheSaltWhicheverPhaseTheyAreIn() {
-    for (boolean isFirstUpgraded : List.of(false, true)) {
-      now = now.plus(DAY);
-      oldest = isFirstUpgraded ? OldestServer.SCHEMA_4 : OldestServer.SCHEMA_1;
-      byte[] salt = salt(server());
-      oldest = isFirstUpgraded ? OldestServer.SCHEMA_1 : OldestServer.SCHEMA_4;
-      assertThat(salt(server())).isEqualTo(salt);
-      Row row =
-          run("SELECT salt FROM visitor_salts WHERE day = ?", (int) ClickTimes.day(now)).getFirst();
-      assertThat(Rows.bytes(row, "salt"))
-          .as("the column that old servers read and that is set by compare-and-set")
-          .isEqualTo(isFirstUpgraded ? new byte[0] : salt);
-    }
+  void serversAgreeOnASaltThatNoCompareAndSetContains() {
+    now = now.plus(DAY);
+    assertThat(salt(server())).isEqualTo(salt(server()));
+    assertThat(run("SELECT salt FROM visitor_salts WHERE day = ?", (int) today + 1))
+        .singleElement()
+        .matches(row -> row.isNull("salt"));
+  }
+
+  @Test
+  void theSaltOfSchema1LastsUntilTheEndOfItsDay() {
+    now = now.plus(DAY.multipliedBy(2));
+    run("UPDATE visitor_salts SET salt = 0x0102 WHERE day = ?", (int) today + 2);
+    assertThat(salt(server())).containsExactly(1, 2);
   }
 
   @Test
@@ -681,7 +706,6 @@ class ClickTablesTest {
         "UPDATE visitor_salts SET proposals[?] = 0x01 WHERE day = ?",
         UUID.randomUUID(),
         (int) today + 5);
-    oldest = OldestServer.SCHEMA_1;
     assertThat(salt(server())).hasSize(16).isEqualTo(salt(server()));
   }
 }

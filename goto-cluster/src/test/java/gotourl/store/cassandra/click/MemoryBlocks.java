@@ -203,8 +203,8 @@ public final class MemoryBlocks implements BlockStore {
 
   @Override
   public long firstUncachedDay() {
-    CacheHorizon horizon = CacheHorizon.at(clock.instant(), OldestServer.CURRENT);
-    return hasSummaries ? ClickTimes.day(horizon.ofDays()) : 0;
+    CacheHorizon horizon = CacheHorizon.at(clock.instant());
+    return hasSummaries ? ClickTimes.day(horizon.until()) : 0;
   }
 
   @Override

@@ -35,7 +35,9 @@ public enum ReleasedKeyspace {
   /** Written by 0.6.0. */
   SCHEMA_7(7),
   /** Written by 0.7.0. */
-  SCHEMA_8(8);
+  SCHEMA_8(8),
+  /** Written by 0.8.0, which has recorded a reset and a tag that a private link has left. */
+  SCHEMA_8_RESETS(8);
 
   private final int schema;
 
@@ -73,9 +75,9 @@ public enum ReleasedKeyspace {
   }
 
   public List<String> lines(String file) {
+    String directory = "keyspace-" + schema + (this == SCHEMA_8_RESETS ? "-resets" : "");
     try {
-      return Files.readAllLines(
-          Path.of("goto-app/src/test/resources/golden/keyspace-" + schema, file));
+      return Files.readAllLines(Path.of("goto-app/src/test/resources/golden", directory, file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -78,11 +78,7 @@ class ApiListTest {
                       : PendingPage.of(
                           new Page(List.of(), Optional.empty()).withExactSearch(false));
                 }
-                Unlisted.Reason reason =
-                    request.limit() == 1
-                        ? Unlisted.Reason.TIMEOUT
-                        : Unlisted.Reason.TOO_MANY_TO_SORT;
-                return PendingPage.of(new Unlisted(reason, Duration.ofSeconds(5)));
+                return PendingPage.of(new Unlisted(Unlisted.Reason.TIMEOUT, Duration.ofSeconds(5)));
               }
             });
     try (TestServer server = new TestServer(setup, secrets)) {
@@ -92,7 +88,6 @@ class ApiListTest {
           .containsEntry("totalExact", false);
       assertThat(client.get(LINKS + "?search=a").json()).containsEntry("searchExact", false);
       assertThat(client.get(LINKS + "?order=created&limit=1").status()).isEqualTo(503);
-      assertThat(client.get(LINKS + "?order=created").status()).isEqualTo(501);
     }
   }
 

@@ -218,10 +218,6 @@ public class ApiRetryTest {
     Reply busy = reuse(BODY);
     assertThat(busy.problem()).isEqualTo("busy");
     assertThat(busy.header("Retry-After")).isEqualTo("5");
-    server.store().reuse(Reuse.UPGRADING);
-    Reply upgrading = reuse(BODY);
-    assertThat(upgrading.problem()).isEqualTo("busy");
-    assertThat(upgrading.field("detail")).asString().contains("goto cluster init");
   }
 
   @Test
