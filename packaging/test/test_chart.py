@@ -152,7 +152,7 @@ class ClusterTest(unittest.TestCase):
     def setUpClass(cls):
         cls.resources = render(EVERYTHING)
         cls.server = cls.resources["StatefulSet/goto"]
-        cls.jobs = [cls.resources["Job/goto-init"], cls.resources["Job/goto-post-upgrade"]]
+        cls.job = cls.resources["Job/goto-init"]
 
     def contents(self, workload):
         return {
@@ -164,8 +164,7 @@ class ClusterTest(unittest.TestCase):
         query = "dc=eu+west&timeout=5s&tls=true&user=a%26b&password-file=/etc/goto/cassandra-password"
         trust = "-Djavax.net.ssl.trustStore=/etc/goto/cassandra-truststore -Djavax.net.ssl.trustStorePassword=changeit"
         common = {"GOTO_STORE": f"cassandra://c1/goto?{query}", "GOTO_CASE_INSENSITIVE": "true"}
-        for job in self.jobs:
-            self.assertEqual(environment(job), common | {"GOTO_JAVA_OPTS": trust})
+        self.assertEqual(environment(self.job), common | {"GOTO_JAVA_OPTS": trust})
         self.assertEqual(environment(self.server), common | {
             "GOTO_FILE": "/data/goto",
             "GOTO_HOST": "https://go.example",
@@ -181,8 +180,7 @@ class ClusterTest(unittest.TestCase):
 
     def test_given_secrets_become_files(self):
         cassandra = {"/etc/goto/cassandra-password": b'p"w: #1', "/etc/goto/cassandra-truststore": b"\0\1\2\xff"}
-        for job in self.jobs:
-            self.assertEqual(self.contents(job), cassandra)
+        self.assertEqual(self.contents(self.job), cassandra)
         self.assertEqual(self.contents(self.server), cassandra | {"/etc/goto/admin-secret": ADMIN_SECRET.encode()})
 
     def test_existing_secrets_become_files(self):
@@ -198,17 +196,15 @@ class ClusterTest(unittest.TestCase):
         changed = render(EVERYTHING | {"adminSecret": {"value": ADMIN_SECRET.replace("x", "y")}})
         self.assertNotEqual(changed["StatefulSet/goto"]["spec"]["template"], self.server["spec"]["template"])
 
-    def test_init_runs_before_and_after_the_servers_are_replaced(self):
-        self.assertEqual(
-            [(container(job)["args"], job["metadata"]["annotations"]["helm.sh/hook"]) for job in self.jobs],
-            [(["cluster", "init"], "pre-install,pre-upgrade"), (["cluster", "init"], "post-upgrade")])
+    def test_init_runs_before_the_servers_are_replaced(self):
+        self.assertEqual(container(self.job)["args"], ["cluster", "init"])
+        self.assertEqual(self.job["metadata"]["annotations"]["helm.sh/hook"], "pre-install,pre-upgrade")
 
-    def test_secrets_of_the_jobs_exist_before_the_jobs(self):
-        for job in self.jobs:
-            for name, _ in secret_files(job).values():
-                annotations = self.resources[f"Secret/{name}"]["metadata"]["annotations"]
-                self.assertIn(job["metadata"]["annotations"]["helm.sh/hook"], annotations["helm.sh/hook"])
-                self.assertLess(int(annotations["helm.sh/hook-weight"]), 0)
+    def test_secrets_of_the_job_exist_before_the_job(self):
+        for name, _ in secret_files(self.job).values():
+            annotations = self.resources[f"Secret/{name}"]["metadata"]["annotations"]
+            self.assertEqual(annotations["helm.sh/hook"], self.job["metadata"]["annotations"]["helm.sh/hook"])
+            self.assertLess(int(annotations["helm.sh/hook-weight"]), 0)
 
     def test_init_accepts_a_periodic_sync_only_on_request(self):
         for accepts, expected in [(False, None), (True, "never")]:
@@ -234,11 +230,11 @@ class ClusterTest(unittest.TestCase):
             self.resources["PodDisruptionBudget/goto"]["spec"]["selector"]["matchLabels"],
             preference["podAffinityTerm"]["labelSelector"]["matchLabels"],
         ]:
-            matches = [selects(selector, each["spec"]["template"]["metadata"]) for each in [self.server, *self.jobs]]
-            self.assertEqual(matches, [True, False, False])
+            matches = [selects(selector, each["spec"]["template"]["metadata"]) for each in [self.server, self.job]]
+            self.assertEqual(matches, [True, False])
 
     def test_pods_are_restricted_and_have_no_service_links(self):
-        for workload in [self.server, *self.jobs]:
+        for workload in [self.server, self.job]:
             self.assertIs(pod(workload)["enableServiceLinks"], False)
             self.assertIs(pod(workload)["automountServiceAccountToken"], False)
             self.assertIs(pod(workload)["securityContext"]["runAsNonRoot"], True)

@@ -80,7 +80,7 @@ cassandra:
     key: truststore
     # Needed for PKCS #12 only. It appears in the pod's environment, so the file must not contain private keys.
     password: ""
-  # Runs "goto cluster init" before an installation, and before and after an upgrade.
+  # Runs "goto cluster init" before an installation or upgrade.
   init:
     enabled: true
     # Creates the keyspace even on nodes with "commitlog_sync: periodic", which can lose acknowledged links.
@@ -157,7 +157,7 @@ securityContext:
 nodeSelector: {}
 tolerations: []
 
-# The remaining values apply to the servers, but not to the jobs that run "goto cluster init".
+# The remaining values apply to the servers, but not to the job that runs "goto cluster init".
 # By default, several servers prefer different Kubernetes nodes.
 affinity: {}
 podAnnotations: {}

@@ -17,7 +17,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
-{{/* Selects the pods of the servers, but not those of the jobs. */}}
+{{/* Selects the pods of the servers, but not that of the job. */}}
 {{- define "goto.serverSelector" -}}
 app.kubernetes.io/name: goto
 app.kubernetes.io/instance: {{ .Release.Name | quote }}

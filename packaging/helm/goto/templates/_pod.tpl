@@ -1,4 +1,4 @@
-{{/* The fields that the pods of the servers and the jobs have in common. */}}
+{{/* The fields that the pods of the servers and the job have in common. */}}
 {{- define "goto.podFields" -}}
 # Service links define variables such as GOTO_PORT, which Goto would take for its own settings.
 enableServiceLinks: false

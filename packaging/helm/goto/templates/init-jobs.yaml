@@ -1,32 +1,28 @@
-{{- /*
-The first job creates or extends the tables before new servers start. The second one completes a schema upgrade once no
-old server is running.
-*/}}
+{{- /* Creates or upgrades the keyspace before new servers start. */}}
 {{- if include "goto.runsInit" . }}
 {{- $name := include "goto.name" . }}
 {{- $secrets := include "goto.cassandraSecrets" . }}
 {{- with include "goto.secretData" $secrets }}
-# Helm runs the first job before it creates or updates the servers' Secret, so the jobs need their own copy.
+# Helm runs the job before it creates or updates the servers' Secret, so the job needs its own copy.
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ $name }}-init
   labels: {{- include "goto.labels" $ | nindent 4 }}
   annotations:
-    helm.sh/hook: pre-install,pre-upgrade,post-upgrade
+    helm.sh/hook: pre-install,pre-upgrade
     helm.sh/hook-weight: "-1"
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded,hook-failed
 data: {{- indent 2 . }}
 {{- end }}
-{{- range $job, $hooks := dict "init" "pre-install,pre-upgrade" "post-upgrade" "post-upgrade" }}
 ---
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ $name }}-{{ $job }}
+  name: {{ $name }}-init
   labels: {{- include "goto.labels" $ | nindent 4 }}
   annotations:
-    helm.sh/hook: {{ $hooks }}
+    helm.sh/hook: pre-install,pre-upgrade
     helm.sh/hook-delete-policy: before-hook-creation
 spec:
   backoffLimit: 3
@@ -64,5 +60,4 @@ spec:
         {{- if $secrets }}
         {{- include "goto.secretVolume" (dict "secrets" $secrets "name" (print $name "-init")) | nindent 8 }}
         {{- end }}
-{{- end }}
 {{- end }}
