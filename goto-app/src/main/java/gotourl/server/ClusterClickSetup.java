@@ -52,7 +52,8 @@ final class ClusterClickSetup {
                 links::groups,
                 () -> links.upgrade().completedAt(),
                 new ReadLimits(Integer.getInteger(REPORT_LINKS, ClickStore.MAX_CLUSTER_LINKS)),
-                clock));
+                clock,
+                Thread::sleep));
     links.purgeClicksIn(clicks, ClusterClicks.pendingPurges(configuration.store().directory()));
     clicks.start(() -> {
       if (links.hasJoined()) {

@@ -7,6 +7,8 @@ import gotourl.api.message.ApiResponse;
 import gotourl.click.Click;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkGroup;
+import gotourl.click.Orphan;
+import gotourl.click.ReadLimits;
 import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.click.MemoryBlocks;
 import gotourl.store.cassandra.ranking.ClusterRanking;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -28,6 +31,9 @@ class ClusterQueriesTest {
 
   private static final List<LinkGroup> DOMAIN = List.of(LinkGroup.ofDomain(0));
   private final Instant now = Instant.now();
+
+  /** The names of the threads on which resets have waited. */
+  private final List<String> sleepers = new ArrayList<>();
 
   @TempDir private Path data;
 
@@ -53,7 +59,11 @@ class ClusterQueriesTest {
                 },
                 links ->
                     links.stream().boxed().collect(Collectors.toMap(link -> link, _ -> DOMAIN)),
-                clock));
+                _ -> DOMAIN,
+                () -> Instant.MAX,
+                ReadLimits.DEFAULT,
+                clock,
+                _ -> sleepers.add(Thread.currentThread().getName())));
     api =
         new TestApi(
             clicks, totals -> new ClusterRanking(totals, System::nanoTime), new FakeOutbound());
@@ -174,6 +184,18 @@ class ClusterQueriesTest {
     answers("clicks", "code", "docs");
     answers("clicks", "code", "docs", "country", "DE");
     answers("clicks", "orphans", "true", "domain", "DEFAULT");
+  }
+
+  @Test
+  void theOrphanVisitsOfAllDomainsAreDeletedWithOneWaitOutsideTheQueryPool() throws IOException {
+    TestCall create = new TestCall("POST", "domains").json("{\"name\": \"shop.example\"}");
+    assertThat(api.admin(create).status()).isEqualTo(201);
+    click(Orphan.ofDomains(0, 1).stream(), "");
+
+    ApiResponse response = api.admin(new TestCall("DELETE", "clicks").parameter("orphans", "true"));
+
+    assertThat(body(response)).isEqualTo("{\"deleted\":6}");
+    assertThat(sleepers).singleElement().asString().doesNotContain("goto-question");
   }
 
   @Test

@@ -50,6 +50,10 @@ public final class ClickRing {
   static final int MILLIS_AT = LINK_AT + Long.BYTES;
   static final int TARGET_AT = MILLIS_AT + Long.BYTES;
   static final int HEAD_BYTES = TARGET_AT + Short.BYTES;
+
+  /** An upper bound for the number of clicks that the ring holds. */
+  public static final int MAX_ENTRIES = BYTES / HEAD_BYTES;
+
   private static final int MAX_ADDRESS_BYTES = 16;
   private static final int MAX_ENTRY_BYTES = maxEntryBytes();
 

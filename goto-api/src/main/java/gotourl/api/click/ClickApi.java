@@ -149,7 +149,8 @@ public final class ClickApi {
           .describe(
               """
               Deletes a link's clicks, the orphan visits, or one visitor's clicks on one day. \
-              Selecting a visitor needs a key that is not limited to domains or tags.\
+              Selecting a visitor needs a key that is not limited to domains or tags. A cluster \
+              waits for up to 1.5 seconds, so that it keeps every click after the response.\
               """)
           .needs(WRITE)
           .query(ClickParameter.OF_DELETION)

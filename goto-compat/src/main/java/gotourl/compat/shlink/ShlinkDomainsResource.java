@@ -47,7 +47,7 @@ record ShlinkDomainsResource(BaseUrl base) {
   }
 
   /** Returns the native domains that the caller can access. */
-  static List<Map<String, @Nullable Object>> all(ShlinkCall call) throws ApiException {
+  private static List<Map<String, @Nullable Object>> all(ShlinkCall call) throws ApiException {
     call.client().require(Scope.READ);
     return JsonTree.objects(call.send("GET", List.of("domains"), null).orThrow().get("domains"));
   }

@@ -9,7 +9,6 @@ import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.ApiResponse;
-import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
@@ -189,17 +188,8 @@ record VisitsResource(ListResponses lists) {
 
   static ApiResponse deleteOrphans(ShlinkCall call) throws ApiException {
     call.client().require(Scope.WRITE);
-    Parameter orphans = new Parameter("orphans", "true");
-    NativeReply all = delete(call, List.of(orphans));
-    if (!all.is(Problem.NOT_SUPPORTED)) {
-      return deleted(call, JsonTree.count(all.orThrow(), "deleted"));
-    }
-    long count = 0; // A cluster deletes orphan visits one domain at a time.
-    for (Map<String, @Nullable Object> domain : ShlinkDomainsResource.all(call)) {
-      Parameter name = new Parameter("domain", JsonTree.text(domain, "name"));
-      count += JsonTree.count(delete(call, List.of(orphans, name)).orThrow(), "deleted");
-    }
-    return deleted(call, count);
+    NativeReply reply = delete(call, List.of(new Parameter("orphans", "true")));
+    return deleted(call, JsonTree.count(reply.orThrow(), "deleted"));
   }
 
   private static NativeReply delete(ShlinkCall call, List<Parameter> selection) {

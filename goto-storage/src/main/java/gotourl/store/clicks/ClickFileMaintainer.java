@@ -202,7 +202,7 @@ final class ClickFileMaintainer {
    */
   void takeRecorded() throws InterruptedIOException {
     merger.checkRunning();
-    intake.recordOnce();
+    intake.recordBuffered();
   }
 
   void mergeAll() throws IOException {

@@ -1,6 +1,7 @@
 package gotourl.store.clicks;
 
 import gotourl.click.Click;
+import gotourl.click.ClickRing;
 import gotourl.click.ClickRings;
 import gotourl.click.LinkCounts;
 import gotourl.click.RecordedClick;
@@ -182,6 +183,14 @@ public final class ClickIntake implements ClickRings.Reader {
     drainOverflow();
     write();
     return read;
+  }
+
+  /** Records every click that is in a ring buffer now, even while further ones keep arriving. */
+  synchronized void recordBuffered() {
+    int read = MAX_READ;
+    for (int left = ClickRing.MAX_ENTRIES; left > 0 && read >= MAX_READ; left -= MAX_READ) {
+      read = recordOnce();
+    }
   }
 
   /** Reads and writes all remaining clicks. The event loops must have stopped. */

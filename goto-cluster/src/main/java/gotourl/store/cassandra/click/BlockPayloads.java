@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * Stores the content of large blocks, with one partition per link and 15-minute interval. A payload
@@ -132,25 +133,33 @@ final class BlockPayloads {
    * earlier {@link #delete} did not know about these payloads, and no later one could find them.
    */
   void deleteHidden(List<Block> blocks) {
-    Instant late =
-        retention.clock().instant().minus(ClickDeletion.MAX_BACKLOG).plus(ClickTimes.MAX_SKEW);
-    List<Block> hidden = new ArrayList<>();
-    new StatementWindow(session)
-        .run(
+    Instant late = ClickDeletion.loggedSince(retention.clock().instant());
+    List<Block> hidden =
+        withoutRow(
             blocks.stream().filter(block -> block.recorded().isBefore(late)).toList(),
-            block ->
-                bind(readClicks, block.key())
-                    .setInt("month", splits.partition(block.key()).month()),
-            (block, rows) -> {
-              if (rows.stream().noneMatch(row -> row.getInt("clicks") == block.count().total())) {
-                hidden.add(block);
-              }
-            });
+            (block, row) -> row.getInt("clicks") == block.count().total());
     batches.run(
         hidden,
         block ->
             List.of(
                 bind(deleteOne, block).setLong("written", ClickTimes.micros(block.recorded()))));
+  }
+
+  /** Returns the blocks whose key has no visible row that passes a test. */
+  List<Block> withoutRow(List<Block> blocks, BiPredicate<Block, Row> test) {
+    List<Block> found = new ArrayList<>();
+    new StatementWindow(session)
+        .run(
+            blocks,
+            block ->
+                bind(readClicks, block.key())
+                    .setInt("month", splits.partition(block.key()).month()),
+            (block, rows) -> {
+              if (rows.stream().noneMatch(row -> test.test(block, row))) {
+                found.add(block);
+              }
+            });
+    return found;
   }
 
   /** Deletes the payloads of the blocks that a merged block has replaced, but not its own. */

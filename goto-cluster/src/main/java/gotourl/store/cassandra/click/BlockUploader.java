@@ -3,8 +3,10 @@ package gotourl.store.cassandra.click;
 import static java.util.Comparator.comparingLong;
 
 import gotourl.click.Click;
+import gotourl.click.Orphan;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
+import gotourl.store.cassandra.click.SumStore.Deletions;
 import gotourl.store.clicks.JournalContent.JournalClick;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Writes clicks as blocks, by link and 15-minute interval. A block's key has the position of its
  * first click, so writing the same clicks again changes nothing.
  *
- * @param isImport whether no block counts as recorded before the time of {@code clock}
+ * @param isImport whether the clicks count as recorded at the time of {@code clock}
  */
 record BlockUploader(
     BlockStore store, Consumer<List<Block>> onWritten, InstantSource clock, boolean isImport) {
@@ -29,7 +31,7 @@ record BlockUploader(
   /** The size of the blocks that are encoded before they are written, which limits memory use. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
 
-  /** The age above which a click that was recorded without groups is assumed to be imported. */
+  /** The age above which a click that may have been imported is assumed to be. */
   private static final Duration MAX_LIVE_AGE = Duration.ofHours(1);
 
   /** Creates the uploader of a server's journals. */
@@ -40,10 +42,10 @@ record BlockUploader(
   /**
    * Writes clicks, which must be in journal order, and returns once they are durable.
    *
-   * @param deletions the recent deletions by link. Their clicks are left out, because a deletion
-   *     hides a whole block if it covers the first click
+   * @param deletions the recent deletions, read after the last click. Their clicks are left out,
+   *     because a deletion hides a whole block if it covers the earliest click
    */
-  void write(UUID journal, List<JournalClick> clicks, Map<Long, ClickDeletion> deletions) {
+  void write(UUID journal, List<JournalClick> clicks, Deletions deletions) {
     List<JournalClick> sorted = new ArrayList<>(clicks);
     sorted.sort(
         comparingLong((JournalClick each) -> each.click().link())
@@ -52,7 +54,7 @@ record BlockUploader(
     int bytes = 0;
     for (int start = 0; start < sorted.size(); ) {
       int end = start + firstBlockSize(sorted.subList(start, sorted.size()));
-      Block block = encode(journal, sorted.subList(start, end), deletions);
+      Block block = encode(journal, sorted.subList(start, end), deletions.byLink());
       start = end;
       if (block != null) {
         pending.add(block);
@@ -61,10 +63,41 @@ record BlockUploader(
       if (bytes >= MAX_PENDING_BYTES || start == sorted.size()) {
         store.write(pending);
         onWritten.accept(pending);
+        if (!isImport) {
+          uncover(pending, deletions);
+        }
         pending = new ArrayList<>();
         bytes = 0;
       }
     }
+  }
+
+  /**
+   * Saves the later clicks of blocks that a deletion has hidden which the log does not show. Its
+   * time is unknown, so each such block loses one second after another until it is visible.
+   */
+  private void uncover(List<Block> written, Deletions deletions) {
+    Instant loggedSince =
+        deletions.isTruncated() ? Instant.MAX : ClickDeletion.loggedSince(clock.instant());
+    List<Block> blocks =
+        written.stream().filter(block -> block.recorded().isBefore(loggedSince)).toList();
+    while (!blocks.isEmpty()) {
+      List<Block> divisible =
+          blocks.stream().filter(block -> block.last().isAfter(block.recorded())).toList();
+      blocks = store.hidden(divisible).stream().map(BlockUploader::withoutFirstSecond).toList();
+      if (!blocks.isEmpty()) {
+        store.write(blocks);
+      }
+    }
+  }
+
+  private static Block withoutFirstSecond(Block block) {
+    List<Click> later =
+        LinkBlock.clicks(block).stream()
+            .filter(click -> click.time().isAfter(block.recorded()))
+            .toList();
+    return LinkBlock.of(
+        block.key(), Collections.min(later.stream().map(Click::time).toList()), later);
   }
 
   /** Returns how many of the first clicks form a block. Every attempt must get the same result. */
@@ -96,21 +129,30 @@ record BlockUploader(
     if (left.isEmpty()) {
       return null;
     }
-    Instant time = recorded(left.getFirst());
     return LinkBlock.of(
         key,
-        isImport ? Collections.max(List.of(time, clock.instant())) : time,
+        Collections.min(left.stream().map(this::recorded).toList()),
         left.stream().map(JournalClick::click).toList());
   }
 
   /**
-   * Returns the time from which a deletion hides the block that starts with this click. A block can
-   * span a minute, so the time of its last click would let earlier clicks survive their deletion.
-   * Imported clicks get the current time, so that an earlier deletion does not affect them.
+   * Returns the time from which a deletion covers a click. An imported click gets the time of its
+   * import, whatever its date. Releases up to 0.6.0 imported clicks through the journal.
    */
-  private Instant recorded(JournalClick first) {
+  private Instant recorded(JournalClick each) {
+    Instant time = each.click().time();
+    if (!isImport && isOfRedirect(each)) {
+      return time;
+    }
     Instant now = clock.instant();
-    Instant time = first.click().time();
-    return first.hasGroups() || !time.isBefore(now.minus(MAX_LIVE_AGE)) ? time : now;
+    return isImport || time.isBefore(now.minus(MAX_LIVE_AGE)) ? now : time;
+  }
+
+  /** Orphan visits have no groups, and neither do the clicks that a busy server only counts. */
+  private static boolean isOfRedirect(JournalClick each) {
+    Click click = each.click();
+    return each.hasGroups()
+        || Orphan.isOrphan(click.link())
+        || click.equals(Click.withoutDetails(click.link(), click.time()));
   }
 }

@@ -3,8 +3,8 @@ package gotourl.store.cassandra.click;
 import gotourl.click.Click;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Reads as many of a link's clicks as a request can afford, which takes a few seconds at most. */
 final class OldestClicks {
@@ -14,13 +14,13 @@ final class OldestClicks {
 
   private OldestClicks() {}
 
-  /** Passes on each block with its clicks, and returns false if it has stopped early. */
+  /** Passes on the clicks of each block, and returns false if it has stopped early. */
   static boolean tryReadAll(
-      Iterable<Block> blocks, BiConsumer<Block, List<Click>> action, BooleanSupplier isEnough) {
+      Iterable<Block> blocks, Consumer<List<Click>> action, BooleanSupplier isEnough) {
     int count = 0;
     long bytes = 0;
     for (Block block : blocks) {
-      action.accept(block, LinkBlock.clicks(block));
+      action.accept(LinkBlock.clicks(block));
       count++;
       bytes += block.bytes();
       if (isEnough.getAsBoolean() || count > MAX_BLOCKS || bytes > MAX_BYTES) {

@@ -84,6 +84,11 @@ record RetainedBlocks(BlockStore stored, Predicate<Instant> areDetailsExpired)
   }
 
   @Override
+  public List<Block> hidden(List<Block> blocks) {
+    return stored.hidden(blocks);
+  }
+
+  @Override
   public void replace(Block merged, long lastPosition) {
     stored.replace(merged, lastPosition);
   }

@@ -33,7 +33,7 @@ record SumCleanup(SumRows rows, SumDirectory directory, DeletionLog log, Instant
     new SumFolder(rows, directory, clock).fold(deleted);
     for (int round = 1; round <= MAX_ROUNDS; round++) {
       erase(deleted);
-      if (!tryRemove(deleted, begin) || !deleted.isTruncated()) {
+      if (!tryRemove(deleted, begin) || !deleted.deletions().isTruncated()) {
         return;
       }
       deleted = log.reload();

@@ -191,12 +191,9 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void countingClicksAlsoReturnsEachLinksBlocksWithTheTimeOfTheirImport() {
+  void countingClicksAlsoReturnsEachLinksBlocks() {
     BlockStore store = blocks();
-    Block old = block(7, NOW.minus(Duration.ofDays(70)), ONE, 1, 2);
-    Instant imported = NOW.minusMillis(1);
-    Block older =
-        new Block(old.key(), imported, old.count(), old.last(), old.kept(), old.details());
+    Block older = block(7, NOW.minus(Duration.ofDays(70)), ONE, 1, 2);
     Block newer = block(7, NOW, ONE, 2, 3);
     store.write(List.of(newer, older, block(8, NOW, ONE, 3, 4), block(10, NOW, ONE, 4, 5)));
     List<Long> counts = new ArrayList<>();
@@ -210,7 +207,6 @@ public abstract class BlockStoreContract {
 
     assertThat(counts).containsExactlyInAnyOrder(2L, 3L, 4L);
     assertThat(blocks.apply(7)).extracting(Block::key).containsExactly(older.key(), newer.key());
-    assertThat(blocks.apply(7)).extracting(Block::recorded).containsExactly(imported, NOW);
     assertThat(blocks.apply(9)).isEmpty();
   }
 

@@ -6,6 +6,7 @@ import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.ReadLimits;
 import gotourl.click.RecordedGroups;
+import gotourl.concurrent.Retry;
 import gotourl.support.SimDisk;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +43,9 @@ public final class ClusterServer {
   private final List<Long> lookedUp = new ArrayList<>();
   private final Set<Long> privateLinks = new HashSet<>();
 
+  /** Replaces the sleep at the end of a reset. */
+  Retry.Pause pause = _ -> {};
+
   @SuppressWarnings("NullAway.Init") // Set by start().
   private ClusterClicks clicks;
 
@@ -69,7 +73,8 @@ public final class ClusterServer {
                 ClusterServer::recordedGroups,
                 () -> Instant.MIN,
                 ReadLimits.DEFAULT,
-                clock));
+                clock,
+                time -> pause.of(time)));
     ring = clicks.rings().newRing();
   }
 

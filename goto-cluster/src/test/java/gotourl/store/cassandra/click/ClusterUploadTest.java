@@ -147,7 +147,7 @@ class ClusterUploadTest {
             .mapToObj(i -> new JournalClick(i, clicks.get(i), "", true))
             .toList();
 
-    new BlockUploader(blocks, _ -> {}, () -> now).write(journal, file, Map.of());
+    new BlockUploader(blocks, _ -> {}, () -> now).write(journal, file, SumStore.Deletions.NONE);
 
     assertThat(count(3)).isEqualTo(1_000);
   }

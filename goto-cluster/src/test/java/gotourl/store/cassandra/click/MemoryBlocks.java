@@ -78,6 +78,11 @@ public final class MemoryBlocks implements BlockStore {
     lastWrite = more == Long.MAX_VALUE ? more : writes.get() + more;
   }
 
+  /** Empties the log of deletions as servers see it. The deleted blocks stay hidden. */
+  void hideDeletions(boolean isTruncated) {
+    sums.deletions = new SumStore.Deletions(sums.deletions.revision() + 1, Map.of(), isTruncated);
+  }
+
   /** Returns the number of blocks. */
   public int size() {
     return blocks.values().stream().mapToInt(Map::size).sum();
@@ -122,6 +127,14 @@ public final class MemoryBlocks implements BlockStore {
       step();
       put(block);
     }
+  }
+
+  @Override
+  public List<Block> hidden(List<Block> some) {
+    return some.stream()
+        .filter(block ->
+            of(block.key().link()).stream().noneMatch(each -> each.key().equals(block.key())))
+        .toList();
   }
 
   @Override
@@ -285,7 +298,7 @@ public final class MemoryBlocks implements BlockStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
     private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
-    private volatile Deletions deletions = new Deletions(0, Map.of());
+    private volatile Deletions deletions = Deletions.NONE;
 
     @Override
     public void write(Collection<Sum> some) {
@@ -307,7 +320,7 @@ public final class MemoryBlocks implements BlockStore {
     public synchronized void erase(Collection<ClickDeletion> more) {
       Map<Long, ClickDeletion> byLink = new HashMap<>(deletions.byLink());
       more.forEach(each -> byLink.merge(each.link(), each, ClickDeletion::plus));
-      deletions = new Deletions(deletions.revision() + 1, byLink);
+      deletions = new Deletions(deletions.revision() + 1, byLink, false);
     }
 
     @Override
