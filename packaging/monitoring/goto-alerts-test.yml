@@ -134,6 +134,20 @@ tests:
           - exp_labels: {severity: warning, instance: a, state: down}
             exp_annotations: {summary: 'a: unreachable Cassandra nodes: 1'}
 
+  - name: a server's clock falls behind the cluster
+    interval: 1m
+    input_series:
+      - {series: 'goto_cluster_clock_offset_seconds{instance="a"}', values: '0.2x4 -0.4x5'}
+    alert_rule_test:
+      - {alertname: GotoClusterClockOffset, eval_time: 4m, exp_alerts: []}
+      - alertname: GotoClusterClockOffset
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: 'a: the clock differs from the Cassandra nodes by 400ms'
+              description: A reset can keep or delete the wrong clicks. Synchronize the clocks of all servers and nodes.
+
   - name: a server cannot write clicks to the cluster and then recovers
     interval: 1m
     input_series:

@@ -126,6 +126,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }}: unreachable Cassandra nodes: {{ $value }}"
+      - alert: GotoClusterClockOffset
+        expr: abs(goto_cluster_clock_offset_seconds) > 0.25
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the clock differs from the Cassandra nodes by {{ $value | humanizeDuration }}"
+          description: A reset can keep or delete the wrong clicks. Synchronize the clocks of all servers and nodes.
       - alert: GotoClicksUnshared
         expr: goto_cluster_clicks_unshared_seconds > 600
         labels: {severity: warning}

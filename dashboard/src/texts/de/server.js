@@ -32,6 +32,10 @@ const CHECKS = {
     'Das Replikat ist nicht aktuell, nicht erreichbar oder beschädigt.',
   ],
   nodes: ['Alle Knoten des Clusters antworten.', 'Nicht alle Knoten des Clusters antworten.'],
+  clock: [
+    'Die Uhr dieses Servers stimmt mit dem Cluster überein.',
+    'Die Uhr dieses Servers weicht um mehr als 250 ms vom Cluster ab.',
+  ],
   durability: [
     'Bestätigte Links überstehen einen Absturz oder Stromausfall aller Knoten.',
     'Bestätigte Links können verloren gehen, oder die Einstellungen der Knoten sind nicht lesbar. Details stehen im Log.',

@@ -438,6 +438,7 @@ export const settings = {
         proxy: 'Reverse-Proxy',
         host: 'Doppelte Kurzcodes',
         nodes: 'Cluster-Knoten',
+        clock: 'Uhrzeit',
         durability: 'Dauerhaftigkeit',
         reload: 'Konfigurationsdateien',
         certificates: 'Zertifikate',

@@ -431,6 +431,7 @@ export const settings = {
         proxy: 'Reverse proxy',
         host: 'Duplicate short codes',
         nodes: 'Cluster nodes',
+        clock: 'Clock',
         durability: 'Durability',
         reload: 'Configuration files',
         certificates: 'Certificates',

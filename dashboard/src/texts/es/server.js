@@ -26,6 +26,10 @@ const CHECKS = {
     'La réplica está desactualizada, inaccesible o dañada.',
   ],
   nodes: ['Todos los nodos del clúster responden.', 'No todos los nodos del clúster responden.'],
+  clock: [
+    'El reloj de este servidor coincide con el del clúster.',
+    'El reloj de este servidor difiere más de 250 ms del reloj del clúster.',
+  ],
   durability: [
     'Los enlaces confirmados se conservan aunque todos los nodos fallen o se queden sin corriente.',
     'Los enlaces confirmados podrían perderse, o no se puede leer la configuración de los nodos. Los detalles están en el registro.',

@@ -418,6 +418,7 @@ export const settings = {
         proxy: 'Proxy inverso',
         host: 'Códigos cortos duplicados',
         nodes: 'Nodos del clúster',
+        clock: 'Reloj',
         durability: 'Durabilidad',
         reload: 'Archivos de configuración',
         certificates: 'Certificados',

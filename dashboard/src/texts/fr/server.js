@@ -32,6 +32,10 @@ const CHECKS = {
   standby: ['Le serveur de secours est à jour.', 'Le serveur de secours n’est pas à jour.'],
   replica: ['La réplique a au plus une minute de retard.', 'La réplique est en retard, injoignable ou endommagée.'],
   nodes: ['Tous les nœuds du cluster répondent.', 'Certains nœuds du cluster ne répondent pas.'],
+  clock: [
+    'L’horloge de ce serveur concorde avec celle du cluster.',
+    'L’horloge de ce serveur diffère de plus de 250 ms de celle du cluster.',
+  ],
   durability: [
     'Les liens confirmés résistent à une panne ou à une coupure de courant de tous les nœuds.',
     'Des liens confirmés peuvent être perdus, ou les paramètres des nœuds sont illisibles. Les détails figurent dans le journal.',

@@ -420,6 +420,7 @@ export const settings = {
         proxy: 'Proxy inverse',
         host: 'Codes courts en double',
         nodes: 'Nœuds du cluster',
+        clock: 'Horloge',
         durability: 'Durabilité',
         reload: 'Fichiers de configuration',
         certificates: 'Certificats',

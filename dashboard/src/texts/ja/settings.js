@@ -410,6 +410,7 @@ export const settings = {
         proxy: 'リバースプロキシ',
         host: '短縮コードの重複',
         nodes: 'クラスタのノード',
+        clock: '時刻',
         durability: '永続性',
         reload: '設定ファイル',
         certificates: '証明書',

@@ -398,6 +398,7 @@ export const settings = {
         proxy: '反向代理',
         host: '重复的短码',
         nodes: '集群节点',
+        clock: '时钟',
         durability: '持久性',
         reload: '配置文件',
         certificates: '证书',

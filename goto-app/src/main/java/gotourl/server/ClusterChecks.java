@@ -5,6 +5,8 @@ import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.store.cassandra.ClusterStatus;
 import gotourl.store.cassandra.Durability;
+import gotourl.store.cassandra.click.ClusterClicks;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,7 @@ final class ClusterChecks {
 
   static final String NODES = "cluster:nodes";
   static final String ANSWERS = "cluster:answers";
+  static final String CLOCK = "cluster:clock";
   static final String DURABILITY = "cluster:durability";
 
   private ClusterChecks() {}
@@ -27,6 +30,23 @@ final class ClusterChecks {
     return List.of(
         nodes(status),
         problem.map(reason -> degraded(reason, status)).orElseGet(() -> answers(status)));
+  }
+
+  /** Checks how far this server's clock is ahead of the nodes'. A wrong one is only a warning. */
+  static Check clock(Duration offset) {
+    long millis = offset.toMillis();
+    long limit = ClusterClicks.MAX_CLOCK_DIFFERENCE.toMillis();
+    boolean isRight = Math.abs(millis) <= limit;
+    return new Check(
+        CLOCK,
+        isRight ? Verdict.PASS : Verdict.WARN,
+        isRight
+            ? ""
+            : ("this server's clock is at least %d ms %s the Cassandra nodes, so a reset can keep "
+                    + "or delete the wrong clicks; synchronize all clocks to within %d ms")
+                .formatted(Math.abs(millis), millis > 0 ? "ahead of" : "behind", limit),
+        new Observed(millis, "milliseconds"),
+        Instant.now());
   }
 
   static Check durability(Durability durability) {

@@ -309,6 +309,7 @@ final class ClusterEngine implements StorageEngine {
   public List<Check> checks() {
     Optional<String> problem = Optional.ofNullable(membership).flatMap(ClusterMembership::problem);
     List<Check> checks = new ArrayList<>(ClusterChecks.of(store.status(), problem));
+    store.clockOffset().map(ClusterChecks::clock).ifPresent(checks::add);
     store.durability().map(ClusterChecks::durability).ifPresent(checks::add);
     AuditSetup.check(audit).ifPresent(checks::add);
     return checks;

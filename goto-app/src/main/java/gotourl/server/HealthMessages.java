@@ -41,6 +41,8 @@ final class HealthMessages {
           finding("nodes", check, "All cluster nodes are responding.", sentence(detail));
       case ClusterChecks.ANSWERS ->
           finding("saving", check, "Saving to the cluster is working normally.", sentence(detail));
+      case ClusterChecks.CLOCK ->
+          finding("clock", check, "This server's clock agrees with the cluster.", sentence(detail));
       case ClusterChecks.DURABILITY ->
           finding("durability", check, sentence(detail), sentence(detail));
       case AuditSetup.CHECK -> finding("audit", check, "", sentence(detail));

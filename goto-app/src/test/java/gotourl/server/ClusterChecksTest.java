@@ -60,6 +60,18 @@ class ClusterChecksTest {
         });
   }
 
+  @Test
+  void aClockThatDiffersByMoreThanAQuarterOfASecondIsOnlyAWarning() {
+    assertThat(ClusterChecks.clock(Duration.ofMillis(250)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(ClusterChecks.clock(Duration.ofMillis(-250)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(ClusterChecks.clock(Duration.ofMillis(251)).message()).contains("251 ms ahead of");
+
+    Check behind = ClusterChecks.clock(Duration.ofHours(-1));
+    assertThat(behind.verdict()).isEqualTo(Verdict.WARN);
+    assertThat(behind.message()).contains("3600000 ms behind");
+    assertThat(HealthMessages.of(behind).what()).isEqualTo("clock");
+  }
+
   private static List<Check> checks(ClusterStatus status) {
     return ClusterChecks.of(status, Optional.empty());
   }

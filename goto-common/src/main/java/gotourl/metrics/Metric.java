@@ -165,6 +165,11 @@ public enum Metric {
       Kind.GAUGE,
       "Cluster only. Time since enough nodes last responded to learn of changes by other "
           + "servers."),
+  CLUSTER_CLOCK_OFFSET_SECONDS(
+      "goto_cluster_clock_offset_seconds",
+      Kind.GAUGE,
+      "Cluster only. How far this server's clock is at least ahead of most nodes, or behind them "
+          + "if negative. 0 if no node responds."),
   CLUSTER_LOOKUPS(
       "goto_cluster_lookups",
       Kind.COUNTER,

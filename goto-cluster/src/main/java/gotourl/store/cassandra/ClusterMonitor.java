@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.metadata.NodeState;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.session.CassandraSession;
+import java.time.Duration;
 import java.util.List;
 
 record ClusterMonitor(
@@ -12,7 +13,8 @@ record ClusterMonitor(
     LinkCache cache,
     LinkReader reader,
     Refresher refresher,
-    QuorumProbe probe) {
+    QuorumProbe probe,
+    ClockWatch<?> clocks) {
 
   ClusterStatus status() {
     List<Node> nodes = session.nodes();
@@ -34,6 +36,9 @@ record ClusterMonitor(
     metrics.read(Metric.CLUSTER_NODES, "up", () -> count(true));
     metrics.read(Metric.CLUSTER_NODES, "down", () -> count(false));
     metrics.read(Metric.CLUSTER_SILENCE_SECONDS, () -> probe.silence().toNanos() / 1e9);
+    metrics.read(
+        Metric.CLUSTER_CLOCK_OFFSET_SECONDS,
+        () -> clocks.offset().orElse(Duration.ZERO).toMillis() / 1e3);
     metrics.read(
         Metric.CLUSTER_LOOKUPS,
         "quorum",

@@ -17,6 +17,7 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.session.SessionGate.Stage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -52,6 +53,11 @@ public final class CassandraSession implements AutoCloseable {
 
   private static final int MIN_PAUSE_MILLIS = 5;
   private static final int MAX_PAUSE_MILLIS = 100;
+
+  /** Selects the time on the clock of the node that gets the query. */
+  public static final SimpleStatement NODE_TIME =
+      SimpleStatement.newInstance("SELECT currentTimestamp() FROM system.local WHERE key = 'local'")
+          .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_ONE);
 
   public static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -298,6 +304,12 @@ public final class CassandraSession implements AutoCloseable {
         : connected.getMetadata().getNodes().values().stream()
             .filter(node -> node.getDistance() == NodeDistance.LOCAL)
             .toList();
+  }
+
+  /** Starts reading a node's clock, which has whole milliseconds. */
+  public CompletionStage<Instant> readTime(Node node) {
+    return start(NODE_TIME.setNode(node).setIdempotent(false))
+        .thenApply(rows -> Objects.requireNonNull(rows.one()).getInstant(0));
   }
 
   /** Returns a node's address and port, for use in messages. */
