@@ -4,12 +4,9 @@ import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.StopSignal;
 import gotourl.journal.TrustedClock;
-import gotourl.link.DomainWithholding;
 import gotourl.link.LinkStore;
-import gotourl.link.LinkWriter;
 import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
-import gotourl.link.UnreachableException;
 import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -17,14 +14,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the store cleanup once an hour on a background thread, which also finishes changes of a
- * domain's privacy. Its clock must be a {@link TrustedClock}, because permanently deleted links
- * cannot be restored.
+ * Runs the store cleanup once an hour on a background thread. Its clock must be a {@link
+ * TrustedClock}, because permanently deleted links cannot be restored.
  */
 final class CleanupScheduler implements AutoCloseable {
 
@@ -36,18 +31,13 @@ final class CleanupScheduler implements AutoCloseable {
   /** The delay between startup and the first cleanup, which lets the disk cache warm up. */
   static final Duration INITIAL_DELAY = Duration.ofMinutes(5);
 
-  /** How often to look for a pass of {@link DomainWithholding} that a request left unfinished. */
-  private static final Duration POLL = Duration.ofSeconds(5);
-
   private final TrashCleanup cleanUp;
-  private final DomainWithholding withholding;
   private final boolean cleansTrash;
   private final @Nullable AuditLog audit;
   private final InstantSource clock;
   private final BooleanSupplier tryAcquireTurn;
   private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
-  private List<String> triedPasses = List.of();
 
   /**
    * Creates a scheduler. {@code tryAcquireTurn} returns whether this server should run the next
@@ -61,7 +51,6 @@ final class CleanupScheduler implements AutoCloseable {
       InstantSource clock,
       BooleanSupplier tryAcquireTurn) {
     this.cleanUp = new TrashCleanup(store, writes, options, clock, closing::sleep);
-    this.withholding = new DomainWithholding(new LinkWriter(store, writes));
     this.cleansTrash = options.isOn();
     this.audit = audit;
     this.clock = clock;
@@ -85,28 +74,11 @@ final class CleanupScheduler implements AutoCloseable {
 
   private void run() {
     try {
-      long dueNanos = System.nanoTime() + INITIAL_DELAY.toNanos();
-      while (closing.sleep(POLL)) {
-        continueOwnPasses();
-        if (System.nanoTime() - dueNanos >= 0 && !closing.isStopped()) {
-          clean();
-          dueNanos = System.nanoTime() + INTERVAL.toNanos();
-        }
+      for (Duration wait = INITIAL_DELAY; closing.sleep(wait); wait = INTERVAL) {
+        clean();
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException("the cleanup was interrupted", e);
-    }
-  }
-
-  private void continueOwnPasses() {
-    try {
-      List<String> own = withholding.ownMarkers();
-      if (!triedPasses.containsAll(own)) {
-        withholding.resume(own, closing::isStopped);
-        triedPasses = own;
-      }
-    } catch (UnreachableException e) {
-      LOG.log(Level.DEBUG, "cannot look for unfinished domain changes yet", e);
     }
   }
 
@@ -117,7 +89,6 @@ final class CleanupScheduler implements AutoCloseable {
         return;
       }
       cleanAuditLog();
-      withholding.resume(withholding.markers(), closing::isStopped);
       if (!cleansTrash) {
         return;
       }

@@ -77,10 +77,13 @@ final class Model {
     return options.contains(new Enabled(domain, option));
   }
 
-  /** Sets an option of a domain, and returns whether its value has changed. */
-  boolean set(Domain domain, Domain.Option option, boolean isOn) {
+  void set(Domain domain, Domain.Option option, boolean isOn) {
     Enabled enabled = new Enabled(domain, option);
-    return isOn ? options.add(enabled) : options.remove(enabled);
+    if (isOn) {
+      options.add(enabled);
+    } else {
+      options.remove(enabled);
+    }
   }
 
   boolean isPrivate(Domain domain) {

@@ -73,11 +73,7 @@ final class ServerOperations {
       if (domain == Domain.DEFAULT && option == Domain.Option.USE_DEFAULT_LINKS) {
         return !isOn;
       }
-      if (model.set(domain, option, isOn) && option == Domain.Option.PRIVATE) {
-        model.links.stream()
-            .filter(link -> link.url.domain() == domain)
-            .forEach(ModelLink::saveAgain);
-      }
+      model.set(domain, option, isOn);
       return true;
     }
 

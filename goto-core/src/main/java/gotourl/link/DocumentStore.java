@@ -28,7 +28,7 @@ public interface DocumentStore {
   String WEBHOOK_PREFIX = "webhook/";
   String SIGNATURE_PREFIX = "yourls-signature/";
 
-  /** The markers of {@link DomainWithholding}. They use the reserved room. */
+  /** The markers that releases up to 0.8.0 may have left. Nothing reads them. */
   String WITHHOLDING_PREFIX = "withholding/";
 
   /** Returns the bodies by name. Reads only memory and never blocks. */
@@ -51,7 +51,7 @@ public interface DocumentStore {
     return all().subMap(prefix, true, end, false);
   }
 
-  /** Returns whether a document applies only to its own store, and is therefore never copied. */
+  /** Returns whether a document is an obsolete marker, which is never copied and takes no room. */
   static boolean isLocal(String name) {
     return name.startsWith(WITHHOLDING_PREFIX);
   }
@@ -76,9 +76,7 @@ public interface DocumentStore {
   }
 
   private static boolean isReserved(String name) {
-    return name.startsWith(WEBHOOK_PREFIX)
-        || name.startsWith(SIGNATURE_PREFIX)
-        || name.startsWith(WITHHOLDING_PREFIX);
+    return name.startsWith(WEBHOOK_PREFIX) || name.startsWith(SIGNATURE_PREFIX);
   }
 
   /** Returns the length, after a put, of all documents that count towards the same limit. */
@@ -87,7 +85,7 @@ public interface DocumentStore {
     long others =
         all.entrySet().stream()
             .filter(each -> isReserved(each.getKey()) == isReserved)
-            .filter(each -> !each.getKey().equals(name))
+            .filter(each -> !each.getKey().equals(name) && !isLocal(each.getKey()))
             .mapToLong(each -> each.getKey().length() + each.getValue().length())
             .sum();
     return others + name.length() + body.length();

@@ -204,16 +204,4 @@ public final class DomainRules {
         .map(content::withSettings)
         .orElse(content);
   }
-
-  /**
-   * Returns the content as a store must save it under this key. Each version records whether its
-   * domain was private, which a cluster's shares rely on. An alias only refers to its link.
-   */
-  public static LinkContent toSave(DomainList domains, LinkKey key, LinkContent content) {
-    LinkSettings settings = content.settings();
-    boolean isWithheld = domains.isPrivate(key.domain()) && settings.isCurrentCode();
-    return isWithheld == settings.isWithheldForDomain()
-        ? content
-        : content.withSettings(settings.withWithheldForDomain(isWithheld));
-  }
 }

@@ -164,11 +164,6 @@ public final class LinkChangeService {
     return new DisableHostLinks(store, writer.writes(), System::nanoTime);
   }
 
-  /** Returns the updater for a domain's links. It ignores the caller's restrictions. */
-  public DomainWithholding withholding() {
-    return new DomainWithholding(writer);
-  }
-
   /**
    * Saves validated content for a job that edits many links, if the link still has this version. It
    * refreshes a fetched title, but gives an untitled link none. The caller must be allowed to

@@ -90,16 +90,11 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
 
   /**
    * Returns whether the contents are equal, ignoring the author, previous codes, whether the title
-   * was fetched, the import baseline, {@link LinkSettings#isUndone} and {@link
-   * LinkSettings#isWithheldForDomain}.
+   * was fetched, the import baseline and {@link LinkSettings#isUndone}.
    */
   public boolean hasSameContentAs(LinkContent other) {
     return target.equals(other.target)
-        && settings.equals(
-            other
-                .settings
-                .withWithheldForDomain(settings.isWithheldForDomain())
-                .withIsUndone(settings.isUndone()))
+        && settings.equals(other.settings.withIsUndone(settings.isUndone()))
         && compared(metadata).equals(compared(other.metadata));
   }
 

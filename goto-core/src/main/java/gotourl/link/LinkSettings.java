@@ -33,8 +33,6 @@ import java.util.Optional;
  * @param extraPath what happens to a path after the short code that the template does not take
  * @param template the target for requests with a path after the short code
  * @param isPrivate whether only signed-in visitors may follow the link
- * @param isWithheldForDomain whether this version was saved in a private domain. Only the store
- *     sets it. A cluster's shares rely on it to leave out the clicks of private links.
  * @param movedTo a {@link CodeReference} to the link's current code, if this is a previous code. An
  *     enabled previous code is served with that link's settings ({@link LinkStore#peekCurrent}).
  */
@@ -58,7 +56,6 @@ public record LinkSettings(
     ExtraPath extraPath,
     Optional<UrlTemplate> template,
     boolean isPrivate,
-    boolean isWithheldForDomain,
     Optional<String> movedTo)
     implements LinkSettingsBuilder.With {
 
@@ -101,7 +98,6 @@ public record LinkSettings(
           SocialPreview.NONE,
           ExtraPath.NONE,
           Optional.empty(),
-          false,
           false,
           Optional.empty());
 
@@ -197,11 +193,6 @@ public record LinkSettings(
     return takesPaths() && code.chars().filter(c -> c == '/').count() >= MAX_PREFIX_SEGMENTS;
   }
 
-  /** Returns whether this version is marked private, or was saved in a private domain. */
-  public boolean isSavedAsPrivate() {
-    return isPrivate || isWithheldForDomain;
-  }
-
   public boolean hasSamePathsAs(LinkSettings other) {
     return extraPath == other.extraPath && template.equals(other.template);
   }
@@ -212,10 +203,6 @@ public record LinkSettings(
 
   public LinkSettings withPrivate(boolean other) {
     return withIsPrivate(other);
-  }
-
-  public LinkSettings withWithheldForDomain(boolean other) {
-    return other == isWithheldForDomain ? this : withIsWithheldForDomain(other);
   }
 
   /** What a link does with a path after its short code, unless its template takes that path. */

@@ -37,7 +37,7 @@ public record ReuseRule(
 
     /** Returns the content with the default value in each field that is not compared. */
     public LinkContent compared(LinkContent content) {
-      LinkSettings all = content.settings().withIsUndone(false).withWithheldForDomain(false);
+      LinkSettings all = content.settings().withIsUndone(false);
       LinkMetadata owner = LinkMetadata.EMPTY.withOwner(content.metadata().owner());
       LinkMetadata metadata =
           switch (this) {

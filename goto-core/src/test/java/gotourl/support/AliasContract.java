@@ -79,7 +79,7 @@ public abstract class AliasContract extends LinkStoreContract {
   }
 
   @Test
-  void theLinksOfAPrivateDomainAreSavedAsPrivateAndStayActive() {
+  void theLinksOfAPrivateDomainStayActiveAndAreNotMarkedPrivate() {
     NamedDomain domain =
         ((Domains.Saved) await(store.domains().create("team.example", false, Fallbacks.NONE)))
             .domain();
@@ -94,9 +94,7 @@ public abstract class AliasContract extends LinkStoreContract {
         store
             .domains()
             .update(domain.number(), old -> old.withOptions(DomainOptions.NONE.withPrivate(true))));
-    assertThat(service.changes().withholding().update(domain.number())).isEmpty();
     await(store.add(after, content));
-    assertThat(await(store.find(after)).orElseThrow().settings().isSavedAsPrivate()).isTrue();
     await(store.move(after, 1, renamed, content, true));
 
     LinkFilter active =
@@ -105,8 +103,7 @@ public abstract class AliasContract extends LinkStoreContract {
         (LinkStore.Page)
             store.list(ListRequest.first(ListRequest.Order.OLDEST, 10).withFilter(active)).join();
     assertThat(page.links()).extracting(Link::key).containsExactly(before, renamed);
-    assertThat(page.links())
-        .allMatch(link -> link.settings().isSavedAsPrivate() && !link.settings().isPrivate());
+    assertThat(page.links()).noneMatch(link -> link.settings().isPrivate());
   }
 
   @Test

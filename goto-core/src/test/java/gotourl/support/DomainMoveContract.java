@@ -118,7 +118,6 @@ public abstract class DomainMoveContract extends AliasContract {
     Link moved = move(MENU, team);
 
     assertThat(moved.settings().isPrivate()).isFalse();
-    assertThat(moved.settings().isSavedAsPrivate()).isTrue();
     assertThat(resolved(MENU).settings().isPrivate()).isTrue();
     assertThat(await(store.lookUp(MENU)).orElseThrow().settings().isPrivate()).isTrue();
     assertThat(move(moved.key(), store.domain()).settings().isPrivate()).isTrue();

@@ -1510,6 +1510,8 @@ public abstract class LinkStoreContract {
   @Test
   void documentsHaveATotalSizeLimit() {
     DocumentStore documents = store.documents();
+    assertThat(join(documents.put("withholding/1/true/", "an obsolete marker takes no room")))
+        .isEqualTo(new DocumentStore.Done());
     String body = "x".repeat(DocumentStore.MAX_DOCUMENT_CHARS - 4);
     for (int i = 0; i < DocumentStore.MAX_TOTAL_CHARS / DocumentStore.MAX_DOCUMENT_CHARS; i++) {
       assertThat(join(documents.put("%04d".formatted(i), body)))

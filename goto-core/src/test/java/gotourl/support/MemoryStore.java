@@ -5,7 +5,6 @@ import gotourl.link.CodeChangeRules;
 import gotourl.link.Cursor;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
-import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
@@ -222,7 +221,7 @@ public class MemoryStore implements TestStore {
       return CompletableFuture.completedFuture(new Taken(holder));
     }
     return CompletableFuture.completedFuture(
-        tags.intern(DomainRules.toSave(domains.current(), key, draft))
+        tags.intern(draft)
             .<Added>map(spelled -> new Saved(put(newLink(key, spelled, origin))))
             .orElse(TOO_MANY_TAGS));
   }
@@ -320,7 +319,7 @@ public class MemoryStore implements TestStore {
       return CompletableFuture.completedFuture(new Stale(link));
     }
     return CompletableFuture.completedFuture(
-        tags.intern(DomainRules.toSave(domains.current(), key, draft))
+        tags.intern(draft)
             .<Replaced>map(spelled ->
                 new Saved(
                     put(
@@ -344,7 +343,7 @@ public class MemoryStore implements TestStore {
         switch (CodeChangeRules.decide(link, to, each -> Optional.ofNullable(byKey.get(each)))) {
           case CodeChangeRules.Rejected(Moved outcome) -> outcome;
           case CodeChangeRules.Plan plan ->
-              tags.intern(DomainRules.toSave(domains.current(), to, draft))
+              tags.intern(draft)
                   .<Moved>map(content -> move(link, plan, content, redirectsOldCode))
                   .orElse(TOO_MANY_TAGS);
         });

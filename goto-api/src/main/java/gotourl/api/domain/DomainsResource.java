@@ -12,7 +12,6 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
 import gotourl.link.DomainWarnings;
-import gotourl.link.DomainWithholding;
 import gotourl.link.Domains;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
@@ -147,17 +146,9 @@ final class DomainsResource {
       faults.throwIfAny();
     }
     DomainWarnings warnings = new DomainWarnings(call.access().links());
-    DomainWithholding withholding = call.access().links().changes().withholding();
-    if (input.applyTo(before).isPrivate() != before.isPrivate()) {
-      StoreFailures.requireDone(withholding.prepare(before.number(), !before.isPrivate()));
-    }
     return switch (await(domains.update(before.number(), input::applyTo))) {
       case Domains.Saved(NamedDomain domain) ->
-          warn(
-              withholding.isNeeded(before, domain)
-                  ? afterWithholding(domain, withholding)
-                  : shown(200, domain),
-              warnings.ofChanging(domain));
+          warn(shown(200, domain), warnings.ofChanging(domain));
       case Domains.Missing _ -> noSuchDomain();
       case Domains.NoRoom _ -> noRoom();
       case Unlisted(Unlisted.Reason reason, Duration retryAfter) ->
@@ -167,17 +158,6 @@ final class DomainsResource {
               retryAfter);
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
-  }
-
-  private ApiResponse afterWithholding(NamedDomain domain, DomainWithholding withholding) {
-    return withholding
-        .update(domain.number())
-        .map(failure ->
-            StoreFailures.outcomeUnknown(
-                "the domain's links were not all updated: " + failure.message(),
-                "Repeat the request.",
-                failure.retryAfter()))
-        .orElseGet(() -> shown(200, domain));
   }
 
   ApiResponse remove(RoutedCall call) throws ApiException {

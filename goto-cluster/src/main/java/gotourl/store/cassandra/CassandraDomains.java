@@ -235,7 +235,7 @@ final class CassandraDomains implements Domains {
     if (changed instanceof Saved(NamedDomain domain)
         && (needsIndexing.get() || domain.isPrivate() != wasPrivate)) {
       try {
-        // After this pause, every server indexes or withholds the links that it saves.
+        // After this pause, every server knows the domain's privacy and indexes its new links.
         Thread.sleep(PROPAGATION);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -304,7 +304,7 @@ final class LinkPartition {
       batch.addStatement(
           historyVersions == 0 || history.isZero()
               ? trace(before, before.version(), seen.claim())
-              : LinkRowCodec.deletingWithheldCells(
+              : LinkRowCodec.overwritingWithheldCells(
                   insert(seen, before, seen.claim(), TimeToLive.seconds(history, Instant.now())),
                   before.settings()));
     }

@@ -75,7 +75,6 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
 
   private void write(BoundStatementBuilder row, LinkSettings settings) {
     set(row, "disabled", !settings.enabled());
-    set(row, "withheld_private_domain", settings.isWithheldForDomain());
     set(row, "binned", settings.trashed());
     set(row, "x_undone", settings.isUndone());
     settings.password().ifPresent(hash -> row.setString("password", hash.text()));
@@ -87,16 +86,15 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
   }
 
   /**
-   * Makes an insert that overwrites a version delete the cells in which releases up to 0.8.0 have
-   * withheld it. They would otherwise remain after the other cells have expired.
+   * Makes an insert that overwrites a version also overwrite the cells in which releases up to
+   * 0.8.0 have withheld it. They would otherwise remain after the other cells have expired.
    */
-  static BoundStatement deletingWithheldCells(BoundStatement row, LinkSettings settings) {
-    if (settings.rules().isEmpty() && !settings.isSavedAsPrivate()) {
-      return row;
-    }
-    return row.setBoolean("disabled", !settings.enabled())
-        .setToNull("withheld_enabled")
-        .setToNull("withheld_rules");
+  static BoundStatement overwritingWithheldCells(BoundStatement row, LinkSettings settings) {
+    BoundStatement flags =
+        row.setBoolean("disabled", !settings.enabled())
+            .setBoolean("withheld_enabled", false)
+            .setBoolean("withheld_private_domain", false);
+    return settings.rules().isEmpty() ? flags : flags.setToNull("withheld_rules");
   }
 
   private static void set(BoundStatementBuilder row, String column, boolean value) {
@@ -167,7 +165,6 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
         .withIsUndone(row.getBoolean("x_undone"))
         .withPassword(Optional.ofNullable(row.getString("password")).map(PasswordHash::new))
         .withRules(rules(row, key))
-        .withWithheldForDomain(row.getBoolean("withheld_private_domain"))
         .withMovedTo(Optional.ofNullable(row.getString("moved_to")));
   }
 

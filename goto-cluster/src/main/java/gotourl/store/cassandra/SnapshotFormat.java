@@ -101,8 +101,8 @@ final class SnapshotFormat {
                   LinkField.EXTRA_PATH),
               Stream.of(optional(LinkField.TEMPLATE, TEXT)),
               simple(LinkField.PRIVATE),
-              setting(
-                  BOOLEAN, LinkSettings::isWithheldForDomain, LinkSettings::withWithheldForDomain),
+              // Releases up to 0.8.0 noted here whether the link's domain was private.
+              setting(BOOLEAN, _ -> false, (settings, _) -> settings),
               setting(OPTIONAL_TEXT, LinkSettings::movedTo, LinkSettings::withMovedTo),
               simple(LinkField.TITLE, LinkField.NOTE, LinkField.IMPORTED_VISITS),
               Stream.of(

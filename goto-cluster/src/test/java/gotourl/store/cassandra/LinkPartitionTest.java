@@ -102,7 +102,8 @@ class LinkPartitionTest {
       keyspace.session.run(
           SimpleStatement.newInstance(
               """
-              UPDATE links SET disabled = true, withheld_enabled = ?, rules = null, withheld_rules =
+              UPDATE links SET disabled = true, withheld_enabled = ?, rules = null,
+                withheld_private_domain = true, withheld_rules =
                 [{target: 'http://b/', conditions: [{type: 'preferredLanguage', value: 'de'}]}]
               """
                   + where,
@@ -114,11 +115,14 @@ class LinkPartitionTest {
       assertThat(links.replace(seen, link, next, 0, UUID.randomUUID())).isTrue();
 
       assertThat(links.versions(link.key(), 1)).containsExactly(next, link);
-      String select = "SELECT TTL(disabled), withheld_enabled, withheld_rules FROM links";
+      String select =
+          "SELECT TTL(disabled), TTL(withheld_enabled), TTL(withheld_private_domain),"
+              + " withheld_rules FROM links";
       assertThat(
               keyspace.session.run(SimpleStatement.newInstance(select + where, link.key().code())))
           .singleElement()
-          .matches(row -> row.getInt(0) > 0 && row.isNull(1) && row.isNull(2));
+          .matches(
+              row -> row.getInt(0) > 0 && row.getInt(1) > 0 && row.getInt(2) > 0 && row.isNull(3));
     }
   }
 

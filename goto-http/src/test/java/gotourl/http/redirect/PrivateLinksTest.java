@@ -107,20 +107,10 @@ public class PrivateLinksTest {
       assertThat(client.answer(client.request("GET", "/docs/a")).status()).isEqualTo(401);
       assertThat(client.answer(client.request("GET", "/open")).status()).isEqualTo(302);
 
-      makeDefaultDomainPrivateWithoutUpdatingLinks();
+      setDefaultDomain("'private': true");
       assertThat(client.answer(client.request("GET", "/open")).status()).isEqualTo(401);
     }
     assertThat(server.get("/open").status()).isEqualTo(401);
-  }
-
-  private void makeDefaultDomainPrivateWithoutUpdatingLinks() {
-    var _ =
-        server
-            .store()
-            .domains()
-            .update(0, domain -> domain.withOptions(domain.options().withPrivate(true)))
-            .toCompletableFuture()
-            .join();
   }
 
   @Test
@@ -214,11 +204,10 @@ public class PrivateLinksTest {
   }
 
   @Test
-  void theLinksOfAPrivateDomainAreSavedAsPrivateUntilItIsPublicAgain() throws IOException {
+  void theLinksOfAPrivateDomainArePrivateUntilItIsPublicAgain() throws IOException {
     create("before", "");
-    create("trashed", "");
-    admin.delete("links/trashed");
     setDefaultDomain("'private': true");
+    assertThat(stored("before").version()).isOne();
     create("after", "");
     create("old", "");
     admin.patch("links/old", "{'shortCode': 'renamed'}");
@@ -226,33 +215,18 @@ public class PrivateLinksTest {
     assertThat(admin.post("links/before/history/1/restore", "").status()).isEqualTo(200);
 
     List<String> codes = List.of("before", "after", "renamed");
-    assertThat(codes).allMatch(code -> stored(code).settings().isSavedAsPrivate());
-    assertThat(stored("trashed").settings().isSavedAsPrivate()).isTrue();
+    for (String code : codes) {
+      assertThat(server.get("/" + code).status()).isEqualTo(401);
+    }
     assertThat(admin.get("links/after").json())
         .containsEntry("private", false)
         .containsEntry("enabled", true);
 
     setDefaultDomain("'private': false");
     for (String code : codes) {
-      assertThat(stored(code).settings().isSavedAsPrivate()).isFalse();
       assertThat(server.get("/" + code).status()).isEqualTo(302);
     }
     assertThat(server.get("/plans").status()).isEqualTo(401);
-    assertThat(stored("plans").settings().isSavedAsPrivate()).isTrue();
-  }
-
-  @Test
-  void repeatingTheRequestCompletesAnInterruptedChangeAndThenChangesNothing() throws IOException {
-    create("open", "");
-    makeDefaultDomainPrivateWithoutUpdatingLinks();
-    assertThat(stored("open").settings().isSavedAsPrivate()).isFalse();
-
-    setDefaultDomain("'private': true");
-    setDefaultDomain("'private': true");
-    admin.patch("links/open", "{'longUrl': '%s'}".formatted(TARGET));
-
-    assertThat(stored("open").settings().isSavedAsPrivate()).isTrue();
-    assertThat(stored("open").version()).isEqualTo(2);
   }
 
   @Test

@@ -9,7 +9,6 @@ import gotourl.journal.SyncPolicy;
 import gotourl.journal.TrustedClock;
 import gotourl.link.AddOptions;
 import gotourl.link.DocumentStore;
-import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
@@ -271,8 +270,7 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // ImportOrigin.LOCAL is a shared constant.
-  public CompletionStage<Added> add(LinkKey key, LinkContent requested, AddOptions options) {
-    LinkContent content = toSave(key, requested);
+  public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
     boolean isPlain = content.metadata().tags().isEmpty() && options.origin() == ImportOrigin.LOCAL;
     return submit(
         isPlain
@@ -313,12 +311,7 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
-    return submit(
-        new ReplaceSave(recordWriter, tables, links.hashed(key), version, toSave(key, content)));
-  }
-
-  private LinkContent toSave(LinkKey key, LinkContent content) {
-    return DomainRules.toSave(domains().current(), key, content);
+    return submit(new ReplaceSave(recordWriter, tables, links.hashed(key), version, content));
   }
 
   @Override
@@ -326,13 +319,7 @@ public final class EmbeddedStore implements LinkStore {
       LinkKey key, int version, LinkKey to, LinkContent content, boolean redirectsOldCode) {
     return submit(
         new MoveSave(
-            recordWriter,
-            tables,
-            links.hashed(key),
-            version,
-            to,
-            toSave(to, content),
-            redirectsOldCode));
+            recordWriter, tables, links.hashed(key), version, to, content, redirectsOldCode));
   }
 
   @Override

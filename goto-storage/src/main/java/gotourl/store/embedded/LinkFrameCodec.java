@@ -103,7 +103,10 @@ record LinkFrameCodec(
    */
   private static final int PRIVATE = 27;
 
-  /** Marks a link that was saved in a private domain, in the same way as {@link #PRIVATE}. */
+  /**
+   * Marks a link that a release up to 0.8.0 saved in a private domain. Only its byte is read, in
+   * the same way as that of {@link #PRIVATE}.
+   */
   private static final int IN_PRIVATE_DOMAIN = 28;
 
   private static final int FETCHED_TITLE = 29;
@@ -301,8 +304,6 @@ record LinkFrameCodec(
     writeBytes(out, ALIASES, aliasMark(metadata.aliases()));
     writeText(out, OWNER, metadata.owner().text());
     writeBytes(out, PRIVATE, settings.isPrivate() ? afterEnabled(NO_BYTES) : NO_BYTES);
-    writeBytes(
-        out, IN_PRIVATE_DOMAIN, settings.isWithheldForDomain() ? afterEnabled(NO_BYTES) : NO_BYTES);
     metadata.fetchedTitle().ifPresent(title -> writeBytes(out, FETCHED_TITLE, title.toBytes()));
     writeBytes(out, LINEAGE, lineage.toBytes());
     writeBytes(out, UNDONE, settings.isUndone() ? new byte[] {1} : NO_BYTES);
@@ -477,7 +478,6 @@ record LinkFrameCodec(
     private ExtraPath extraPath = ExtraPath.NONE;
     private Optional<UrlTemplate> template = Optional.empty();
     private boolean isPrivate;
-    private boolean isWithheldForDomain;
     private boolean isUndone;
     private boolean isArchived;
     private Owner owner = Owner.NONE;
@@ -529,7 +529,6 @@ record LinkFrameCodec(
                 extraPath,
                 template,
                 isPrivate,
-                isWithheldForDomain,
                 movedTo);
         byte[] rest = new byte[unknown.position()];
         unknown.get(0, rest);
@@ -638,10 +637,7 @@ record LinkFrameCodec(
           redirects = value.get() == 1;
           isPrivate = true;
         }
-        case IN_PRIVATE_DOMAIN -> {
-          redirects = value.get() == 1;
-          isWithheldForDomain = true;
-        }
+        case IN_PRIVATE_DOMAIN -> redirects = value.get() == 1;
         case AUTHOR -> author = upTo(Integer.MAX_VALUE, Varint.read(value));
         default -> {
           return false;

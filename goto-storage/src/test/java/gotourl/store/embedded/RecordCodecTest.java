@@ -179,8 +179,7 @@ class RecordCodecTest {
 
       assertThat(LinkFrameCodec.read(marked, 0, marked.length).settings())
           .isEqualTo(settings.withIsPrivate(true));
-      assertThat(LinkFrameCodec.read(inDomain, 0, inDomain.length).settings())
-          .isEqualTo(settings.withWithheldForDomain(true));
+      assertThat(LinkFrameCodec.read(inDomain, 0, inDomain.length).settings()).isEqualTo(settings);
     }
   }
 

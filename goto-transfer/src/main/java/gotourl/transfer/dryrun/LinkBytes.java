@@ -61,7 +61,6 @@ final class LinkBytes {
     writeValue(link.changed());
     writeValue(settings.trashed());
     writeValue(settings.isUndone());
-    writeValue(settings.isWithheldForDomain());
     writeValue(settings.movedTo().orElse(null));
     writeValue(settings.password().map(PasswordHash::text).orElse(null));
     Varint.write(out, settings.rules().rules().size());
@@ -114,7 +113,6 @@ final class LinkBytes {
         LinkSettings.NONE
             .withTrashed(required(in, Boolean.class))
             .withIsUndone(required(in, Boolean.class))
-            .withWithheldForDomain(required(in, Boolean.class))
             .withMovedTo(optionalText(in))
             .withPassword(optionalText(in).map(PasswordHash::new))
             .withRules(readRules(in));

@@ -8,7 +8,6 @@ import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
-import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
@@ -212,7 +211,7 @@ public final class OverlayStore implements LinkStore {
                   nextNumber++,
                   origin.version(),
                   key,
-                  toSave(key, content),
+                  content,
                   created,
                   origin.changed().orElse(created)));
         });
@@ -226,7 +225,7 @@ public final class OverlayStore implements LinkStore {
         version,
         link ->
             tags.tryCreate(content.metadata().tags().names())
-                ? save(CodeChangeRules.next(link, toSave(key, content), this::current, now()))
+                ? save(CodeChangeRules.next(link, content, this::current, now()))
                 : TOO_MANY_TAGS);
   }
 
@@ -260,10 +259,6 @@ public final class OverlayStore implements LinkStore {
   private void delete(Link link) {
     written.put(new Entry(link, true));
     addedLinks--;
-  }
-
-  private LinkContent toSave(LinkKey key, LinkContent content) {
-    return DomainRules.toSave(domains.current(), key, content);
   }
 
   private static Instant now() {

@@ -166,12 +166,7 @@ class OverlayStoreTest {
       content = field.restore(content, SampleValues.of(field));
     }
     LinkSettings settings =
-        content
-            .settings()
-            .withTrashed(true)
-            .withIsUndone(true)
-            .withWithheldForDomain(true)
-            .withMovedTo(Optional.of("new"));
+        content.settings().withTrashed(true).withIsUndone(true).withMovedTo(Optional.of("new"));
     for (Random random = new Random(1);
         settings.password().isEmpty() || settings.rules().isEmpty(); ) {
       LinkSettings other = RandomLinkContent.of(random, "https://example.org/").settings();
