@@ -124,6 +124,5 @@ describe('the reports of a large cluster', { skip: !IS_CLUSTER && 'needs the clu
     await page.getByText('spring-flyer').waitFor();
     await page.getByText('they may come from private links').waitFor();
     assert.doesNotMatch(await page.locator('main').innerText(), /board-memo|link40/);
-    await page.screenshot({ path: '/tmp/w/share.png', fullPage: true });
   });
 });

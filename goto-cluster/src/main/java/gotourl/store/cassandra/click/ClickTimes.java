@@ -26,11 +26,6 @@ final class ClickTimes {
     return Instant.ofEpochSecond(quarter * Click.QUARTER_HOUR);
   }
 
-  /** Returns the epoch hour of a 15-minute interval. */
-  static long hour(long quarter) {
-    return Math.floorDiv(quarter, QUARTERS_PER_DAY / HourCounts.HOURS);
-  }
-
   static long day(long quarter) {
     return Math.floorDiv(quarter, QUARTERS_PER_DAY);
   }
