@@ -101,6 +101,11 @@ final class AssembledServer implements AutoCloseable {
     return send(assembly.listeners().getFirst(), "GET " + path, "Host: " + host, "");
   }
 
+  Reply get(String host, String path, String headers) throws IOException {
+    return send(
+        assembly.listeners().getFirst(), "GET " + path, "Host: " + host + "\r\n" + headers, "");
+  }
+
   /** Requests HTML, as a browser does. */
   Reply getPage(String path) throws IOException {
     return send(
