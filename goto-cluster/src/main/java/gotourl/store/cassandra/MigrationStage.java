@@ -79,7 +79,8 @@ public final class MigrationStage {
   }
 
   private boolean tryChange(@Nullable String seen, String next) {
-    String change = "UPDATE sequences SET migration_stage = ? WHERE scope = 0 IF migration_stage = ?";
+    String change =
+        "UPDATE sequences SET migration_stage = ? WHERE scope = 0 IF migration_stage = ?";
     return store.session().compareAndSet(SimpleStatement.newInstance(change, next, seen)) == null;
   }
 }
