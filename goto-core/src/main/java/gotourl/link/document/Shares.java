@@ -95,7 +95,7 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return domain(shared.domain())
         .flatMap(domain ->
             LinkKey.parse(domain.domain(), shared.code()) instanceof LinkKey.Valid(LinkKey key)
-                ? links.findUncached(key)
+                ? links.findLatest(key)
                 : Optional.empty());
   }
 
