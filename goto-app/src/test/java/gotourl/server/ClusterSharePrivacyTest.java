@@ -14,6 +14,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that no share names a private link, or a source or campaign that only private links had.
@@ -89,6 +91,26 @@ class ClusterSharePrivacyTest {
             .startsWith("HTTP/1.1 200")
             .doesNotContain("secret", "plans", "draft");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"purge, true", "release, true", "purge, false"})
+  void aSourceStaysHiddenWhenTheLastPrivateLinkIsDeleted(String how, boolean isPrivate)
+      throws Exception {
+    try (ShareCluster cluster = new ShareCluster(directory, TINY_LIMIT)) {
+      addBusyLinks(cluster, TINY_LIMIT + 1);
+      cluster.first.create("deal", ",'tags':['big']");
+      String token = cluster.share("{'tag':'big'}");
+      assertThat(cluster.first.get("/deal?utm_source=secret").status()).isEqualTo(302);
+      cluster.awaitUploads();
+
+      cluster.send("PATCH", "links/deal", "{'private':" + isPrivate + "}");
+      cluster.send("DELETE", "links/deal?" + how + "=true", "");
+
+      assertThat(cluster.read(cluster.stale, token).text())
+          .contains(isPrivate ? "valuesHidden" : "secret")
+          .doesNotContain(isPrivate ? "secret" : "valuesHidden");
     }
   }
 

@@ -67,6 +67,7 @@ final class ShareModel {
     boolean isMarkedPrivate;
     boolean isTrashed;
     boolean isDeleted;
+    boolean wasDeletedWhilePrivate;
 
     /** Whether the link, or a domain that it has been in, was ever private. */
     boolean wasEverPrivate;
@@ -169,7 +170,7 @@ final class ShareModel {
   }
 
   boolean hasPrivateLinkOrDomain() {
-    return !privateDomains.isEmpty() || !links(this::isPrivate).isEmpty();
+    return !privateDomains.isEmpty() || links.stream().anyMatch(this::isSecret);
   }
 
   /** Returns the link of a code or title, or the link of each click with a source or campaign. */
@@ -179,7 +180,11 @@ final class ShareModel {
 
   /** Returns whether only links that are private now had this name. */
   boolean isSecret(String name) {
-    return holders(name).stream().allMatch(this::isPrivate);
+    return holders(name).stream().allMatch(this::isSecret);
+  }
+
+  private boolean isSecret(Link link) {
+    return isPrivate(link) || link.wasDeletedWhilePrivate;
   }
 
   /**

@@ -178,6 +178,7 @@ final class ShareSteps {
       }
       case DELETE -> {
         send("DELETE", link.url.apiPath("") + pick(List.of("&purge=true", "&release=true")), "");
+        link.wasDeletedWhilePrivate = model.isPrivate(link);
         link.isDeleted = true;
         freeCodes.add(link.url.code());
       }

@@ -71,6 +71,11 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<Boolean> hasDeletedPrivateLinks() {
+    return store.hasDeletedPrivateLinks();
+  }
+
+  @Override
   public CompletionStage<OptionalLong> findHeir(long deletedCode) {
     return store.findHeir(deletedCode);
   }

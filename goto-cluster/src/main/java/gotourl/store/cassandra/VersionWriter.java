@@ -1,6 +1,8 @@
 package gotourl.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import gotourl.link.DomainRules;
+import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -42,6 +44,7 @@ record VersionWriter(
     ReuseTable reusable,
     LinkCounters counters,
     CassandraSequences sequences,
+    Domains domains,
     LinkCache cache,
     VisitCounter visits,
     AtomicLong regroupings,
@@ -260,6 +263,9 @@ record VersionWriter(
   }
 
   boolean tryRemove(LinkKeyState seen, Link link, UUID claim) {
+    if (link.isCurrentCode() && DomainRules.isPrivate(domains.current(), link)) {
+      sequences.notePrivateDeletion();
+    }
     boolean removed =
         write(
             link.key(),

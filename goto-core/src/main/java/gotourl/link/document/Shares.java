@@ -122,7 +122,8 @@ public record Shares(LinkService links, OwnerDirectory owners) {
   }
 
   /**
-   * Returns false only if there is known to be no private link or domain, not even in the trash.
+   * Returns false only if there is known to be no private domain and no private link, not even a
+   * deleted one.
    */
   public boolean mayHavePrivateLinks() {
     if (links.domains().current().all().stream().anyMatch(NamedDomain::isPrivate)) {
@@ -140,7 +141,8 @@ public record Shares(LinkService links, OwnerDirectory owners) {
         return true;
       }
     }
-    return walk.hasNext();
+    // A deletion is recorded before its link is gone, so this has to come after the search.
+    return walk.hasNext() || links.hasDeletedPrivateLinks();
   }
 
   /** Returns the link that a code belongs to, or empty for a leftover that no link lists. */
