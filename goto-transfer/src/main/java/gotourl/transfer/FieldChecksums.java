@@ -192,7 +192,7 @@ final class FieldChecksums {
               .sorted()
               .collect(Collectors.joining(","));
       case STATE -> settings.trashed() ? "true" : "";
-      case RULES -> text(settings.rules().texts(), MAIN_LANGUAGE);
+      case RULES -> settings.rules().isEmpty() ? "" : text(settings.rules().texts(), MAIN_LANGUAGE);
       case PASSWORD -> settings.password().map(PasswordHash::text).orElse("");
       default -> {
         Object value = field.getUnlessDefault(settings, metadata);

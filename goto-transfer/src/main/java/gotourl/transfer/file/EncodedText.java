@@ -99,19 +99,35 @@ final class EncodedText {
     @Override
     public int read(char[] chars, int from, int length) throws IOException {
       int count = in.read(chars, from, length);
-      char before = previous;
-      for (int i = from; i < from + count; i++) {
-        char c = chars[i];
-        if (c <= '\r') {
-          line += c == '\r' || (c == '\n' && before != '\r') ? 1 : 0;
-        } else if (c == INVALID && !Character.isHighSurrogate(before)) {
-          chars[i] = REPLACEMENT;
-          invalidLine = invalidLine == 0 ? line : invalidLine;
-        }
-        before = c;
+      if (count <= 0) {
+        return count;
       }
-      previous = before;
+      // Searching a string is several times as fast as a loop over the characters.
+      String block = new String(chars, from, count);
+      for (int at = block.indexOf(INVALID); at >= 0; at = block.indexOf(INVALID, at + 1)) {
+        if (!Character.isHighSurrogate(before(block, at))) {
+          chars[from + at] = REPLACEMENT;
+          invalidLine = invalidLine == 0 ? line + lineEnds(block.substring(0, at)) : invalidLine;
+        }
+      }
+      line += lineEnds(block);
+      previous = block.charAt(count - 1);
       return count;
+    }
+
+    private int lineEnds(String block) {
+      int ends = 0;
+      for (int at = block.indexOf('\r'); at >= 0; at = block.indexOf('\r', at + 1)) {
+        ends++;
+      }
+      for (int at = block.indexOf('\n'); at >= 0; at = block.indexOf('\n', at + 1)) {
+        ends += before(block, at) == '\r' ? 0 : 1;
+      }
+      return ends;
+    }
+
+    private char before(String block, int at) {
+      return at == 0 ? previous : block.charAt(at - 1);
     }
   }
 }

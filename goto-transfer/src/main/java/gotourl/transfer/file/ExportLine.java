@@ -449,7 +449,8 @@ final class ExportLine {
       settings = settings.withPrivate(true);
       stated =
           stated.withCells(
-              new ExportedCells(Map.of(LinkField.PRIVATE, "true"), false, ZoneOffset.UTC));
+              new ExportedCells(
+                  Map.of(LinkField.PRIVATE, 0), List.of("true"), false, ZoneOffset.UTC));
     }
     if (changed.isPresent() && created.map(changed.get()::isBefore).orElse(true)) {
       ignored.add(new InvalidRowException("changedAt needs a createdAt that is not later"));

@@ -8,9 +8,11 @@ import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.StatedFields;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,7 +27,7 @@ final class StatedCells {
       Set.of(TableColumn.DELETED, TableColumn.DISABLED, TableColumn.BANNED, TableColumn.EXPIRED);
 
   /** The field that each column states. Most columns have the name of theirs. */
-  private static final Map<TableColumn, LinkField> FIELDS = new HashMap<>();
+  private static final Map<TableColumn, LinkField> FIELDS = new IdentityHashMap<>();
 
   static {
     for (LinkField field : LinkField.ALL) {
@@ -118,13 +120,12 @@ final class StatedCells {
     if (columns.isEmpty()) {
       return ExportedCells.NONE;
     }
-    Map<LinkField, String> cells = new EnumMap<>(LinkField.class);
-    columns.forEach((field, index) -> {
-      if (index < row.cells().size()) {
-        cells.put(
-            field, field == LinkField.LONG_URL ? link.taggedTarget() : row.cells().get(index));
-      }
-    });
-    return new ExportedCells(cells, link.isOurs(), zone);
+    List<String> cells = row.cells();
+    Integer target = columns.get(LinkField.LONG_URL);
+    if (target != null && target < cells.size() && !cells.get(target).equals(link.taggedTarget())) {
+      cells = new ArrayList<>(cells);
+      cells.set(target, link.taggedTarget());
+    }
+    return new ExportedCells(columns, cells, link.isOurs(), zone);
   }
 }

@@ -296,10 +296,11 @@ final class TableRowReader {
 
   /** The row of an alias or previous code shows its link's password and rules, but has none. */
   private static boolean isNotNeeded(TableColumn column, TableRow row, TableHeader head) {
+    if (column != TableColumn.HAS_PASSWORD && column != TableColumn.RULES) {
+      return false;
+    }
     Integer movedTo = head.indexes().get(TableColumn.MOVED_TO);
-    return (column == TableColumn.HAS_PASSWORD || column == TableColumn.RULES)
-        && movedTo != null
-        && !row.url(movedTo).isEmpty();
+    return movedTo != null && !row.url(movedTo).isEmpty();
   }
 
   /**

@@ -19,11 +19,14 @@ import org.jspecify.annotations.Nullable;
  * come back from a spreadsheet. A cell that still shows the link's value is no edit, however the
  * spreadsheet spells it, and however another product's file would be read.
  *
+ * @param columns the index of each field's cell, which a short row may lack
  * @param isOurs whether the file is known to be Goto's export
  */
-public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId zone) {
+public record ExportedCells(
+    Map<LinkField, Integer> columns, List<String> cells, boolean isOurs, ZoneId zone) {
 
-  public static final ExportedCells NONE = new ExportedCells(Map.of(), false, ZoneOffset.UTC);
+  public static final ExportedCells NONE =
+      new ExportedCells(Map.of(), List.of(), false, ZoneOffset.UTC);
 
   /** Matches the codes that a spreadsheet takes for a number, a date or a boolean. */
   private static final Pattern VALUE =
@@ -35,12 +38,17 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
   private static final Pattern NUMBER_AS_WORD = Pattern.compile("(?:^| )\\d[-\\d./,:]*(?: |$)");
 
   public boolean has(LinkField field) {
-    return cells.containsKey(field);
+    return cell(field) != null;
+  }
+
+  private @Nullable String cell(LinkField field) {
+    Integer index = columns.get(field);
+    return index != null && index < cells.size() ? cells.get(index) : null;
   }
 
   /** Returns whether the field has a cell, and that cell shows this value. */
   public boolean shows(LinkField field, @Nullable Object value) {
-    String cell = cells.get(field);
+    String cell = cell(field);
     if (cell == null) {
       return false;
     }
@@ -82,7 +90,7 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
 
   /** Returns the link's aliases that the row's cell of aliases omits. */
   public List<String> omitted(List<String> aliases) {
-    String cell = cells.get(LinkField.ALIASES);
+    String cell = cell(LinkField.ALIASES);
     if (cell == null || aliases.isEmpty()) {
       return List.of();
     }
@@ -124,8 +132,8 @@ public record ExportedCells(Map<LinkField, String> cells, boolean isOurs, ZoneId
       return 0;
     }
     int bytes = 0;
-    for (String cell : cells.values()) {
-      bytes += cell.isEmpty() ? 0 : Footprint.of(cell);
+    for (String cell : cells) {
+      bytes += cell.isEmpty() ? Integer.BYTES : Footprint.of(cell);
     }
     return bytes;
   }
