@@ -59,12 +59,12 @@ record LinkFieldAccessor<R, V>(R defaults, Function<R, V> getter, BiFunction<R, 
       return record;
     }
     Object unset = getter.apply(defaults);
-    Object stored =
-        switch (value) {
-          case null -> unset;
-          case Long number when unset instanceof Integer -> Math.toIntExact(number);
-          default -> unset instanceof Optional ? Optional.of(value) : value;
-        };
+    Object stored = value == null ? unset : value;
+    if (value != null && unset instanceof Optional) {
+      stored = Optional.of(value);
+    } else if (value instanceof Long number && unset instanceof Integer) {
+      stored = Math.toIntExact(number);
+    }
     return stored.equals(getter.apply((R) record))
         ? record
         : (T) setter.apply((R) record, (V) stored);
