@@ -27,7 +27,7 @@ final class StatedCells {
       Set.of(TableColumn.DELETED, TableColumn.DISABLED, TableColumn.BANNED, TableColumn.EXPIRED);
 
   /** The field that each column states. Most columns have the name of theirs. */
-  private static final Map<TableColumn, LinkField> FIELDS = new IdentityHashMap<>();
+  private static final IdentityHashMap<TableColumn, LinkField> FIELDS = new IdentityHashMap<>();
 
   static {
     for (LinkField field : LinkField.ALL) {
