@@ -99,6 +99,7 @@ record OfflineData(
       EmbeddedClicks clicks,
       Path directory,
       Closeable cleanup) {
+    store.maintenance().stopFillingCaches();
     AuditFiles files = AuditFiles.in(directory);
     return new OfflineData(
         store,

@@ -115,7 +115,7 @@ record EmbeddedEngine(
   @Override
   public void start(Configuration configuration, ApiKeyService secrets, Terminal terminal) {
     AdminApiKey.atStart(configuration, secrets, terminal);
-    links.maintenance().enableServerTasks();
+    links.maintenance().enableSweeps();
   }
 
   @Override

@@ -16,9 +16,9 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -186,11 +186,13 @@ final class FieldChecksums {
     return switch (field) {
       case LONG_URL -> content.target();
       case TITLE -> metadata.fetchedTitle().isEmpty() ? metadata.title() : "";
-      case TAGS ->
-          metadata.tags().names().stream()
-              .map(TagName::folded)
-              .sorted()
-              .collect(Collectors.joining(","));
+      case TAGS -> {
+        List<TagName> tags = metadata.tags().names();
+        String[] names = new String[tags.size()];
+        Arrays.setAll(names, i -> tags.get(i).folded());
+        Arrays.sort(names);
+        yield String.join(",", names);
+      }
       case STATE -> settings.trashed() ? "true" : "";
       case RULES -> settings.rules().isEmpty() ? "" : text(settings.rules().texts(), MAIN_LANGUAGE);
       case PASSWORD -> settings.password().map(PasswordHash::text).orElse("");

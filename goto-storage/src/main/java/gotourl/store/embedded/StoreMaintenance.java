@@ -27,7 +27,7 @@ public final class StoreMaintenance {
   private final SecondaryIndexBuilder indexing;
   private final Maintenance.Task compaction = this::compact;
   private final Maintenance maintenance;
-  private volatile boolean isServer;
+  private volatile boolean fillsCaches = true;
   private volatile BooleanSupplier isCompactionPostponed = () -> false;
 
   StoreMaintenance(
@@ -50,8 +50,7 @@ public final class StoreMaintenance {
                 clickPurge,
                 compaction,
                 checkpointing,
-                indexing,
-                this::warmUpSummaries,
+                this::fillCaches,
                 timeline));
   }
 
@@ -64,16 +63,21 @@ public final class StoreMaintenance {
   }
 
   /**
-   * Starts the work that only a server needs. It erases expired history, whose settings a command
-   * may lack, and prepares the summaries for lists, which an import would never read.
+   * Makes the store erase expired history regularly. Only a server calls this, because a command
+   * may have been started without the server's history settings.
    */
-  public void enableServerTasks() {
-    isServer = true;
+  public void enableSweeps() {
     compactor.sweep().enable();
   }
 
-  private void warmUpSummaries() {
-    if (isServer) {
+  /** Builds indexes and summaries only when they are read, which most commands never do. */
+  public void stopFillingCaches() {
+    fillsCaches = false;
+  }
+
+  private void fillCaches() {
+    if (fillsCaches) {
+      indexing.perform();
       links.summaries().warmUp();
     }
   }

@@ -29,7 +29,7 @@ class RetentionSweepTest {
 
   RetentionSweepTest() throws Exception {
     store = open();
-    store.maintenance().enableServerTasks();
+    store.maintenance().enableSweeps();
     save(store.add(key("edited"), "http://earlier/"));
     save(store.add(key("deleted"), "http://deleted/"));
     save(store.replace(key("edited"), LinkStore.ANY_VERSION, "http://current/"));
@@ -144,7 +144,7 @@ class RetentionSweepTest {
 
       disk.crash();
       store = openWithoutRegularCheckpoints();
-      store.maintenance().enableServerTasks();
+      store.maintenance().enableSweeps();
       maintain(50);
       assertThat(files()).as("operation %d", operations).doesNotContain("ada@example.org");
     }
@@ -204,7 +204,7 @@ class RetentionSweepTest {
     assertThat(new String(disk.bytes(CheckpointFile.NAME), ISO_8859_1)).contains("ada@example.org");
 
     DiskFiles.write(disk, RetentionSweep.FILE, LONG_AGO);
-    store.maintenance().enableServerTasks();
+    store.maintenance().enableSweeps();
   }
 
   private EmbeddedStore openWithoutRegularCheckpoints() throws Exception {
@@ -234,7 +234,7 @@ class RetentionSweepTest {
   private void restart() throws Exception {
     disk.crash();
     store = open();
-    store.maintenance().enableServerTasks();
+    store.maintenance().enableSweeps();
   }
 
   private void runAfterDays(int days) {
