@@ -11,7 +11,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ final class StatedCells {
       Set.of(TableColumn.DELETED, TableColumn.DISABLED, TableColumn.BANNED, TableColumn.EXPIRED);
 
   /** The field that each column states. Most columns have the name of theirs. */
-  private static final IdentityHashMap<TableColumn, LinkField> FIELDS = new IdentityHashMap<>();
+  private static final Map<TableColumn, LinkField> FIELDS = new HashMap<>();
 
   static {
     for (LinkField field : LinkField.ALL) {
