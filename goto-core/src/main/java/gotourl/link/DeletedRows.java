@@ -7,8 +7,11 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,46 +44,58 @@ public record DeletedRows(LinkStore store) {
   }
 
   /**
-   * Prepares the deletion of a link or one of its other codes. What an undo or the cleanup of
-   * expired links has moved to the trash is not a user's deletion.
+   * Returns the rows to store with the deletion of a link or one of its other codes. What an undo
+   * or the cleanup of expired links has moved to the trash is not a user's deletion.
    *
    * @param record the record that is deleted, which may be {@code link} itself
    */
+  List<DeletedRow> of(Link link, Link record) {
+    if (!isImported(link, record) || record.wasTrashedForExpiry()) {
+      return List.of();
+    }
+    ImportedRow row = ImportedRow.of(link);
+    return rows(row, record.isCurrentCode() ? row.keys : List.of(record.key()));
+  }
+
+  /** Erases the earlier deletions of a link that is deleted because it has expired. */
   Optional<Unsaved> beforeRemoving(Link link, Link record) {
-    if (link.metadata().baseline().isNone()
-        || link.settings().isUndone()
-        || record.settings().isUndone()) {
-      return Optional.empty();
-    }
-    if (record.wasTrashedForExpiry()) {
-      return forget(link, rowKeys(link));
-    }
-    return remember(link, record.isCurrentCode() ? rowKeys(link) : List.of(record.key()));
+    return isImported(link, record) && record.wasTrashedForExpiry()
+        ? forget(link, ImportedRow.of(link).keys)
+        : Optional.empty();
+  }
+
+  private static boolean isImported(Link link, Link record) {
+    return !link.metadata().baseline().isNone()
+        && !link.settings().isUndone()
+        && !record.settings().isUndone();
   }
 
   /** Prepares an edit that removes these aliases from a link. */
   Optional<Unsaved> beforeUnlisting(Link link, List<String> aliases) {
-    return link.metadata().baseline().isNone()
-        ? Optional.empty()
-        : remember(link, aliases.stream().map(link.key()::withCode).toList());
-  }
-
-  /** Erases the earlier deletions of a link, or of one of its other codes, that has come back. */
-  Optional<Unsaved> beforePurging(Link link, Link record) {
-    return forget(link, record.isCurrentCode() ? keys(link).toList() : List.of(record.key()));
-  }
-
-  private Optional<Unsaved> remember(Link link, List<LinkKey> keys) {
-    long created = hasRowTime(link) ? link.created().toEpochMilli() : DeletedRow.NO_TIME;
-    return keys.stream()
-        .map(key -> new DeletedRow(hash(isRowKey(link, key) ? LINK : ALIAS, key), created))
+    if (link.metadata().baseline().isNone() || aliases.isEmpty()) {
+      return Optional.empty();
+    }
+    return rows(ImportedRow.of(link), aliases.stream().map(link.key()::withCode).toList()).stream()
         .flatMap(row -> await(store.deletedRows().add(row)).stream())
         .findFirst();
   }
 
+  /** Erases the earlier deletions of a link, or of one of its other codes, that has come back. */
+  Optional<Unsaved> beforePurging(Link link, Link record) {
+    return forget(
+        link, record.isCurrentCode() ? List.copyOf(possibleKeys(link)) : List.of(record.key()));
+  }
+
+  private List<DeletedRow> rows(ImportedRow row, List<LinkKey> keys) {
+    long created = row.created.map(Instant::toEpochMilli).orElse(DeletedRow.NO_TIME);
+    return keys.stream()
+        .map(key -> new DeletedRow(hash(row.keys.contains(key) ? LINK : ALIAS, key), created))
+        .toList();
+  }
+
   /** A link without a baseline may have been restored, but then has the same creation time. */
   private Optional<Unsaved> forget(Link link, List<LinkKey> keys) {
-    Optional<Instant> created = Optional.of(link.created()).filter(_ -> hasRowTime(link));
+    Optional<Instant> created = ImportedRow.of(link).created;
     return keys.stream()
         .flatMap(key -> Stream.concat(find(LINK, key), find(ALIAS, key)))
         .filter(row ->
@@ -92,26 +107,40 @@ public record DeletedRows(LinkStore store) {
   }
 
   /** Returns every key that the link's row may have had. */
-  private static Stream<LinkKey> keys(Link link) {
-    return link.allKeys()
-        .flatMap(key -> Stream.of(key, key.withCode(SUFFIX.matcher(key.code()).replaceFirst(""))))
-        .distinct();
+  private static Set<LinkKey> possibleKeys(Link link) {
+    Set<LinkKey> keys = new LinkedHashSet<>();
+    link.allKeys()
+        .forEach(key -> {
+          keys.add(key);
+          if (key.code().contains("-")) {
+            keys.add(key.withCode(SUFFIX.matcher(key.code()).replaceFirst("")));
+          }
+        });
+    return keys;
   }
 
-  /** Returns the key of the link's row, or several if the link has moved between domains. */
-  private static List<LinkKey> rowKeys(Link link) {
-    return keys(link).filter(key -> isRowKey(link, key)).toList();
-  }
+  /**
+   * The row that a link was imported from.
+   *
+   * @param keys the row's key, or several if the link has moved between domains
+   * @param created the creation time, if the row stated one
+   */
+  private record ImportedRow(List<LinkKey> keys, Optional<Instant> created) {
 
-  private static boolean isRowKey(Link link, LinkKey key) {
-    ImportBaseline baseline = link.metadata().baseline();
-    return baseline.isOfRow(key, ImportOrigin.LOCAL)
-        || baseline.isOfRow(key, ImportOrigin.at(link.created()));
-  }
-
-  private static boolean hasRowTime(Link link) {
-    ImportOrigin origin = ImportOrigin.at(link.created());
-    return keys(link).anyMatch(key -> link.metadata().baseline().isOfRow(key, origin));
+    static ImportedRow of(Link link) {
+      ImportBaseline baseline = link.metadata().baseline();
+      ImportOrigin timed = ImportOrigin.at(link.created());
+      List<LinkKey> keys = new ArrayList<>();
+      boolean hasTime = false;
+      for (LinkKey key : possibleKeys(link)) {
+        boolean isTimed = baseline.isOfRow(key, timed);
+        if (isTimed || baseline.isOfRow(key, ImportOrigin.LOCAL)) {
+          keys.add(key);
+        }
+        hasTime |= isTimed;
+      }
+      return new ImportedRow(keys, hasTime ? timed.created() : Optional.empty());
+    }
   }
 
   private Stream<DeletedRow> find(String kind, LinkKey key) {

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Writes a link with all its codes. Edits, imports, restores, undos and replacements all save
@@ -158,23 +158,28 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * @param version the version of {@code link}, or {@link LinkWrites#ANY_VERSION}
    */
   public Removed remove(Link link, int version) {
-    return delete(link, deletedRows()::beforeRemoving, () -> writes.remove(link.key(), version));
+    DeletedRows rows = deletedRows();
+    return delete(
+        link,
+        rows::beforeRemoving,
+        whole -> writes.remove(link.key(), version, rows.of(whole, link)));
   }
 
   /** Works like {@link #remove}, and also erases a deleted link's versions and clicks. */
   public Removed purge(Link link, int version) {
-    return delete(link, deletedRows()::beforePurging, () -> writes.purge(link.key(), version));
+    return delete(link, deletedRows()::beforePurging, _ -> writes.purge(link.key(), version));
   }
 
   /**
    * Runs a deletion. The shares of an alias or previous code move to its link first.
    *
    * @param preparation gets the record's link and the record, and returns a failure if there is one
+   * @param deletion gets the record's link
    */
   private Removed delete(
       Link record,
       BiFunction<Link, Link, Optional<Unsaved>> preparation,
-      Supplier<CompletionStage<Removed>> deletion) {
+      Function<Link, CompletionStage<Removed>> deletion) {
     Optional<Link> link;
     try {
       link = LinkWithCodes.listing(record, awaiting(store::findLatest));
@@ -187,7 +192,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
     } catch (UnreachableException e) {
       return Unsaved.unreachable(e);
     }
-    Removed outcome = await(deletion.get());
+    Removed outcome = await(deletion.apply(link.orElse(record)));
     return outcome instanceof LinkStore.Deleted deleted && link.isPresent()
         ? new LinkStore.Deleted(deleted.link(), CodeChangeRules.displacesOldest(link.get(), record))
         : outcome;

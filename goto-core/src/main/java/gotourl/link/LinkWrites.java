@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.code.LinkKey;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -59,8 +60,13 @@ public interface LinkWrites {
    * previous code can also be deleted on its own, and its link then keeps its clicks and versions.
    *
    * @param version the version that the caller saw, or {@link #ANY_VERSION}
+   * @param rows the rows to add to the {@link DeletedRowStore} before the link goes
    */
-  CompletionStage<LinkStore.Removed> remove(LinkKey key, int version);
+  CompletionStage<LinkStore.Removed> remove(LinkKey key, int version, List<DeletedRow> rows);
+
+  default CompletionStage<LinkStore.Removed> remove(LinkKey key, int version) {
+    return remove(key, version, List.of());
+  }
 
   /**
    * Deletes the link, its previous codes and all their versions, so that none can be restored.

@@ -3,6 +3,7 @@ package gotourl.webhook;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Moved;
@@ -12,6 +13,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.LinkWrites;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -66,8 +68,8 @@ record RecordingWrites(
   }
 
   @Override
-  public CompletionStage<Removed> remove(LinkKey key, int version) {
-    return deleting(key, () -> store.remove(key, version));
+  public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
+    return deleting(key, () -> store.remove(key, version, rows));
   }
 
   @Override

@@ -1,10 +1,12 @@
 package gotourl.support;
 
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.code.LinkKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,8 +63,8 @@ public abstract class EngineTestStore extends ForwardingStore implements TestSto
   }
 
   @Override
-  public CompletionStage<Removed> remove(LinkKey key, int version) {
-    return awaited(super.remove(key, version));
+  public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
+    return awaited(super.remove(key, version, rows));
   }
 
   /**
@@ -126,8 +128,8 @@ public abstract class EngineTestStore extends ForwardingStore implements TestSto
     }
 
     @Override
-    public CompletionStage<Removed> remove(LinkKey key, int version) {
-      return unlessRefusing(() -> super.remove(key, version), unsaved -> unsaved);
+    public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
+      return unlessRefusing(() -> super.remove(key, version, rows), unsaved -> unsaved);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package gotourl.support;
 
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
@@ -173,8 +174,8 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Removed> remove(LinkKey key, int version) {
-    return store.remove(key, version);
+  public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
+    return store.remove(key, version, rows);
   }
 
   @Override

@@ -1490,6 +1490,17 @@ public abstract class LinkStoreContract {
   }
 
   @Test
+  void aDeletionStoresItsDeletedRows() {
+    LinkKey key = key("imported");
+    join(store.add(key, "https://example.com/"));
+    DeletedRow row = new DeletedRow(-7, DeletedRow.NO_TIME);
+
+    assertThat(join(store.remove(key, 1, List.of(row)))).isInstanceOf(LinkStore.Deleted.class);
+
+    assertThat(join(store.deletedRows().find(-7))).containsExactly(row);
+  }
+
+  @Test
   void deletedRowsAreASetThatIsSearchedByHash() {
     DeletedRowStore rows = store.deletedRows();
     DeletedRow untimed = new DeletedRow(-5, DeletedRow.NO_TIME);

@@ -3,6 +3,7 @@ package gotourl.support;
 import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.Cursor;
+import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
@@ -366,7 +367,8 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<Removed> remove(LinkKey key, int version) {
+  public synchronized CompletionStage<Removed> remove(
+      LinkKey key, int version, List<DeletedRow> rows) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);
     }
@@ -377,6 +379,7 @@ public class MemoryStore implements TestStore {
     if (version != ANY_VERSION && version != link.version()) {
       return CompletableFuture.completedFuture(new Stale(link));
     }
+    rows.forEach(deletedRows::add);
     CodeChangeRules.previousCodes(link, each -> Optional.ofNullable(byKey.get(each)))
         .forEach(this::remove);
     Link successor = link.successor().map(byKey::get).orElse(null);

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -75,8 +76,8 @@ class EventDurabilityTest {
       }
 
       @Override
-      public CompletionStage<Removed> remove(LinkKey key, int version) {
-        return hang(() -> join(store.remove(key, version)));
+      public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
+        return hang(() -> join(store.remove(key, version, rows)));
       }
     };
   }

@@ -37,19 +37,24 @@ final class CassandraDeletedRows implements DeletedRowStore {
 
   @Override
   public CompletionStage<Optional<Unsaved>> add(DeletedRow row) {
-    return write(insert, row);
+    return save(() -> insert(row));
   }
 
   @Override
   public CompletionStage<Optional<Unsaved>> remove(DeletedRow row) {
-    return write(delete, row);
+    return save(() -> session.run(delete.bind(row.hash(), row.created())));
+  }
+
+  /** Works like {@link #add}, but blocks. */
+  void insert(DeletedRow row) {
+    session.run(insert.bind(row.hash(), row.created()));
   }
 
   /** A failure must not say that the outcome is unknown, because the link is then not deleted. */
-  private CompletionStage<Optional<Unsaved>> write(PreparedQuery query, DeletedRow row) {
+  private CompletionStage<Optional<Unsaved>> save(Runnable write) {
     return calls.saveAtomically(
         () -> {
-          session.run(query.bind(row.hash(), row.created()));
+          write.run();
           return Optional.empty();
         },
         Optional::of);

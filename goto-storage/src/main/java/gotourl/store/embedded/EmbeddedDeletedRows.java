@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  */
 public final class EmbeddedDeletedRows implements DeletedRowStore {
 
-  private static final int FRAME_BYTES =
-      DeletedRowCodec.MAX_BYTES + RecordCodec.FRAME_OVERHEAD_BYTES;
+  static final int FRAME_BYTES = DeletedRowCodec.MAX_BYTES + RecordCodec.FRAME_OVERHEAD_BYTES;
 
   private final StoreTables tables;
   private final DeletedRowTable table;
@@ -52,6 +51,11 @@ public final class EmbeddedDeletedRows implements DeletedRowStore {
 
   @Override
   public CompletionStage<Optional<Unsaved>> add(DeletedRow row) {
+    return adding(row).submitTo(saveLoop);
+  }
+
+  /** Returns the save that adds a row, which can also run as part of another save. */
+  StoreSave<Optional<Unsaved>> adding(DeletedRow row) {
     return save(
         1,
         batch -> {
@@ -66,26 +70,26 @@ public final class EmbeddedDeletedRows implements DeletedRowStore {
     List<RowDeleted> copies = copies(row);
     char bucket = DeletedRowTable.bucket(row.hash());
     return save(
-        copies.size(),
-        batch ->
-            copies.forEach(
-                each -> frames.append(batch, new RowForgotten(each.number(), bucket, now.get()))));
+            copies.size(),
+            batch ->
+                copies.forEach(each ->
+                    frames.append(batch, new RowForgotten(each.number(), bucket, now.get()))))
+        .submitTo(saveLoop);
   }
 
   private List<RowDeleted> copies(DeletedRow row) {
     return table.find(row.hash()).stream().filter(each -> each.row().equals(row)).toList();
   }
 
-  private CompletionStage<Optional<Unsaved>> save(int maxFrames, Consumer<Batch> write) {
+  private StoreSave<Optional<Unsaved>> save(int maxFrames, Consumer<Batch> write) {
     return new AuxiliarySave<Optional<Unsaved>>(
-            tables,
-            maxFrames * FRAME_BYTES,
-            frames,
-            batch -> {
-              write.accept(batch);
-              return Optional.empty();
-            },
-            Optional::of)
-        .submitTo(saveLoop);
+        tables,
+        maxFrames * FRAME_BYTES,
+        frames,
+        batch -> {
+          write.accept(batch);
+          return Optional.empty();
+        },
+        Optional::of);
   }
 }

@@ -8,6 +8,7 @@ import gotourl.journal.Segments;
 import gotourl.journal.SyncPolicy;
 import gotourl.journal.TrustedClock;
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
@@ -333,13 +334,21 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Removed> remove(LinkKey key, int version) {
-    return submit(new RemoveSave(recordWriter, tables, links.hashed(key), version, false));
+  public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
+    return submit(
+        new RemoveSave(
+            recordWriter,
+            tables,
+            links.hashed(key),
+            version,
+            false,
+            rows.stream().map(deletedRows::adding).toList()));
   }
 
   @Override
   public CompletionStage<Removed> purge(LinkKey key, int version) {
-    return submit(new RemoveSave(recordWriter, tables, links.hashed(key), version, true));
+    return submit(
+        new RemoveSave(recordWriter, tables, links.hashed(key), version, true, List.of()));
   }
 
   /**

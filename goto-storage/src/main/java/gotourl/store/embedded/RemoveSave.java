@@ -29,6 +29,7 @@ final class RemoveSave extends StoreSave<Removed> {
   private final HashedKey key;
   private final int version;
   private final boolean purges;
+  private final List<? extends StoreSave<?>> rows;
   private final SimilarCodes.@Nullable Entry similar;
   private final OtherCodes otherCodes;
   private @Nullable Link gone;
@@ -44,18 +45,21 @@ final class RemoveSave extends StoreSave<Removed> {
 
   private final List<StoreSave<?>> others = new ArrayList<>();
 
+  /** Creates a save. {@code rows} add the link's deleted rows, if the link is indeed deleted. */
   RemoveSave(
       LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey key,
       int version,
-      boolean purges) {
+      boolean purges,
+      List<? extends StoreSave<?>> rows) {
     this(
         recordWriter,
         tables,
         key,
         version,
         purges,
+        rows,
         MoveSave.hasOtherCodes(tables, key) ? OtherCodes.CHANGED : OtherCodes.NONE);
   }
 
@@ -65,10 +69,12 @@ final class RemoveSave extends StoreSave<Removed> {
       HashedKey key,
       int version,
       boolean purges,
+      List<? extends StoreSave<?>> rows,
       OtherCodes otherCodes) {
     super(
         tables,
         maxBytes(key.key(), "")
+            + rows.size() * EmbeddedDeletedRows.FRAME_BYTES
             + (purges ? RecordCodec.FRAME_OVERHEAD_BYTES : 0)
             + (otherCodes == OtherCodes.CHANGED ? MoveSave.MAX_OTHERS_BYTES : 0),
         key);
@@ -76,6 +82,7 @@ final class RemoveSave extends StoreSave<Removed> {
     this.key = key;
     this.version = version;
     this.purges = purges;
+    this.rows = rows;
     this.similar = tables.similar().entry(key.key());
     this.otherCodes = otherCodes;
   }
@@ -99,11 +106,13 @@ final class RemoveSave extends StoreSave<Removed> {
   }
 
   private void remove(Batch batch, Held held) {
+    others.addAll(rows);
     Optional<Link> successor = Optional.empty();
     if (otherCodes == OtherCodes.CHANGED) {
       successor = held.link().successor().flatMap(recordWriter::find);
-      decideOthers(batch, held.link(), successor);
+      addOtherCodes(held.link(), successor);
     }
+    others.forEach(other -> other.decide(batch));
     OptionalLong heir =
         successor.filter(link -> CodeChangeRules.inherits(link, held.link())).stream()
             .mapToLong(Link::number)
@@ -118,17 +127,22 @@ final class RemoveSave extends StoreSave<Removed> {
   }
 
   /** Updates the link's other codes first, so that the deletion can be retried after a crash. */
-  private void decideOthers(Batch batch, Link link, Optional<Link> successor) {
+  private void addOtherCodes(Link link, Optional<Link> successor) {
     for (Link previous : CodeChangeRules.previousCodes(link, recordWriter::find)) {
       HashedKey other = tables().links().hashed(previous.key());
       others.add(
           new RemoveSave(
-              recordWriter, tables(), other, LinkStore.ANY_VERSION, purges, OtherCodes.LEFT));
+              recordWriter,
+              tables(),
+              other,
+              LinkStore.ANY_VERSION,
+              purges,
+              List.of(),
+              OtherCodes.LEFT));
     }
     successor
         .flatMap(current -> CodeChangeRules.withoutCode(current, link, recordWriter.now()))
         .ifPresent(next -> others.add(new ReplaceSave(recordWriter, tables(), next)));
-    others.forEach(other -> other.decide(batch));
   }
 
   @Override

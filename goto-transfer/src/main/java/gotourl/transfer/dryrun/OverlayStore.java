@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
+import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
@@ -230,7 +231,7 @@ public final class OverlayStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Removed> remove(LinkKey key, int version) {
+  public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
     return change(
         Removed.class,
         key,

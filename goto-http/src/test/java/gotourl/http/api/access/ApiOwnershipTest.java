@@ -16,6 +16,7 @@ import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestTeam;
 import gotourl.http.handler.AddMode;
+import gotourl.link.DeletedRow;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -215,8 +216,9 @@ public class ApiOwnershipTest {
               }
 
               @Override
-              public CompletionStage<Removed> remove(LinkKey key, int version) {
-                return interfere().thenCompose(_ -> super.remove(key, version));
+              public CompletionStage<Removed> remove(
+                  LinkKey key, int version, List<DeletedRow> rows) {
+                return interfere().thenCompose(_ -> super.remove(key, version, rows));
               }
             }));
     TestTeam team = new TestTeam(accounts, "member");

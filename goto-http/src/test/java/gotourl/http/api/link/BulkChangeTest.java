@@ -12,6 +12,7 @@ import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
 import gotourl.link.AddOptions;
+import gotourl.link.DeletedRow;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
@@ -162,8 +163,9 @@ public class BulkChangeTest {
               }
 
               @Override
-              public CompletionStage<Removed> remove(LinkKey key, int version) {
-                return isFull() ? completedFuture(full) : super.remove(key, version);
+              public CompletionStage<Removed> remove(
+                  LinkKey key, int version, List<DeletedRow> rows) {
+                return isFull() ? completedFuture(full) : super.remove(key, version, rows);
               }
 
               private boolean isFull() {
