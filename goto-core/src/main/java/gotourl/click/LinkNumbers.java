@@ -55,8 +55,16 @@ public final class LinkNumbers implements ClickFilter.Links {
     private final Map<Long, NumberChunk> chunks = new TreeMap<>();
     private long contentBytes;
 
+    /** The chunk of the last number, which usually has the next one too. */
+    private NumberChunk chunk = new NumberChunk();
+
+    private long high;
+
     public void add(long number) {
-      NumberChunk chunk = chunks.computeIfAbsent(number >> Character.SIZE, _ -> new NumberChunk());
+      if (chunks.isEmpty() || number >> Character.SIZE != high) {
+        high = number >> Character.SIZE;
+        chunk = chunks.computeIfAbsent(high, _ -> new NumberChunk());
+      }
       contentBytes -= chunk.bytes();
       chunk.add((char) number);
       contentBytes += chunk.bytes();

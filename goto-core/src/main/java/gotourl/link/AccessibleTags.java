@@ -55,9 +55,10 @@ public final class AccessibleTags {
     // No counter knows whether the link of an alias or previous code is accessible.
     LinkWalk walk =
         accessible.walk(
-            stored.isPresent() ? NOT_IN_TRASH.and(LinkFilter.OTHER_CODES) : NOT_IN_TRASH);
+            stored.isPresent() ? NOT_IN_TRASH.and(LinkFilter.OTHER_CODES) : NOT_IN_TRASH,
+            new Counter(counts, false));
     Optional<Unlisted> failure =
-        add(groupsCodes ? walk : walk.withOtherCodes(), () -> false, counts, searches);
+        run(groupsCodes ? walk : walk.withOtherCodes(), () -> false, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -75,10 +76,13 @@ public final class AccessibleTags {
       return new Counted(stored.get(), true);
     }
     Map<TagName, Long> others = new HashMap<>();
-    LinkWalk walk = links.walkUnrestricted(NOT_IN_TRASH.and(LinkFilter.OTHER_CODES));
+    LinkWalk walk =
+        links
+            .unrestricted()
+            .walk(NOT_IN_TRASH.and(LinkFilter.OTHER_CODES), new Counter(others, true));
     long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
     BooleanSupplier isOver = () -> walk.pages() == MAX_PAGES || System.nanoTime() - deadline > 0;
-    Optional<Unlisted> failure = add(walk.withOtherCodes(), isOver, others, searches);
+    Optional<Unlisted> failure = run(walk.withOtherCodes(), isOver, searches);
     return failure.isPresent()
         ? new SearchFailed(failure.get())
         : new Counted(
@@ -90,17 +94,20 @@ public final class AccessibleTags {
             !walk.hasNext());
   }
 
-  /** Counts the tags of a walk until it ends or reaches a limit, and returns any failure. */
-  private static Optional<Unlisted> add(
-      LinkWalk walk,
-      BooleanSupplier isOver,
-      Map<TagName, Long> counts,
-      Consumer<PendingPage> searches) {
-    return walk.pageBytes(MAX_PAGE_BYTES)
-        .watchedBy(searches)
-        .forEach(
-            isOver,
-            link ->
-                link.metadata().tags().names().forEach(tag -> counts.merge(tag, 1L, Long::sum)));
+  /** Continues a walk until it ends or reaches a limit, and returns any failure. */
+  private static Optional<Unlisted> run(
+      LinkWalk walk, BooleanSupplier isOver, Consumer<PendingPage> searches) {
+    return walk.pageBytes(MAX_PAGE_BYTES).watchedBy(searches).forEach(isOver, _ -> {});
+  }
+
+  private record Counter(Map<TagName, Long> counts, boolean takesOtherCodes)
+      implements LinkRow.Visitor {
+    @Override
+    public boolean visit(LinkRow row) {
+      for (TagName tag : row.tags()) {
+        counts.merge(tag, 1L, Long::sum);
+      }
+      return true;
+    }
   }
 }

@@ -38,14 +38,9 @@ public enum LinkState {
    */
   public static LinkState of(
       LinkSettings settings, long number, Instant at, LongToIntFunction visits) {
-    if (settings.trashed()) {
-      return BINNED;
-    }
-    if (!settings.enabled()) {
-      return DISABLED;
-    }
-    if (!settings.isCurrentCode()) {
-      return MOVED;
+    Optional<LinkState> fixed = regardlessOfLimits(settings);
+    if (fixed.isPresent()) {
+      return fixed.get();
     }
     if (settings.hasExpiredAt(at)) {
       return EXPIRED;
@@ -55,6 +50,19 @@ public enum LinkState {
     }
     Optional<Instant> start = settings.validSince();
     return start.isPresent() && at.isBefore(start.get()) ? SCHEDULED : ACTIVE;
+  }
+
+  /**
+   * Returns the state of a link that neither the time nor a visit can change, if it is inactive.
+   */
+  public static Optional<LinkState> regardlessOfLimits(LinkSettings settings) {
+    if (settings.trashed()) {
+      return Optional.of(BINNED);
+    }
+    if (!settings.enabled()) {
+      return Optional.of(DISABLED);
+    }
+    return settings.isCurrentCode() ? Optional.empty() : Optional.of(MOVED);
   }
 
   /** Returns whether a link in this state redirects, to its target or to its expired URL. */

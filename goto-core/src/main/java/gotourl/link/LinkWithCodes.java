@@ -53,6 +53,11 @@ public record LinkWithCodes(Link link, List<Link> otherCodes) {
         .distinct();
   }
 
+  /** Returns the {@link #numbers} besides the link's own. */
+  public LongStream otherNumbers() {
+    return numbers().filter(number -> number != link.number());
+  }
+
   /** Returns the role of a code in this link, or empty if the code is not one of its codes. */
   public Optional<CodeKind> kindOf(LinkKey key) {
     if (records().noneMatch(each -> each.key().equals(key))) {

@@ -1,5 +1,7 @@
 package gotourl.link;
 
+import java.util.Optional;
+
 /**
  * A request for one page of {@link LinkStore#list}.
  *
@@ -7,10 +9,16 @@ package gotourl.link;
  * @param limit the maximum number of links, from 1 to {@link #MAX_LIMIT}
  * @param maxBytes the total {@link Link#footprint} at which the page ends early
  * @param isCount whether the page is to have a {@link LinkStore.Total} instead of links
+ * @param rows a visitor to which the store may pass a matching link instead of adding it to the
+ *     page, in the orders by number. Such links do not count towards the limits.
  */
 public record ListRequest(
-    Cursor from, int limit, LinkFilter filter, int maxBytes, boolean isCount) {
-
+    Cursor from,
+    int limit,
+    LinkFilter filter,
+    int maxBytes,
+    boolean isCount,
+    Optional<LinkRow.Visitor> rows) {
   public static final int MAX_LIMIT = 1_000;
 
   /** The default size limit, which fits a full page of links with 1,500 characters each. */
@@ -38,11 +46,11 @@ public record ListRequest(
   }
 
   public ListRequest(Cursor from, int limit, LinkFilter filter) {
-    this(from, limit, filter, MAX_BYTES, false);
+    this(from, limit, filter, MAX_BYTES, false, Optional.empty());
   }
 
   public ListRequest withMaxBytes(int bytes) {
-    return new ListRequest(from, limit, filter, bytes, isCount);
+    return new ListRequest(from, limit, filter, bytes, isCount, rows);
   }
 
   public static ListRequest first(Order order, int limit) {
@@ -51,14 +59,15 @@ public record ListRequest(
 
   /** Returns a request for the number of links that pass the filter. */
   public static ListRequest count(LinkFilter filter) {
-    return new ListRequest(Cursor.start(Order.NEWEST), MAX_LIMIT, filter, MAX_BYTES, true);
+    return new ListRequest(
+        Cursor.start(Order.NEWEST), MAX_LIMIT, filter, MAX_BYTES, true, Optional.empty());
   }
 
   public ListRequest from(Cursor cursor) {
-    return new ListRequest(cursor, limit, filter, maxBytes, isCount);
+    return new ListRequest(cursor, limit, filter, maxBytes, isCount, rows);
   }
 
   public ListRequest withFilter(LinkFilter passing) {
-    return new ListRequest(from, limit, passing, maxBytes, isCount);
+    return new ListRequest(from, limit, passing, maxBytes, isCount, rows);
   }
 }

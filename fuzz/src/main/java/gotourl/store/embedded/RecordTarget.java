@@ -170,24 +170,21 @@ final class RecordTarget implements FuzzTarget {
   private void checkInPlace(byte[] input, Link link) {
     LinkFrame frame = new LinkFrame();
     assertThat(frame.number(SEGMENT, kind(input), payload(input))).isEqualTo(link.number());
-    assertThat(frame.createdMillis(SEGMENT, kind(input), payload(input), 0, input.length - 1))
-        .isEqualTo(link.created().toEpochMilli());
     frame = frame.of(SEGMENT, kind(input), payload(input));
     if (frame.hasOnlyMetadata()) {
       assertThat(link.settings()).isEqualTo(LinkSettings.NONE);
     }
-    if (!frame.hasEarlierVisits()) {
-      assertThat(link.metadata().importedVisits()).isZero();
+    if (!frame.hasSeveralCodes()) {
       assertThat(link.metadata().otherCodes()).isEmpty();
     }
     int[] tags = frame.fields().tags();
     assertThat(frame.countedTags()).isEqualTo(link.settings().trashed() ? new int[0] : tags);
 
     FrameFields fields = new FrameFields();
-    assertThat(fields.read(frame, input.length)).isTrue();
-    assertThat(fields.isTrashed()).isEqualTo(link.settings().trashed());
+    assertThat(fields.read(frame)).isTrue();
+    assertThat(fields.importedVisits()).isEqualTo(link.metadata().importedVisits());
     assertThat(fields.isArchived()).isEqualTo(link.metadata().archived());
-    assertThat(fields.isOtherCode()).isEqualTo(link.settings().movedTo().isPresent());
+    assertThat(link.isCurrentCode() || frame.mayBeOtherCode()).isTrue();
     assertThat(fields.author()).isEqualTo(link.author());
     assertThat(fields.countTags(Arrays.stream(tags).sorted().toArray())).isEqualTo(tags.length);
     for (String text :
@@ -209,7 +206,7 @@ final class RecordTarget implements FuzzTarget {
       if (LinkFrame.isLink(kind(input))) {
         LinkFrame frame = new LinkFrame().of(SEGMENT, kind(input), payload(input));
         var _ = frame.hasOnlyMetadata();
-        var _ = new FrameFields().read(frame, input.length);
+        var _ = new FrameFields().read(frame);
         var _ = frame.countedTags();
       }
     } catch (MalformedRecordException e) {

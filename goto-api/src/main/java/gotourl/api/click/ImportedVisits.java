@@ -7,6 +7,7 @@ import gotourl.api.message.StoreFailures;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 record ImportedVisits(long count, boolean isExact) {
 
-  /** No store has a counter for this sum, so each request has to read the links. */
+  /** No store has a counter for this sum, so each request has to add up the links. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
   static final JsonObject<ImportedVisits> JSON =
@@ -34,19 +35,20 @@ record ImportedVisits(long count, boolean isExact) {
   /** Adds up the links that match a filter. This blocks. */
   static ImportedVisits sum(ApiRequest call, LinkService links, LinkFilter filter)
       throws ApiException {
+    AtomicLong count = new AtomicLong();
+    LinkRow.Visitor add =
+        row -> {
+          count.setPlain(
+              count.getPlain() + Math.min(row.importedVisits(), Long.MAX_VALUE - count.getPlain()));
+          return true;
+        };
     LinkWalk walk =
         links
-            .walk(filter.and(LinkFilter.of(new LinkFilter.WithImportedVisits(1))))
+            .walk(filter.and(LinkFilter.of(new LinkFilter.WithImportedVisits(1))), add)
             .withOtherCodes()
             .newestFirst()
             .watchedBy(StepCancellation.ofSearches(call));
-    AtomicLong count = new AtomicLong();
-    Optional<Unlisted> failure =
-        walk.forEach(
-            TIME_LIMIT,
-            link ->
-                count.addAndGet(
-                    Math.min(link.metadata().importedVisits(), Long.MAX_VALUE - count.get())));
+    Optional<Unlisted> failure = walk.forEach(TIME_LIMIT, _ -> {});
     if (failure.isPresent()) {
       throw new ApiException(StoreFailures.of(failure.get()));
     }

@@ -57,8 +57,7 @@ class CreatedListsTest {
             .isInstanceOf(Saved.class);
       }
       LinkFilter tagged = LinkFilter.of(new LinkFilter.Tagged(Set.of(TagCounts.name("t")), false));
-      var first =
-          new ListRequest(Cursor.start(Order.CREATED), 4, tagged, ListRequest.MAX_BYTES, false);
+      var first = new ListRequest(Cursor.start(Order.CREATED), 4, tagged);
 
       assertThat(Listings.page(store, first).links())
           .extracting(link -> link.key().code())

@@ -6,6 +6,7 @@ import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.TagName;
@@ -65,10 +66,23 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
     return clicks.count(numbers(link));
   }
 
+  /** Works like {@link #count(Link)}, with one lookup for each of the link's numbers. */
+  public Count count(LinkRow link) {
+    Count count = clicks.count(link.number());
+    for (long number : link.otherNumbers()) {
+      count = count.plus(clicks.count(number));
+    }
+    return count;
+  }
+
   /** Returns the non-bot clicks plus the imported visits, capped at {@link Long#MAX_VALUE}. */
   public long visits(Link link) {
     long people = numbersOf(link).map(number -> clicks.count(number).people()).sum();
-    return people + Math.min(link.metadata().importedVisits(), Long.MAX_VALUE - people);
+    return visits(people, link.metadata().importedVisits());
+  }
+
+  static long visits(long people, long imported) {
+    return people + Math.min(imported, Long.MAX_VALUE - people);
   }
 
   /** Returns the totals of these links, keyed by link number. */

@@ -4,52 +4,46 @@ import gotourl.click.ClickStore.Rank;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.Condition;
+import gotourl.link.LinkFilter.Not;
+import gotourl.link.LinkFilter.WithEarlierVisits;
+import gotourl.link.LinkFilter.WithSeveralCodes;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
-import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
-import java.time.Duration;
+import gotourl.link.ranking.RankCursor.Measure;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.stream.Stream;
+import java.util.function.LongPredicate;
 
 /**
  * Lists links by non-bot clicks, most clicked first, followed by unclicked links, newest first. A
  * link is ranked by the sum of all its codes. Clicks that arrive during paging can move a link to
  * an earlier page, so a client may miss a link but never sees one twice.
  *
- * <p>Sorting by visits also counts imported visits. Both orders merge the click store's ranking
- * with the one from {@link EarlierVisits}.
+ * <p>The click store's ranking knows nothing about imports or code changes, so the links that have
+ * such earlier visits are ranked from their rows. For all others, the top of that ranking usually
+ * fills the page. If it does not, as with a rare tag, their rows are ranked too.
  */
 public final class LinkRanking {
-
-  /** The time limit after which a partial page is returned. */
-  public static final Duration TIME_LIMIT = Duration.ofSeconds(1);
-
-  /**
-   * The number of ranking entries in the first batch. It exceeds the page size, because some links
-   * turn out to be filtered out or deleted. Each fetch scans the click totals of all links, so
-   * later batches are larger, up to 1 MB.
-   */
-  private static final int RANKS_AT_ONCE = 256;
-
-  private static final int MAX_RANKS_AT_ONCE = 1 << 15;
-
-  private static final int RANKS_GROWTH = 8;
+  /** Orders ranking entries by click count, highest first. Ties go to the newer link. */
+  public static final Comparator<Rank> ORDER =
+      Comparator.comparingLong(Rank::clicks).thenComparingLong(Rank::link).reversed();
 
   /**
-   * The batch size for listing links without clicks. It exceeds the page size, because the links in
-   * a batch that do have clicks are skipped.
+   * The number of entries that are read from the click store's ranking. It exceeds the page size,
+   * because some links turn out to be filtered out or deleted.
    */
-  private static final int UNCLICKED_AT_ONCE = 256;
+  private static final int MIN_RANKS = 256;
 
   public sealed interface Outcome {}
 
@@ -73,13 +67,10 @@ public final class LinkRanking {
 
   private final LinkService accessible;
   private final LinkClicks totals;
-  private final LongSupplier nanos;
 
-  /** Creates a ranking of the {@code accessible} links. {@code nanos} is a monotonic clock. */
-  public LinkRanking(LinkService accessible, LinkClicks totals, LongSupplier nanos) {
+  public LinkRanking(LinkService accessible, LinkClicks totals) {
     this.accessible = accessible;
     this.totals = totals;
-    this.nanos = nanos;
   }
 
   /**
@@ -89,106 +80,90 @@ public final class LinkRanking {
    */
   public Outcome list(
       LinkFilter filter, RankCursor from, int limit, Consumer<PendingPage> searches) {
-    if (from.isUnclicked()) {
-      return addUnclicked(filter, from, searches, new FoundLinks(limit), nanos.getAsLong());
-    }
-    int batchSize = Math.max(RANKS_AT_ONCE, 2 * limit);
-    List<Rank> clicked = totals.clicks().ranking(from.rank(), batchSize);
-    EarlierVisits earlier = new EarlierVisits(totals, from.measure(), from.rank(), limit);
-    Optional<Unlisted> failure = earlier.search(accessible, filter, searches);
+    TopRanks top = new TopRanks(from.rank(), limit);
+    Selection selection = new Selection(from.measure(), top, searches);
+    Optional<Unlisted> failure =
+        from.isUnclicked()
+            ? selection.offerUpTo(from.rank(), filter, from.cursor())
+            : selection.offerClicked(filter, from.rank(), Math.max(MIN_RANKS, 2 * limit));
     if (failure.isPresent()) {
       return new Refused(failure.get());
     }
-    long begin = nanos.getAsLong();
     FoundLinks found = new FoundLinks(limit);
-    RankCursor at = from;
-    while (true) {
-      boolean isLast = clicked.size() < batchSize;
-      for (Rank rank : merge(clicked, earlier.after(at.rank()), isLast)) {
-        at = at.after(rank);
-        link(rank, earlier)
-            .filter(link -> filter.passes(link) && accessible.canAccess(link))
-            .ifPresent(found::add);
-        if (found.isFull() || earlier.endsAt(rank)) {
-          return new Ranked(found.links, Optional.of(at));
-        }
+    Set<Long> seen = new HashSet<>();
+    for (Rank rank : top.ranks()) {
+      // A link that has changed during the search may have been ranked twice.
+      if (seen.add(rank.link())) {
+        link(rank.link(), filter).ifPresent(found::add);
       }
-      if (isLast) {
-        RankCursor rest = at.unclicked(Cursor.start(Order.NEWEST));
-        return addUnclicked(filter, rest, searches, found, begin);
+      if (found.isFull() || top.endsAt(rank)) {
+        return new Ranked(found.links, Optional.of(from.after(rank)));
       }
-      if (isOver(begin)) {
-        return new Ranked(found.links, Optional.of(at));
-      }
-      batchSize = Math.min(batchSize * RANKS_GROWTH, MAX_RANKS_AT_ONCE);
-      clicked = totals.clicks().ranking(at.rank(), batchSize);
     }
+    return new Ranked(found.links, Optional.empty());
   }
 
-  /**
-   * Merges a batch of the click ranking with the {@link EarlierVisits} entries in the same range.
-   * The last batch also gets all remaining entries.
-   */
-  private static List<Rank> merge(List<Rank> clicked, NavigableSet<Rank> earlier, boolean isLast) {
-    Set<Rank> part = isLast ? earlier : earlier.headSet(clicked.getLast(), true);
-    return part.isEmpty()
-        ? clicked
-        : Stream.concat(clicked.stream(), part.stream())
-            .sorted(EarlierVisits.ORDER)
-            .distinct()
-            .toList();
-  }
-
-  private boolean isOver(long begin) {
-    return nanos.getAsLong() - begin > TIME_LIMIT.toNanos();
-  }
-
-  /**
-   * Returns the link for a ranking entry, or empty if it was deleted or appears at another rank.
-   */
-  private Optional<Link> link(Rank rank, EarlierVisits earlier) {
+  /** Returns the current version of a link, if it belongs on the list. */
+  private Optional<Link> link(long number, LinkFilter filter) {
     return totals
         .links()
-        .find(rank.link())
-        .filter(link -> link.number() == rank.link() && LinkFilter.PRIMARY_CODES.passes(link))
-        .filter(link -> earlier.contains(rank) || !earlier.covered().passes(link));
+        .find(number)
+        .filter(link -> link.number() == number && link.isCurrentCode())
+        .filter(link -> filter.passes(link) && accessible.canAccess(link));
   }
 
-  private Outcome addUnclicked(
-      LinkFilter filter,
-      RankCursor from,
-      Consumer<PendingPage> searches,
-      FoundLinks found,
-      long begin) {
-    Cursor at = from.cursor();
-    LinkWalk walk =
-        accessible.walk(filter).from(at).pageSize(UNCLICKED_AT_ONCE).watchedBy(searches);
-    do {
-      switch (walk.next()) {
-        case Unlisted why when found.links.isEmpty() -> {
-          return new Refused(why);
-        }
-        case Unlisted _ -> {
-          return new Ranked(found.links, Optional.of(from.unclicked(at)));
-        }
-        case Page page -> {
-          for (Link link : page.links()) {
-            at = new Cursor(Order.NEWEST, link.number());
-            if (EarlierVisits.count(totals, from.measure(), link) == 0) {
-              found.add(link);
-            }
-            if (found.isFull()) {
-              return new Ranked(found.links, Optional.of(from.unclicked(at)));
-            }
-          }
-          if (page.next().isEmpty()) {
-            return new Ranked(found.links, Optional.empty());
-          }
-          at = page.next().get();
+  /** Offers links to the top ranks. Its methods block, and return the failure if there is one. */
+  private final class Selection {
+    private final Measure measure;
+    private final TopRanks top;
+    private final Consumer<PendingPage> searches;
+
+    Selection(Measure measure, TopRanks top, Consumer<PendingPage> searches) {
+      this.measure = measure;
+      this.top = top;
+      this.searches = searches;
+    }
+
+    Optional<Unlisted> offerClicked(LinkFilter filter, Rank after, int count) {
+      Condition earlier =
+          measure == Measure.VISITS ? new WithEarlierVisits() : new WithSeveralCodes();
+      Cursor start = Cursor.start(Order.NEWEST);
+      Optional<Unlisted> failure = offerUpTo(after, filter.and(LinkFilter.of(earlier)), start);
+      if (failure.isPresent()) {
+        return failure;
+      }
+      LinkFilter others = filter.and(LinkFilter.of(new Not(earlier)));
+      List<Rank> clicked = totals.clicks().ranking(after, count);
+      for (Rank rank : clicked) {
+        if (top.wants(rank.clicks(), rank.link()) && link(rank.link(), others).isPresent()) {
+          top.offer(rank.clicks(), rank.link());
         }
       }
-    } while (!isOver(begin));
-    return new Ranked(found.links, Optional.of(from.unclicked(at)));
+      Rank highest = clicked.size() < count ? new Rank(0, Long.MAX_VALUE) : clicked.getLast();
+      return offerUpTo(highest, others, start);
+    }
+
+    /**
+     * Offers the links that pass a filter, newest first, for as long as one can reach the page.
+     *
+     * @param highest the best rank that a link can have if it has not been offered yet
+     */
+    Optional<Unlisted> offerUpTo(Rank highest, LinkFilter filter, Cursor from) {
+      LongPredicate mayReachPage = number -> top.hasRoomFor(highest.clicks(), number);
+      LinkRow.Visitor offer =
+          row -> {
+            top.offer(count(row), row.number());
+            return mayReachPage.test(row.number());
+          };
+      LinkWalk walk = accessible.walk(filter, offer).from(from).watchedBy(searches);
+      return walk.forEach(
+          () -> !mayReachPage.test(walk.position().orElseThrow().number()), _ -> {});
+    }
+
+    private long count(LinkRow row) {
+      long people = totals.count(row).people();
+      return measure == Measure.VISITS ? LinkClicks.visits(people, row.importedVisits()) : people;
+    }
   }
 
   /** Collects a page of links, up to a count and a size limit. */

@@ -4,15 +4,13 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
-import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkFilter.WithNumber;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.PendingPage;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -33,6 +31,9 @@ public final class LinkSelection {
 
   public record SearchFailed(Unlisted why) implements Outcome {}
 
+  /** The most numbers that are added before their memory is reserved. */
+  private static final int NUMBERS_PER_PAGE = 1 << 16;
+
   private final LinkService accessible;
   private final LinkClicks totals;
   private final Consumer<PendingPage> searches;
@@ -41,6 +42,7 @@ public final class LinkSelection {
   private IntConsumer progress = _ -> {};
   private long reserved;
   private long size;
+  private long pageEnd;
 
   /**
    * Creates a selection.
@@ -62,7 +64,7 @@ public final class LinkSelection {
 
   /** Selects all links that match the filter. */
   public Outcome all(LinkFilter filter) {
-    return select(List.of(filter));
+    return select(accessible.walk(filter, row -> add(row, true)));
   }
 
   /** Works like {@link #all}, and reports the links of each page to a job's budget. */
@@ -90,7 +92,8 @@ public final class LinkSelection {
       return Optional.empty();
     }
     // Two pages show that there are too many links.
-    LinkWalk walk = accessible.walk(filter).pageSize(limit / 2 + 1).watchedBy(searches);
+    LinkWalk walk =
+        accessible.walk(filter, row -> add(row, true)).pageSize(limit / 2 + 1).watchedBy(searches);
     while (walk.hasNext()) {
       Optional<Outcome> failure = addPage(walk);
       if (size > limit) {
@@ -103,27 +106,18 @@ public final class LinkSelection {
     return Optional.of(new Selected(numbers.build()));
   }
 
-  /**
-   * Selects at least the matching links that have clicks. This is faster than {@link #all}, because
-   * the store does not decode the others.
-   */
+  /** Works like {@link #all}, but may leave out links without clicks, which saves memory. */
   public Outcome clicked(LinkFilter filter) {
-    // The second search finds links whose clicks are all on their previous codes.
     return select(
-        List.of(
-            filter.and(
-                LinkFilter.of(new WithNumber(number -> totals.clicks().count(number).total() > 0))),
-            filter.and(EarlierVisits.FILTER)));
+        accessible.walk(filter, row -> add(row, totals.clicks().count(row.number()).total() > 0)));
   }
 
-  private Outcome select(List<LinkFilter> filters) {
-    for (LinkFilter filter : filters) {
-      LinkWalk walk = accessible.walk(filter).watchedBy(searches);
-      while (walk.hasNext()) {
-        Optional<Outcome> failure = addPage(walk);
-        if (failure.isPresent()) {
-          return failure.get();
-        }
+  private Outcome select(LinkWalk walk) {
+    walk.watchedBy(searches);
+    while (walk.hasNext()) {
+      Optional<Outcome> failure = addPage(walk);
+      if (failure.isPresent()) {
+        return failure.get();
       }
     }
     return new Selected(numbers.build());
@@ -131,14 +125,12 @@ public final class LinkSelection {
 
   /** Adds the next page, and returns the failure if there is one. */
   private Optional<Outcome> addPage(LinkWalk walk) {
+    pageEnd = size + NUMBERS_PER_PAGE;
     switch (walk.next()) {
       case Unlisted why -> {
         return Optional.of(new SearchFailed(why));
       }
-      case Page page -> {
-        page.links().forEach(this::add);
-        progress.accept(page.links().size());
-      }
+      case Page page -> progress.accept(page.links().size());
     }
     if (!memory.test(Math.toIntExact(numbers.bytes() - reserved))) {
       return Optional.of(new NoMemory());
@@ -147,9 +139,16 @@ public final class LinkSelection {
     return Optional.empty();
   }
 
-  /** Adds a link with all its codes. */
-  private void add(Link link) {
-    totals.numbers(link).stream().forEach(this::add);
+  /** Adds a link's other codes and possibly its own. Returns whether the page may go on. */
+  private boolean add(LinkRow link, boolean addsOwnNumber) {
+    long[] others = link.otherNumbers();
+    if (addsOwnNumber || others.length > 0) {
+      add(link.number());
+    }
+    for (long number : others) {
+      add(number);
+    }
+    return size < pageEnd;
   }
 
   private void add(long number) {

@@ -26,6 +26,6 @@ public interface Ranking {
   /** Returns the ranking for a click store that has the totals of all links. */
   static Ranking exact(LinkClicks totals) {
     return (accessible, filter, from, limit, _, searches) ->
-        new LinkRanking(accessible, totals, System::nanoTime).list(filter, from, limit, searches);
+        new LinkRanking(accessible, totals).list(filter, from, limit, searches);
   }
 }

@@ -31,8 +31,7 @@ public class LinkRankingTest extends RankingContract {
 
   @Override
   protected Ranked page(LinkFilter filter, RankCursor from, int limit) {
-    return (Ranked)
-        new LinkRanking(links, totals, System::nanoTime).list(filter, from, limit, _ -> {});
+    return (Ranked) new LinkRanking(links, totals).list(filter, from, limit, _ -> {});
   }
 
   protected LinkRankingTest newTest() {

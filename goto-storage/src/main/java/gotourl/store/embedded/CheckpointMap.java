@@ -72,14 +72,13 @@ record CheckpointMap(
    * A range of the checkpoint file with its own checksum.
    *
    * @param shard the key index shard that the block holds, {@link #NUMBERS} for a block of the
-   *     number index, {@link #OWNERS} for a block of the {@link OwnerIndex}, or {@link
-   *     #DELETED_ROWS}
-   * @param first the first link number whose entry the block holds, or the first word of the owner
-   *     index
+   *     number index, or {@link #DELETED_ROWS}. The blocks with -2 in the checkpoints of releases
+   *     up to 0.8.0 are skipped.
+   * @param first the first link number whose entry the block holds
    */
   record Block(int shard, long first, int words, long offset, int bytes, int check) {
     static final int NUMBERS = -1;
-    static final int OWNERS = -2;
+
     static final int DELETED_ROWS = -3;
   }
 

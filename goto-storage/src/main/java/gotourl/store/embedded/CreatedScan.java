@@ -3,14 +3,19 @@ package gotourl.store.embedded;
 import gotourl.link.CreatedPage;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
-import gotourl.store.embedded.BlockSummaries.Summary;
+import gotourl.store.embedded.BlockScan.Candidates;
+import gotourl.store.embedded.IndexBlock.Column;
+import gotourl.store.embedded.LinkIndex.Entry;
 import gotourl.store.embedded.ScanLoop.Search;
+import gotourl.store.embedded.index.PackedLongs;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongSupplier;
@@ -18,48 +23,61 @@ import java.util.function.LongSupplier;
 /**
  * Finds one page of links in the order of their creation times.
  *
- * <p>The {@link BlockSummaries} give the newest time that each block can contribute. The scan
- * visits the blocks in that order, and stops at the first one that cannot improve the page. If the
- * times roughly follow the link numbers, in either direction, any page reads only a few blocks. If
- * they are shuffled, it reads the time of every link once, but decodes few links.
+ * <p>The {@link LinkIndex} gives the newest time that each block can contribute. The scan visits
+ * the blocks in that order, and stops at the first one that cannot improve the page. If the times
+ * roughly follow the link numbers, in either direction, any page reads only a few blocks. If they
+ * are shuffled, it compares the time of every link, but decodes few links.
  */
 final class CreatedScan implements Search {
-
-  /** The time after which the search fails. It is enough for tens of millions of shuffled links. */
+  /** The time after which the search fails. It is enough to search tens of millions of texts. */
   static final Duration TIME_LIMIT = Duration.ofSeconds(5);
 
+  /**
+   * The steps that a search takes regardless of the time, which index and scan two million links.
+   * The scanning thread has a low priority, so on a busy machine a single step can exceed the
+   * limit.
+   */
+  static final int MIN_STEPS = 4096;
+
   private final LinkSource source;
-  private final BlockSummaries.Walk walk;
-  private final ListRequest listing;
-  private final FrameFilter frameFilter;
+  private final LinkIndex index;
+  private final Cursor from;
+  private final List<CreatedRange> ranges;
   private final BlockScan blocks;
   private final CreatedPage page;
   private final Deadline deadline;
-
-  private final Queue<Summary> unscanned =
+  private final long end;
+  private final Queue<Entry> unscanned =
       new PriorityQueue<>(
-          Comparator.comparingLong(this::newestMillis)
-              .thenComparingLong(Summary::first)
-              .reversed());
+          Comparator.comparingLong(this::newestMillis).thenComparingLong(Entry::first).reversed());
 
-  CreatedScan(
-      LinkSource source, BlockSummaries summaries, ListRequest listing, LongSupplier nanos) {
+  /** The first number whose block has not been considered yet. */
+  private long unvisited;
+
+  private int steps;
+
+  CreatedScan(LinkSource source, LinkIndex index, ListRequest listing, LongSupplier nanos) {
     this.source = source;
-    this.walk = summaries.walk(source.preselection(listing.filter()));
-    this.listing = listing;
-    this.frameFilter = FrameFilter.of(listing.filter(), source.tags());
+    this.index = index;
+    this.from = listing.from();
+    this.ranges =
+        listing.filter().conditions().stream()
+            .filter(LinkFilter.CreatedBetween.class::isInstance)
+            .map(between -> CreatedRange.of((LinkFilter.CreatedBetween) between))
+            .toList();
     this.blocks = new BlockScan(source, listing.filter());
     this.page = new CreatedPage(listing);
     this.deadline = new Deadline(TIME_LIMIT, nanos);
+    this.end = source.end();
   }
 
   @Override
   public boolean step() {
-    if (isComplete() || deadline.hasPassed()) {
+    if (isComplete() || (++steps > MIN_STEPS && deadline.hasPassed())) {
       return false;
     }
-    if (walk.hasNext()) {
-      walk.step(this::visit);
+    if (unvisited < end) {
+      unvisited = index.visit(unvisited, end, this::visit);
     } else {
       scan(unscanned.remove());
     }
@@ -67,15 +85,15 @@ final class CreatedScan implements Search {
   }
 
   private boolean isComplete() {
-    Summary best = unscanned.peek();
-    return frameFilter.isNever()
-        || (!walk.hasNext()
-            && (best == null || page.end().precedes(newestMillis(best), best.last())));
+    Entry best = unscanned.peek();
+    return unvisited >= end
+        && (best == null || page.end().precedes(newestMillis(best), best.last()));
   }
 
-  private void visit(Summary block) {
+  private void visit(Entry block) {
     long newest = newestMillis(block);
-    if (block.oldestMillis() <= newest && frameFilter.overlaps(block.oldestMillis(), newest)) {
+    if (block.oldestMillis() <= newest
+        && ranges.stream().allMatch(range -> range.overlaps(block.oldestMillis(), newest))) {
       unscanned.add(block);
     }
   }
@@ -83,8 +101,7 @@ final class CreatedScan implements Search {
   /**
    * Returns the latest creation time that a link of this block can have if it follows the cursor.
    */
-  private long newestMillis(Summary block) {
-    Cursor from = listing.from();
+  private long newestMillis(Entry block) {
     if (block.newestMillis() < from.createdMillis()) {
       return block.newestMillis();
     }
@@ -94,36 +111,30 @@ final class CreatedScan implements Search {
         : Math.max(from.createdMillis(), Long.MIN_VALUE + 1) - 1;
   }
 
-  private void scan(Summary block) {
-    FrameFilter filter = filterFor(block, block.last());
-    BitSet candidates = blocks.candidates(block.first(), block.count(), filter);
-    for (int i = candidates.length() - 1; i >= 0; i = candidates.previousSetBit(i - 1)) {
-      long number = block.first() + i;
-      Link link = listing.filter().canPass(number) ? source.link(number, filter) : null;
+  /** Offers the newest links first, so that they do not displace each other. */
+  private void scan(Entry entry) {
+    Candidates found = blocks.candidates(entry.first(), this::retainCovered);
+    PackedLongs created = found.block.column(Column.CREATED_MILLIS);
+    Comparator<Integer> oldestFirst = Comparator.comparingLong(created::get);
+    for (int row : found.rows.stream().boxed().sorted(oldestFirst).toList().reversed()) {
+      if (!page.covers(created.get(row), found.block.number(row))) {
+        return;
+      }
+      Link link = blocks.link(found.block.number(row));
       if (link != null) {
         page.offer(link);
-        filter = filterFor(block, number);
       }
     }
   }
 
-  /**
-   * Limits the filter to the times at which a link of this block would be on the page, if its
-   * number is at most {@code highest}.
-   */
-  private FrameFilter filterFor(Summary block, long highest) {
-    Cursor end = page.end();
-    long from = end.createdMillis() + (highest < end.number() ? 1 : 0);
-    long newest = newestMillis(block);
-    // A limit that excludes nothing would only make the scan read every frame's time.
-    return frameFilter.createdBetween(
-        from > block.oldestMillis() ? from : Long.MIN_VALUE,
-        newest < block.newestMillis() ? newest + 1 : Long.MAX_VALUE);
+  private void retainCovered(IndexBlock block, BitSet rows) {
+    PackedLongs created = block.column(Column.CREATED_MILLIS);
+    BlockCondition.retain(rows, row -> page.covers(created.get(row), block.number(row)));
   }
 
   @Override
   public boolean hasShortSteps() {
-    return blocks.hasPreselection();
+    return blocks.isIndexed();
   }
 
   @Override

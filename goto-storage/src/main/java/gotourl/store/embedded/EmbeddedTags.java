@@ -2,13 +2,11 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Batch;
 import gotourl.journal.SaveLoop;
-import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
 import gotourl.link.TagRules;
 import gotourl.link.TagStore;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -18,19 +16,9 @@ record EmbeddedTags(StoreTables tables, TagRecordWriter recordWriter, SaveLoop s
 
   private static final int MAX_FRAME_BYTES = TagCodec.maxBytes() + RecordCodec.FRAME_OVERHEAD_BYTES;
 
-  private static final LinkFilter LISTED =
-      LinkFilter.of(new LinkFilter.NotInTrash(), new LinkFilter.PrimaryCode());
-
   @Override
   public List<Tag> all() {
     return tables.auxiliary().tags().all();
-  }
-
-  @Override
-  public Optional<List<Tag>> counted(LinkFilter filter) {
-    return filter.equals(LISTED)
-        ? tables.links().summaries().otherCodesByTag().map(tables.auxiliary().tags()::allWithout)
-        : Optional.empty();
   }
 
   @Override

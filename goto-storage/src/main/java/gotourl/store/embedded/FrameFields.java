@@ -3,13 +3,15 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.code.Accents;
+import gotourl.owner.Owner;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * Reads the parts of a {@link LinkFrame} that filters test. Unlike {@link LinkFrameCodec}, it does
- * not allocate, because a search tests millions of frames. Not thread-safe.
+ * Reads the texts and metadata of a {@link LinkFrame}. Unlike {@link LinkFrameCodec}, it does not
+ * allocate, because indexing and searches read millions of frames. Not thread-safe.
  */
 final class FrameFields {
 
@@ -26,26 +28,21 @@ final class FrameFields {
   private int ownerAt;
   private int ownerEnd;
   private int targetAt;
-  private long flags;
+  private long importedVisits;
   private long author;
-  private boolean hasMovedTo;
+
   private boolean isArchived;
 
-  /**
-   * Locates the parts of a frame. Returns false if its fields are malformed.
-   *
-   * @param payloadBytes the size of the payload that the frame was parsed from
-   */
-  boolean read(LinkFrame frame, int payloadBytes) {
-    if (payloadBytes > in.capacity()) {
-      in = ByteBuffer.allocate(2 * payloadBytes);
+  /** Locates the parts of a frame. Returns false if its fields are malformed. */
+  boolean read(LinkFrame frame) {
+    if (frame.restBytes() > in.capacity()) {
+      in = ByteBuffer.allocate(2 * frame.restBytes());
     }
     frame.copyRest(in.clear());
     in.flip();
     codeEnd = 1 + Byte.toUnsignedInt(in.get());
     titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
-    flags = 0;
-    hasMovedTo = false;
+    importedVisits = 0;
     isArchived = false;
     author = LinkFrameCodec.NONE.author();
     in.position(codeEnd);
@@ -70,12 +67,11 @@ final class FrameFields {
       throw new MalformedRecordException("a field is truncated");
     }
     int end = at + (int) length;
-    if (tag == LinkFrameCodec.FLAGS) {
-      flags = Varint.read(in);
+    if (tag == LinkFrameCodec.IMPORTED_VISITS) {
+      importedVisits = Varint.read(in);
     } else if (tag == LinkFrameCodec.AUTHOR) {
       author = Varint.read(in);
-    } else if (tag == LinkFrameCodec.MOVED_TO) {
-      hasMovedTo = true;
+
     } else if (tag == LinkFrameCodec.ARCHIVED) {
       isArchived = length == 1 && in.get() == 1;
     } else if (tag == LinkFrameCodec.TITLE) {
@@ -97,44 +93,34 @@ final class FrameFields {
     in.position(end);
   }
 
-  boolean isTrashed() {
-    return (flags & LinkFrameCodec.TRASHED) != 0;
+  long importedVisits() {
+    return importedVisits;
   }
 
   boolean isArchived() {
     return isArchived;
   }
 
-  /** An older version of Goto makes such a code a separate link by clearing the disabled flag. */
-  boolean isOtherCode() {
-    return hasMovedTo && (flags & LinkFrameCodec.DISABLED) != 0;
-  }
-
   int author() {
     return (int) author;
   }
 
-  /**
-   * Returns whether the link has one of these owners.
-   *
-   * @param sorted the owners' texts in UTF-8, sorted by {@link Arrays#compare(byte[], byte[])}
-   */
-  boolean hasOwner(byte[][] sorted) {
-    int low = 0;
-    int high = sorted.length - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      byte[] owner = sorted[middle];
-      int order = Arrays.compare(owner, 0, owner.length, in.array(), ownerAt, ownerEnd);
-      if (order == 0) {
-        return true;
-      } else if (order < 0) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return false;
+  String title() {
+    return new String(in.array(), titleAt, titleEnd - titleAt, StandardCharsets.UTF_8);
+  }
+
+  /** Hashes the owner with the store's secret seed, so that nobody can choose a collision. */
+  long ownerHash(LinkKeyHash hash) {
+    return ownerHash(hash, in.array(), ownerAt, ownerEnd - ownerAt);
+  }
+
+  static long ownerHash(LinkKeyHash hash, Owner owner) {
+    byte[] text = owner.text().getBytes(StandardCharsets.UTF_8);
+    return ownerHash(hash, text, 0, text.length);
+  }
+
+  private static long ownerHash(LinkKeyHash hash, byte[] text, int from, int count) {
+    return count == 0 ? 0 : hash.of(0, text, from, count);
   }
 
   void forEachTag(IntConsumer numbers) {
@@ -174,20 +160,6 @@ final class FrameFields {
       }
     }
     return false;
-  }
-
-  boolean hasAsciiCode() {
-    for (int i = 1; i < codeEnd; i++) {
-      if (in.get(i) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Returns whether the code starts with this lowercase ASCII text, ignoring case. */
-  boolean codeStartsWith(byte[] text) {
-    return 1 + text.length <= codeEnd && isAt(1, text);
   }
 
   /**

@@ -94,24 +94,6 @@ final class FrameRun {
     }
   }
 
-  /** Removes the frames that may pass the filter from {@code frames}. */
-  void removePassing(FrameFilter filter, BitSet frames) {
-    removeIf(filter, true, frames);
-  }
-
-  /** Removes the frames that cannot pass the filter from {@code frames}. */
-  void retainPassing(FrameFilter filter, BitSet frames) {
-    removeIf(filter, false, frames);
-  }
-
-  private void removeIf(FrameFilter filter, boolean mayPass, BitSet frames) {
-    for (int i = frames.nextSetBit(first); i >= 0; i = frames.nextSetBit(i + 1)) {
-      if (source.mayPass(positions[i], filter) == mayPass) {
-        frames.clear(i);
-      }
-    }
-  }
-
   private long offset(int frame) {
     return frame > last ? bytes.byteSize() : positions[frame] - positions[first];
   }

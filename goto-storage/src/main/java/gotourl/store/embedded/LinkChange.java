@@ -1,13 +1,12 @@
 package gotourl.store.embedded;
 
-import gotourl.owner.Owner;
 import java.util.List;
 
 /** A change that is applied to the {@link StoreTables} after a frame has been saved. */
 sealed interface LinkChange {
 
   /** A link has a new version: its newest frame was at {@code from} and is now at {@code to}. */
-  record Replaced(long hash, long number, long from, long to, Owner owner) implements LinkChange {}
+  record Replaced(long hash, long number, long from, long to) implements LinkChange {}
 
   /**
    * A link was removed: its newest frame was at {@code from}, and its tombstone is at {@code

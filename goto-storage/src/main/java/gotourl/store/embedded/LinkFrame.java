@@ -33,12 +33,6 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
 
   private static final byte[] NOTHING = {};
 
-  /**
-   * An upper bound for the size of the five fields that precede the short code: change time, link
-   * number, version, previous segment and creation time.
-   */
-  private static final int MAX_TIMES_BYTES = 5 * 10;
-
   /** An upper bound for the size of the first two fields: the change time and the link number. */
   private static final int MAX_NUMBER_BYTES = 2 * 10;
 
@@ -66,22 +60,6 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
   static boolean isLink(int kind) {
     int plain = kind & ~RecordCodec.HAS_FIELDS;
     return plain >= RecordCodec.ADD && plain <= RecordCodec.REMOVE;
-  }
-
-  /**
-   * Reads only the link's creation time in Unix milliseconds, from the payload between {@code from}
-   * and {@code to}. The frame must not be a tombstone.
-   */
-  long createdMillis(SegmentHeader segment, int frameKind, ByteBuffer buffer, int from, int to) {
-    load(buffer, from, Math.min(to - from, MAX_TIMES_BYTES));
-    long changed = segment.epochMillis() + Varint.fromZigzag(Varint.read(this));
-    if ((frameKind & ~RecordCodec.HAS_FIELDS) == RecordCodec.ADD) {
-      return changed;
-    }
-    Varint.fromZigzag(Varint.read(this)); // Skip the link number.
-    Varint.read(this); // Skip the version.
-    Varint.read(this); // Skip the previous segment.
-    return segment.epochMillis() + Varint.fromZigzag(Varint.read(this));
   }
 
   /** Reads only the link number of a frame for which {@link #isLink} is true. */
@@ -192,6 +170,11 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
     out.put(bytes, from, end - from);
   }
 
+  /** Returns the number of bytes that {@link #copyRest} copies. */
+  int restBytes() {
+    return end - codeAt + 1;
+  }
+
   long number() {
     return number;
   }
@@ -253,9 +236,9 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
     return TagField.countedIn(bytes, fieldsAt, fieldsBytes);
   }
 
-  /** Checks for imported visits or several codes without decoding the whole link. */
-  boolean hasEarlierVisits() {
-    return hasSeveralCodes() || hasField(tag -> tag == LinkFrameCodec.IMPORTED_VISITS);
+  /** Returns whether this may be the frame of an alias or a previous code. */
+  boolean mayBeOtherCode() {
+    return hasField(tag -> tag == LinkFrameCodec.MOVED_TO);
   }
 
   boolean hasSeveralCodes() {

@@ -244,8 +244,7 @@ final class LinkRecordWriter {
     Link link = held.link();
     long from = held.position();
     long to = put(batch, key.hash(), next, links.segmentNumber(from), keptFields(link, from));
-    LinkChange replaced =
-        new LinkChange.Replaced(key.hash(), link.number(), from, to, next.metadata().owner());
+    LinkChange replaced = new LinkChange.Replaced(key.hash(), link.number(), from, to);
     LinkChange.Recorded settled = visits.resolveDoubt(batch, link, next.settings());
     LinkChange both =
         settled.records().isEmpty() ? replaced : new LinkChange.Several(List.of(replaced, settled));

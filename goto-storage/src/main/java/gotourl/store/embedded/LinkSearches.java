@@ -66,11 +66,11 @@ final class LinkSearches {
   }
 
   Search countSearch(LinkFilter filter, LongSupplier nanos) {
-    return new CountScan(sources.get(), links.summaries(), filter, nanos);
+    return new CountScan(sources.get(), filter, nanos);
   }
 
   Search createdSearch(ListRequest listing, LongSupplier nanos) {
-    return new CreatedScan(sources.get(), links.summaries(), listing, nanos);
+    return new CreatedScan(sources.get(), links.searchIndex(), listing, nanos);
   }
 
   Search historySearch(LinkKey key) {

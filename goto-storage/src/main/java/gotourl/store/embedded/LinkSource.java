@@ -2,44 +2,36 @@ package gotourl.store.embedded;
 
 import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
-import gotourl.link.LinkFilter;
+import gotourl.link.LinkRow;
+import gotourl.owner.Owner;
 import java.lang.foreign.MemorySegment;
-import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view of the store that a scan uses: frame positions by link number, raw frame bytes, and
- * decoded links. One scan thread may use it concurrently with the writer, and may or may not see
- * concurrent changes.
+ * The view of the store that a scan uses: the index, raw frame bytes, and decoded links. One scan
+ * thread may use it concurrently with the writer, and may or may not see concurrent changes.
  */
 interface LinkSource {
-
   /** The position reported for a link number that has no link. No frame begins at offset 0. */
   long NOWHERE = 0;
 
   TagTable tags();
 
+  /** Returns the hash by which the index knows an owner. */
+  long ownerHash(Owner owner);
+
   /** Returns an exclusive upper bound for link numbers. */
   long end();
 
-  /** Returns a preselection for the filter, or null if no index applies to it. */
-  default @Nullable Preselection preselection(LinkFilter filter) {
-    return null;
-  }
+  /** Returns the first number from this one on that may have a link. */
+  long skipUnused(long number);
 
-  /** Returns the links of a range that may have accents, relative to {@code first}. */
-  default BitSet accented(long first, int count) {
-    BitSet all = new BitSet(count);
-    all.set(0, count);
-    return all;
-  }
+  /** Returns the block that starts at this number. It is valid until the next call. */
+  IndexBlock block(long first);
 
-  /**
-   * Looks up the positions of {@code count} consecutive link numbers, starting at {@code first}.
-   *
-   * @param into receives a position or {@link #NOWHERE} for each number, starting at index 0
-   */
-  void positions(long first, int count, long[] into);
+  /** Returns the position of a link's newest frame, or {@link #NOWHERE}. */
+  long position(long number);
 
   /**
    * Returns the unverified bytes from the frame at {@code first} to the end of the frame at {@code
@@ -48,21 +40,14 @@ interface LinkSource {
    */
   @Nullable MemorySegment bytes(long first, long last);
 
-  /**
-   * Returns whether the link at this position may match the filter. The position must be within the
-   * last result of {@link #bytes}. No checksum is verified, so a result of false is reliable only
-   * if the frame is undamaged.
-   */
-  boolean mayPass(long position, FrameFilter filter);
+  /** Returns the link with this number, or null if it is not served. */
+  @Nullable Link link(long number);
 
-  /**
-   * Returns the current link with this number after verifying its checksum, or null if it is not
-   * served or the filter excludes it.
-   */
-  @Nullable Link link(long number, FrameFilter filter);
+  /** Tests the same link as {@link #link} against all conditions, but does not decode it. */
+  Match match(long number, List<FrameCondition> conditions);
 
-  /** Tests the same link as {@link #link}, but does not decode it. */
-  Match match(long number, FrameFilter filter);
+  /** Implements {@link LinkRow#text}. */
+  String text(long number, LinkRow.Text field);
 
   /** Releases the file used by {@link #bytes}. Both methods must be called on the same thread. */
   void close();

@@ -9,7 +9,6 @@ import gotourl.journal.Segments;
 import gotourl.link.Link;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.code.LinkKey;
-import gotourl.owner.Owner;
 import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
@@ -43,7 +42,6 @@ final class LinkTable {
   private final LinkKeyHash hash;
   private final LinkKeyIndex index = new LinkKeyIndex();
   private final NumberIndex numbers = new NumberIndex();
-  private final OwnerIndex owners = new OwnerIndex();
 
   /**
    * The link numbers that a damaged frame may have changed or deleted. These links are not served,
@@ -67,13 +65,14 @@ final class LinkTable {
 
   private final SupersededBytes superseded = new SupersededBytes();
 
-  private final BlockSummaries summaries = new BlockSummaries(numbers, this::byNumber);
+  private final LinkIndex searchIndex = new LinkIndex(numbers, () -> new BlockIndexer(this));
 
   private volatile long nextNumber;
 
   private final Lookup own;
 
   private final FrameReader reader;
+  private final LinkFrame outdated = new LinkFrame();
 
   /**
    * A reusable {@link Lookup} for each thread. Reusing it means that {@link #find} allocates no
@@ -118,7 +117,7 @@ final class LinkTable {
     // the key index. So the number index is written last here, and updated first by every change.
     long end = numbers.end();
     writer.numbers(numbers, end);
-    owners.write(writer);
+
     return end;
   }
 
@@ -143,7 +142,7 @@ final class LinkTable {
     }
     purging.addAll(map.purging());
     raiseNextNumber(map.nextNumber());
-    owners.load(checkpoint);
+
     return new CheckpointLoad(
             checkpoint,
             index,
@@ -191,20 +190,15 @@ final class LinkTable {
     raiseNextNumber(number + 1);
   }
 
-  /** Indexes the owner of a link's newest version. Only the writer may call this. */
-  void setOwner(long number, Owner owner) {
-    owners.put(number, owner);
-  }
-
   void replace(LinkChange.Replaced change) {
     long number = change.number();
     long from = newest(number, change.from());
     numbers.put(number, NumberEntry.of(change.to(), false, olderFrames(number) + 1));
     index.move(change.hash(), from, change.to());
-    owners.put(number, change.owner());
+
     supersede(from);
     inDoubt.remove(number);
-    summaries.changed(number);
+    invalidate(number, from);
   }
 
   void remove(LinkChange.Removed change) {
@@ -212,14 +206,28 @@ final class LinkTable {
     long from = newest(number, change.from());
     numbers.put(number, NumberEntry.of(change.tombstone(), true, olderFrames(number) + 1));
     index.remove(change.hash(), from);
-    owners.put(number, Owner.NONE);
+
     supersede(from);
     // The tombstone is needed only until the link's older frames have been compacted away.
     supersede(change.tombstone());
     inDoubt.remove(number);
-    summaries.changed(number);
+    invalidate(number, from);
     if (change.purges()) {
       purge(number);
+    }
+  }
+
+  /**
+   * Invalidates a changed record in the search index. If it was an alias or a previous code, the
+   * row of its link has its number, and is invalidated too.
+   */
+  private void invalidate(long number, long oldPosition) {
+    searchIndex.changed(number);
+    if (reader.read(oldPosition) && outdated.of(reader).mayBeOtherCode()) {
+      Optional.ofNullable(outdated.linkIfUnderstood(outdated.key(), tags))
+          .flatMap(Link::successor)
+          .map(this::servedFrame)
+          .ifPresent(link -> searchIndex.changed(link.number()));
     }
   }
 
@@ -237,8 +245,8 @@ final class LinkTable {
     return new NumberedLinks(this, numbers, segments);
   }
 
-  BlockSummaries summaries() {
-    return summaries;
+  LinkIndex searchIndex() {
+    return searchIndex;
   }
 
   TagTable tags() {
@@ -359,7 +367,7 @@ final class LinkTable {
     NumberedLinks links = byNumber();
     return inDoubt.stream()
         .sorted()
-        .map(number -> Optional.ofNullable(links.linkEvenInDoubt(number, FrameFilter.ALL)))
+        .map(number -> Optional.ofNullable(links.linkEvenInDoubt(number)))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -489,7 +497,7 @@ final class LinkTable {
    *     concurrently
    */
   LinkSource source(RawFrameReader raw) {
-    return new SearchedLinks(numbers, owners, summaries, byNumber(), raw);
+    return new SearchedLinks(this, numbers, raw);
   }
 
   long size() {

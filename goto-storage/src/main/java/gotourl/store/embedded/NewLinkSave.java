@@ -86,8 +86,6 @@ abstract class NewLinkSave extends StoreSave<Added> {
   protected void publish() {
     super.publish(); // Publish tag names before the links that use them.
     if (position != NOT_ADDED) {
-      // Index the owner first, so that no scan skips a link that is already visible.
-      tables().links().setOwner(number, content.metadata().owner());
       tables().links().add(hash(), number, position);
       tables().similar().add(similar, number);
       tables().similar().addSpelling(key, number);

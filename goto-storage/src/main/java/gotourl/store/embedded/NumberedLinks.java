@@ -25,17 +25,12 @@ final class NumberedLinks {
   private final Segments segments;
   private final FrameReader reader;
   private final LinkFrame frame = new LinkFrame();
-  private final FrameFields fields = new FrameFields();
 
   NumberedLinks(LinkTable table, NumberIndex numbers, Segments segments) {
     this.table = table;
     this.numbers = numbers;
     this.segments = segments;
     this.reader = new FrameReader(segments);
-  }
-
-  TagTable tags() {
-    return table.tags();
   }
 
   /** Returns all links that are being served, sorted by link number. */
@@ -49,80 +44,39 @@ final class NumberedLinks {
         .flatMap(Optional::stream);
   }
 
-  @Nullable Link link(long number) {
-    return link(number, FrameFilter.ALL);
-  }
-
   /**
-   * Returns the link. Returns null if the link does not exist, does not match the filter, or may
-   * have had a change that was lost to journal damage.
+   * Returns the link. Returns null if the link does not exist, or may have had a change that was
+   * lost to journal damage.
    */
-  @Nullable Link link(long number, FrameFilter filter) {
-    // Check isInDoubt before reading the index. If a concurrent edit has cleared that flag, the
-    // index already contains the link's new version.
-    return table.isInDoubt(number) ? null : linkEvenInDoubt(number, filter);
+  @Nullable Link link(long number) {
+    return decode(frame(number));
   }
 
   /**
    * Returns the link, even if it is not being served because a damaged frame may have changed it.
    */
-  @Nullable Link linkEvenInDoubt(long number, FrameFilter filter) {
-    return read(number, filter) == Match.NO
-        ? null
-        : frame.linkIfUnderstood(frame.key(), table.tags());
+  @Nullable Link linkEvenInDoubt(long number) {
+    return decode(read(number));
   }
 
-  /** Tests a link without decoding it. Returns {@link Match#NO} if it is not being served. */
-  Match match(long number, FrameFilter filter) {
-    Match match = table.isInDoubt(number) ? Match.NO : read(number, filter);
-    // Only decoding shows whether a frame requires a newer version of Goto.
-    return match == Match.YES && !table.newer().isEmpty() ? Match.MAYBE : match;
+  private @Nullable Link decode(@Nullable LinkFrame newest) {
+    return newest == null ? null : newest.linkIfUnderstood(newest.key(), table.tags());
   }
 
-  /** Returns the creation time of the link that was read last. */
-  long createdMillis() {
-    return frame.createdMillis();
+  /** Works like {@link #link}, but returns the frame, which is valid until the next call. */
+  @Nullable LinkFrame frame(long number) {
+    // Check isInDoubt before reading the index. If a concurrent edit has cleared that flag, the
+    // index already contains the link's new version.
+    return table.isInDoubt(number) ? null : read(number);
   }
 
-  /** Returns whether the link that was read last is in the trash. */
-  boolean isTrashed() {
-    return fields.read(frame, payloadBytes()) && fields.isTrashed();
-  }
-
-  /** Returns whether the link that was read last is archived. */
-  boolean isArchived() {
-    return fields.read(frame, payloadBytes()) && fields.isArchived();
-  }
-
-  /** Adds the record that was read last to the counts. */
-  void addTo(OtherCodeCounts.Builder counts) {
-    if (fields.read(frame, payloadBytes())) {
-      counts.add(fields);
-    }
-  }
-
-  /** Returns whether the record that was read last may belong to a link with several codes. */
-  boolean mayShareItsLink() {
-    return !fields.read(frame, payloadBytes()) || fields.isOtherCode() || frame.hasSeveralCodes();
-  }
-
-  /** Returns whether a text of the link that was read last may have accents. */
-  boolean mayHaveAccents() {
-    return !fields.read(frame, payloadBytes()) || fields.mayHaveAccents();
-  }
-
-  private int payloadBytes() {
-    return reader.payloadEnd() - reader.payloadAt();
-  }
-
-  /** Reads the link's newest frame into {@link #frame}, and tests it. */
-  private Match read(long number, FrameFilter filter) {
+  private @Nullable LinkFrame read(long number) {
     long entry = numbers.get(number);
     while (NumberEntry.isLink(entry)) {
       long position = NumberEntry.position(entry);
       try {
         if (isFrameOf(number, position)) {
-          return filter.test(frame, fields, payloadBytes());
+          return frame;
         }
       } catch (MalformedRecordException e) {
         LOG.log(Level.DEBUG, "a frame has a valid checksum but is not a valid link", e);
@@ -130,11 +84,11 @@ final class NumberedLinks {
       long now = numbers.get(number);
       if (now == entry) {
         reportUnlessDropped(position);
-        return Match.NO;
+        return null;
       }
       entry = now;
     }
-    return Match.NO;
+    return null;
   }
 
   /** Returns the tombstone with this number, which is valid until the next call, or null. */

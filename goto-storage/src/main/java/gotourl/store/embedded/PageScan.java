@@ -1,22 +1,32 @@
 package gotourl.store.embedded;
 
+import static gotourl.store.embedded.IndexBlock.ROWS;
+
 import gotourl.link.Cursor;
 import gotourl.link.Link;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest;
+import gotourl.store.embedded.BlockScan.Candidates;
+import gotourl.store.embedded.IndexBlock.Column;
 import gotourl.store.embedded.ScanLoop.Search;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Scans blocks of link numbers to find the matching links for one page in number order. */
 final class PageScan implements Search {
+  /**
+   * A page that most links belong on needs no index, unless it meets this many others. Decoding
+   * them takes about a millisecond.
+   */
+  private static final int MAX_REJECTED = 512;
 
   private final LinkSource source;
   private final ListRequest listing;
   private final BlockScan blocks;
-  private final FrameFilter frameFilter;
   private final long end;
   private final List<Link> links = new ArrayList<>();
 
@@ -24,32 +34,34 @@ final class PageScan implements Search {
   private long at;
 
   private int bytes;
+  private int rejected;
+  private boolean isFull;
 
   PageScan(LinkSource source, ListRequest listing) {
     this.source = source;
     this.listing = listing;
-    this.frameFilter = FrameFilter.of(listing.filter(), source.tags());
     this.blocks = new BlockScan(source, listing.filter());
     this.end = source.end();
-    this.at = frameFilter.isNever() ? last() : Math.min(listing.from().number(), end);
+    this.at = Math.min(listing.from().number(), end);
+  }
+
+  boolean usesIndex() {
+    return rejected >= MAX_REJECTED
+        || listing.rows().isPresent()
+        || !listing.filter().matchesMostLinks();
   }
 
   @Override
   public boolean step() {
-    if (isComplete()) {
-      return false;
-    }
-    if (isNewestFirst()) {
-      scanDown();
-    } else {
-      scanUp();
+    if (!isComplete()) {
+      scanBlock();
     }
     return !isComplete();
   }
 
   @Override
   public boolean hasShortSteps() {
-    return blocks.hasPreselection();
+    return blocks.isIndexed();
   }
 
   @Override
@@ -70,57 +82,75 @@ final class PageScan implements Search {
   }
 
   private boolean isComplete() {
-    return isFull() || isAtEnd();
-  }
-
-  private boolean isFull() {
-    return links.size() == listing.limit() || bytes >= listing.maxBytes();
+    return isFull || isAtEnd();
   }
 
   private boolean isAtEnd() {
-    return at == last();
-  }
-
-  private long last() {
-    return isNewestFirst() ? 0 : end;
+    return at == (isNewestFirst() ? 0 : end);
   }
 
   private boolean isNewestFirst() {
     return listing.from().order() == ListRequest.Order.NEWEST;
   }
 
-  private void scanDown() {
-    long first = (at - 1) & -BlockScan.NUMBERS;
-    BitSet candidates = blocks.candidates(first, (int) (at - first), frameFilter);
-    int i = candidates.length();
-    while ((i = candidates.previousSetBit(i - 1)) >= 0) {
-      at = first + i;
-      if (addAndCheckFull(at)) {
+  private void scanBlock() {
+    long first = IndexBlock.firstOf(isNewestFirst() ? at - 1 : at);
+    long from = isNewestFirst() ? first : at;
+    long to = isNewestFirst() ? at : Math.min(first + ROWS, end);
+    BitSet range = new BitSet(ROWS);
+    range.set((int) (from - first), (int) (to - first));
+    at = isNewestFirst() ? from : to;
+    if (source.skipUnused(first) >= to) {
+      return;
+    }
+    if (usesIndex()) {
+      Candidates found = blocks.candidates(first, (_, rows) -> rows.and(range));
+      forEach(
+          first,
+          found.rows,
+          listing.rows().map(visitor -> visiting(found, visitor)).orElse(row -> add(first + row)));
+    } else {
+      forEach(first, range, row -> add(first + row) && !usesIndex());
+    }
+  }
+
+  /** Passes rows to an action in the order of the page, and stops after it returns false. */
+  private void forEach(long first, BitSet rows, IntPredicate action) {
+    boolean isDown = isNewestFirst();
+    int row = isDown ? rows.length() - 1 : rows.nextSetBit(0);
+    for (; row >= 0; row = isDown ? rows.previousSetBit(row - 1) : rows.nextSetBit(row + 1)) {
+      if (!action.test(row)) {
+        at = first + row + (isDown ? 0 : 1);
         return;
       }
     }
-    at = first;
   }
 
-  private void scanUp() {
-    long first = at;
-    long next = Math.min((first & -BlockScan.NUMBERS) + BlockScan.NUMBERS, end);
-    BitSet candidates = blocks.candidates(first, (int) (next - first), frameFilter);
-    for (int i = candidates.nextSetBit(0); i >= 0; i = candidates.nextSetBit(i + 1)) {
-      at = first + i + 1;
-      if (addAndCheckFull(first + i)) {
-        return;
-      }
+  private IntPredicate visiting(Candidates found, LinkRow.Visitor visitor) {
+    IndexedRow indexed = new IndexedRow(found.block, source);
+    BitSet decoded = found.block.rows(Column.LACKS_A_CODE);
+    if (!visitor.takesOtherCodes()) {
+      decoded.or(found.block.rows(Column.IS_OTHER_CODE));
     }
-    at = next;
+    return row -> {
+      if (decoded.get(row)) {
+        return add(found.block.number(row));
+      }
+      isFull = found.passes(row) && !visitor.visit(indexed.at(row));
+      return !isFull;
+    };
   }
 
-  private boolean addAndCheckFull(long number) {
-    Link link = listing.filter().canPass(number) ? source.link(number, frameFilter) : null;
-    if (link != null && listing.filter().passes(link)) {
+  /** Adds a link if it passes the filter, and returns whether the page has room for another. */
+  private boolean add(long number) {
+    Link link = blocks.link(number);
+    if (link != null) {
       links.add(link);
       bytes += link.footprint();
+      isFull = links.size() == listing.limit() || bytes >= listing.maxBytes();
+    } else if (source.position(number) != LinkSource.NOWHERE) {
+      rejected++;
     }
-    return isFull();
+    return !isFull;
   }
 }

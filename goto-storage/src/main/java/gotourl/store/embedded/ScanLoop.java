@@ -60,16 +60,11 @@ final class ScanLoop {
   static final long MAX_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /**
-   * The maximum number of blocks scanned on the caller's thread for an unfiltered page. One or two
-   * blocks fill a page unless nearly all their links were deleted, and empty blocks are cheap.
+   * The maximum number of blocks scanned on the caller's thread for a page that needs no index. One
+   * or two blocks fill a page unless nearly all their links were deleted, and empty blocks are
+   * cheap.
    */
   static final int MAX_BLOCKS_AT_ONCE = 64;
-
-  /**
-   * Like {@link #MAX_BLOCKS_AT_ONCE}, but for filters that must read each link. Scanning this many
-   * blocks takes 1 to 2 ms, and fills a page unless thousands of consecutive links do not match.
-   */
-  static final int MAX_BLOCKS_READ_AT_ONCE = 4;
 
   /** The retry delay for rejected clients. At least one time slice has ended by then. */
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -140,16 +135,11 @@ final class ScanLoop {
       return PendingPage.of(closed());
     }
     PageScan scan = new PageScan(sources.get(), listing);
-    if (listing.filter().matchesMostLinks()) {
-      int maxBlocks = listing.filter().isEmpty() ? MAX_BLOCKS_AT_ONCE : MAX_BLOCKS_READ_AT_ONCE;
-      int blocks = 1;
-      while (scan.step()) {
-        if (++blocks > maxBlocks) {
-          return enqueue(scan);
-        }
+    for (int blocks = 0; blocks < MAX_BLOCKS_AT_ONCE && !scan.usesIndex(); blocks++) {
+      if (!scan.step()) {
+        // If the store was closed during the scan, the page may be missing links.
+        return PendingPage.of(closing ? closed() : scan.page());
       }
-      // If the store was closed during the scan, the page may be missing links.
-      return PendingPage.of(closing ? closed() : scan.page());
     }
     return enqueue(scan);
   }

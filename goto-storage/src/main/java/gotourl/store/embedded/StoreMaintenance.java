@@ -70,7 +70,7 @@ public final class StoreMaintenance {
     compactor.sweep().enable();
   }
 
-  /** Builds indexes and summaries only when they are read, which most commands never do. */
+  /** Builds indexes only when they are read, which most commands never do. */
   public void stopFillingCaches() {
     fillsCaches = false;
   }
@@ -78,7 +78,7 @@ public final class StoreMaintenance {
   private void fillCaches() {
     if (fillsCaches) {
       indexing.perform();
-      links.summaries().warmUp();
+      links.searchIndex().warmUp();
     }
   }
 

@@ -105,11 +105,11 @@ final class TableRecovery {
   }
 
   /**
-   * Indexes the owner and whether the link is crawlable. The state from a checkpoint may be
-   * outdated, but all later frames are replayed, and the last one wins.
+   * Indexes whether the link is crawlable. The state from a checkpoint may be outdated, but all
+   * later frames are replayed, and the last one wins.
    */
   private void indexFields(LinkFrame frame, LinkFrameCodec fields) {
-    links.setOwner(frame.number(), fields.metadata().owner());
+
     boolean isCrawlable = fields.settings().crawlable();
     // A newly added link has no earlier crawlable state that needs to be cleared.
     if (isCrawlable || !frame.isAdd()) {

@@ -172,6 +172,11 @@ final class TagTable {
     return Optional.ofNullable(byName.get(name));
   }
 
+  /** Returns the numbers of those tags that exist. */
+  Set<Integer> numbers(Set<TagName> names) {
+    return names.stream().flatMap(name -> number(name).stream()).collect(Collectors.toSet());
+  }
+
   Set<Integer> numbers(Predicate<TagName> isWanted) {
     Set<Integer> numbers = new HashSet<>();
     byName.forEach((name, number) -> {
@@ -194,16 +199,8 @@ final class TagTable {
 
   /** Returns all tags, sorted by name. */
   List<Tag> all() {
-    return allWithout(Map.of());
-  }
-
-  /** Works like {@link #all}, but subtracts these counts, which are given by tag number. */
-  List<Tag> allWithout(Map<Integer, Long> links) {
-    return byNumber.entrySet().stream()
-        .map(each ->
-            new Tag(
-                each.getValue().name,
-                Math.max(0, each.getValue().links - links.getOrDefault(each.getKey(), 0L))))
+    return byNumber.values().stream()
+        .map(tag -> new Tag(tag.name, tag.links))
         .sorted(Comparator.comparing(Tag::name, TagName.ORDER))
         .toList();
   }

@@ -1,6 +1,5 @@
 package gotourl.store.embedded;
 
-import gotourl.link.LinkFilter;
 import gotourl.link.SearchTerm;
 import gotourl.link.TextFilter;
 import java.util.Arrays;
@@ -17,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * the frames that are left. The words are reordered by how many frames they have just excluded, so
  * a common word next to a rare one costs almost nothing.
  *
- * <p>The block summaries know which frames may have accents. Only those are also searched with
- * their accents removed, so other links cost nothing extra. Not thread-safe.
+ * <p>The index knows which frames may have accents. Only those are also searched with their accents
+ * removed, so other links cost nothing extra. Not thread-safe.
  */
 final class TextSieve {
 
@@ -46,15 +45,17 @@ final class TextSieve {
     if (!start.code().isEmpty()) {
       return terms(List.of(SearchTerm.of(start.code())), false, tags);
     }
-    FrameFilter ofDomain =
-        FrameFilter.of(LinkFilter.of(new LinkFilter.OfDomain(start.domain())), tags);
+    BlockCondition ofDomain =
+        BlockCondition.has(IndexBlock.Column.DOMAIN, domain -> domain == start.domain());
     return new Term[] {new Term(null, null, ofDomain)};
   }
 
   /** Returns a sieve for a lowercase ASCII text that a matching frame contains literally. */
   static TextSieve ofLiteral(String text) {
     return new TextSieve(
-        new Term[] {new Term(TextPatterns.of(new TextSearch(text)), null, FrameFilter.NONE)});
+        new Term[] {
+          new Term(TextPatterns.of(new TextSearch(text)), null, (_, rows, _) -> rows.clear())
+        });
   }
 
   /** Returns the longest term first, because it is likely to be the rarest. */
@@ -65,8 +66,18 @@ final class TextSieve {
             new Term(
                 TextPatterns.of(term, coversOtherCodes),
                 term.unaccented(),
-                FrameFilter.ofAnyTag(tags.numbers(term::isIn))))
+                BlockCondition.hasTags(tags.numbers(term::isIn), 1)))
         .toArray(Term[]::new);
+  }
+
+  /** Prepares to search the frames of these rows. */
+  void startBlock(IndexBlock block, BitSet rows) {
+    for (Term[] terms : alternatives) {
+      for (Term term : terms) {
+        copy(rows, term.taggedRows);
+        term.tagged.narrow(block, term.taggedRows, new BitSet(0));
+      }
+    }
   }
 
   /** Removes the frames that cannot match from {@code frames}. */
@@ -96,7 +107,9 @@ final class TextSieve {
     private final @Nullable String unaccented;
 
     /** Accepts the links that match by the name of a tag or domain, which frames do not store. */
-    private final FrameFilter tagged;
+    private final BlockCondition tagged;
+
+    private final BitSet taggedRows = new BitSet();
 
     private final BitSet containing = new BitSet();
     private final BitSet missing = new BitSet();
@@ -107,7 +120,7 @@ final class TextSieve {
     /** Whether the required pattern has matched too many frames to be worth searching for first. */
     private boolean isNeededCommon;
 
-    Term(@Nullable TextPatterns patterns, @Nullable String unaccented, FrameFilter tagged) {
+    Term(@Nullable TextPatterns patterns, @Nullable String unaccented, BlockCondition tagged) {
       this.unaccented = unaccented;
       this.patterns = patterns;
       this.tagged = tagged;
@@ -122,11 +135,9 @@ final class TextSieve {
       }
       copy(frames, missing);
       missing.andNot(containing);
+      missing.andNot(taggedRows);
       if (unaccented != null) {
         run.removeContainingUnaccented(unaccented, missing);
-      }
-      if (!tagged.isNever()) {
-        run.removePassing(tagged, missing);
       }
       frames.andNot(missing);
       matchRate = (double) frames.cardinality() / offered;

@@ -32,8 +32,7 @@
  * reason and reads the whole journal. It also does so at every start while the journal has damage,
  * because no checkpoint is written then. Later damage to a sealed segment is detected when the link
  * is read, during preloading, or by {@code goto verify}. A memory-mapped index file would open
- * instantly, but a flipped bit in it could hide a link. Releases that do not know owners cannot
- * index them, so their checkpoints are ignored.
+ * instantly, but a flipped bit in it could hide a link.
  *
  * <p><b>Compaction.</b> Live frames are not moved to the active segment, where they would compete
  * with new links for the sync. While both the old files and the new one are readable, a history is
@@ -41,13 +40,14 @@
  * run. A tombstone is dropped once the index counts no older frames of its link. That count may be
  * too high. It must never be too low, because the link would then reappear.
  *
- * <p><b>Search.</b> A search scans raw frames in the order of link numbers, because a trigram index
- * would take more memory than everything else combined. {@code TextFilter} alone defines what
- * matches, and the byte patterns that rule links out are derived from its normalization. Most other
- * conditions are tested on the frame, so a count rarely decodes a link. Edited links are scattered,
- * and are read individually until the next compaction. Block summaries are not stored, so a large
- * store rebuilds them in the background after a start. Until then, a search by owner summarizes
- * only its own candidates.
+ * <p><b>Search.</b> Lists, counts, rankings and selections all find their links with {@code
+ * BlockScan}. {@code LinkFilter} alone defines what matches, and {@code LinkIndex} has the columns
+ * that decide most of its conditions. Columns take less memory than a set of numbers for each tag
+ * and owner, and also give a link's tags and visits to a ranking. They are not stored, so a large
+ * store rebuilds them in the background after a start. A text is searched for in raw frames,
+ * because a trigram index would take more memory than everything else combined. The byte patterns
+ * that rule links out are derived from the normalization of {@code TextFilter}. Edited links are
+ * scattered, and are read individually until the next compaction.
  *
  * <p><b>Reuse.</b> The save loop decides whether an identical link exists, so that only one of many
  * identical requests creates a link. An idempotency key is stored in the link's own frame, so the

@@ -186,6 +186,6 @@ class CheckpointRaceTest {
     assertThat(store.size()).as(as).isEqualTo(links);
     TagCounts.assertExact(store, SimStore.links(store));
     CrawlableIndexCheck.assertExact(store, SimStore.links(store));
-    OwnerIndexCheck.assertExact(store);
+    LinkIndexCheck.assertExact(store);
   }
 }

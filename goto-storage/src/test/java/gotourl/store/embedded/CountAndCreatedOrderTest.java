@@ -9,7 +9,6 @@ import gotourl.link.Domains;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkFilter.CreatedBetween;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Total;
@@ -26,10 +25,8 @@ import gotourl.support.RandomLinks;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
@@ -44,8 +41,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CountAndCreatedOrderTest {
 
   private static final int BLOCKS = 6;
-  private static final int LINKS = BLOCKS * BlockScan.NUMBERS - 100;
+  private static final int LINKS = BLOCKS * IndexBlock.ROWS - 100;
   private static final LinkFilter UNTRASHED = LinkFilter.of(new LinkFilter.NotInTrash());
+
+  /** A filter that the index cannot decide. */
+  private static final LinkFilter EVERY_CODE = LinkFilter.of(new LinkFilter.WithCode(_ -> true));
+
   private static final ListRequest FIRST_PAGE = ListRequest.first(Order.CREATED, 10);
 
   private final Random random = new Random(Seed.next("CountAndCreatedOrderTest"));
@@ -88,7 +89,7 @@ class CountAndCreatedOrderTest {
 
   /**
    * A search runs in steps, and each step reads at most one block of links. One extra step consults
-   * the cached summaries of the blocks. A page that reads at most two blocks therefore takes at
+   * the index's entries for the blocks. A page that reads at most two blocks therefore takes at
    * most three steps.
    */
   @ParameterizedTest
@@ -96,7 +97,6 @@ class CountAndCreatedOrderTest {
   void everyPageReadsAtMostTwoBlocksIfTheTimesAreInOrder(String dates) {
     fill(times(dates));
     assertThat(steps(store.searches().countSearch(UNTRASHED, () -> 0))).isEqualTo(BLOCKS);
-    assertThat(steps(store.searches().countSearch(UNTRASHED, () -> 0))).isEqualTo(1);
 
     Cursor from = Cursor.start(Order.CREATED);
     for (int page = 0; page < LINKS / 500; page++) {
@@ -104,60 +104,6 @@ class CountAndCreatedOrderTest {
           store.searches().createdSearch(new ListRequest(from, 500, LinkFilter.ALL), () -> 0);
       assertThat(steps(search)).isLessThanOrEqualTo(3);
       from = ((LinkStore.Page) search.page()).next().orElseThrow();
-    }
-  }
-
-  /**
-   * "Other codes" are a link's aliases and previous codes. Each search runs twice. The first run
-   * reads every link, and caches a summary of each block of links. The second run uses those
-   * summaries to skip links, and must give the same result.
-   */
-  @Test
-  void otherCodesAreFoundBeforeAndAfterTheirBlocksAreSummarized() {
-    fill(times("ascending"));
-    for (int i : new int[] {0, 15, 16, BlockScan.NUMBERS - 1, 3 * BlockScan.NUMBERS + 500}) {
-      var _ = store.move(key("k" + i), LinkStore.ANY_VERSION, key("m" + i), some.content(), true);
-      saveAll();
-      List<Link> links = SimStore.links(store);
-      for (int round = 0; round < 2; round++) {
-        for (LinkFilter filter :
-            List.of(LinkFilter.OTHER_CODES, LinkFilter.of(new LinkFilter.WithSeveralCodes()))) {
-          assertThat(scan(filter))
-              .isNotEmpty()
-              .containsExactlyInAnyOrderElementsOf(links.stream().filter(filter::passes).toList());
-        }
-        assertThat(finish(store.searches().countSearch(LinkFilter.PRIMARY_CODES, () -> 0)).total())
-            .contains(new Total(LINKS, true));
-      }
-    }
-  }
-
-  @Test
-  void otherCodesAreCountedWithoutReadingThem() {
-    fill(times("ascending"));
-    for (int i = 0; i < LINKS; i += 50) {
-      var _ = store.move(key("k" + i), LinkStore.ANY_VERSION, key("m" + i), some.content(), true);
-      saveAll();
-    }
-    List<Link> links = SimStore.links(store);
-    LinkFilter listed = UNTRASHED.and(LinkFilter.PRIMARY_CODES);
-    LinkFilter others = UNTRASHED.and(LinkFilter.OTHER_CODES);
-    List<LinkFilter> filters =
-        new ArrayList<>(List.of(others, others.and(LinkFilter.of(new LinkFilter.Archived(false)))));
-
-    assertThat(store.tags().counted(listed).orElseThrow())
-        .isNotEmpty()
-        .allSatisfy(tag -> {
-          LinkFilter tagged = LinkFilter.of(new LinkFilter.Tagged(Set.of(tag.name()), false));
-          assertThat(tag.links())
-              .isEqualTo(links.stream().filter(listed.and(tagged)::passes).count());
-          filters.add(others.and(tagged));
-        });
-    for (LinkFilter filter : filters) {
-      Search count = store.searches().countSearch(filter, () -> 0);
-      assertThat(steps(count)).isEqualTo(1);
-      assertThat(((LinkStore.Page) count.page()).total())
-          .contains(new Total(links.stream().filter(filter::passes).count(), true));
     }
   }
 
@@ -170,7 +116,7 @@ class CountAndCreatedOrderTest {
     saveAll();
     var _ =
         store.move(key(shop, "flyer"), LinkStore.ANY_VERSION, key("menu"), some.content(), true);
-    for (int i = 0; i < 2 * BlockScan.MIN_FRAMES; i++) {
+    for (int i = 0; i < 2 * FrameSearch.MIN_FRAMES; i++) {
       add("k" + i, i);
     }
     saveAll();
@@ -196,29 +142,42 @@ class CountAndCreatedOrderTest {
   }
 
   @Test
-  void atTheTimeLimitACountIsALowerBound() {
-    int links = 20 * BlockScan.NUMBERS;
+  void atTheTimeLimitACountThatReadsEveryLinkIsALowerBound() {
+    int links = 20 * IndexBlock.ROWS;
     fill(links, i -> i);
-    Total total = countWithSlowSteps(createdBefore(links));
+    Total total = countWithSlowSteps(EVERY_CODE);
     assertThat(total.isExact()).isFalse();
     assertThat(total.links()).isBetween(1L, links - 1L);
+    assertThat(countWithSlowSteps(UNTRASHED).isExact()).isTrue();
   }
 
   @Test
   void aFewThousandLinksAreCountedExactlyHoweverBusyTheMachineIs() {
     fill(times("ascending"));
-    assertThat(countWithSlowSteps(createdBefore(LINKS))).isEqualTo(new Total(LINKS, true));
-    assertThat(countWithSlowSteps(UNTRASHED).isExact()).isTrue();
+    assertThat(countWithSlowSteps(EVERY_CODE)).isEqualTo(new Total(LINKS, true));
   }
 
   @Test
-  void atTheTimeLimitAPageFailsUntilEnoughIsCached() {
-    fill(times("ascending"));
-    for (int attempt = 0; attempt < 2; attempt++) {
-      Search search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
-      steps(search);
-      assertThat(((Unlisted) search.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
+  void thousandsOfLinksAreSortedHoweverBusyTheMachineIs() {
+    fill(times("shuffled"));
+
+    assertThat(finish(store.searches().createdSearch(FIRST_PAGE, ticking(10_000))).links())
+        .hasSize(10);
+  }
+
+  @Test
+  @Tag("slow")
+  void atTheTimeLimitAPageOfMillionsFailsUntilEnoughIsIndexed() {
+    for (long i = 0; i < 20; i++) {
+      var _ = store.claim(LinkStore.NUMBERS, i << 18, 1);
+      store.saveOnce();
+      add("k" + i, 0);
+      store.saveOnce();
     }
+
+    Search search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
+    assertThat(steps(search)).isGreaterThan(CreatedScan.MIN_STEPS);
+    assertThat(((Unlisted) search.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
 
     Search retry = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
     steps(retry);
@@ -228,7 +187,7 @@ class CountAndCreatedOrderTest {
   @Test
   void aCancelledCountStops() {
     fill(times("ascending"));
-    PendingPage count = store.list(ListRequest.count(UNTRASHED));
+    PendingPage count = store.list(ListRequest.count(EVERY_CODE));
     store.searches().loop().scanOnce();
     count.cancel(false);
     store.searches().loop().scanOnce();
@@ -258,10 +217,6 @@ class CountAndCreatedOrderTest {
     Search count = store.searches().countSearch(filter, ticking(2_000));
     steps(count);
     return ((LinkStore.Page) count.page()).total().orElseThrow();
-  }
-
-  private static LinkFilter createdBefore(long millis) {
-    return LinkFilter.of(new CreatedBetween(Instant.EPOCH, Instant.ofEpochMilli(millis)));
   }
 
   private IntUnaryOperator times(String dates) {
@@ -296,7 +251,7 @@ class CountAndCreatedOrderTest {
 
   /**
    * Adds, deletes or trashes one link. It makes only one change, so that each kind of change has to
-   * invalidate the cached block summary by itself.
+   * invalidate the cached block by itself.
    */
   private void change(String newCode) {
     String code = "k" + random.nextInt(LINKS);

@@ -429,7 +429,7 @@ final class CrashOracle {
     }
     TagCounts.assertExact(store, SimStore.links(store));
     CrawlableIndexCheck.assertExact(store, SimStore.links(store));
-    OwnerIndexCheck.assertExact(store);
+    LinkIndexCheck.assertExact(store);
     for (StoredCredential kept : store.credentials().all()) {
       String name = kept.credential().name();
       found.put(name, new State(LinkContent.to(name), 1));

@@ -1,8 +1,9 @@
 package gotourl.store.embedded;
 
 import gotourl.journal.Position;
-import gotourl.link.Lineage;
 import gotourl.link.Link;
+import gotourl.link.LinkRow;
+import gotourl.owner.Owner;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,7 @@ public final class FrameSource implements LinkSource {
   private final List<MemorySegment> segments = new ArrayList<>();
   private final Map<Long, Long> positions = new HashMap<>();
   private final Map<Long, Integer> frameBytes = new HashMap<>();
-  private final Map<Long, Link> written = new HashMap<>();
+
   public final TreeMap<Long, Link> links = new TreeMap<>();
   private int used = SEGMENT_BYTES;
 
@@ -61,7 +62,7 @@ public final class FrameSource implements LinkSource {
     long position = Position.of(segments.size() - 1, used);
     positions.put(link.number(), position);
     frameBytes.put(position, frame.length);
-    written.put(position, link);
+
     links.put(link.number(), link);
     used += frame.length;
   }
@@ -94,10 +95,30 @@ public final class FrameSource implements LinkSource {
   }
 
   @Override
-  public void positions(long first, int count, long[] into) {
-    for (int i = 0; i < count; i++) {
-      into[i] = positions.getOrDefault(first + i, NOWHERE);
+  public long ownerHash(Owner owner) {
+    return owner.hashCode();
+  }
+
+  @Override
+  public long skipUnused(long number) {
+    return number;
+  }
+
+  @Override
+  public IndexBlock block(long first) {
+    IndexBlock.Builder block = new IndexBlock.Builder();
+    block.reset();
+    for (Link link : links.subMap(first, first + IndexBlock.ROWS).values()) {
+      block.addRow((int) (link.number() - first), link.created().toEpochMilli(), 0);
+      block.set(IndexBlock.Column.IS_TRASHED, link.settings().trashed());
+      block.set(IndexBlock.Column.MAY_HAVE_ACCENTS, true);
     }
+    return new IndexBlock(first, block.build());
+  }
+
+  @Override
+  public long position(long number) {
+    return positions.getOrDefault(number, NOWHERE);
   }
 
   @Override
@@ -113,19 +134,12 @@ public final class FrameSource implements LinkSource {
   }
 
   @Override
-  public boolean mayPass(long position, FrameFilter filter) {
-    Link link = written.get(position);
-    return link == null || filter.mayPass(kind(link), link.created().toEpochMilli());
-  }
-
-  private static int kind(Link link) {
-    return LinkFrameCodec.of(link.content(), Lineage.NONE, LinkFrameCodec.NO_BYTES).isEmpty()
-        ? RecordCodec.ADD
-        : RecordCodec.ADD | RecordCodec.HAS_FIELDS;
+  public String text(long number, LinkRow.Text field) {
+    throw new UnsupportedOperationException("no test visits the rows of this source");
   }
 
   @Override
-  public Match match(long number, FrameFilter filter) {
+  public Match match(long number, List<FrameCondition> conditions) {
     return links.containsKey(number) ? Match.MAYBE : Match.NO;
   }
 
@@ -135,13 +149,8 @@ public final class FrameSource implements LinkSource {
   }
 
   @Override
-  public @Nullable Link link(long number, FrameFilter filter) {
+  public @Nullable Link link(long number) {
     Link link = links.get(number);
-    if (link != null && !filter.mayPass(kind(link), link.created().toEpochMilli())) {
-      // Like the real source, skip a link without decoding it if its kind or creation time already
-      // rules it out.
-      return null;
-    }
     decoded++;
     return link;
   }

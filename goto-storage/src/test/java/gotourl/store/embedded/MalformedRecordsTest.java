@@ -93,7 +93,7 @@ class MalformedRecordsTest {
             .of(SEGMENT, RecordCodec.ADD | RecordCodec.HAS_FIELDS, bytes("00 00 0161" + hex));
     FrameFields fields = new FrameFields();
 
-    assertThat(fields.read(frame, 100)).isTrue();
+    assertThat(fields.read(frame)).isTrue();
     assertThat(fields.isArchived()).isEqualTo(frame.fields().metadata().archived());
   }
 

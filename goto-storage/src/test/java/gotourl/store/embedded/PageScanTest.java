@@ -91,7 +91,7 @@ class PageScanTest {
    * block to justify a bulk read.
    */
   private static int tooFewToSearch(FrameSource source) {
-    return BlockScan.MIN_FRAMES * source.segments();
+    return FrameSearch.MIN_FRAMES * source.segments();
   }
 
   /**
@@ -121,19 +121,19 @@ class PageScanTest {
   void aBlockOfLongLinksIsSearchedInSeveralChunks() throws Exception {
     SimDisk disk = new SimDisk(1);
     EmbeddedStore written = SimStore.open(disk);
-    for (int number = 0; number < BlockScan.NUMBERS; number++) {
+    for (int number = 0; number < IndexBlock.ROWS; number++) {
       written.add(key("k" + number), "http://t/" + "x".repeat(700) + "/" + number % 2);
       written.saveOnce();
     }
     written.close();
     try (EmbeddedStore store = SimStore.open(disk)) {
       long apart =
-          NumberEntry.position(store.tables().links().entry(BlockScan.NUMBERS - 1L))
+          NumberEntry.position(store.tables().links().entry(IndexBlock.ROWS - 1L))
               - NumberEntry.position(store.tables().links().entry(0));
       assertThat(apart).isBetween(2L * RawFrameReader.MAX_BYTES, 4L * RawFrameReader.MAX_BYTES);
       for (Order order : List.of(Order.NEWEST, Order.OLDEST)) {
-        assertThat(all(store, order, text("/t/x"))).hasSize(BlockScan.NUMBERS);
-        assertThat(all(store, order, text("x/1"))).hasSize(BlockScan.NUMBERS / 2);
+        assertThat(all(store, order, text("/t/x"))).hasSize(IndexBlock.ROWS);
+        assertThat(all(store, order, text("x/1"))).hasSize(IndexBlock.ROWS / 2);
       }
     }
   }
@@ -160,7 +160,7 @@ class PageScanTest {
   @Test
   void isolatedFramesAreDecodedWithoutAByteScan() {
     FrameSource source = new FrameSource(random);
-    for (int number = 0; number < BlockScan.MIN_FRAMES - 1; number++) {
+    for (int number = 0; number < FrameSearch.MIN_FRAMES - 1; number++) {
       source.put(link(number, 1, "http://t/" + number));
     }
     source.meanwhile =

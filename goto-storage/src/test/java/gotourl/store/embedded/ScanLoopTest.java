@@ -16,14 +16,12 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.TextFilter;
 import gotourl.store.embedded.ScanLoop.Search;
-import java.lang.foreign.MemorySegment;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ScanLoopTest {
@@ -31,7 +29,7 @@ class ScanLoopTest {
   /**
    * The number of links. Each call to scanOnce() scans one block, so a full scan takes four calls.
    */
-  private static final int LINKS = 4 * BlockScan.NUMBERS;
+  private static final int LINKS = 4 * IndexBlock.ROWS;
 
   private final AtomicLong nanos = new AtomicLong(-5);
   private final FrameSource source = new FrameSource(new Random(1));
@@ -55,7 +53,7 @@ class ScanLoopTest {
     for (long number = 1; number < LINKS; number++) {
       source.remove(number);
     }
-    long far = (ScanLoop.MAX_BLOCKS_AT_ONCE + 1L) * BlockScan.NUMBERS;
+    long far = (ScanLoop.MAX_BLOCKS_AT_ONCE + 1L) * IndexBlock.ROWS;
     source.put(new Link(far, 1, key("far"), "http://t/", Instant.EPOCH, Instant.EPOCH));
     PendingPage page = loop.submit(ListRequest.first(Order.NEWEST, 10));
     assertThat(page.isDone()).isFalse();
@@ -134,7 +132,7 @@ class ScanLoopTest {
     loop.scanOnce();
     Page found = (Page) page.resultNow();
     assertThat(found.links()).isNotEmpty();
-    assertThat(found.next().orElseThrow().number()).isEqualTo(2L * BlockScan.NUMBERS);
+    assertThat(found.next().orElseThrow().number()).isEqualTo(2L * IndexBlock.ROWS);
     assertThat(other.isDone()).isFalse();
   }
 
@@ -252,7 +250,12 @@ class ScanLoopTest {
   /** A bug or an unreadable file fails only the search that runs into it. */
   @Test
   void aSearchThatFailsDoesNotEndTheOthers() {
-    LinkSource broken = new UnreadableSource();
+    FrameSource broken = new FrameSource(new Random(1));
+    source.links.values().forEach(broken::put);
+    broken.meanwhile =
+        () -> {
+          throw new InternalError("a fault occurred in an unsafe memory access operation");
+        };
     ScanLoop failing = new ScanLoop(() -> broken, nanos::get);
     PendingPage first = failing.submit(filtered("x"));
     PendingPage second = failing.submit(filtered("x"));
@@ -315,46 +318,5 @@ class ScanLoopTest {
     public void close() {
       isOpen = false;
     }
-  }
-
-  private static final class UnreadableSource implements LinkSource {
-
-    @Override
-    public TagTable tags() {
-      return new TagTable();
-    }
-
-    @Override
-    public long end() {
-      return 10;
-    }
-
-    @Override
-    public void positions(long first, int count, long[] into) {
-      throw new InternalError("a fault occurred in an unsafe memory access operation");
-    }
-
-    @Override
-    public @Nullable MemorySegment bytes(long first, long last) {
-      return null;
-    }
-
-    @Override
-    public boolean mayPass(long position, FrameFilter filter) {
-      return true;
-    }
-
-    @Override
-    public @Nullable Link link(long number, FrameFilter filter) {
-      return null;
-    }
-
-    @Override
-    public Match match(long number, FrameFilter filter) {
-      return Match.NO;
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ScanRaceTest {
 
   private static final int SEGMENT_BYTES = 1 << 13;
-  private static final int LINKS = 3 * BlockScan.NUMBERS;
+  private static final int LINKS = 3 * IndexBlock.ROWS;
 
   private final Random random = new Random(Seed.next("ScanRaceTest"));
   private final SimStore.TestClock clock = new SimStore.TestClock();

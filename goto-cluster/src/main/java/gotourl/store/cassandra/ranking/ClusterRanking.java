@@ -30,6 +30,8 @@ import java.util.function.LongSupplier;
  * continue a list.
  */
 public final class ClusterRanking implements Ranking {
+  /** The time after which a partial page is returned. */
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
 
   /** How long an order is reused, so that paging and polling do not count all links again. */
   static final Duration CACHE_TTL = Duration.ofSeconds(5);
@@ -77,7 +79,7 @@ public final class ClusterRanking implements Ranking {
         new MatchingLinks(totals, filter.and(accessible.restrictions()), searches);
     try {
       RankedLinks ranked = cachedOrder(matching, from.measure(), budget);
-      long deadline = nanos.getAsLong() + LinkRanking.TIME_LIMIT.toNanos();
+      long deadline = nanos.getAsLong() + TIME_LIMIT.toNanos();
       return new RankedPageBuilder(
               matching, ranked, from, limit, () -> nanos.getAsLong() - deadline > 0)
           .build();

@@ -3,7 +3,7 @@ package gotourl.store.cassandra.ranking;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.LinkNumbers;
-import gotourl.link.ranking.EarlierVisits;
+import gotourl.link.ranking.LinkRanking;
 import gotourl.link.ranking.RankCursor.Measure;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +23,7 @@ record RankedLinks(
     Collection<RankCandidate> candidates = found.found();
     return new RankedLinks(
         RankCandidate.ranks(candidates, measure, clicks).values().stream()
-            .sorted(EarlierVisits.ORDER)
+            .sorted(LinkRanking.ORDER)
             .toList(),
         LinkNumbers.of(candidates.stream().mapToLong(RankCandidate::number).toArray()),
         isExact,
@@ -32,7 +32,7 @@ record RankedLinks(
 
   List<Rank> after(Rank position) {
     return entries.stream()
-        .dropWhile(entry -> EarlierVisits.ORDER.compare(entry, position) <= 0)
+        .dropWhile(entry -> LinkRanking.ORDER.compare(entry, position) <= 0)
         .toList();
   }
 

@@ -9,7 +9,7 @@ import gotourl.link.LinkFilter.WithNumber;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest.Order;
-import gotourl.link.ranking.EarlierVisits;
+import gotourl.link.ranking.LinkRanking;
 import gotourl.link.ranking.LinkRanking.FoundLinks;
 import gotourl.link.ranking.LinkRanking.Ranked;
 import gotourl.link.ranking.RankCursor;
@@ -65,7 +65,7 @@ final class RankedPageBuilder {
     }
     boolean isLast = !found.isFull() && addOthers();
     List<Link> links =
-        found.links.stream().sorted(Comparator.comparing(this::rank, EarlierVisits.ORDER)).toList();
+        found.links.stream().sorted(Comparator.comparing(this::rank, LinkRanking.ORDER)).toList();
     return new Ranked(
         links,
         isLast ? Optional.empty() : Optional.of(at),
@@ -132,7 +132,7 @@ final class RankedPageBuilder {
 
   /** Adds a link unless it belongs on an earlier page, and returns whether the page is full. */
   private boolean offer(Link link) {
-    if (EarlierVisits.ORDER.compare(rank(link), from.rank()) > 0) {
+    if (LinkRanking.ORDER.compare(rank(link), from.rank()) > 0) {
       found.add(link);
     }
     return found.isFull();

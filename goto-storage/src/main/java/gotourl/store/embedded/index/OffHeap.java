@@ -69,6 +69,14 @@ final class OffHeap {
     INT.setRelease(EVERYTHING, address, value);
   }
 
+  static void read(long address, long[] into, int count) {
+    MemorySegment.copy(EVERYTHING, ValueLayout.JAVA_LONG, address, into, 0, count);
+  }
+
+  static void write(long[] words, long address) {
+    MemorySegment.copy(words, 0, EVERYTHING, ValueLayout.JAVA_LONG, address, words.length);
+  }
+
   static void clear(long address, long bytes) {
     EVERYTHING.asSlice(address, bytes).fill((byte) 0);
   }

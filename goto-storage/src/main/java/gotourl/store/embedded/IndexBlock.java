@@ -1,0 +1,209 @@
+package gotourl.store.embedded;
+
+import gotourl.link.LinkState;
+import gotourl.store.embedded.index.PackedLongs;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@link LinkIndex} knows about {@link #ROWS} consecutive link numbers, as columns. A row
+ * is a link number minus the first one. Not thread-safe.
+ */
+final class IndexBlock {
+  /** Indexing a block takes about 0.3 ms, and must be repeated after any of its links changes. */
+  static final int ROWS = 1024;
+
+  /** The {@link Column#STATE} of a link whose state depends on the time or on its visits. */
+  static final int LIMITED = LinkState.values().length;
+
+  /** The columns with one value for each row. A flag is 0 or 1. */
+  enum Column {
+    /** Marks the rows whose links are being served. All other rows have meaningless values. */
+    IS_LINK,
+    IS_TRASHED,
+    IS_ARCHIVED,
+    IS_PRIVATE,
+    IS_OTHER_CODE,
+    HAS_SEVERAL_CODES,
+    /** Marks the links that list a code which did not point back to them. */
+    LACKS_A_CODE,
+    MAY_HAVE_ACCENTS,
+    /** The ordinal of the {@link LinkState}, or {@link #LIMITED}. */
+    STATE,
+    CREATED_MILLIS,
+    DOMAIN,
+    AUTHOR,
+    /** An index into the block's hashes of owners. */
+    OWNER,
+    IMPORTED_VISITS
+  }
+
+  /** The columns with any number of values for each row. */
+  enum ListColumn {
+    TAGS,
+    /** The numbers besides its own under which a link's clicks are stored. */
+    OTHER_NUMBERS,
+    VALID_SINCE_MILLIS,
+    VALID_UNTIL_MILLIS,
+    MAX_VISITS
+  }
+
+  // The packed columns are the columns, the lists' lengths, the lists' values, and the owners.
+  private static final int LISTS = ListColumn.values().length;
+  private static final int LENGTHS_AT = Column.values().length;
+  private static final int VALUES_AT = LENGTHS_AT + LISTS;
+  private static final int OWNERS_AT = VALUES_AT + LISTS;
+
+  private final long first;
+  private final PackedLongs[] columns;
+
+  /** For each list column that has been read, the index of each row's first value. */
+  private final int[] @Nullable [] starts = new int[LISTS][];
+
+  /** Creates a view of a result of {@link Builder#build}. */
+  IndexBlock(long first, long[] words) {
+    this.first = first;
+    this.columns = PackedLongs.unpack(words, OWNERS_AT + 1);
+  }
+
+  /** Returns the first link number of the block that has this number. */
+  static long firstOf(long number) {
+    return number & -ROWS;
+  }
+
+  long number(int row) {
+    return first + row;
+  }
+
+  PackedLongs column(Column column) {
+    return columns[column.ordinal()];
+  }
+
+  /** Returns the rows in which a flag is set. The caller may change the result. */
+  BitSet rows(Column flag) {
+    return column(flag).ones();
+  }
+
+  /** Returns the number of values that each row has in a list column. */
+  PackedLongs lengths(ListColumn column) {
+    return columns[LENGTHS_AT + column.ordinal()];
+  }
+
+  long get(ListColumn column, int row, int index) {
+    return columns[VALUES_AT + column.ordinal()].get(starts(column)[row] + index);
+  }
+
+  private int[] starts(ListColumn column) {
+    int[] known = starts[column.ordinal()];
+    if (known == null) {
+      known = new int[ROWS + 1];
+      PackedLongs lengths = lengths(column);
+      for (int row = 0; row < ROWS; row++) {
+        known[row + 1] = known[row] + (int) lengths.get(row);
+      }
+      starts[column.ordinal()] = known;
+    }
+    return known;
+  }
+
+  /** Returns the rows whose lists have at least {@code count} values that pass a test. */
+  BitSet rowsWith(ListColumn column, LongPredicate test, int count) {
+    PackedLongs values = columns[VALUES_AT + column.ordinal()];
+    BitSet rows = new BitSet(0);
+    int row = 0;
+    int found = 0;
+    for (int i = 0; i < values.size(); i++) {
+      if (test.test(values.get(i))) {
+        for (int[] starts = starts(column); starts[row + 1] <= i; row++) {
+          found = 0;
+        }
+        if (++found == count) {
+          rows.set(row);
+        }
+      }
+    }
+    return rows;
+  }
+
+  /** Removes the rows whose owners' hashes fail a test. */
+  void retainOwners(BitSet rows, LongPredicate test) {
+    PackedLongs hashes = columns[OWNERS_AT];
+    BitSet wanted = new BitSet(hashes.size());
+    wanted.set(0, hashes.size());
+    hashes.retain(wanted, test);
+    if (wanted.isEmpty()) {
+      rows.clear();
+    }
+    column(Column.OWNER).retain(rows, owner -> wanted.get((int) owner));
+  }
+
+  /** Collects the values of a block, in the order of its rows. It can be reused. */
+  static final class Builder {
+    private final List<PackedLongs.Builder> columns =
+        Stream.generate(PackedLongs.Builder::new).limit(OWNERS_AT + 1L).toList();
+    private final Map<Long, Integer> owners = new HashMap<>();
+    private int row;
+    private long oldestMillis;
+    private long newestMillis;
+
+    void reset() {
+      for (int i = 0; i < columns.size(); i++) {
+        columns.get(i).reset(i < VALUES_AT ? ROWS : 0);
+      }
+      owners.clear();
+      oldestMillis = Long.MAX_VALUE;
+      newestMillis = Long.MIN_VALUE;
+    }
+
+    /** Starts the row of a link, to which the following calls add values. */
+    void addRow(int linkRow, long createdMillis, long ownerHash) {
+      row = linkRow;
+      set(Column.IS_LINK, true);
+      set(Column.CREATED_MILLIS, createdMillis);
+      oldestMillis = Math.min(oldestMillis, createdMillis);
+      newestMillis = Math.max(newestMillis, createdMillis);
+      Integer owner = owners.putIfAbsent(ownerHash, owners.size());
+      if (owner == null) {
+        columns.get(OWNERS_AT).add(ownerHash);
+      }
+      set(Column.OWNER, owner == null ? owners.size() - 1 : owner);
+    }
+
+    void set(Column column, long value) {
+      columns.get(column.ordinal()).set(row, value);
+    }
+
+    void set(Column flag, boolean isSet) {
+      set(flag, isSet ? 1 : 0);
+    }
+
+    void add(ListColumn column, long value) {
+      PackedLongs.Builder lengths = columns.get(LENGTHS_AT + column.ordinal());
+      lengths.set(row, lengths.get(row) + 1);
+      columns.get(VALUES_AT + column.ordinal()).add(value);
+    }
+
+    /** Returns the earliest creation time, which is after the latest if there are no links. */
+    long oldestMillis() {
+      return oldestMillis;
+    }
+
+    long newestMillis() {
+      return newestMillis;
+    }
+
+    long[] build() {
+      // A time of 0 in the rows without a link would widen the column.
+      PackedLongs.Builder created = columns.get(Column.CREATED_MILLIS.ordinal());
+      for (int i = 0; i < ROWS; i++) {
+        created.set(i, Math.max(created.get(i), oldestMillis));
+      }
+      return PackedLongs.pack(columns);
+    }
+  }
+}

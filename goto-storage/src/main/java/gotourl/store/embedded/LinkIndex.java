@@ -1,0 +1,179 @@
+package gotourl.store.embedded;
+
+import static gotourl.store.embedded.IndexBlock.ROWS;
+
+import gotourl.store.embedded.index.NumberIndex;
+import gotourl.store.embedded.index.WordHeap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the {@link IndexBlock}s, with which searches select, count and rank links without reading
+ * them. The blocks are stored off the heap, where the manual's page on performance gives their
+ * size. The heap holds 60 bytes per block, or 6 MB for 100 million links. Thread-safe.
+ *
+ * <p>The writer never updates a block, and never waits for a reader. It only increments a revision
+ * when a link changes, and the next reader indexes that block again. Adding a link costs nothing,
+ * because it only makes the last block longer than its cached copy.
+ */
+final class LinkIndex {
+  /**
+   * The number of blocks per array. Arrays are allocated on demand, since numbers can be sparse.
+   */
+  private static final int GROUP = 256;
+
+  /** The number of revisions. Beyond 16 million links, several blocks share each one. */
+  private static final int REVISIONS = 1 << 14;
+
+  /** The number of links that requests may have to index themselves, in about 0.1 s. */
+  private static final int MAX_COLD_NUMBERS = 256 * ROWS;
+
+  /** The number of blocks per call of {@link #warmUp}. */
+  private static final int WARM_UP_BLOCKS = 1024;
+
+  /**
+   * A cached block that covers {@code count} numbers. If it has no links, {@code oldestMillis} is
+   * greater than {@code newestMillis}.
+   */
+  record Entry(
+      long first,
+      int count,
+      int revision,
+      long oldestMillis,
+      long newestMillis,
+      long address,
+      int words) {
+    long last() {
+      return first + count - 1;
+    }
+  }
+
+  private final NumberIndex numbers;
+  private final Supplier<BlockIndexer> indexers;
+  private final AtomicIntegerArray revisions = new AtomicIntegerArray(REVISIONS);
+  private final Map<Long, @Nullable Entry[]> groups = new HashMap<>();
+  private final WordHeap heap = new WordHeap();
+  private @Nullable BlockIndexer indexer;
+
+  /** The link number at which {@link #warmUp} continues. */
+  private long warmEnd;
+
+  LinkIndex(NumberIndex numbers, Supplier<BlockIndexer> indexers) {
+    this.numbers = numbers;
+    this.indexers = indexers;
+  }
+
+  /** Invalidates the block that has this link. Call it after the change is visible. */
+  void changed(long number) {
+    revisions.incrementAndGet(revisionIndex(number));
+  }
+
+  private static int revisionIndex(long number) {
+    return (int) (number / ROWS % REVISIONS);
+  }
+
+  /** Returns the off-heap size. */
+  long bytes() {
+    return heap.bytes();
+  }
+
+  /** Reads blocks into a buffer of its own. Not thread-safe. */
+  final class Reader {
+    private long[] buffer = {};
+
+    /** Returns the current block that starts at this number. It is valid until the next call. */
+    IndexBlock read(long first) {
+      synchronized (LinkIndex.this) {
+        Entry entry = current(first);
+        if (entry.words > buffer.length) {
+          buffer = new long[2 * entry.words];
+        }
+        heap.read(entry.address, entry.words, buffer);
+      }
+      return new IndexBlock(first, buffer);
+    }
+  }
+
+  /**
+   * Passes the current entries of some blocks to a visitor, lowest numbers first. It stops after a
+   * block that had to be indexed, so that a call is always short.
+   *
+   * @param from the first number of a block
+   * @return the number at which to continue
+   */
+  synchronized long visit(long from, long end, Consumer<Entry> visitor) {
+    long first = numbers.skipUnallocated(from);
+    boolean wasCached = true;
+    for (int i = 0; i < GROUP && wasCached && first < end; i++) {
+      wasCached = cached(first) != null;
+      visitor.accept(current(first));
+      first = numbers.skipUnallocated(first + ROWS);
+    }
+    return first;
+  }
+
+  /** Indexes some blocks of a large store in advance. Only one thread may call this. */
+  void warmUp() {
+    long end = IndexBlock.firstOf(numbers.end());
+    if (end - warmEnd > MAX_COLD_NUMBERS) {
+      for (int i = 0; i < WARM_UP_BLOCKS && warmEnd < end; i++) {
+        warmEnd = visit(warmEnd, end, _ -> {});
+      }
+    }
+  }
+
+  private @Nullable Entry cached(long first) {
+    Entry entry = group(first)[slot(first)];
+    return entry != null
+            && entry.revision == revisions.get(revisionIndex(first))
+            && entry.count == count(first)
+        ? entry
+        : null;
+  }
+
+  private Entry current(long first) {
+    Entry cached = cached(first);
+    if (cached != null) {
+      return cached;
+    }
+    if (indexer == null) {
+      indexer = indexers.get();
+    }
+    // A change that the block misses comes after these two reads, and so invalidates it.
+    int revision = revisions.get(revisionIndex(first));
+    int count = count(first);
+    IndexBlock.Builder block = indexer.index(first, count);
+    long[] words = block.build();
+    Entry entry =
+        new Entry(
+            first,
+            count,
+            revision,
+            block.oldestMillis(),
+            block.newestMillis(),
+            heap.add(words),
+            words.length);
+    Entry outdated = group(first)[slot(first)];
+    group(first)[slot(first)] = entry;
+    if (outdated != null) {
+      heap.free(outdated.address, outdated.words);
+    }
+    return entry;
+  }
+
+  private int count(long first) {
+    return Math.clamp(numbers.end() - first, 0, ROWS);
+  }
+
+  private @Nullable Entry[] group(long first) {
+    return groups.computeIfAbsent(first / ROWS / GROUP, _ -> new Entry[GROUP]);
+  }
+
+  private static int slot(long first) {
+    return (int) (first / ROWS % GROUP);
+  }
+}

@@ -1,0 +1,48 @@
+package gotourl.store.embedded.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.support.Seed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class PackedLongsTest {
+  private final Random random = new Random(Seed.next("PackedLongsTest"));
+
+  @Test
+  void columnsOfEveryWidthKeepTheirValues() {
+    List<long[]> columns = new ArrayList<>();
+    List<PackedLongs.Builder> builders = new ArrayList<>();
+    for (int width = 0; width <= Long.SIZE; width++) {
+      long mask = width == 0 ? 0 : -1L >>> (Long.SIZE - width);
+      long min = random.nextLong() >> 1;
+      columns.add(random.longs(random.nextInt(200)).map(value -> min + (value & mask)).toArray());
+      builders.add(new PackedLongs.Builder());
+      LongStream.of(columns.getLast()).forEach(builders.getLast()::add);
+    }
+
+    PackedLongs[] packed = PackedLongs.unpack(PackedLongs.pack(builders), builders.size());
+
+    for (int i = 0; i < packed.length; i++) {
+      assertThat(IntStream.range(0, packed[i].size()).mapToLong(packed[i]::get).toArray())
+          .isEqualTo(columns.get(i));
+    }
+  }
+
+  @Test
+  void aValueTakesOnlyTheBitsOfItsDistanceFromTheSmallest() {
+    PackedLongs.Builder equal = new PackedLongs.Builder();
+    PackedLongs.Builder close = new PackedLongs.Builder();
+    for (int i = 0; i < 640; i++) {
+      equal.add(Long.MAX_VALUE);
+      close.add(Long.MAX_VALUE - i % 8);
+    }
+
+    assertThat(PackedLongs.pack(List.of(close)).length - PackedLongs.pack(List.of(equal)).length)
+        .isEqualTo(640 * 3 / Long.SIZE);
+  }
+}
