@@ -98,7 +98,7 @@ public enum Metric {
       "goto_index_bytes",
       Kind.GAUGE,
       "index",
-      "Off-heap memory used by each index: keys, numbers."),
+      "Off-heap memory used by each index: keys, numbers, search."),
   DAMAGED_FRAMES(
       "goto_damaged_frames",
       Kind.GAUGE,

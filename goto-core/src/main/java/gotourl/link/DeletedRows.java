@@ -88,9 +88,11 @@ public record DeletedRows(LinkStore store) {
 
   private List<DeletedRow> rows(ImportedRow row, List<LinkKey> keys) {
     long created = row.created.map(Instant::toEpochMilli).orElse(DeletedRow.NO_TIME);
-    return keys.stream()
-        .map(key -> new DeletedRow(hash(row.keys.contains(key) ? LINK : ALIAS, key), created))
-        .toList();
+    List<DeletedRow> rows = new ArrayList<>();
+    for (LinkKey key : keys) {
+      rows.add(new DeletedRow(hash(row.keys.contains(key) ? LINK : ALIAS, key), created));
+    }
+    return rows;
   }
 
   /** A link without a baseline may have been restored, but then has the same creation time. */

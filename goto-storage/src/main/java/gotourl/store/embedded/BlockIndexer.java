@@ -6,6 +6,7 @@ import gotourl.link.LinkState;
 import gotourl.link.LinkWithCodes;
 import gotourl.store.embedded.IndexBlock.Column;
 import gotourl.store.embedded.IndexBlock.ListColumn;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -56,6 +57,7 @@ final class BlockIndexer {
   private void addMetadata(int row, LinkFrame frame) {
     block.addRow(row, frame.createdMillis(), fields.ownerHash(table.keyHash()));
     block.set(Column.DOMAIN, frame.domain());
+    block.set(Column.CODE_START, CodeStart.of(new String(frame.code(), StandardCharsets.UTF_8)));
     block.set(Column.AUTHOR, fields.author());
     block.set(Column.IS_ARCHIVED, fields.isArchived());
     block.set(Column.MAY_HAVE_ACCENTS, fields.mayHaveAccents());

@@ -22,7 +22,7 @@ final class BlockScan {
   private final FrameSearch frames;
   private final BlockCondition indexed;
 
-  /** The conditions that the index does not know. */
+  /** The conditions that the index cannot decide. */
   private final List<FrameCondition> unindexed = new ArrayList<>();
 
   /** Whether a frame can show that a link fails, so that it need not be decoded. */
@@ -41,6 +41,9 @@ final class BlockScan {
       if (known.isPresent()) {
         all = all.and(known.get());
       } else {
+        if (condition instanceof LinkFilter.WithPrefix(String prefix)) {
+          all = all.and(BlockCondition.has(Column.CODE_START, CodeStart.matching(prefix)));
+        }
         unindexed.add(FrameCondition.of(condition, source.tags()));
         hasKeyCondition |= condition instanceof LinkFilter.OnKey;
       }

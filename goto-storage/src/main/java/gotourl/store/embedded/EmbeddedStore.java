@@ -451,6 +451,7 @@ public final class EmbeddedStore implements LinkStore {
     metrics.read(Metric.NEXT_NUMBER, links::nextNumber);
     metrics.read(Metric.INDEX_BYTES, "keys", links::keyIndexBytes);
     metrics.read(Metric.INDEX_BYTES, "numbers", links::numberIndexBytes);
+    metrics.read(Metric.INDEX_BYTES, "search", links.searchIndex()::bytes);
     metrics.read(Metric.DAMAGED_FRAMES, "start", () -> damagesAtStart);
     metrics.read(Metric.DAMAGED_FRAMES, "readers", links.damage()::frames);
     metrics.read(Metric.DAMAGED_READS, links.damage()::reads);

@@ -37,6 +37,8 @@ final class IndexBlock {
     STATE,
     CREATED_MILLIS,
     DOMAIN,
+    /** See {@link CodeStart}. */
+    CODE_START,
     AUTHOR,
     /** An index into the block's hashes of owners. */
     OWNER,

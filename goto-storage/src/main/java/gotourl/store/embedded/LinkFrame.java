@@ -264,13 +264,10 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
 
   /** Returns whether no field can affect redirects, without decoding the fields. */
   boolean hasOnlyMetadata() {
-    try {
-      return !hasField(tag -> !LinkFrameCodec.isMetadata(tag));
-    } catch (MalformedRecordException e) {
-      return false; // Decoding the fields reports the problem.
-    }
+    return !hasField(tag -> !LinkFrameCodec.isMetadata(tag));
   }
 
+  /** Returns whether a field is present, which is assumed if the fields are malformed. */
   private boolean hasField(LongPredicate isWanted) {
     int target = at;
     at = fieldsAt;
@@ -282,6 +279,8 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
         skip((int) Varint.read(this));
       }
       return false;
+    } catch (MalformedRecordException e) {
+      return true; // Decoding the fields reports the problem.
     } finally {
       at = target;
     }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the {@link IndexBlock}s, with which searches select, count and rank links without reading
- * them. The blocks are stored off the heap, where the manual's page on performance gives their
- * size. The heap holds 60 bytes per block, or 6 MB for 100 million links. Thread-safe.
+ * them. The blocks are stored off the heap. The heap holds 60 bytes per block, or 6 MB for 100
+ * million links. Thread-safe.
  *
  * <p>The writer never updates a block, and never waits for a reader. It only increments a revision
  * when a link changes, and the next reader indexes that block again. Adding a link costs nothing,

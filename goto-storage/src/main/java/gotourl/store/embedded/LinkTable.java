@@ -489,6 +489,13 @@ final class LinkTable {
     return lookup.find(key) ? lookup.frame().fieldsBytes() : 0;
   }
 
+  /** Returns false if the frame shows that its link has only this code. Thread-safe. */
+  boolean mayHaveOtherCodes(HashedKey key) {
+    Lookup lookup = lookups.get();
+    return lookup.find(key)
+        && (lookup.frame().hasSeveralCodes() || lookup.frame().mayBeOtherCode());
+  }
+
   /**
    * Creates a {@link LinkSource} for scanning one page of search results. Only one thread at a time
    * may use it.

@@ -68,7 +68,7 @@ final class MoveSave extends StoreSave<Moved> {
 
   /** Returns whether deleting this code writes records for other codes too. Thread-safe. */
   static boolean hasOtherCodes(StoreTables tables, HashedKey key) {
-    if (tables.links().fieldsBytes(key) == 0) {
+    if (!tables.links().mayHaveOtherCodes(key)) {
       return false;
     }
     Link link = tables.links().find(key.key());

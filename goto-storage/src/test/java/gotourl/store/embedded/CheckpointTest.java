@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.journal.Journal;
 import gotourl.link.Link;
@@ -98,6 +99,17 @@ class CheckpointTest {
     try (CheckpointFile file = CheckpointFile.open(disk)) {
       assertThat(file.map().nextNumber()).isEqualTo(nextNumber);
     }
+  }
+
+  @Test
+  void theCheckpointOfAnotherVersionIsIgnored() throws Exception {
+    SimDisk disk = disk();
+    byte[] other = checkpoint().clone();
+    other[other.length - 1] = 5;
+    disk.plant(CheckpointFile.NAME, other);
+
+    assertThatThrownBy(() -> CheckpointFile.open(disk).close())
+        .hasMessage("it was written by another version of Goto");
   }
 
   @Test

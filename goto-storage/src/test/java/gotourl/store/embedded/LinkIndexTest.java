@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,21 @@ class LinkIndexTest {
     save(store.replace(key("alias"), LinkStore.ANY_VERSION, plain));
 
     LinkIndexCheck.assertExact(store);
+  }
+
+  @Test
+  void aPrefixMatchesInAnyCaseAndScript() {
+    List<String> codes =
+        List.of("k", "Ks", "ks1", "\u017fk", "sK", "\u00e4\u00d6", "\u00c4\u00f6", "a\ud83d\ude00");
+    codes.forEach(code -> save(store.add(LinkKey.ofStored(store.domain(), code), some.content())));
+
+    LinkIndexCheck.assertExact(
+        store,
+        codes.stream()
+            .flatMap(code ->
+                IntStream.rangeClosed(1, code.length()).mapToObj(end -> code.substring(0, end)))
+            .map(prefix -> LinkFilter.of(new LinkFilter.WithPrefix(prefix)))
+            .toList());
   }
 
   @Test
