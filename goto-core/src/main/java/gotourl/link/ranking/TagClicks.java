@@ -16,14 +16,20 @@ import gotourl.click.QueryBudget;
 import gotourl.click.Statistics.Breakdown;
 import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
+import gotourl.link.Cursor;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
+import gotourl.link.LinkWalk;
+import gotourl.link.ListRequest.Order;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.Tags;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,6 +54,12 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
 
   /** The maximum number of tags in a cluster's breakdown, where each tag takes a database query. */
   static final int MAX_GROUPS = 500;
+
+  /** The number of clicked links whose tags are read together. They take about 1 MB. */
+  private static final int BATCH_LINKS = 1 << 14;
+
+  /** Looking up one link takes as long as passing over this many rows of an index. */
+  private static final int ROWS_PER_LOOKUP = 64;
 
   private static final TagName NO_TAG = TagName.ofStored("");
 
@@ -113,21 +125,50 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
         return;
       }
       unread.merge(link, clicks, Long::sum);
-      if (unread.size() == LinkService.MAX_LOOKUPS) {
+      if (unread.size() == BATCH_LINKS) {
         readLinks();
       }
     }
 
     private void readLinks() {
+      LongSummaryStatistics range =
+          unread.keySet().stream().mapToLong(Long::longValue).summaryStatistics();
+      if (!unread.isEmpty()
+          && !totals.clicks().hasGroups()
+          && range.getMax() - range.getMin() < range.getCount() * ROWS_PER_LOOKUP) {
+        readRows(range.getMin(), range.getMax());
+      }
       totals
           .links()
           .findAll(unread.keySet().stream())
           .forEach(found -> {
             long clicks = unread.getOrDefault(found.number(), 0L);
-            List<TagName> tags = found.link().map(link -> tags(link).names()).orElse(List.of());
-            (tags.isEmpty() ? List.of(NO_TAG) : tags).forEach(tag -> add(tag, clicks));
+            add(found.link().map(link -> tags(link).names()).orElse(List.of()), clicks);
           });
       unread.clear();
+    }
+
+    /**
+     * Reads the tags of the accessible links. Other codes, and all links after a failure, remain.
+     */
+    private void readRows(long first, long last) {
+      LinkRow.Visitor visitor =
+          row -> {
+            Long clicks = unread.remove(row.number());
+            if (clicks != null) {
+              add(row.tags(), clicks);
+            }
+            return row.number() < last;
+          };
+      LinkWalk walk =
+          accessible.walk(LinkFilter.ALL, visitor).from(new Cursor(Order.OLDEST, first));
+      var _ = walk.forEach(() -> walk.position().orElseThrow().number() > last, _ -> {});
+    }
+
+    private void add(List<TagName> tags, long clicks) {
+      for (TagName tag : tags.isEmpty() ? List.of(NO_TAG) : tags) {
+        add(tag, clicks);
+      }
     }
 
     void add(TagName tag, long clicks) {

@@ -6,6 +6,8 @@ import gotourl.click.Orphan;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.store.clicks.ClickBlock.LinkCursor;
+import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Counts each link's matching clicks in one pass, for any number of links.
@@ -55,9 +57,7 @@ final class LinkCountScan {
       ClickScan.scan(
           block, filter, within, (from, rows, count, _) -> scan.addRows(links, from, rows, count));
     }
-    for (int slot = 0; slot < scan.counts.length; slot++) {
-      scan.flush(slot);
-    }
+    scan.flushAll();
     return counter;
   }
 
@@ -86,6 +86,21 @@ final class LinkCountScan {
       quotients[slot] = quotient;
     }
     counts[slot] += clicks;
+  }
+
+  /** Passes the counts on in the order of their links, in which they are looked up fastest. */
+  private void flushAll() {
+    BitSet used = new BitSet();
+    Arrays.stream(quotients).forEach(used::set);
+    for (int quotient = used.nextSetBit(0);
+        quotient >= 0;
+        quotient = used.nextSetBit(quotient + 1)) {
+      for (int slot = 0; slot < counts.length; slot++) {
+        if (quotients[slot] == quotient) {
+          flush(slot);
+        }
+      }
+    }
   }
 
   private void flush(int slot) {
