@@ -29,7 +29,7 @@ record ResultPrinter(Terminal terminal, boolean json) {
     if (json) {
       terminal.println(reply.text());
     } else {
-      text.of(reply).forEach(terminal::println);
+      terminal.printLines(text.of(reply));
     }
     terminal.requireWritten();
   }

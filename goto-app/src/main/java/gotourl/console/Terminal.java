@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -36,6 +37,9 @@ public record Terminal(
 
   /** The maximum length of a password or API key that is read from standard input. */
   private static final int MAX_HIDDEN_BYTES = 8 * 1024;
+
+  /** Keeps a write of several lines below 4,096 bytes, which a pipe on Linux never splits. */
+  private static final int MAX_BATCH_CHARS = 1024;
 
   public Terminal(PrintStream out, PrintStream err) {
     this(out, err, () -> false);
@@ -77,8 +81,21 @@ public record Terminal(
   }
 
   public void println(String line) {
-    // Use a single write, so that lines from processes that share the output are not interleaved.
-    out.print(encodable(oneLine(line), out) + System.lineSeparator());
+    printLines(List.of(line));
+  }
+
+  /** Writes only whole lines, so that those of processes that share the output stay intact. */
+  public void printLines(List<String> lines) {
+    StringBuilder batch = new StringBuilder();
+    for (String line : lines) {
+      String text = encodable(oneLine(line), out) + System.lineSeparator();
+      if (batch.length() + text.length() > MAX_BATCH_CHARS) {
+        out.print(batch);
+        batch.setLength(0);
+      }
+      batch.append(text);
+    }
+    out.print(batch);
   }
 
   public void printError(String line) {

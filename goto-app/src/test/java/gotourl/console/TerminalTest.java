@@ -11,6 +11,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +74,26 @@ class TerminalTest {
         .isEqualTo("F\\u00fc\\u00dfe \\ud83c\\udf88\n");
     assertThat(said(StandardCharsets.ISO_8859_1, "Füße €")).isEqualTo("Füße \\u20ac\n");
     assertThat(said(StandardCharsets.UTF_8, "Füße 🎈")).isEqualTo("Füße 🎈\n");
+  }
+
+  @Test
+  void manyLinesTakeFewWritesThatAPipeDoesNotSplit() {
+    List<String> writes = new ArrayList<>();
+    OutputStream pipe =
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void write(byte[] bytes, int from, int length) {
+            assertThat(length).isLessThanOrEqualTo(4096);
+            writes.add(new String(bytes, from, length, StandardCharsets.UTF_8));
+          }
+        };
+    PrintStream out = new PrintStream(pipe, true, StandardCharsets.UTF_8);
+    String line = "€".repeat(30);
+
+    new Terminal(out, out).printLines(Collections.nCopies(200, line));
+
+    assertThat(writes).hasSizeLessThan(10).allMatch(text -> text.endsWith("\n"));
+    assertThat(String.join("", writes)).isEqualTo((line + "\n").repeat(200));
   }
 
   @Test

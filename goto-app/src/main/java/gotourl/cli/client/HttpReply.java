@@ -11,15 +11,30 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A complete response of the server.
- *
- * @param headers a map that ignores the case of its keys
- */
-@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-public record HttpReply(int status, Map<String, List<String>> headers, byte[] body) {
+/** A complete response of the server. Its JSON is parsed only once. */
+public final class HttpReply {
 
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
+
+  private final int status;
+  private final Map<String, List<String>> headers;
+  private final byte[] body;
+  private @Nullable Object json;
+
+  /** Creates a response. The map of headers must ignore the case of its keys. */
+  public HttpReply(int status, Map<String, List<String>> headers, byte[] body) {
+    this.status = status;
+    this.headers = headers;
+    this.body = body;
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public byte[] body() {
+    return body;
+  }
 
   public String text() {
     return new String(body, StandardCharsets.UTF_8).strip();
@@ -57,7 +72,10 @@ public record HttpReply(int status, Map<String, List<String>> headers, byte[] bo
   }
 
   public Map<String, @Nullable Object> object() throws CommandException {
-    if (JsonInput.parse(text()) instanceof Map<?, ?> members) {
+    if (json == null) {
+      json = JsonInput.parse(text());
+    }
+    if (json instanceof Map<?, ?> members) {
       return JsonTree.members(members);
     }
     throw new CommandException("the server's response is not a JSON object");
