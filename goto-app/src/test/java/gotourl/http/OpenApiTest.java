@@ -526,7 +526,7 @@ class OpenApiTest {
       ApiClient all = new ApiClient(shared, secrets.of(Scope.ADMIN), file);
       all.get("/-/api/v1/session");
       all.get(LINKS + "?order=created");
-      all.get(LINKS + "?search=x&partialUrl=true");
+      all.get(LINKS + "?search=x&partialUrl=true&fields=shortUrl");
       assertThat(all.get("/-/api/v1/tags?groupCodes=true").json())
           .containsEntry("linksExact", false);
       String several = "?tag=x&domain=DEFAULT";

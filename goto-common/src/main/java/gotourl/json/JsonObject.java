@@ -1,6 +1,7 @@
 package gotourl.json;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -187,6 +188,18 @@ public final class JsonObject<T> extends JsonType<T> {
   /** Like {@link #include}, but omits the members if the part is null. */
   public <P> JsonObject<T> includeOptional(JsonObject<P> other, Getter<T, P> part) {
     return include(other, part, false);
+  }
+
+  /** Returns whether a member with this name is written. */
+  public boolean writes(String name) {
+    return outputs.stream().anyMatch(output -> output.field().name().equals(name));
+  }
+
+  /** Returns an object that writes only these members, in their declared order. */
+  public JsonObject<T> only(Collection<String> names) {
+    JsonObject<T> fewer = copy(null, description);
+    fewer.outputs.removeIf(output -> !names.contains(output.field().name()));
+    return fewer;
   }
 
   /** Adds a member that is read. */

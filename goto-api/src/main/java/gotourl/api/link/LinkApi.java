@@ -155,7 +155,7 @@ public final class LinkApi {
           LinkJson.LINK,
           LinkJson.NEW_LINK,
           LinkJson.CHANGE,
-          LinkJson.PAGE,
+          LinkJson.page(LinkJson.LINK),
           LinkJson.HISTORY,
           ExplainResource.Json.EXPLANATION,
           SimulationResource.Json.REQUEST,

@@ -26,6 +26,7 @@ import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkField.Access;
+import gotourl.link.ranking.LinkClicks;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
 import java.util.List;
@@ -64,14 +65,18 @@ final class LinkJson {
   private static final JsonType<int[]> DAYS =
       COUNT.list().writtenBy((out, counts) -> out.writeArray(counts, 0, counts.length));
 
+  private static final JsonObject<LinkClicks.Total> CLICK_TOTAL =
+      new JsonObject<LinkClicks.Total>()
+          .field("total", COUNT, clicks -> clicks.count().total())
+          .doc("The number of clicks.")
+          .field("bots", COUNT, clicks -> clicks.count().bots())
+          .doc("The number of clicks by known bots and tools.")
+          .field("last", TIME.asOptional(), LinkClicks.Total::last)
+          .doc("The time of the last click, or null if there was none.");
+
   private static final JsonObject<LinkView> CLICK_COUNTS =
       new JsonObject<LinkView>()
-          .field("total", COUNT, view -> view.clicks().count().total())
-          .doc("The number of clicks.")
-          .field("bots", COUNT, view -> view.clicks().count().bots())
-          .doc("The number of clicks by known bots and tools.")
-          .field("last", TIME.asOptional(), view -> view.clicks().last())
-          .doc("The time of the last click, or null if there was none.")
+          .include(CLICK_TOTAL, LinkView::clicks)
           .optional("days", DAYS, LinkView::daily)
           .doc(
               "The clicks per day without bots, ending with today. Present only if the request has the days parameter.");
@@ -120,24 +125,6 @@ final class LinkJson {
               "The targets that the server no longer allows, for example because of its blocklist. Visits to them are treated as not found, even if the state is active. Omitted if there are none, and for an alias or previous code.")
           .named("Link");
 
-  static final JsonObject<Listing> PAGE =
-      new JsonObject<Listing>()
-          .field("links", LINK.list(), Listing::links)
-          .field(ApiTypes.NEXT, Listing::next)
-          .optional("searchExact", FLAG, page -> page.isSearchExact ? null : false)
-          .doc(
-              "Present and false if a cluster searched its older links only by short code, tag, and the beginnings of words in the title, note, code, and target host and path.")
-          .optional("orderExact", FLAG, page -> page.isOrderExact ? null : false)
-          .doc(
-              "False if a cluster has too many matching links to sort them all by clicks or visits. The top links then come first, and the others follow, newest first. Absent if the order is exact.")
-          .optional("total", COUNT, page -> page.total.map(LinkStore.Total::links).orElse(null))
-          .doc("The number of matching links on all pages. Present only with total=true.")
-          .optional(
-              "totalExact", FLAG, page -> page.total.map(LinkStore.Total::isExact).orElse(null))
-          .doc(
-              "False if counting reached its time limit or the search is not exact, in which case total is a lower bound. Present only with total=true.")
-          .named("LinkPage");
-
   static final JsonObject<History> HISTORY =
       new JsonObject<History>()
           .field("versions", LINK.list(), History::versions)
@@ -153,6 +140,25 @@ final class LinkJson {
   static final JsonObject<Reading> CHANGE = request(Purpose.EDIT).named("LinkChange");
 
   private LinkJson() {}
+
+  /** Returns the form of a page whose links have all or some of the fields of {@link #LINK}. */
+  static JsonObject<Listing> page(JsonObject<LinkView> link) {
+    return new JsonObject<Listing>()
+        .field("links", link.list(), Listing::links)
+        .field(ApiTypes.NEXT, Listing::next)
+        .optional("searchExact", FLAG, page -> page.isSearchExact ? null : false)
+        .doc(
+            "Present and false if a cluster searched its older links only by short code, tag, and the beginnings of words in the title, note, code, and target host and path.")
+        .optional("orderExact", FLAG, page -> page.isOrderExact ? null : false)
+        .doc(
+            "False if a cluster has too many matching links to sort them all by clicks or visits. The top links then come first, and the others follow, newest first. Absent if the order is exact.")
+        .optional("total", COUNT, page -> page.total.map(LinkStore.Total::links).orElse(null))
+        .doc("The number of matching links on all pages. Present only with total=true.")
+        .optional("totalExact", FLAG, page -> page.total.map(LinkStore.Total::isExact).orElse(null))
+        .doc(
+            "False if counting reached its time limit or the search is not exact, in which case total is a lower bound. Present only with total=true.")
+        .named("LinkPage");
+  }
 
   private static JsonObject<LinkView> attributes() {
     JsonObject<LinkView> link = new JsonObject<>();

@@ -12,13 +12,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A link, with the data that a response shows in addition to its stored fields.
  *
+ * @param clicks the click counts, unless the response omits them
  * @param daily the daily click counts, if the client requested them
  */
 @SuppressWarnings("ArrayRecordComponent") // Views are never compared.
@@ -28,7 +28,7 @@ record LinkView(
     List<String> blockedTargets,
     BrokenLinks brokenLinks,
     OwnerDirectory owners,
-    LinkClicks.Total clicks,
+    LinkClicks.@Nullable Total clicks,
     int @Nullable [] daily) {
 
   static List<LinkView> of(
@@ -38,14 +38,14 @@ record LinkView(
       BrokenLinks brokenLinks,
       OwnerDirectory owners,
       LinkClicks clicks,
+      boolean hasClicks,
       Optional<ClickDays> days) {
-    Map<Long, LinkClicks.Total> totals = clicks.totals(links);
+    Map<Long, LinkClicks.Total> totals = hasClicks ? clicks.totals(links) : Map.of();
     int[][] daily =
         days.map(each -> daily(links, clicks, each, values.states().at())).orElse(new int[0][]);
     List<LinkView> views = new ArrayList<>(links.size());
     for (int i = 0; i < links.size(); i++) {
       Link link = links.get(i);
-      LinkClicks.Total total = Objects.requireNonNull(totals.get(link.number()));
       views.add(
           new LinkView(
               link,
@@ -53,7 +53,7 @@ record LinkView(
               service.blockedTargets(link),
               brokenLinks,
               owners,
-              total,
+              totals.get(link.number()),
               i < daily.length ? daily[i] : null));
     }
     return views;

@@ -84,7 +84,7 @@ final class LinksResource {
     ListQuery.Listing listing = ListQuery.read(call, urls, new OwnerText(call.access()));
     Optional<Total> total =
         listing.wantsTotal() ? count(call, listing.request()) : Optional.empty();
-    PageExtras extras = new PageExtras(listing.days(), total);
+    PageExtras extras = new PageExtras(listing.fields(), listing.days(), total);
     pages.acquireUninterruptibly();
     try {
       if (listing.ranked().isPresent()) {

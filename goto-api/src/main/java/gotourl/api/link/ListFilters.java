@@ -18,7 +18,8 @@ public record ListFilters(ShortUrls urls) {
           ListParameter.ORDER,
           ListParameter.DAYS,
           ListParameter.ZONE,
-          ListParameter.TOTAL);
+          ListParameter.TOTAL,
+          ListParameter.FIELDS);
 
   public static final List<RequestField> PARAMETERS =
       List.copyOf(EnumSet.complementOf(NOT_FILTERS));

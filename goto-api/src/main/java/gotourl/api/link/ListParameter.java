@@ -5,6 +5,7 @@ import gotourl.api.message.ClickDays;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.RequestField;
 import gotourl.json.InvalidValueException;
+import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
@@ -20,6 +21,7 @@ import gotourl.link.url.TargetHost;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -153,7 +155,13 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       (text, query) -> query.completesUrls = flag(text),
       "If true, a search text that redirects to no link also matches the short URLs that begin with it. "
           + "This suits a search as you type.",
-      JsonType.FLAG.withDefault(false));
+      JsonType.FLAG.withDefault(false)),
+  FIELDS(
+      "fields",
+      (text, query) -> query.fields = fields(text),
+      "The comma-separated fields that each link has, such as shortUrl,title. All others are omitted, "
+          + "including those that the schema Link requires. Long lists are fastest without clicks.",
+      JsonType.TEXT);
 
   static final int DEFAULT_LIMIT = 100;
 
@@ -257,6 +265,19 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
           "must be 1 to " + LinkKey.MAX_CODE_BYTES + " characters long");
     }
     return text;
+  }
+
+  private static JsonObject<LinkView> fields(String text) throws InvalidValueException {
+    List<String> names = List.of(text.split(",", -1));
+    for (String name : names) {
+      if (!LinkJson.LINK.writes(name)) {
+        throw InvalidValueException.shape(
+            "must be a comma-separated list of link fields such as shortUrl,title, but has \""
+                + name
+                + "\"");
+      }
+    }
+    return LinkJson.LINK.only(names);
   }
 
   private static String stateLabels(String separator) {

@@ -8,6 +8,7 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.RequestField;
 import gotourl.json.InvalidValueException;
+import gotourl.json.JsonObject;
 import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.CreatedBetween;
@@ -49,6 +50,7 @@ final class ListQuery {
   Instant createdBefore = Instant.MAX;
   Set<LinkState> states = Set.of();
   boolean wantsTotal;
+  JsonObject<LinkView> fields = LinkJson.LINK;
   @Nullable Boolean groupsCodes;
   boolean completesUrls;
   @Nullable Boolean isBroken;
@@ -65,12 +67,14 @@ final class ListQuery {
    * @param ranked the start of the page if it is sorted by clicks or visits; otherwise empty
    * @param days the days for which each link's daily clicks are shown
    * @param wantsTotal whether the response is to include the number of links on all pages
+   * @param fields the fields that each link has in the response
    */
   record Listing(
       ListRequest request,
       Optional<RankCursor> ranked,
       Optional<ClickDays> days,
-      boolean wantsTotal) {}
+      boolean wantsTotal,
+      JsonObject<LinkView> fields) {}
 
   /** Reads a request for a page of links. */
   static Listing read(RoutedCall call, ShortUrls urls, OwnerText owners) throws ApiException {
@@ -87,7 +91,8 @@ final class ListQuery {
             from, query.limit, query.filter(call.access().links(), domain, urls).and(ofOwner)),
         ranked,
         query.clickDays(),
-        query.wantsTotal);
+        query.wantsTotal,
+        query.fields);
   }
 
   /** Reads the {@code days} and {@code zone} parameters of a request for a single link. */

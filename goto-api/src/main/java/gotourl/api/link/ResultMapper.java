@@ -13,6 +13,7 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
+import gotourl.json.JsonObject;
 import gotourl.link.Aliases;
 import gotourl.link.BrokenLinks;
 import gotourl.link.CodeNames;
@@ -65,8 +66,8 @@ final class ResultMapper {
   /** The retry delay while a request with the same idempotency key is still being saved. */
   private static final int RETRY_SECONDS = 1;
 
-  /** The optional parts of a page of links: each link's daily clicks, and the number of links. */
-  record PageExtras(Optional<ClickDays> days, Optional<Total> total) {}
+  /** The optional parts of a page: each link's fields and daily clicks, and the number of links. */
+  record PageExtras(JsonObject<LinkView> fields, Optional<ClickDays> days, Optional<Total> total) {}
 
   private final ShortUrls urls;
   private final Supplier<LinkStates> states;
@@ -92,10 +93,15 @@ final class ResultMapper {
 
   /** Prepares links for a response of any API, without what the caller may not see. */
   List<LinkView> views(List<Link> links, Optional<ClickDays> days, CallerAccess access) {
+    return views(links, true, days, access);
+  }
+
+  private List<LinkView> views(
+      List<Link> links, boolean hasClicks, Optional<ClickDays> days, CallerAccess access) {
     List<Link> shown = links.stream().map(access::shown).toList();
     LinkValues values =
         new LinkValues(urls, states.get(), codeNames(access), access.links()::linkOf);
-    return LinkView.of(shown, values, access.links(), brokenLinks, owners, totals, days);
+    return LinkView.of(shown, values, access.links(), brokenLinks, owners, totals, hasClicks, days);
   }
 
   private CodeNames codeNames(CallerAccess access) {
@@ -345,11 +351,12 @@ final class ResultMapper {
       boolean isOrderExact,
       PageExtras extras,
       CallerAccess access) {
+    boolean hasClicks = extras.fields().writes(LinkField.CLICKS.label());
     return ApiResponse.json(
         200,
-        LinkJson.PAGE,
+        LinkJson.page(extras.fields()),
         new LinkJson.Listing(
-            views(page, extras.days(), access),
+            views(page, hasClicks, extras.days(), access),
             next.orElse(null),
             isSearchExact,
             isOrderExact,

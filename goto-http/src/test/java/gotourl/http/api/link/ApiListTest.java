@@ -63,6 +63,26 @@ class ApiListTest {
   }
 
   @Test
+  void listsOnlyTheRequestedFields() throws IOException {
+    try (TestServer server = new TestServer(Setup.USUAL.around(ApiListTest::filled), secrets)) {
+      ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
+      for (String order : List.of("newest", "visits")) {
+        String page = LINKS + "?limit=2&total=true&days=2&order=" + order;
+        for (List<String> fields : List.of(List.of("shortUrl"), List.of("clicks", "tags"))) {
+          Reply expected = admin.get(page);
+          expected.list("links").forEach(link -> link.keySet().retainAll(fields));
+
+          assertThat(admin.get(page + "&fields=" + String.join(",", fields)).json())
+              .isEqualTo(expected.json());
+        }
+      }
+      assertThat(admin.get(LINKS + "?fields=title,password").errors())
+          .containsExactly(
+              "fields: must be a comma-separated list of link fields such as shortUrl,title, but has \"password\"");
+    }
+  }
+
+  @Test
   void reportsTheLimitsOfAStore() throws IOException {
     Setup setup =
         Setup.USUAL.around(store ->

@@ -106,6 +106,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 
