@@ -249,6 +249,9 @@ final class ListCommand extends RemoteCommand {
     boolean printsUrls = input.isOn(URLS);
     // Scripts rely on a single code in the first column.
     boolean namesOtherCodes = results.isTextOnTerminal();
+    if (!results.json()) {
+      parameters.put("fields", List.of(fields(printsUrls, order)));
+    }
     Set<String> notes = new HashSet<>();
     HttpReply last =
         api.readPages(
@@ -286,6 +289,21 @@ final class ListCommand extends RemoteCommand {
     }
   }
 
+  /** Returns the fields of a link that the text and its notes need. */
+  private static String fields(boolean printsUrls, String order) {
+    String forNotes = "shortCode,blockedTargets," + (hasClicks(order) ? "importedVisits," : "");
+    if (printsUrls) {
+      return forNotes + "shortUrl";
+    }
+    return forNotes
+        + "createdAt,state,longUrl,movedTo,title,aliases,formerCodes,allFormerCodes"
+        + (hasClicks(order) ? ",clicks" : "");
+  }
+
+  private static boolean hasClicks(String order) {
+    return order.equals(BY_CLICKS) || order.equals(BY_VISITS);
+  }
+
   private static List<String> urls(List<Map<String, @Nullable Object>> links) {
     return links.stream().map(link -> JsonTree.text(link, "shortUrl")).toList();
   }
@@ -316,7 +334,6 @@ final class ListCommand extends RemoteCommand {
    */
   private static Columns table(
       List<Map<String, @Nullable Object>> links, String order, boolean namesOtherCodes) {
-    boolean hasClicks = order.equals(BY_CLICKS) || order.equals(BY_VISITS);
     Columns columns = new Columns();
     int widest = links.stream().mapToInt(link -> clicks(link, order).length()).max().orElse(0);
     for (Map<String, @Nullable Object> link : links) {
@@ -330,7 +347,9 @@ final class ListCommand extends RemoteCommand {
                   : "-> " + JsonTree.text(link, "movedTo"),
               JsonTree.text(link, "title"));
       Stream<String> clicks =
-          hasClicks ? Stream.of(StatsReport.right(clicks(link, order), widest)) : Stream.empty();
+          hasClicks(order)
+              ? Stream.of(StatsReport.right(clicks(link, order), widest))
+              : Stream.empty();
       columns.add(Stream.concat(clicks, cells.stream()).toArray(String[]::new));
     }
     return columns;
