@@ -87,7 +87,11 @@ public final class ClickRing {
 
   private final boolean recordsGroups;
 
-  ClickRing(boolean recordsGroups) {
+  /** Wakes the reader, or is null unless it sleeps. All rings of a reader share this. */
+  private final AtomicReference<@Nullable Runnable> alarm;
+
+  ClickRing(boolean recordsGroups, AtomicReference<@Nullable Runnable> alarm) {
+    this.alarm = alarm;
     this.recordsGroups = recordsGroups;
   }
 
@@ -212,6 +216,7 @@ public final class ClickRing {
     int bytes = at - entry;
     INT.set(ring, entry, bytes);
     in.setRelease(next(from, bytes));
+    wakeReader();
     if (!overflow.isEmpty()) {
       handOver();
     }
@@ -232,6 +237,14 @@ public final class ClickRing {
     if (!overflow.isEmpty() && handed.get() == null) {
       handed.setRelease(overflow);
       overflow = new LinkCounts();
+      wakeReader();
+    }
+  }
+
+  private void wakeReader() {
+    Runnable wake = alarm.get();
+    if (wake != null && alarm.compareAndSet(wake, null)) {
+      wake.run();
     }
   }
 

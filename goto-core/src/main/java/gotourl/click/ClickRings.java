@@ -2,12 +2,15 @@ package gotourl.click;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** The ring buffers of all event loops. Only one thread may read them. */
 public final class ClickRings {
 
   private final List<ClickRing> rings = new CopyOnWriteArrayList<>();
   private final RecordedClick entry = new RecordedClick();
+  private final AtomicReference<@Nullable Runnable> alarm = new AtomicReference<>();
   private final boolean recordsGroups;
 
   public ClickRings() {
@@ -33,7 +36,7 @@ public final class ClickRings {
   }
 
   public ClickRing newRing() {
-    ClickRing ring = new ClickRing(recordsGroups);
+    ClickRing ring = new ClickRing(recordsGroups, alarm);
     rings.add(ring);
     return ring;
   }
@@ -54,6 +57,17 @@ public final class ClickRings {
       }
     }
     return all;
+  }
+
+  /**
+   * Makes the next click run {@code wake} once, on its event loop. The event loops check this
+   * without a memory fence, so a click that arrives during this call may miss it. The reader must
+   * therefore pause and read once more before it sleeps.
+   *
+   * @return whether an earlier call is still in effect, so that the reader may sleep
+   */
+  public boolean wakeOnClick(Runnable wake) {
+    return alarm.getAndSet(wake) != null;
   }
 
   /** Reads all remaining clicks. The caller must ensure that all event loops have stopped. */

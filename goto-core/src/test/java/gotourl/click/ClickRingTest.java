@@ -18,7 +18,7 @@ class ClickRingTest {
 
   private static final byte[] ADDRESS = {(byte) 192, 0, 2, 7};
 
-  private final ClickRing ring = new ClickRing(true);
+  private final ClickRing ring = ClickRings.withGroups().newRing();
   private final RecordedClick click = new RecordedClick();
 
   @Test

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,23 @@ class ClickRingsTest {
     assertThat(rings.read(3, totals)).isZero();
     assertThat(totals.byLink[1]).isEqualTo(5);
     assertThat(totals.byLink[2]).isEqualTo(1);
+  }
+
+  @Test
+  void theNextClickOnAnyRingWakesTheReaderOnce() {
+    AtomicInteger wakes = new AtomicInteger();
+    ClickRing first = rings.newRing();
+    assertThat(rings.wakeOnClick(wakes::incrementAndGet)).isFalse();
+    first.handOver();
+    assertThat(rings.wakeOnClick(wakes::incrementAndGet)).as("without a click").isTrue();
+
+    record(rings.newRing(), 1, 3);
+    record(first, 1, 3);
+    assertThat(wakes).hasValue(1);
+
+    assertThat(rings.wakeOnClick(wakes::incrementAndGet)).as("after a click").isFalse();
+    first.count(1, 0);
+    assertThat(wakes).hasValue(2);
   }
 
   @Test

@@ -42,8 +42,8 @@ public final class ClickIntake implements ClickRings.Reader {
   /** The maximum number of clicks that the observer gets at once. */
   private static final int MAX_OBSERVED = 1_024;
 
-  /** The number of empty polls, about three seconds, after which the spare block is released. */
-  private static final int IDLE_POLLS = 600;
+  /** The time without new clicks after which the spare block is released. */
+  private static final long SPARE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** The initial delay before a failed write is retried. It doubles with each attempt. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -66,8 +66,8 @@ public final class ClickIntake implements ClickRings.Reader {
   /** The block that was flushed last, whose arrays the next block reuses. */
   private @Nullable RecentClicks spare;
 
-  /** The number of consecutive polls that found no clicks. */
-  private int emptyPolls;
+  /** When clicks were last read or imported. */
+  private long busyNanos;
 
   private final OverflowCounts overflowCounts = new OverflowCounts();
   private @Nullable Consumer<List<Click>> observer;
@@ -126,6 +126,7 @@ public final class ClickIntake implements ClickRings.Reader {
     this.recent = new RecentClicks(position);
     this.nanos = nanos;
     this.writtenNanos = nanos.getAsLong();
+    this.busyNanos = writtenNanos;
   }
 
   /**
@@ -176,13 +177,18 @@ public final class ClickIntake implements ClickRings.Reader {
   /** Moves clicks from the ring buffers to the journal. Returns the number of entries read. */
   public synchronized int recordOnce() {
     int read = rings.read(MAX_READ, this);
-    emptyPolls = read > 0 ? 0 : Math.min(emptyPolls + 1, IDLE_POLLS);
-    if (emptyPolls == IDLE_POLLS) {
+    if (read > 0) {
+      busyNanos = nanos.getAsLong();
+    } else if (nanos.getAsLong() - busyNanos >= SPARE_NANOS) {
       spare = null;
     }
     drainOverflow();
     write();
     return read;
+  }
+
+  ClickRings rings() {
+    return rings;
   }
 
   /** Records every click that is in a ring buffer now, even while further ones keep arriving. */
@@ -273,6 +279,7 @@ public final class ClickIntake implements ClickRings.Reader {
     if (isBehind()) {
       return false;
     }
+    busyNanos = nanos.getAsLong();
     clicks.forEach(click -> add(click, ""));
     write();
     return true;

@@ -21,6 +21,18 @@ public final class ClickRecording {
    */
   private static final int BATCH_CLICKS = 50;
 
+  /**
+   * The number of empty polls after which the thread sleeps until the next click. Waking it costs a
+   * redirect a system call, which can thus happen only ten times a second.
+   */
+  private static final int IDLE_POLLS = 20;
+
+  /**
+   * The longest sleep. Each poll also retries a failed journal, and keeps the age of unsaved clicks
+   * in the metrics below a second.
+   */
+  private static final long SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   /** How often the journal is synced. A power failure can lose the clicks of the last interval. */
   private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -29,6 +41,11 @@ public final class ClickRecording {
   private final BackgroundLoop recording = new BackgroundLoop();
   private final BackgroundLoop syncing = new BackgroundLoop();
   private volatile boolean closing;
+
+  /** This field and the following one are confined to the recording thread. */
+  private long pause = MIN_PAUSE_NANOS;
+
+  private long emptyPolls;
 
   public ClickRecording(ClickIntake intake, ClickJournal journal) {
     this.intake = intake;
@@ -54,11 +71,18 @@ public final class ClickRecording {
    * buffers then overflowed while a new server was under full load.
    */
   private void record() {
-    long pause = MIN_PAUSE_NANOS;
     while (!closing) {
-      pause = nextPause(pause, intake.recordOnce());
-      LockSupport.parkNanos(pause);
+      LockSupport.parkNanos(poll());
     }
+  }
+
+  /** Records the new clicks, and returns the nanoseconds to wait unless a click ends the sleep. */
+  long poll() {
+    int clicks = intake.recordOnce();
+    pause = nextPause(pause, clicks);
+    emptyPolls = clicks > 0 || intake.unsaved() > 0 ? 0 : emptyPolls + 1;
+    boolean maySleep = emptyPolls >= IDLE_POLLS && intake.rings().wakeOnClick(recording::wake);
+    return maySleep ? SLEEP_NANOS : pause;
   }
 
   /**
