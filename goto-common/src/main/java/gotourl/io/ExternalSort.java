@@ -5,6 +5,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.ToLongFunction;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -34,12 +36,17 @@ public final class ExternalSort implements AutoCloseable {
 
   private static final int END_OF_RUN = -1;
 
+  /** The runs of a merge share this memory for their buffers, so that they need few reads. */
+  private static final int MERGE_BYTES = 1 << 20;
+
+  private static final int MAX_READ_BYTES = 1 << 14;
+
   /** How runs are stored. This decides how many can be merged at once. */
   public enum RunFormat {
     /** Saves 80% of the disk space for similar records. Reading a run takes 60 kB of memory. */
     COMPRESSED(128, 1 << 13),
 
-    /** Is faster. Reading a run takes 1 kB of memory. */
+    /** Is faster. Reading a run takes at least 1 kB of memory. */
     PLAIN(2_048, 1 << 10);
 
     private final int maxRuns;
@@ -60,6 +67,10 @@ public final class ExternalSort implements AutoCloseable {
   private record Level(TemporaryFile file, List<Long> runs) {}
 
   private final Comparator<byte[]> order;
+
+  /** Returns a number that never contradicts {@link #order}, and is much faster to compare. */
+  private final ToLongFunction<byte[]> prefix;
+
   private final RunFormat format;
   private final int maxBufferBytes;
   private final List<byte[]> buffer = new ArrayList<>();
@@ -68,15 +79,27 @@ public final class ExternalSort implements AutoCloseable {
   /** The levels that have runs, by how many times those have been merged. */
   private final Map<Integer, Level> levels = new HashMap<>();
 
-  /** Creates a sort that compares records as unsigned bytes, and compresses its runs. */
-  public ExternalSort(int maxBufferBytes) {
-    this(Arrays::compareUnsigned, RunFormat.COMPRESSED, maxBufferBytes);
+  /** Creates a sort that compares records as unsigned bytes. */
+  public ExternalSort(RunFormat format, int maxBufferBytes) {
+    this(Arrays::compareUnsigned, ExternalSort::firstBytes, format, maxBufferBytes);
   }
 
   public ExternalSort(Comparator<byte[]> order, RunFormat format, int maxBufferBytes) {
+    this(order, _ -> 0, format, maxBufferBytes);
+  }
+
+  private ExternalSort(
+      Comparator<byte[]> order, ToLongFunction<byte[]> prefix, RunFormat format, int maxBufferBytes) {
     this.order = order;
+    this.prefix = prefix;
     this.format = format;
     this.maxBufferBytes = maxBufferBytes;
+  }
+
+  /** Returns the first eight bytes, padded with zeros, as a signed number in the same order. */
+  private static long firstBytes(byte[] record) {
+    byte[] padded = record.length < Long.BYTES ? Arrays.copyOf(record, Long.BYTES) : record;
+    return ByteBuffer.wrap(padded).getLong() ^ Long.MIN_VALUE;
   }
 
   public boolean isEmpty() {
@@ -106,10 +129,24 @@ public final class ExternalSort implements AutoCloseable {
     return merged(levels.values());
   }
 
+  /** Sorts the buffer by prefixes, and compares only the records whose prefixes are equal. */
   private Records ofBuffer() {
-    buffer.sort(order);
+    int size = buffer.size();
+    long indexMask = 2L * Integer.highestOneBit(size) - 1;
+    long[] keys = new long[size];
+    Arrays.setAll(keys, i -> (prefix.applyAsLong(buffer.get(i)) & ~indexMask) | i);
+    Arrays.sort(keys);
+    byte[][] sorted = new byte[size][];
+    int from = 0;
+    for (int i = 0; i < size; i++) {
+      sorted[i] = buffer.get((int) (keys[i] & indexMask));
+      if (i + 1 == size || (keys[i] | indexMask) != (keys[i + 1] | indexMask)) {
+        Arrays.sort(sorted, from, i + 1, order);
+        from = i + 1;
+      }
+    }
     int[] next = {0};
-    return () -> next[0] < buffer.size() ? buffer.get(next[0]++) : null;
+    return () -> next[0] < size ? sorted[next[0]++] : null;
   }
 
   private void spill() throws IOException {
@@ -154,8 +191,8 @@ public final class ExternalSort implements AutoCloseable {
     out.flush();
   }
 
-  private Records read(TemporaryFile file, long offset) {
-    DataInputStream stored = file.read(offset, format.fileBufferBytes);
+  private Records read(TemporaryFile file, long offset, int readBytes) {
+    DataInputStream stored = file.read(offset, readBytes);
     DataInputStream in =
         format == RunFormat.PLAIN
             ? stored
@@ -174,13 +211,17 @@ public final class ExternalSort implements AutoCloseable {
 
   /** A sorted sequence that is being merged, and its next record. */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared with equals.
-  private record Head(byte[] record, Records run) {}
+  private record Head(long prefix, byte[] record, Records run) {}
 
   private Records merged(Collection<Level> from) throws IOException {
-    PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::record, order));
+    int runs = from.stream().mapToInt(level -> level.runs.size()).sum();
+    int readBytes = Math.clamp(MERGE_BYTES / runs, format.fileBufferBytes, MAX_READ_BYTES);
+    PriorityQueue<Head> heads =
+        new PriorityQueue<>((a, b) ->
+            a.prefix == b.prefix ? order.compare(a.record, b.record) : Long.compare(a.prefix, b.prefix));
     for (Level level : from) {
       for (long offset : level.runs) {
-        advance(read(level.file, offset), heads);
+        advance(read(level.file, offset, readBytes), heads);
       }
     }
     return () -> {
@@ -193,10 +234,10 @@ public final class ExternalSort implements AutoCloseable {
     };
   }
 
-  private static void advance(Records run, PriorityQueue<Head> heads) throws IOException {
+  private void advance(Records run, PriorityQueue<Head> heads) throws IOException {
     byte[] next = run.next();
     if (next != null) {
-      heads.add(new Head(next, run));
+      heads.add(new Head(prefix.applyAsLong(next), next, run));
     }
   }
 

@@ -6,6 +6,7 @@ import gotourl.click.Click;
 import gotourl.click.ClickStore;
 import gotourl.io.ExternalSort;
 import gotourl.io.ExternalSort.Records;
+import gotourl.io.ExternalSort.RunFormat;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
@@ -47,7 +48,10 @@ import org.jspecify.annotations.Nullable;
 final class ClickImporter implements ChangeListener, Closeable {
 
   /** The sort buffer is enough for about 25,000 clicks and fits into a small heap. */
-  private static final int SORT_BUFFER_BYTES = 1 << 22;
+  private static final int SORT_BUFFER_BYTES = 1 << 21;
+
+  /** The strings in these slots take up to 2 MB. */
+  private static final int TEXT_SLOTS = 1 << 15;
 
   /** The tolerance for clock differences. Clicks further in the future are rejected. */
   private static final Duration MAX_AHEAD = Duration.ofDays(1);
@@ -71,8 +75,8 @@ final class ClickImporter implements ChangeListener, Closeable {
   private final ImportOptions options;
   private final ImportPipeline pipeline;
   private final Instant end = Instant.now().plus(MAX_AHEAD);
-  private final ExternalSort sort = new ExternalSort(SORT_BUFFER_BYTES);
-  private final ClickRecord records = new ClickRecord();
+  private final ExternalSort sort = new ExternalSort(RunFormat.PLAIN, SORT_BUFFER_BYTES);
+  private final ClickRecord records = new ClickRecord(new ClickCodec(TEXT_SLOTS));
   private final VisitCounts visits = new VisitCounts();
 
   /** The announced links whose outcome is still pending. */
@@ -147,7 +151,7 @@ final class ClickImporter implements ChangeListener, Closeable {
             : NO_DOMAIN;
     Name name = key.map(ClickImporter::name).orElse(new Name(orphan, ""));
     unit = place.unit();
-    put(() -> records.click(name, click.click(), place.number(), click.isPastVisit()));
+    put(records.click(name, click.click(), place.number(), click.isPastVisit()));
   }
 
   private void reportInvalid() {
@@ -169,13 +173,9 @@ final class ClickImporter implements ChangeListener, Closeable {
     return new Name(key.domain(), key.code());
   }
 
-  private interface RecordEncoder {
-    byte[] encode() throws IOException;
-  }
-
-  private void put(RecordEncoder encoder) {
+  private void put(byte[] record) {
     try {
-      sort.add(encoder.encode());
+      sort.add(record);
     } catch (IOException e) {
       throw pipeline.stopped("cannot write clicks to a temporary file: " + e.getMessage());
     }
@@ -189,7 +189,7 @@ final class ClickImporter implements ChangeListener, Closeable {
 
   /** Skips the clicks of a row whose own line in the report explains why. */
   void skip(LinkKey key) {
-    put(() -> records.holder(name(key), ClickRecord.DELETED));
+    put(ClickRecord.holder(name(key), ClickRecord.DELETED));
   }
 
   @Override
@@ -210,9 +210,9 @@ final class ClickImporter implements ChangeListener, Closeable {
     switch (outcome) {
       case NEW, SAME, REPLACED, RENAMED -> {
         long number = Objects.requireNonNull(link).number();
-        put(() -> records.holder(name(key), number));
+        put(ClickRecord.holder(name(key), number));
       }
-      case TAKEN -> put(() -> records.holder(name(key), ClickRecord.TAKEN));
+      case TAKEN -> put(ClickRecord.holder(name(key), ClickRecord.TAKEN));
       case REFUSED, WARNING -> {}
     }
   }
@@ -285,7 +285,7 @@ final class ClickImporter implements ChangeListener, Closeable {
       if (link == ClickRecord.TAKEN || link == NO_DOMAIN) {
         left++;
       } else if (link != ClickRecord.DELETED) {
-        matcher.add(ClickRecord.read(next, link), ClickRecord.isPastVisit(next));
+        matcher.add(records.read(next, link), ClickRecord.isPastVisit(next));
       }
       next = sorted.next();
     }

@@ -91,16 +91,22 @@ public final class ClickMatcher implements Closeable {
    * @param isPastVisit whether the click was converted from another product's visit
    */
   public void add(Click click, boolean isPastVisit) throws IOException {
-    if (!hasClicks.containsKey(click.link())) {
-      expect(LinkNumbers.of(click.link()));
-    }
-    if (hasClicks.getOrDefault(click.link(), true)) {
+    if (mayHaveClicks(click.link())) {
       int gaps = ClickGaps.of(click) | (isPastVisit ? ClickGaps.PAST_VISIT : ClickGaps.NONE);
       group(imported, gaps).add(sequence++, click);
       quarters.set(Math.toIntExact(click.quarterHour()));
     } else {
       missing.accept(click);
     }
+  }
+
+  private boolean mayHaveClicks(long link) {
+    Boolean known = hasClicks.get(link);
+    if (known != null) {
+      return known;
+    }
+    expect(LinkNumbers.of(link));
+    return hasClicks.getOrDefault(link, true);
   }
 
   private static ClickSort group(Map<Integer, ClickSort> side, int gaps) {

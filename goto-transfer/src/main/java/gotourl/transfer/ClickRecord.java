@@ -3,14 +3,8 @@ package gotourl.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.click.Click;
-import gotourl.click.Click.Campaign;
-import gotourl.click.FirstClick;
 import gotourl.io.ExternalSort;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 
@@ -20,9 +14,10 @@ import java.util.Arrays;
  * clicks in time order.
  *
  * <pre>
- * name    owner i64 | code | 0     the {@link Name}
- * holder  name | 0 | link i64      the link's number, {@link #TAKEN} or {@link #DELETED}
- * click   name | 1 | second i64 | row i64 | past visit u8 | the other properties
+ * name    owner number | code | 0     the {@link Name}
+ * holder  name | 0 | link number      the link's number, {@link #TAKEN} or {@link #DELETED}
+ * click   name | 1 | second number | row number | past visit u8 | see {@link ClickCodec}
+ * number  length u8 | big-endian bytes without leading zeros
  * </pre>
  */
 final class ClickRecord {
@@ -33,8 +28,8 @@ final class ClickRecord {
   /** Marks a code whose row was skipped, because a user has deleted its link. */
   static final long DELETED = TAKEN - 1;
 
-  private static final int HOLDER = 0;
-  private static final int CLICK = 1;
+  private static final byte HOLDER = 0;
+  private static final byte CLICK = 1;
 
   /**
    * Identifies a link in the source. An empty code stands for orphan clicks, which have no link.
@@ -49,91 +44,69 @@ final class ClickRecord {
     }
   }
 
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private final DataOutputStream out = new DataOutputStream(bytes);
+  private final ClickCodec codec;
 
-  private void begin(Name name, int kind) throws IOException {
-    bytes.reset();
-    out.writeLong(name.owner);
-    out.write(name.code.getBytes(UTF_8));
-    out.writeByte(0);
-    out.writeByte(kind);
+  ClickRecord(ClickCodec codec) {
+    this.codec = codec;
   }
 
-  byte[] holder(Name name, long link) throws IOException {
-    begin(name, HOLDER);
-    out.writeLong(link);
-    return bytes.toByteArray();
+  /** Starts a record that has space for exactly this many more bytes. */
+  private static ByteBuffer begin(Name name, byte kind, int contentBytes) {
+    byte[] code = name.code.getBytes(UTF_8);
+    ByteBuffer out = ByteBuffer.allocate(size(name.owner) + code.length + 2 + contentBytes);
+    return putNumber(out, name.owner).put(code).put((byte) 0).put(kind);
   }
 
-  byte[] click(Name name, Click click, long row, boolean isPastVisit) throws IOException {
-    begin(name, CLICK);
-    out.writeLong(click.time().getEpochSecond());
-    out.writeLong(row);
-    out.writeBoolean(isPastVisit);
-    writeProperties(click, out);
-    return bytes.toByteArray();
+  static byte[] holder(Name name, long link) {
+    return putNumber(begin(name, HOLDER, size(link)), link).array();
   }
 
-  /** Writes all properties of a click except for its link and time. */
-  static void writeProperties(Click click, DataOutputStream out) throws IOException {
-    out.writeShort(click.target());
-    out.writeBoolean(click.isBot());
-    out.writeInt(click.visitor());
-    out.writeUTF(click.referrer());
-    out.writeUTF(click.referrerPage());
-    out.writeUTF(click.country());
-    out.writeUTF(click.language());
-    out.writeUTF(click.browser());
-    out.writeUTF(click.system());
-    out.writeUTF(click.device());
-    out.writeUTF(click.rule());
-    out.writeUTF(click.campaign().source());
-    out.writeUTF(click.campaign().medium());
-    out.writeUTF(click.campaign().name());
-    out.writeBoolean(click.isQr());
-    out.writeUTF(click.region());
-    out.writeUTF(click.city());
-    out.writeUTF(click.path());
-    out.writeBoolean(click.first() == FirstClick.ON_LINK);
-    out.writeBoolean(click.first() == FirstClick.TODAY);
+  byte[] click(Name name, Click click, long row, boolean isPastVisit) {
+    long second = click.time().getEpochSecond();
+    byte[] properties = codec.encode(click);
+    ByteBuffer out = begin(name, CLICK, size(second) + size(row) + 1 + properties.length);
+    putNumber(out, second);
+    putNumber(out, row);
+    return out.put((byte) (isPastVisit ? 1 : 0)).put(properties).array();
   }
 
-  static Click readProperties(long link, Instant time, DataInputStream in) throws IOException {
-    return Click.at(link, time)
-        .target(in.readUnsignedShort())
-        .isBot(in.readBoolean())
-        .visitor(in.readInt())
-        .referrer(in.readUTF())
-        .referrerPage(in.readUTF())
-        .country(in.readUTF())
-        .language(in.readUTF())
-        .browser(in.readUTF())
-        .system(in.readUTF())
-        .device(in.readUTF())
-        .storedRule(in.readUTF())
-        .campaign(new Campaign(in.readUTF(), in.readUTF(), in.readUTF()))
-        .isQr(in.readBoolean())
-        .region(in.readUTF())
-        .city(in.readUTF())
-        .path(in.readUTF())
-        .first(FirstClick.of(in.readBoolean(), in.readBoolean()))
-        .build();
+  private static int size(long number) {
+    return 1 + Long.BYTES - Long.numberOfLeadingZeros(number) / Byte.SIZE;
+  }
+
+  /** Writes a number so that its bytes sort like its unsigned value, which a varint's do not. */
+  private static ByteBuffer putNumber(ByteBuffer out, long number) {
+    int length = size(number) - 1;
+    out.put((byte) length);
+    for (int i = length - 1; i >= 0; i--) {
+      out.put((byte) (number >>> (i * Byte.SIZE)));
+    }
+    return out;
+  }
+
+  private static long number(byte[] record, int at) {
+    long number = 0;
+    for (int i = at + 1; i < numberEnd(record, at); i++) {
+      number = number << Byte.SIZE | Byte.toUnsignedLong(record[i]);
+    }
+    return number;
+  }
+
+  private static int numberEnd(byte[] record, int at) {
+    return at + 1 + record[at];
   }
 
   private static int nameEnd(byte[] record) {
-    int end = Long.BYTES;
+    int end = numberEnd(record, 0);
     while (record[end] != 0) {
       end++;
     }
     return end;
   }
 
-  static Name name(byte[] record) throws IOException {
-    int end = nameEnd(record);
-    return new Name(
-        new DataInputStream(new ByteArrayInputStream(record)).readLong(),
-        new String(record, Long.BYTES, end - Long.BYTES, UTF_8));
+  static Name name(byte[] record) {
+    int from = numberEnd(record, 0);
+    return new Name(number(record, 0), new String(record, from, nameEnd(record) - from, UTF_8));
   }
 
   static boolean haveSameLink(byte[] one, byte[] other) {
@@ -145,31 +118,32 @@ final class ClickRecord {
     return record[nameEnd(record) + 1] == CLICK;
   }
 
-  private static DataInputStream content(byte[] record) {
-    int from = nameEnd(record) + 2;
-    return new DataInputStream(new ByteArrayInputStream(record, from, record.length - from));
+  private static int contentAt(byte[] record) {
+    return nameEnd(record) + 2;
   }
 
-  static long link(byte[] holder) throws IOException {
-    return content(holder).readLong();
+  private static int rowAt(byte[] click) {
+    return numberEnd(click, contentAt(click));
   }
 
-  static long row(byte[] click) throws IOException {
-    DataInputStream in = content(click);
-    var _ = in.readLong();
-    return in.readLong();
+  private static int pastVisitAt(byte[] click) {
+    return numberEnd(click, rowAt(click));
   }
 
-  static boolean isPastVisit(byte[] click) throws IOException {
-    DataInputStream in = content(click);
-    in.skipNBytes(2 * Long.BYTES);
-    return in.readBoolean();
+  static long link(byte[] holder) {
+    return number(holder, contentAt(holder));
   }
 
-  static Click read(byte[] click, long link) throws IOException {
-    DataInputStream in = content(click);
-    Instant time = Instant.ofEpochSecond(in.readLong());
-    in.skipNBytes(Long.BYTES + 1);
-    return readProperties(link, time, in);
+  static long row(byte[] click) {
+    return number(click, rowAt(click));
+  }
+
+  static boolean isPastVisit(byte[] click) {
+    return click[pastVisitAt(click)] != 0;
+  }
+
+  Click read(byte[] click, long link) {
+    Instant time = Instant.ofEpochSecond(number(click, contentAt(click)));
+    return codec.decode(link, time, ByteBuffer.wrap(click).position(pastVisitAt(click) + 1));
   }
 }

@@ -3,11 +3,8 @@ package gotourl.transfer;
 import gotourl.click.Click;
 import gotourl.io.ExternalSort;
 import gotourl.io.ExternalSort.Records;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import gotourl.io.ExternalSort.RunFormat;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -31,35 +28,33 @@ final class ClickSort implements Closeable {
   private static final int BUFFER_BYTES = 1 << 19;
 
   private final int gaps;
-  private final ExternalSort sort = new ExternalSort(BUFFER_BYTES);
+  private final ExternalSort sort = new ExternalSort(RunFormat.COMPRESSED, BUFFER_BYTES);
 
   /** The 15-minute intervals that have clicks. All intervals since 1970 take 250 kB. */
   private final BitSet quarters = new BitSet();
 
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private final DataOutputStream out = new DataOutputStream(bytes);
+  /** Writes all strings in full, because the keys of different sorts are compared. */
+  private final ClickCodec codec = new ClickCodec(1);
 
   ClickSort(int gaps) {
     this.gaps = gaps;
   }
 
   void add(long sequence, Click click) throws IOException {
-    bytes.reset();
-    out.writeInt(0);
-    if (gaps != NO_KEY) {
-      write(ClickGaps.comparable(click, gaps));
-    }
-    int keyBytes = bytes.size() - Integer.BYTES;
-    out.writeLong(sequence);
-    write(click);
-    sort.add(ByteBuffer.wrap(bytes.toByteArray()).putInt(keyBytes).array());
+    byte[] key = gaps == NO_KEY ? new byte[0] : encode(ClickGaps.comparable(click, gaps));
+    byte[] whole = encode(click);
+    ByteBuffer record = ByteBuffer.allocate(Integer.BYTES + key.length + Long.BYTES + whole.length);
+    sort.add(record.putInt(key.length).put(key).putLong(sequence).put(whole).array());
     quarters.set(Math.toIntExact(click.quarterHour()));
   }
 
-  private void write(Click click) throws IOException {
-    out.writeLong(click.link());
-    out.writeLong(click.time().getEpochSecond());
-    ClickRecord.writeProperties(click, out);
+  private byte[] encode(Click click) {
+    byte[] properties = codec.encode(click);
+    return ByteBuffer.allocate(2 * Long.BYTES + properties.length)
+        .putLong(click.link())
+        .putLong(click.time().getEpochSecond())
+        .put(properties)
+        .array();
   }
 
   /** Adds all clicks to another sort. No clicks may be added to this one afterwards. */
@@ -84,7 +79,7 @@ final class ClickSort implements Closeable {
     sort.close();
   }
 
-  static final class Cursor {
+  final class Cursor {
 
     private static final byte[] END = {};
 
@@ -114,10 +109,9 @@ final class ClickSort implements Closeable {
       return Arrays.compareUnsigned(record, 0, keyEnd(), other.record, 0, other.keyEnd());
     }
 
-    Click click() throws IOException {
-      DataInputStream in = new DataInputStream(new ByteArrayInputStream(record));
-      in.skipNBytes((long) keyEnd() + Long.BYTES);
-      return ClickRecord.readProperties(in.readLong(), Instant.ofEpochSecond(in.readLong()), in);
+    Click click() {
+      ByteBuffer in = ByteBuffer.wrap(record).position(keyEnd() + Long.BYTES);
+      return codec.decode(in.getLong(), Instant.ofEpochSecond(in.getLong()), in);
     }
 
     /** Adds the current click to another sort, and advances. */
