@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The merged dictionary of one string column across all input blocks. The strings stay in their
@@ -89,6 +90,9 @@ final class MergedDictionary {
 
   private final List<Entry> texts = new ArrayList<>();
 
+  /** Replaces {@link #texts} if there is only one block, whose strings are distinct and fit. */
+  private @Nullable List<String> sole;
+
   /**
    * For each block, a mapping from its dictionary indexes to the merged indexes. The mappings are
    * stored off-heap because there can be many blocks.
@@ -114,7 +118,9 @@ final class MergedDictionary {
       ClickColumn column, List<MergeInput> inputs, Arena arena, AbortCheck stop)
       throws InterruptedIOException {
     MergedDictionary union = new MergedDictionary(arena, stop);
-    if (!union.tryAddAll(column, inputs)) {
+    if (inputs.size() == 1) {
+      union.sole = inputs.getFirst().block().textsOrEmpty(column);
+    } else if (!union.tryAddAll(column, inputs)) {
       union = new MergedDictionary(arena, stop);
       union.addMostFrequent(column, inputs);
       union.assignNumbers(column, inputs);
@@ -253,7 +259,7 @@ final class MergedDictionary {
   }
 
   int size() {
-    return texts.size();
+    return sole == null ? texts.size() : sole.size();
   }
 
   /** Replaces indexes into an input's dictionary with the merged indexes. */
@@ -274,7 +280,8 @@ final class MergedDictionary {
     return new AbstractList<>() {
       @Override
       public String get(int index) {
-        return texts.get(selected.get(index)).text();
+        int number = selected.get(index);
+        return sole == null ? texts.get(number).text() : sole.get(number);
       }
 
       @Override

@@ -300,7 +300,11 @@ final class MonthFileWriter {
     } else {
       int[] entries = occurring.stream().toArray();
       long[] millis = Arrays.stream(entries).mapToLong(entry -> origin + step * entry).toArray();
-      Renumbering indexes = new Renumbering(steps, each -> Arrays.binarySearch(entries, each));
+      int[] ranks = new int[steps];
+      for (int i = 0; i < entries.length; i++) {
+        ranks[entries[i]] = i;
+      }
+      Renumbering indexes = new Renumbering(steps, each -> ranks[each]);
       out.numbers(
           renumbered(times, indexes), Dictionary.longs(millis, millis.length), least, greatest);
     }
