@@ -60,6 +60,8 @@ public record Click(
   /** The maximum length of {@link #path}. Visitors choose it, and can send a new one each time. */
   public static final int MAX_PATH_CHARS = 128;
 
+  private static final Click BLANK = withoutDetails(0, Instant.EPOCH);
+
   public Click {
     if (visitor != 0 && first != FirstClick.NO) {
       throw new IllegalArgumentException("a click with a visitor ID has no first-click flag");
@@ -108,7 +110,7 @@ public record Click(
 
   /** Starts building a click whose other properties are unknown. */
   public static ClickBuilder at(long link, Instant time) {
-    return withoutDetails(link, time).toBuilder();
+    return BLANK.toBuilder().link(link).time(time);
   }
 
   /**

@@ -45,17 +45,23 @@ public record Referrer(String host, String page) {
     if (start == 0) {
       return NONE;
     }
-    int end = end(url, start, "/?#");
+    int pathEnd = indexOf(url, '?', start, indexOf(url, '#', start, url.length()));
+    int end = indexOf(url, '/', start, pathEnd);
     int userEnd = url.lastIndexOf('@', end - 1);
     String host = normalizeHost(url.substring(Math.max(start, userEnd + 1), end));
     if (host.isEmpty()) {
       return NONE;
     }
-    String path = PARAMETERS.matcher(url.substring(end, end(url, end, "?#"))).replaceAll("$1");
-    path = SESSION.matcher(path).replaceAll("");
+    String path = withoutSessions(url.substring(end, pathEnd));
     boolean isPage =
         path.length() > 1 && host.length() + path.length() <= MAX_PAGE_CHARS && isPrintable(path);
     return new Referrer(host, isPage ? host + path : "");
+  }
+
+  /** Few paths have a parameter or a session ID, so the others skip the costly patterns. */
+  private static String withoutSessions(String path) {
+    String plain = path.indexOf(';') < 0 ? path : PARAMETERS.matcher(path).replaceAll("$1");
+    return plain.indexOf('(') < 0 ? plain : SESSION.matcher(plain).replaceAll("");
   }
 
   /** Returns the length of the scheme prefix, or 0 if it is not a web or Android app scheme. */
@@ -68,15 +74,10 @@ public record Referrer(String host, String page) {
     return 0;
   }
 
-  /**
-   * Returns the index where any of these characters first occurs, or the URL's length if none do.
-   */
-  private static int end(String url, int from, String characters) {
-    int at = from;
-    while (at < url.length() && characters.indexOf(url.charAt(at)) < 0) {
-      at++;
-    }
-    return at;
+  /** Returns the first index of a character in a range, or the end of the range. */
+  private static int indexOf(String url, char c, int from, int until) {
+    int at = url.indexOf(c, from, until);
+    return at < 0 ? until : at;
   }
 
   /**
@@ -116,6 +117,11 @@ public record Referrer(String host, String page) {
 
   /** Returns whether all characters are printable ASCII. Browsers percent-encode all others. */
   private static boolean isPrintable(String path) {
-    return path.chars().allMatch(c -> c > ' ' && c < 0x7f);
+    for (int i = 0; i < path.length(); i++) {
+      if (path.charAt(i) <= ' ' || path.charAt(i) >= 0x7f) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -64,9 +64,11 @@ public final class ImportTask {
     }
     TextOptions text = options.textOptions(ownUrls).reportingTo(latest -> reading = latest);
     ImportFormat format = format(input, name, options, text);
-    try (ReadAhead ahead = new ReadAhead(input.source(format, text))) {
+    Source direct = input.source(format, text);
+    // A row of clicks is so cheap to import that passing it between threads would not pay off.
+    try (Source source = format == ImportFormat.CLICKS_CSV ? direct : new ReadAhead(direct)) {
       Source read =
-          options.dryRun() && options.charset().isPresent() ? new CharsetSamples(ahead) : ahead;
+          options.dryRun() && options.charset().isPresent() ? new CharsetSamples(source) : source;
       UnderstoodRows rows = new UnderstoodRows(read, format, options.format().isPresent());
       Report report = run(BasePathSource.of(rows, format, ownUrls.path()), format.defaultDomains());
       // A crash of the original program can leave a data file with only a part of its first link.

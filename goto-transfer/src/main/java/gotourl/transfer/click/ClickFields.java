@@ -155,7 +155,8 @@ public final class ClickFields {
 
   /** Parses a host, a host with a path, or a URL. */
   private static Referrer referrer(String value) throws InvalidRowException {
-    Referrer read = Referrer.of(SCHEME.matcher(value).lookingAt() ? value : "https://" + value);
+    boolean isUrl = value.indexOf(':') >= 0 && SCHEME.matcher(value).lookingAt();
+    Referrer read = Referrer.of(isUrl ? value : "https://" + value);
     if (read.host().isEmpty()) {
       throw new InvalidRowException(
           "the referrer " + QuotedText.of(value) + " has no valid host name");

@@ -51,10 +51,23 @@ final class CellSplitter {
    * one that must be passed to {@link #add}.
    */
   int addOrdinary(char[] chars, int from, int to) {
-    int end = from;
-    while (end < to && isOrdinary(chars[end])) {
-      end++;
+    int start = from;
+    int end = ordinaryEnd(chars, start, to);
+    // Nearly all cells are unquoted and complete, and so need not be collected in the builder.
+    while (state == State.CELL_BEGIN
+        && end < to
+        && chars[end] == separator
+        && rowChars + end - start < MAX_ROW_CHARS) {
+      cells.add(start == end ? "" : new String(chars, start, end - start));
+      rowChars += end + 1 - start;
+      start = end + 1;
+      end = ordinaryEnd(chars, start, to);
     }
+    addToCell(chars, start, end);
+    return end;
+  }
+
+  private void addToCell(char[] chars, int from, int end) {
     int count = end - from;
     if (count == 0 || state == State.QUOTE || rowChars + count > MAX_ROW_CHARS) {
       for (int i = from; i < end; i++) {
@@ -64,6 +77,13 @@ final class CellSplitter {
       cell.append(chars, from, count);
       rowChars += count;
       state = isQuoted() ? State.QUOTED : State.PLAIN;
+    }
+  }
+
+  private int ordinaryEnd(char[] chars, int from, int to) {
+    int end = from;
+    while (end < to && isOrdinary(chars[end])) {
+      end++;
     }
     return end;
   }

@@ -20,7 +20,7 @@ public final class FormulaGuard {
 
   /** Removes the apostrophe that {@link #on} added. Other text is returned unchanged. */
   public static String off(String cell) {
-    return cell.startsWith("'") && begins(cell, 1) ? cell.substring(1) : cell;
+    return !cell.isEmpty() && cell.charAt(0) == '\'' && begins(cell, 1) ? cell.substring(1) : cell;
   }
 
   private static boolean begins(String text, int from) {

@@ -47,8 +47,9 @@ public final class SourceValue {
     if (number.isEmpty()) {
       return 0;
     }
-    String digits = isDigits(number) ? number : digits(number);
-    if (!isDigits(digits) || digits.length() > MAX_DIGITS) {
+    boolean isPlain = isDigits(number);
+    String digits = isPlain ? number : digits(number);
+    if (!(isPlain || isDigits(digits)) || digits.length() > MAX_DIGITS) {
       throw new InvalidRowException(QuotedText.of(number) + " is not a number");
     }
     return Long.parseLong(digits);
@@ -99,9 +100,12 @@ public final class SourceValue {
   /** Parses a boolean, including PostgreSQL's format and the words of spreadsheets. */
   public static boolean flag(String text) throws InvalidRowException {
     String word = text.strip().toLowerCase(Locale.ROOT);
-    if (!TRUE.contains(word) && !FALSE.contains(word)) {
+    if (FALSE.contains(word)) {
+      return false;
+    }
+    if (!TRUE.contains(word)) {
       throw new InvalidRowException(QuotedText.of(text.strip()) + " must be true or false");
     }
-    return TRUE.contains(word);
+    return true;
   }
 }
