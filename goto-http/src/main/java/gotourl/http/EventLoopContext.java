@@ -43,7 +43,7 @@ final class EventLoopContext {
   /** The connections still to be checked in this timer tick, including any that have closed. */
   private final Queue<TimedConnection> due = new ArrayDeque<>();
 
-  private final SharedReceiveAllocator readBuffer = new SharedReceiveAllocator();
+  private final ReusableBuffers readBuffer = new ReusableBuffers(SharedReceiveAllocator.BYTES);
   private final ReusableBuffers outBuffers = new ReusableBuffers(INITIAL_OUT_BYTES);
   private final ScheduledExecutorService executor;
   private final RequestBatch batch;
@@ -114,7 +114,7 @@ final class EventLoopContext {
     connections.remove(connection);
   }
 
-  SharedReceiveAllocator readBuffer() {
+  ReusableBuffers readBuffer() {
     return readBuffer;
   }
 

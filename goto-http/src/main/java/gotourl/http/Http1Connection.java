@@ -353,6 +353,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
     current.receive(ByteBufUtil.getBytes(content.content()));
     if (content instanceof LastHttpContent) {
       current.endBody();
+      SharedReceiveAllocator.setUploading(context().channel(), false);
       enter(Phase.ANSWERING);
     }
   }
@@ -410,6 +411,10 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   /** Resumes reading the request body after the handler has consumed some of it. */
   void resumeReading() {
+    // Only a handler that has accepted the request reads its body, so strangers get no large
+    // buffer.
+    SharedReceiveAllocator.setUploading(
+        context().channel(), streaming != null && phase == Phase.BODY);
     if (phase != Phase.CLOSING && !waiting.isEmpty()) {
       processWaiting(context());
     }
@@ -456,6 +461,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
       output.after(After.CLOSE);
     }
     streaming = null;
+    SharedReceiveAllocator.setUploading(context().channel(), false);
   }
 
   @Override

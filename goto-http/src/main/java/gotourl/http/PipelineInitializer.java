@@ -101,7 +101,7 @@ final class PipelineInitializer {
 
   /** Sets the options that all connections share and that cannot be set on the listener. */
   static void prepare(Channel channel, EventLoopContext loop) {
-    channel.config().setRecvByteBufAllocator(loop.readBuffer());
+    channel.config().setRecvByteBufAllocator(new SharedReceiveAllocator(loop.readBuffer()));
     // Half-closure is enabled here rather than on the bootstrap, because Java's Unix domain sockets
     // support it but reject it as a channel option.
     if (channel.config() instanceof DuplexChannelConfig duplex) {
