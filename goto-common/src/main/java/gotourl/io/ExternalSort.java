@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whenever the buffer is full, it is sorted and appended to a {@link TemporaryFile} as a run.
  * When a file has the maximum number of runs, they are merged into one run in the file of the next
- * level, so each record is written once per level. Three million clicks need one level, and 400
- * million need two.
+ * level, so each record is written once per level. Fifty million clicks need one level.
  */
 public final class ExternalSort implements AutoCloseable {
 
@@ -89,7 +88,10 @@ public final class ExternalSort implements AutoCloseable {
   }
 
   private ExternalSort(
-      Comparator<byte[]> order, ToLongFunction<byte[]> prefix, RunFormat format, int maxBufferBytes) {
+      Comparator<byte[]> order,
+      ToLongFunction<byte[]> prefix,
+      RunFormat format,
+      int maxBufferBytes) {
     this.order = order;
     this.prefix = prefix;
     this.format = format;
@@ -218,7 +220,9 @@ public final class ExternalSort implements AutoCloseable {
     int readBytes = Math.clamp(MERGE_BYTES / runs, format.fileBufferBytes, MAX_READ_BYTES);
     PriorityQueue<Head> heads =
         new PriorityQueue<>((a, b) ->
-            a.prefix == b.prefix ? order.compare(a.record, b.record) : Long.compare(a.prefix, b.prefix));
+            a.prefix == b.prefix
+                ? order.compare(a.record, b.record)
+                : Long.compare(a.prefix, b.prefix));
     for (Level level : from) {
       for (long offset : level.runs) {
         advance(read(level.file, offset, readBytes), heads);
