@@ -20,6 +20,7 @@ import java.util.Arrays;
  * number  length u8 | big-endian bytes without leading zeros
  * </pre>
  */
+@SuppressWarnings("ByteBufferBackingArray") // The buffers come from allocate().
 final class ClickRecord {
 
   /** Marks a code that a different link uses on this server. It sorts after all link numbers. */
