@@ -71,7 +71,7 @@ public enum LinkState {
         || ((this == EXPIRED || this == USED_UP) && settings.expiredUrl().isPresent());
   }
 
-  private static boolean isUsedUp(LinkSettings settings, long number, LongToIntFunction visits) {
+  static boolean isUsedUp(LinkSettings settings, long number, LongToIntFunction visits) {
     return settings.hasVisitLimit() && visits.applyAsInt(number) >= settings.maxVisits();
   }
 
@@ -104,11 +104,6 @@ public enum LinkState {
               .withExtraPath(settings.takesPaths() ? ExtraPath.IGNORE : ExtraPath.NONE);
       return link.withContent(
           link.content().withTarget(settings.expiredUrl().get()).withSettings(temporary));
-    }
-
-    /** Returns whether the link has reached its visit limit, even if another state comes first. */
-    public boolean isUsedUp(Link link) {
-      return LinkState.isUsedUp(link.settings(), link.number(), visits);
     }
   }
 }

@@ -2,15 +2,10 @@ package gotourl.compat.shlink;
 
 import gotourl.api.Api.Services;
 import gotourl.api.message.ApiException;
-import gotourl.click.ClickStore.Count;
 import gotourl.link.Cursor;
-import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest.Order;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Lists short URLs. The default order comes from the store, so that the first pages are fast with
@@ -29,9 +24,6 @@ final class LinkListing {
   /** A cluster lists more links than this in the order of their addition, instead of by date. */
   private static final int MAX_SORTED_BY_DATE_IN_CLUSTER = 2_000;
 
-  /** The number of links to read concurrently by their numbers. */
-  private static final int MAX_READS = 32;
-
   private final LinkSearch search;
   private final DeferredSort rest = new DeferredSort();
 
@@ -39,7 +31,7 @@ final class LinkListing {
     this.search = search;
   }
 
-  static Listing open(ShlinkCall call, LinkSearch search, ShlinkQuery.Ordering order)
+  static Listing open(ShlinkCall call, LinkSearch search, ShlinkQuery.Ordering order, Paging paging)
       throws ApiException {
     SortField field = SortField.named(order.field());
     if (order.equals(NEWEST_FIRST) && !call.isCluster()) {
@@ -52,7 +44,8 @@ final class LinkListing {
             .fromStore(total, order.isDescending() ? Order.NEWEST : Order.OLDEST);
       }
     }
-    return DeferredSort.withMemory(() -> sort(call, search, field, order.isDescending()));
+    LinkSorter sorter = new LinkSorter(search.filter(), _ -> true, field, order.isDescending());
+    return DeferredSort.withMemory(() -> sorter.sort(call, paging.end()));
   }
 
   private Listing fromStore(long total, Order order) {
@@ -62,11 +55,13 @@ final class LinkListing {
   private Listing.Position at(Cursor cursor, long index) {
     return (call, limit) -> {
       if (cursor.order() == Order.CREATED && index >= MAX_UNSORTED) {
-        LinkSearch following =
-            search.keepingOnly(
-                link -> cursor.precedes(link.created().toEpochMilli(), link.number()));
-        Optional<Listing.Position> sorted =
-            rest.at(call, index, () -> sort(call, following, SortField.DATE_CREATED, true));
+        LinkSorter following =
+            new LinkSorter(
+                search.filter(),
+                link -> cursor.precedes(link.createdMillis(), link.number()),
+                SortField.DATE_CREATED,
+                true);
+        Optional<Listing.Position> sorted = rest.at(call, index, () -> following.sort(call, limit));
         if (sorted.isPresent()) {
           return sorted.get().read(call, limit);
         }
@@ -79,40 +74,5 @@ final class LinkListing {
           () -> ShortUrlJson.of(page.links(), services),
           page.next().map(next -> at(next, index + size)).orElse(Listing.Position.END));
     };
-  }
-
-  private static Listing sort(
-      ShlinkCall call, LinkSearch search, SortField field, boolean isDescending)
-      throws ApiException {
-    Services services = call.services();
-    try (NumberSorter sorter = new NumberSorter(isDescending, NumberSorter.RUN_BYTES)) {
-      search.forEachBatch(
-          call,
-          links -> {
-            Map<Long, Count> visits =
-                field.needsVisits() ? ShortUrlJson.visits(links, services) : Map.of();
-            for (Link link : links) {
-              sorter.add(
-                  field.key(link, visits.getOrDefault(link.number(), Count.NONE)), link.number());
-            }
-          });
-      SortedNumbers sorted =
-          sorter.needsMerge() ? call.compute(_ -> sorter.finish()) : sorter.finish();
-      Listing.Position first =
-          sorted.position(0, MAX_READS, (numbers, own) -> load(numbers, search, own));
-      return new Listing(sorted.size(), first, true, sorted::close);
-    }
-  }
-
-  /** Reads the current version of each link, and leaves out those that no longer match. */
-  private static Stream<?> load(long[] numbers, LinkSearch search, Services services) {
-    return ShortUrlJson.of(
-        services
-            .links()
-            .findAll(LongStream.of(numbers).boxed())
-            .flatMap(found -> found.link().stream())
-            .filter(search::matches)
-            .toList(),
-        services);
   }
 }

@@ -3,15 +3,17 @@ package gotourl.compat.shlink;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
-import gotourl.click.ClickStore;
+import gotourl.compat.ListedLinks;
 import gotourl.link.Cursor;
-import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.AtLimit;
+import gotourl.link.LinkFilter.Not;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest;
-import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
@@ -26,17 +28,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
- * Selects accessible links, except for aliases and previous codes, which Shlink does not have.
+ * Selects, counts and reads a caller's links. Its methods block.
  *
- * @param filter the conditions that the store evaluates
- * @param isKept the conditions that the store cannot evaluate
- * @param dropped covers all links that {@code isKept} rejects, so that they can be counted quickly
+ * @param excluded the limits at which a selected link is left out
  */
-record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped) {
+record LinkSearch(LinkFilter selection, Optional<AtLimit> excluded) {
+
   /** The size of a batch of links in memory. */
   private static final int BATCH_BYTES = 192 << 10;
 
@@ -44,43 +43,34 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
   private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
 
   private static final List<String> MODES = List.of("any", "all");
-  private static final Predicate<Link> IS_CURRENT_CODE = LinkFilter.PRIMARY_CODES::passes;
-
-  /** The states that an alias or a previous code can have outside the trash. */
-  private static final Set<LinkState> OTHER_CODE_STATES =
-      Set.of(LinkState.MOVED, LinkState.DISABLED);
 
   /** Parses the filters of a request for short URLs. */
   static LinkSearch of(ShlinkCall call) throws ApiException {
     ShlinkQuery query = call.query();
-    LinkStates states = call.services().links().states();
-    Predicate<Link> isKept = IS_CURRENT_CODE;
-    Set<LinkState> droppedStates = EnumSet.copyOf(OTHER_CODE_STATES);
+    LinkStates now = call.services().links().states();
+    Set<LinkState> limits = EnumSet.noneOf(LinkState.class);
     if (query.flag("excludePastValidUntil")) {
-      isKept = isKept.and(link -> !link.settings().hasExpiredAt(states.at()));
-      droppedStates.add(LinkState.EXPIRED);
+      limits.add(LinkState.EXPIRED);
     }
     if (query.flag("excludeMaxVisitsReached")) {
-      isKept = isKept.and(link -> !states.isUsedUp(link));
-      droppedStates.addAll(List.of(LinkState.EXPIRED, LinkState.USED_UP));
+      limits.add(LinkState.USED_UP);
     }
-    Optional<LinkFilter.Tagged> excluded = tagged(query, "excludeTags");
-    if (excluded.isPresent()) {
-      return new LinkSearch(
-          filter(call), isKept.and(link -> !excluded.get().isMetBy(link)), LinkFilter.ALL);
-    }
+    LinkFilter withoutTags =
+        tagged(query, "excludeTags")
+            .map(tags -> LinkFilter.of(new Not(tags)))
+            .orElse(LinkFilter.ALL);
     return new LinkSearch(
-        filter(call), isKept, LinkFilter.of(new LinkFilter.InState(droppedStates, states)));
+        ListedLinks.FILTER.and(requested(call)).and(withoutTags),
+        limits.isEmpty() ? Optional.empty() : Optional.of(new AtLimit(limits, now)));
   }
 
-  private static LinkFilter filter(ShlinkCall call) throws ApiException {
+  private static LinkFilter requested(ShlinkCall call) throws ApiException {
     ShlinkQuery query = call.query();
     if (query.text("apiKeyName").isPresent()) {
       throw ShlinkProblem.invalid(
           "apiKeyName", "is not supported, because links do not keep the key that created them");
     }
     List<LinkFilter.Condition> conditions = new ArrayList<>();
-    conditions.add(new LinkFilter.NotInTrash());
     Optional<String> term = query.text("searchTerm");
     if (term.isPresent()) {
       conditions.add(
@@ -130,87 +120,65 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
     return tags.isEmpty() ? Optional.empty() : Optional.of(new LinkFilter.Tagged(tags, needsAll));
   }
 
-  /** Returns searches that together find every link with visits exactly once. */
-  static List<LinkSearch> visited(ShlinkCall call) throws ApiException {
-    if (call.isCluster()) {
-      return List.of(outsideTrash(LinkFilter.ALL));
-    }
-    ClickStore clicks = call.services().clicks().clicks();
-    LinkFilter earlier = LinkFilter.of(new LinkFilter.WithEarlierVisits());
-    LinkFilter clicked =
-        LinkFilter.of(new LinkFilter.WithNumber(number -> clicks.count(number).total() > 0));
-    return List.of(
-        outsideTrash(earlier),
-        outsideTrash(clicked, IS_CURRENT_CODE.and(link -> !earlier.passes(link))));
-  }
-
-  /** Returns the search for the aliases and previous codes that all other searches leave out. */
-  static LinkSearch otherCodes() {
-    return outsideTrash(LinkFilter.OTHER_CODES, _ -> true);
-  }
-
-  static LinkSearch outsideTrash(LinkFilter filter) {
-    return outsideTrash(filter, IS_CURRENT_CODE);
-  }
-
-  private static LinkSearch outsideTrash(LinkFilter filter, Predicate<Link> isKept) {
-    return new LinkSearch(
-        filter.and(LinkFilter.of(new LinkFilter.NotInTrash())), isKept, LinkFilter.ALL);
-  }
-
-  LinkSearch keepingOnly(Predicate<Link> test) {
-    return new LinkSearch(filter, isKept.and(test), LinkFilter.ALL);
-  }
-
-  boolean matches(Link link) {
-    return filter.passes(link) && isKept.test(link);
+  LinkFilter filter() {
+    return excluded.map(each -> selection.and(LinkFilter.of(new Not(each)))).orElse(selection);
   }
 
   /** Returns at most {@code limit} links. Only the last page lacks a next cursor. */
   LinkStore.Page page(ShlinkCall call, Cursor from, int limit) throws ApiException {
-    LinkStore.Page page =
-        list(
-            call,
-            new ListRequest(from, Math.min(limit, ListRequest.MAX_LIMIT), filter)
-                .withMaxBytes(BATCH_BYTES));
-    return new LinkStore.Page(page.links().stream().filter(isKept).toList(), page.next());
+    return list(
+        call,
+        new ListRequest(from, Math.min(limit, ListRequest.MAX_LIMIT), filter())
+            .withMaxBytes(BATCH_BYTES));
   }
 
-  /** Reads all matching links. */
-  void forEachBatch(ShlinkCall call, Consumer<List<Link>> batches) throws ApiException {
+  /** Runs a walk to its end. Unlike its visitor, {@code afterPage} may block. */
+  static void finish(ShlinkCall call, LinkWalk walk, Runnable afterPage) throws ApiException {
     long start = System.nanoTime();
-    Optional<Cursor> next = Optional.of(Cursor.start(Order.NEWEST));
-    while (next.isPresent()) {
+    walk.pageBytes(BATCH_BYTES).watchedBy(call::watch);
+    while (walk.hasNext()) {
       if (System.nanoTime() - start > TIME_LIMIT.toNanos()) {
         throw new ApiException(
             Problem.BUSY, "Reading all matching links took too long. Use a narrower filter.");
       }
-      LinkStore.Page page = page(call, next.get(), ListRequest.MAX_LIMIT);
-      batches.accept(page.links());
-      next = page.next();
+      call.pause();
+      var _ = StoreFailures.orThrow(walk.next());
+      afterPage.run();
     }
   }
 
   /** Counts the links exactly, because clients rely on the number of pages. */
   long count(ShlinkCall call) throws ApiException {
-    if (!dropped.isEmpty()) {
-      OptionalLong stored = storedCount(call, filter);
-      LinkFilter doubtful = filter.and(dropped);
-      if (stored.isPresent() && !call.services().links().countsHiddenAliases()) {
-        return Math.max(
-            0,
-            stored.getAsLong()
-                - new LinkSearch(doubtful, isKept.negate(), LinkFilter.ALL).count(call));
-      }
-      // The store also counts aliases that are hidden from the caller, and that no page shows.
-      OptionalLong ofDoubtful = stored.isPresent() ? storedCount(call, doubtful) : stored;
-      if (ofDoubtful.isPresent()) {
-        return Math.max(0, stored.getAsLong() - ofDoubtful.getAsLong())
-            + new LinkSearch(doubtful, isKept, LinkFilter.ALL).count(call);
-      }
+    OptionalLong stored = call.isCluster() ? countInCluster(call) : storedCount(call, filter());
+    return stored.isPresent() ? stored.getAsLong() : countByWalk(call, filter());
+  }
+
+  /**
+   * Counts without reading all links, if possible. A cluster has no counters for exclusions, but it
+   * finds the links at a limit by their state.
+   */
+  private OptionalLong countInCluster(ShlinkCall call) throws ApiException {
+    OptionalLong all =
+        selection.has(Not.class) ? OptionalLong.empty() : storedCount(call, selection);
+    if (all.isEmpty() || excluded.isEmpty()) {
+      return all;
     }
+    AtLimit atLimit = excluded.get();
+    Set<LinkState> states = EnumSet.of(LinkState.DISABLED, LinkState.EXPIRED);
+    states.addAll(atLimit.limits());
+    LinkFilter leftOut = LinkFilter.of(new LinkFilter.InState(states, atLimit.now()), atLimit);
+    return OptionalLong.of(
+        Math.max(0, all.getAsLong() - countByWalk(call, selection.and(leftOut))));
+  }
+
+  private static long countByWalk(ShlinkCall call, LinkFilter filter) throws ApiException {
     AtomicLong count = new AtomicLong();
-    forEachBatch(call, links -> count.addAndGet(links.size()));
+    LinkRow.Visitor counter =
+        _ -> {
+          count.incrementAndGet();
+          return true;
+        };
+    finish(call, call.links().walk(filter, counter).newestFirst(), () -> {});
     return count.get();
   }
 

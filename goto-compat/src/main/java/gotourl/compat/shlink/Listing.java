@@ -27,6 +27,17 @@ record Listing(long total, Position first, boolean isResumable, Runnable release
 
     /** Advances by at most {@code limit} items. A short or empty batch need not be the last. */
     Batch read(ShlinkCall call, int limit) throws ApiException;
+
+    /** Returns a position that continues with {@code rest} after the last item. */
+    default Position followedBy(Position rest) {
+      if (equals(END)) {
+        return rest;
+      }
+      return (call, limit) -> {
+        Batch batch = read(call, limit);
+        return new Batch(batch.size(), batch.items(), batch.next().followedBy(rest));
+      };
+    }
   }
 
   private record End() implements Position {

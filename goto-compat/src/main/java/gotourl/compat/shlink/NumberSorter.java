@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Objects;
 
 /** Sorts any amount of numbers by a key, and then by number. Not thread-safe. */
@@ -18,17 +19,21 @@ final class NumberSorter implements AutoCloseable {
   /** The heap for a whole sort: one run, or the read buffers of all runs. */
   static final int MAX_BYTES = 4 << 20;
 
-  /** Sorts records that consist of the key, followed by the number. */
   private final ExternalSort sort;
 
   private long size;
 
   NumberSorter(boolean isDescending, int runBytes) {
-    sort =
-        new ExternalSort(
-            isDescending ? (a, b) -> compare(b, a) : NumberSorter::compare,
-            RunFormat.PLAIN,
-            runBytes);
+    sort = new ExternalSort(order(isDescending), RunFormat.PLAIN, runBytes);
+  }
+
+  /** Returns an entry for a sort, which consists of the key, followed by the number. */
+  static byte[] entry(byte[] key, long number) {
+    return ByteBuffer.allocate(key.length + Long.BYTES).put(key).putLong(number).array();
+  }
+
+  static Comparator<byte[]> order(boolean isDescending) {
+    return isDescending ? (a, b) -> compare(b, a) : NumberSorter::compare;
   }
 
   private static int compare(byte[] a, byte[] b) {
@@ -36,13 +41,13 @@ final class NumberSorter implements AutoCloseable {
     return byKey != 0 ? byKey : Long.compare(number(a), number(b));
   }
 
-  private static long number(byte[] record) {
-    return ByteBuffer.wrap(record).getLong(record.length - Long.BYTES);
+  static long number(byte[] entry) {
+    return ByteBuffer.wrap(entry).getLong(entry.length - Long.BYTES);
   }
 
-  void add(byte[] key, long number) {
+  void add(byte[] entry) {
     try {
-      sort.add(ByteBuffer.allocate(key.length + Long.BYTES).put(key).putLong(number).array());
+      sort.add(entry);
       size++;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write a temporary file", e);

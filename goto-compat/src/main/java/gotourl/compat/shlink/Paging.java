@@ -23,6 +23,11 @@ record Paging(int page, int size) {
     return Math.max(1, Math.ceilDiv(total, size));
   }
 
+  /** Returns the number of items up to the end of this page. */
+  long end() {
+    return (long) page * size;
+  }
+
   Object json(long total, long written) {
     return object(
         "currentPage", page,

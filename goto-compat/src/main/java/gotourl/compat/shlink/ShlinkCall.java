@@ -7,6 +7,7 @@ import gotourl.api.endpoint.CallerTags;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
+import gotourl.compat.ListedLinks;
 import gotourl.compat.NativeClient;
 import gotourl.compat.NativeReply;
 import gotourl.link.PendingPage;
@@ -86,9 +87,12 @@ final class ShlinkCall {
     return client().access().tags();
   }
 
-  /** Returns whether the server is part of a cluster, where reading many links is slow. */
+  ListedLinks links() throws ApiException {
+    return new ListedLinks(services());
+  }
+
   boolean isCluster() throws ApiException {
-    return services().clicks().clicks().hasGroups();
+    return links().isCluster();
   }
 
   /** Cancels a search if the client disconnects before the next one starts. */

@@ -49,10 +49,4 @@ final class ShlinkJson {
   static Object visitsSummary(Count visits) {
     return object("total", visits.total(), "nonBots", visits.people(), "bots", visits.bots());
   }
-
-  /** Adds visits that were imported as a number, which count as people. The sum saturates. */
-  static Count withImported(Count visits, long imported) {
-    long added = Math.min(imported, Long.MAX_VALUE - visits.total());
-    return new Count(visits.total() + added, visits.bots());
-  }
 }

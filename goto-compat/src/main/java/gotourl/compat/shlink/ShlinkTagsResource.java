@@ -2,14 +2,15 @@ package gotourl.compat.shlink;
 
 import static gotourl.compat.shlink.ShlinkJson.object;
 
-import gotourl.api.Api.Services;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
 import gotourl.click.ClickStore.Count;
+import gotourl.compat.ListedLinks;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
-import gotourl.link.Link;
+import gotourl.link.LinkRow;
+import gotourl.link.LinkWalk;
 import gotourl.link.TagName;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,7 @@ record ShlinkTagsResource(ListResponses lists) {
     return send(
         call,
         () -> {
-          List<Tag> tags = matching(call);
+          List<Tag> tags = matching(call, call.tags().ofLinks(call::watch));
           return Listing.of(
               order.isDescending() ? tags.reversed() : tags, tag -> tag.name().text());
         });
@@ -50,8 +52,14 @@ record ShlinkTagsResource(ListResponses lists) {
 
   private static Listing statistics(ShlinkCall call, ShlinkQuery.Ordering order)
       throws ApiException {
-    List<Tag> tags = withoutOtherCodes(call, matching(call));
-    Function<Tag, Count> visits = tags.isEmpty() ? _ -> Count.NONE : visits(call);
+    Optional<Function<TagName, Count>> aggregates = call.services().visibleClicks().tagTotals();
+    Map<TagName, Count> sums = new HashMap<>();
+    List<Tag> tags =
+        aggregates.isPresent()
+            ? matching(call, call.tags().list(true, call::watch).tags())
+            : addUp(call, matching(call, call.tags().ofLinks(call::watch)), sums);
+    Function<Tag, Count> visits =
+        tag -> sums.computeIfAbsent(tag.name(), aggregates.orElse(_ -> Count.NONE));
     Comparator<Tag> ascending =
         switch (order.field()) {
           case BY_NAME -> Comparator.comparing(Tag::name, TagName.ORDER);
@@ -79,51 +87,32 @@ record ShlinkTagsResource(ListResponses lists) {
     return lists.send(call, "tags", Paging.of(call.query(), Paging.ALL), bytes, source);
   }
 
-  /** Returns the caller's tags that contain the search term, sorted by name. */
-  private static List<Tag> matching(ShlinkCall call) throws ApiException {
-    List<Tag> tags = call.tags().ofLinks(call::watch);
+  /** Returns the tags that contain the search term. */
+  private static List<Tag> matching(ShlinkCall call, List<Tag> tags) throws ApiException {
     String term = TextFilter.normalize(call.query().text("searchTerm").orElse(""));
     return tags.stream().filter(tag -> tag.name().folded().contains(term)).toList();
   }
 
-  /** Subtracts aliases and previous codes, which the stored counts include. */
-  private static List<Tag> withoutOtherCodes(ShlinkCall call, List<Tag> tags) throws ApiException {
-    Map<TagName, Long> others = new HashMap<>();
-    if (!tags.isEmpty()) {
-      LinkSearch.otherCodes()
-          .forEachBatch(
-              call,
-              links ->
-                  links.stream()
-                      .flatMap(link -> link.metadata().tags().names().stream())
-                      .forEach(tag -> others.merge(tag, 1L, Long::sum)));
+  /** Returns the tags with their numbers of listed links, and adds their visits to {@code sums}. */
+  private static List<Tag> addUp(ShlinkCall call, List<Tag> tags, Map<TagName, Count> sums)
+      throws ApiException {
+    if (tags.isEmpty()) {
+      return tags;
     }
+    Map<TagName, Long> links = new HashMap<>();
+    BiPredicate<LinkRow, Count> add =
+        (link, visits) -> {
+          for (TagName tag : link.tags()) {
+            links.merge(tag, 1L, Long::sum);
+            sums.merge(tag, visits, Count::plus);
+          }
+          return true;
+        };
+    LinkWalk walk = call.links().walkWithVisits(ListedLinks.FILTER, add).newestFirst();
+    LinkSearch.finish(call, walk, () -> {});
     return tags.stream()
-        .map(tag ->
-            new Tag(tag.name(), Math.max(0, tag.links() - others.getOrDefault(tag.name(), 0L))))
+        .map(tag -> new Tag(tag.name(), links.getOrDefault(tag.name(), 0L)))
         .toList();
-  }
-
-  /** Returns each tag's visits: from a cluster's aggregates, or else from the visited links. */
-  private static Function<Tag, Count> visits(ShlinkCall call) throws ApiException {
-    Services services = call.services();
-    Map<TagName, Count> sums = new HashMap<>();
-    Optional<Function<TagName, Count>> totals = services.visibleClicks().tagTotals();
-    if (totals.isPresent()) {
-      return tag -> sums.computeIfAbsent(tag.name(), totals.get());
-    }
-    for (LinkSearch search : LinkSearch.visited(call)) {
-      search.forEachBatch(
-          call,
-          links -> {
-            Map<Long, Count> visits = ShortUrlJson.visits(links, services);
-            for (Link link : links) {
-              Count own = visits.getOrDefault(link.number(), Count.NONE);
-              link.metadata().tags().names().forEach(tag -> sums.merge(tag, own, Count::plus));
-            }
-          });
-    }
-    return tag -> sums.getOrDefault(tag.name(), Count.NONE);
   }
 
   static ApiResponse rename(ShlinkCall call) throws ApiException {

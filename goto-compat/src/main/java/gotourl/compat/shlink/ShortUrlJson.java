@@ -4,13 +4,12 @@ import static gotourl.compat.shlink.ShlinkJson.object;
 
 import gotourl.api.Api.Services;
 import gotourl.click.ClickStore.Count;
+import gotourl.compat.ListedLinks;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
-import gotourl.link.ranking.LinkClicks;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,35 +31,20 @@ final class ShortUrlJson {
     Count visits = new Count(JsonTree.count(clicks, "total"), JsonTree.count(clicks, "bots"));
     return shortUrl(
         link::get,
-        ShlinkJson.withImported(visits, JsonTree.count(link, "importedVisits")),
+        ListedLinks.withImported(visits, JsonTree.count(link, "importedVisits")),
         !JsonTree.objects(link.get("rules")).isEmpty());
   }
 
   /** Converts stored links, one at a time. */
   static Stream<Map<String, @Nullable Object>> of(List<Link> links, Services services) {
     LinkValues values = new LinkValues(services.urls(), services.links().states());
-    Map<Long, Count> visits = visits(links, services);
+    Function<Link, Count> visits = new ListedLinks(services).visits(links);
     return links.stream()
         .map(link ->
             shortUrl(
                 name -> values.get(Objects.requireNonNull(ATTRIBUTES.get(name)), link),
-                visits.getOrDefault(link.number(), Count.NONE),
+                visits.apply(link),
                 !link.settings().rules().isEmpty()));
-  }
-
-  /** Returns the visits of these links by their number, including imported visits. */
-  static Map<Long, Count> visits(List<Link> links, Services services) {
-    LinkClicks clicks = services.clicks();
-    // A single server has the counts in memory, while a cluster reads them in one batch.
-    Map<Long, LinkClicks.Total> batch =
-        clicks.clicks().hasGroups() ? clicks.totals(links) : Map.of();
-    Map<Long, Count> visits = new HashMap<>();
-    for (Link link : links) {
-      LinkClicks.Total total = batch.get(link.number());
-      Count count = total == null ? clicks.count(link) : total.count();
-      visits.put(link.number(), ShlinkJson.withImported(count, link.metadata().importedVisits()));
-    }
-    return visits;
   }
 
   private static Map<String, @Nullable Object> shortUrl(

@@ -7,9 +7,9 @@ import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.Problem;
+import gotourl.compat.ListedLinks;
 import gotourl.compat.NativeReply;
 import gotourl.link.Link;
-import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +62,7 @@ record ShortUrlName(String code, Optional<String> domain) {
 
   /** Returns the stored link. Throws 404 like {@link #read}. */
   Link stored(ShlinkCall call) throws ApiException {
-    return find(call)
-        .filter(LinkSearch.outsideTrash(LinkFilter.ALL)::matches)
-        .orElseThrow(this::notFound);
+    return find(call).filter(ListedLinks.FILTER::passes).orElseThrow(this::notFound);
   }
 
   /** Finds the accessible record with this code, in any state. */

@@ -19,7 +19,8 @@ record ShortUrlsResource(ListResponses lists) {
     LinkSearch search = LinkSearch.of(call);
     ShlinkQuery.Ordering order =
         call.query().ordering(SortField.LABELS).orElse(LinkListing.NEWEST_FIRST);
-    return lists.send(call, "shortUrls", paging, 0, () -> LinkListing.open(call, search, order));
+    return lists.send(
+        call, "shortUrls", paging, 0, () -> LinkListing.open(call, search, order, paging));
   }
 
   static ApiResponse show(ShlinkCall call) throws ApiException {

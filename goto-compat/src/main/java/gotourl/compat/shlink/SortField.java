@@ -3,10 +3,11 @@ package gotourl.compat.shlink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.click.ClickStore.Count;
-import gotourl.link.Link;
+import gotourl.link.LinkRow;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** The fields by which short URLs can be sorted. */
@@ -41,13 +42,18 @@ enum SortField {
     return this == VISITS || this == NON_BOT_VISITS;
   }
 
-  /** Returns a key whose unsigned bytes sort like this field. */
-  byte[] key(Link link, Count visits) {
+  /**
+   * Returns a key whose unsigned bytes sort like this field.
+   *
+   * @param needsRest tests the first byte of a text's key. If it fails, the key may end there,
+   *     which saves converting the text.
+   */
+  byte[] key(LinkRow link, Count visits, IntPredicate needsRest) {
     return switch (this) {
-      case DATE_CREATED -> key(link.created().toEpochMilli());
-      case SHORT_CODE -> key(link.key().code());
-      case LONG_URL -> key(link.target());
-      case TITLE -> key(link.metadata().title());
+      case DATE_CREATED -> key(link.createdMillis());
+      case SHORT_CODE -> key(link.text(LinkRow.Text.CODE), needsRest);
+      case LONG_URL -> key(link.text(LinkRow.Text.TARGET), needsRest);
+      case TITLE -> key(link.text(LinkRow.Text.TITLE), needsRest);
       case VISITS -> key(visits.total());
       case NON_BOT_VISITS -> key(visits.people());
     };
@@ -62,7 +68,13 @@ enum SortField {
     return key.array();
   }
 
-  private static byte[] key(String text) {
+  private static byte[] key(String text, IntPredicate needsRest) {
+    if (!text.isEmpty() && text.charAt(0) <= Byte.MAX_VALUE) {
+      byte first = (byte) Character.toLowerCase(text.charAt(0));
+      if (!needsRest.test(first)) {
+        return new byte[] {first};
+      }
+    }
     return text.substring(0, Math.min(text.length(), MAX_CHARS))
         .toLowerCase(Locale.ROOT)
         .getBytes(UTF_8);

@@ -43,7 +43,7 @@ final class SortedVisits {
               boolean isAtCursor = second == after.second() && click.link() == after.link();
               int index = isAtCursor ? atCursor.getAndIncrement() : 0;
               if (new ClickCursor(second, click.link(), index).compareTo(after) < 0) {
-                sorter.add(SortField.key(second, click.link()), offset.get());
+                sorter.add(NumberSorter.entry(SortField.key(second, click.link()), offset.get()));
                 offset.addAndGet(write(click, visits.out()));
               }
             });

@@ -17,6 +17,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
+import gotourl.compat.ListedLinks;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
 import gotourl.link.LinkFilter;
@@ -137,7 +138,7 @@ record VisitsResource(ListResponses lists) {
     Services services = call.services();
     LinkSelection selection =
         new LinkSelection(services.links(), services.clicks(), call::watch, memory::tryAdd);
-    LinkFilter listed = LinkSearch.outsideTrash(filter).filter();
+    LinkFilter listed = filter.and(ListedLinks.FILTER);
     return switch (call.isCluster() ? selection.few(listed) : selection.clicked(listed)) {
       case LinkSelection.Selected(LinkNumbers numbers) -> numbers;
       case LinkSelection.SearchFailed(var why) -> throw StoreFailures.failure(why);

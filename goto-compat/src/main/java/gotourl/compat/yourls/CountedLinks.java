@@ -1,20 +1,22 @@
 package gotourl.compat.yourls;
 
 import gotourl.api.Api;
+import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.StoreFailures;
+import gotourl.click.ClickStore.Count;
 import gotourl.click.QueryBudget;
+import gotourl.compat.ListedLinks;
 import gotourl.link.Link;
-import gotourl.link.LinkFilter;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest;
-import gotourl.link.ranking.LinkClicks;
 import java.util.List;
-import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
-import java.util.function.ToLongFunction;
 
 /**
  * Reads a client's links together with their clicks. It omits the trash, aliases and previous
@@ -24,61 +26,39 @@ record CountedLinks(Api.Services services) {
   /** The number of links that a scan covers in a cluster, which reads each link's clicks apart. */
   static final int MAX_CLUSTER_LINKS = 2_000;
 
-  static final LinkFilter NOT_IN_TRASH = LinkFilter.of(new LinkFilter.NotInTrash());
-
-  static final LinkFilter LISTED = NOT_IN_TRASH.and(LinkFilter.PRIMARY_CODES);
-
-  interface Scan<T> {
-    T run(QueryBudget budget) throws ApiException;
-  }
-
-  /** Carries an error out of a query, which cannot throw it. */
-  private static final class ScanFailedException extends RuntimeException {
-    final ApiException error;
-
-    ScanFailedException(ApiException error) {
-      super(error);
-      this.error = error;
-    }
-  }
-
   /** Runs a scan in the query pool. The scan is canceled if the client disconnects. */
-  <T> T query(ApiRequest http, Scan<T> scan) throws ApiException {
-    try {
-      return services
-          .queries()
-          .query(
-              http,
-              budget -> {
-                try {
-                  budget.checkCancelled();
-                  return scan.run(budget);
-                } catch (ApiException e) {
-                  throw new ScanFailedException(e);
-                }
-              });
-    } catch (ScanFailedException e) {
-      throw e.error;
-    }
+  <T> T query(ApiRequest http, QueryPool.Query<T> scan) throws ApiException {
+    return services
+        .queries()
+        .query(
+            http,
+            budget -> {
+              budget.checkCancelled();
+              return scan.run(budget);
+            });
   }
 
   boolean isCluster() {
-    return services.clicks().clicks().hasGroups();
+    return new ListedLinks(services).isCluster();
   }
 
   /**
-   * Passes each link and its clicks to a consumer, newest first. Returns false if a cluster has
-   * more than {@link #MAX_CLUSTER_LINKS} links, so that the others were left out.
+   * Passes each link and its clicks to a consumer, which has the duties of a {@link
+   * LinkRow.Visitor}. Returns false if a cluster has more than {@link #MAX_CLUSTER_LINKS} links, so
+   * that the older ones were left out.
    */
-  boolean scan(QueryBudget budget, ObjLongConsumer<Link> consumer) throws ApiException {
-    LinkWalk walk = services.links().walk(NOT_IN_TRASH).newestFirst();
-    long scanned = 0;
-    while (walk.hasNext() && !(isCluster() && scanned >= MAX_CLUSTER_LINKS)) {
+  boolean scan(QueryBudget budget, ObjLongConsumer<LinkRow> consumer) throws ApiException {
+    BiPredicate<LinkRow, Count> visitor =
+        (link, visits) -> {
+          consumer.accept(link, visits.total());
+          return true;
+        };
+    LinkWalk walk =
+        new ListedLinks(services).walkWithVisits(ListedLinks.FILTER, visitor).newestFirst();
+    long decoded = 0;
+    while (walk.hasNext() && !(isCluster() && decoded >= MAX_CLUSTER_LINKS)) {
       budget.checkCancelled();
-      List<Link> links = StoreFailures.orThrow(walk.next()).links();
-      ToLongFunction<Link> clicks = clicks(links);
-      links.forEach(link -> consumer.accept(link, clicks.applyAsLong(link)));
-      scanned += links.size();
+      decoded += StoreFailures.orThrow(walk.next()).links().size();
     }
     return !walk.hasNext();
   }
@@ -88,20 +68,9 @@ record CountedLinks(Api.Services services) {
   }
 
   List<YourlsLink> show(List<Link> links) {
-    ToLongFunction<Link> clicks = clicks(links);
+    Function<Link, Count> visits = new ListedLinks(services).visits(links);
     return links.stream()
-        .map(link -> YourlsLink.of(link, clicks.applyAsLong(link), services.urls()))
+        .map(link -> YourlsLink.of(link, visits.apply(link).total(), services.urls()))
         .toList();
-  }
-
-  /** Counts as {@link YourlsLink#clicks} does, in the way that is fastest for the engine. */
-  private ToLongFunction<Link> clicks(List<Link> links) {
-    LinkClicks totals = services.clicks();
-    Map<Long, LinkClicks.Total> fetched = isCluster() ? totals.totals(links) : Map.of();
-    return link -> {
-      LinkClicks.Total total = fetched.get(link.number());
-      long recorded = (total == null ? totals.count(link) : total.count()).total();
-      return YourlsLink.addClicks(recorded, link.metadata().importedVisits());
-    };
   }
 }

@@ -3,6 +3,7 @@ package gotourl.compat.yourls;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.StoreFailures;
+import gotourl.compat.ListedLinks;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -73,7 +74,7 @@ final class NewestListing implements YourlsListing {
   }
 
   private List<Link> read(long limit) throws ApiException {
-    ListRequest request = new ListRequest(next.orElseThrow(), (int) limit, CountedLinks.LISTED);
+    ListRequest request = new ListRequest(next.orElseThrow(), (int) limit, ListedLinks.FILTER);
     LinkStore.Listed listed = source.services().links().list(request).join();
     // A cluster that cannot sort the links in time lists them in the order they were added.
     LinkStore.Page page =

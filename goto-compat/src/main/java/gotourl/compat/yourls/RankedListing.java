@@ -5,12 +5,14 @@ import gotourl.api.message.ApiRequest;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.QueryBudget;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkRow;
+import gotourl.link.ranking.LinkRanking;
+import gotourl.link.ranking.TopRanks;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -23,20 +25,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class RankedListing implements YourlsListing {
   /** The number of links that one scan can rank. They take 4 MB, half of a query's memory. */
-  static final int WINDOW = 100_000;
+  static final int WINDOW = 50_000;
 
   /** The maximum number of links to read concurrently. */
   private static final int BATCH_SIZE = 64;
 
-  private static final Comparator<Rank> ASCENDING =
-      Comparator.comparingLong(Rank::clicks).thenComparingLong(Rank::link);
-
   interface Score {
     Score TOP = (_, clicks) -> clicks;
-    Score NEWEST = (link, _) -> link.created().toEpochMilli();
+    Score NEWEST = (link, _) -> link.createdMillis();
     Score BOTTOM = (_, clicks) -> -clicks;
 
-    long of(Link link, long clicks);
+    long of(LinkRow link, long clicks);
 
     /** Returns a random order that is the same in every scan. */
     static Score random() {
@@ -130,31 +129,22 @@ final class RankedListing implements YourlsListing {
 
   /** Finds the numbers of the next {@code size} links. */
   private long[] rank(int size, QueryBudget budget) throws ApiException {
-    Queue<Rank> best = new PriorityQueue<>(ASCENDING);
+    TopRanks top = new TopRanks(last, size);
     remaining = 0;
     boolean _ =
         source.scan(
             budget,
             (link, clicks) -> {
               Rank rank = new Rank(score.of(link, clicks), link.number());
-              if (ASCENDING.compare(rank, last) >= 0) {
-                return;
-              }
-              remaining++;
-              if (best.size() < size) {
-                best.add(rank);
-              } else if (ASCENDING.compare(rank, best.element()) > 0) {
-                best.remove();
-                best.add(rank);
+              if (LinkRanking.ORDER.compare(rank, last) > 0) {
+                remaining++;
+                top.offer(rank.clicks(), rank.link());
               }
             });
+    SequencedSet<Rank> best = top.ranks();
     remaining -= best.size();
-    last = best.isEmpty() ? last : best.element();
-    long[] ranked = new long[best.size()];
-    for (int i = ranked.length - 1; i >= 0; i--) {
-      ranked[i] = best.remove().link();
-    }
-    return ranked;
+    last = best.isEmpty() ? last : best.getLast();
+    return best.stream().mapToLong(Rank::link).toArray();
   }
 
   /** Reads the next links concurrently, omitting any that were deleted after the scan. */
@@ -166,7 +156,7 @@ final class RankedListing implements YourlsListing {
         .links()
         .findAll(Arrays.stream(numbers, from, position).boxed())
         .flatMap(found -> found.link().stream())
-        .filter(CountedLinks.NOT_IN_TRASH::passes)
+        .filter(new LinkFilter.NotInTrash()::isMetBy)
         .toList();
   }
 }

@@ -52,7 +52,7 @@ final class StatsActions {
   /** The number of totals and of cursors that are cached, which is one or two per active client. */
   private static final int MAX_CACHED = 256;
 
-  /** The number of rankings that are cached for their later pages. Each takes up to 800 kB. */
+  /** The number of rankings that are cached for their later pages. Each takes up to 400 kB. */
   private static final int MAX_RANKINGS = 4;
 
   private record Ranking(LinkFilter restrictions, Score score) {}

@@ -3,9 +3,11 @@ package gotourl.compat.yourls;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.QueryBudget;
+import gotourl.compat.ListedLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkCount;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkRow;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWalk;
 import java.time.Duration;
@@ -32,7 +34,7 @@ record YourlsTotals(long links, long clicks, boolean isExact) {
     }
     long links =
         StoreFailures.orThrow(
-                new LinkCount(source.services().links(), _ -> {}).of(CountedLinks.LISTED))
+                new LinkCount(source.services().links(), _ -> {}).of(ListedLinks.FILTER))
             .total()
             .map(LinkStore.Total::links)
             .orElseThrow();
@@ -51,7 +53,7 @@ record YourlsTotals(long links, long clicks, boolean isExact) {
     long links;
     long clicks;
 
-    void add(Link unused, long more) {
+    void add(LinkRow unused, long more) {
       links++;
       clicks = YourlsLink.addClicks(clicks, more);
     }

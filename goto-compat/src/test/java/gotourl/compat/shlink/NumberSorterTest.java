@@ -14,9 +14,9 @@ class NumberSorterTest {
   @Test
   void aKeySortsBeforeLongerKeysThatStartWithIt() {
     try (NumberSorter sorter = new NumberSorter(false, NumberSorter.RUN_BYTES)) {
-      sorter.add(new byte[] {1, 0}, 1);
-      sorter.add(new byte[] {1}, Long.MAX_VALUE);
-      sorter.add(new byte[] {}, 3);
+      sorter.add(NumberSorter.entry(new byte[] {1, 0}, 1));
+      sorter.add(NumberSorter.entry(new byte[] {1}, Long.MAX_VALUE));
+      sorter.add(NumberSorter.entry(new byte[] {}, 3));
 
       assertThat(sorter.finish().read(0, 3)).containsExactly(3, Long.MAX_VALUE, 1);
     }
@@ -38,7 +38,7 @@ class NumberSorterTest {
 
     try (NumberSorter sorter = new NumberSorter(isDescending, runBytes)) {
       for (int number = 0; number < keys.length; number++) {
-        sorter.add(new byte[] {(byte) keys[number]}, number);
+        sorter.add(NumberSorter.entry(new byte[] {(byte) keys[number]}, number));
       }
       try (SortedNumbers sorted = sorter.finish()) {
         assertThat(sorted.size()).isEqualTo(keys.length);

@@ -72,6 +72,8 @@ class ShlinkListsTest {
   void theTotalLeavesOutAliasesPreviousCodesAndExcludedLinks() throws IOException {
     admin.create("old", "'tags': ['x']");
     admin.create("expired", "'validUntil': '2020-01-01'");
+    admin.create("disabled", "'validUntil': '2020-01-01'");
+    shlink.edit("disabled", "{'enabled': false}");
     admin.create("deleted");
     admin.delete("short-urls/deleted").assertStatus(204);
     shlink.edit("old", "{'shortCode': 'new', 'redirectOldCode': false}");
@@ -79,10 +81,16 @@ class ShlinkListsTest {
 
     for (var expected :
         Map.of(
-                "", List.of("expired", "new"),
-                "excludePastValidUntil=true", List.of("new"),
-                "excludeTags%5B0%5D=x", List.of("expired"),
-                "domain=unknown.example", List.<String>of())
+                "",
+                List.of("disabled", "expired", "new"),
+                "excludeMaxVisitsReached=true",
+                List.of("disabled", "expired", "new"),
+                "excludePastValidUntil=true",
+                List.of("new"),
+                "excludeTags%5B0%5D=x",
+                List.of("disabled", "expired"),
+                "domain=unknown.example",
+                List.<String>of())
             .entrySet()) {
       var page = admin.get("short-urls?" + expected.getKey());
       assertThat(page.column("shortUrls.data", "shortCode")).isEqualTo(expected.getValue());

@@ -63,6 +63,7 @@ interface BlockCondition {
           case LinkFilter.Tagged(Set<TagName> names, boolean all) ->
               hasTags(source.tags().numbers(names), all ? names.size() : 1);
           case LinkFilter.InState inState -> isInState(inState);
+          case LinkFilter.AtLimit atLimit -> isAtLimit(atLimit);
           case LinkFilter.WithNumber(LongPredicate numbers) ->
               (block, rows, _) -> retain(rows, row -> numbers.test(block.number(row)));
           case LinkFilter.Anonymous(boolean value) -> value ? isAnonymous() : isAnonymous().not();
@@ -130,6 +131,13 @@ interface BlockCondition {
                         .contains(condition.now().of(limits(block, row), block.number(row))));
     return has(STATE, oneOf(states))
         .or(has(STATE, state -> state == IndexBlock.LIMITED).and(byLimits));
+  }
+
+  private static BlockCondition isAtLimit(LinkFilter.AtLimit condition) {
+    return hasAny(VALID_UNTIL_MILLIS)
+        .or(hasAny(MAX_VISITS))
+        .and((block, rows, _) ->
+            retain(rows, row -> condition.isMetBy(limits(block, row), block.number(row))));
   }
 
   /** Returns settings that have only the limits of a link. */

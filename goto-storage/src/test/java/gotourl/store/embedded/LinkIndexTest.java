@@ -198,7 +198,8 @@ class LinkIndexTest {
   private LinkFilter.Condition condition() {
     Instant time = Instant.ofEpochMilli(random.nextLong(LinkSettings.MAX_TIME.toEpochMilli()));
     LinkState[] states = LinkState.values();
-    return switch (random.nextInt(14)) {
+    LinkStates now = new LinkStates(time, number -> (int) (number % 4) << 28);
+    return switch (random.nextInt(15)) {
       case 0 -> new LinkFilter.Archived(random.nextBoolean());
       case 1 -> new LinkFilter.MarkedPrivate();
       case 2 -> new LinkFilter.Shareable();
@@ -208,10 +209,9 @@ class LinkIndexTest {
       case 6 -> new LinkFilter.WithImportedVisits(1L << random.nextInt(63));
       case 7 -> new LinkFilter.OfDomain(pick(domains).number());
       case 8 -> new LinkFilter.Overdue(clock.now.minusSeconds(random.nextInt(100)), time);
-      case 9, 10 ->
-          new LinkFilter.InState(
-              Set.of(pick(List.of(states))),
-              new LinkStates(time, number -> (int) (number % 4) << 28));
+      case 9, 10 -> new LinkFilter.InState(Set.of(pick(List.of(states))), now);
+      case 11 ->
+          new LinkFilter.AtLimit(Set.of(pick(List.of(LinkState.EXPIRED, LinkState.USED_UP))), now);
       default -> pick(some.filter(MAX_MILLIS).conditions());
     };
   }
