@@ -224,32 +224,36 @@ public final class SearchTerm {
 
   public boolean isMetBy(Link link) {
     return isIn(link.key())
-        || isIn(link.metadata().title())
+        || isInText(link.metadata().title())
         || isInTarget(link.target())
         || link.settings().template().filter(each -> isInTarget(each.text())).isPresent()
-        || isIn(link.metadata().note())
+        || isInText(link.metadata().note())
         || link.metadata().tags().names().stream().anyMatch(this::isIn);
   }
 
   boolean isIn(LinkKey key) {
-    return isIn(key.code()) || exactCodes.stream().anyMatch(code -> code.isOf(key));
+    return isInText(key.code()) || exactCodes.stream().anyMatch(code -> code.isOf(key));
   }
 
   public boolean isIn(TagName tag) {
     return tag.folded().contains(text) || Accents.fold(tag.folded()).contains(unaccented);
   }
 
-  private boolean isIn(String field) {
-    return TextNormalizer.searchable(field).contains(text)
-        || Accents.fold(field).contains(unaccented);
+  /** Returns whether a code, title or note contains the term. */
+  public boolean isInText(String field) {
+    // Both forms of an ASCII field are the same, and can contain the text only if it has no accents.
+    return Accents.fold(field).contains(unaccented)
+        || (!Ascii.isAscii(field) && TextNormalizer.searchable(field).contains(text));
   }
 
-  private boolean isInTarget(String target) {
+  /** Returns whether a target or template contains the term. */
+  public boolean isInTarget(String target) {
     String lower = asciiLower(target);
+    if (lower.contains(unaccented) || urlForms.stream().anyMatch(lower::contains)) {
+      return true;
+    }
     String decoded = ReadableUrl.decode(target);
-    return urlForms.stream().anyMatch(lower::contains)
-        || lower.contains(unaccented)
-        || (Accents.mayBeIn(decoded) && Accents.fold(decoded).contains(unaccented))
+    return (Accents.mayBeIn(decoded) && Accents.fold(decoded).contains(unaccented))
         || (!decodedUrl.isEmpty() && TextNormalizer.searchable(decoded).contains(decodedUrl));
   }
 

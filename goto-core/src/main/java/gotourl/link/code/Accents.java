@@ -1,6 +1,8 @@
 package gotourl.link.code;
 
+import gotourl.text.Ascii;
 import java.text.Normalizer;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -10,15 +12,17 @@ import java.util.stream.IntStream;
  */
 public final class Accents {
 
+  /** The end of the block "Greek Extended". No character from here on is replaced. */
+  public static final int END = 0x2000;
+
   /** The letters that Unicode does not decompose, as people type them on an English keyboard. */
   private static final Map<Character, String> SPELLED_OUT =
       Map.of(
           'ß', "ss", 'æ', "ae", 'œ', "oe", 'ø', "o", 'ł', "l", 'đ', "d", 'ð', "d", 'þ', "th", 'ħ',
           "h");
 
-  /** The replacement for each character up to the end of the block "Greek Extended". */
   private static final String[] FOLDED =
-      IntStream.range(0, 0x2000).mapToObj(c -> replacement((char) c)).toArray(String[]::new);
+      IntStream.range(0, END).mapToObj(c -> replacement((char) c)).toArray(String[]::new);
 
   private Accents() {}
 
@@ -35,18 +39,25 @@ public final class Accents {
     return SPELLED_OUT.getOrDefault(lower, String.valueOf(lower));
   }
 
-  /** In UTF-8, these characters start with a byte from 0xC3 to 0xD3, or with 0xE1. */
   private static boolean isAffected(int c) {
-    return (c >= 0xC0 && c < 0x500) || (c >= 0x1E00 && c < 0x2000);
+    return (c >= 0xC0 && c < 0x500) || (c >= 0x1E00 && c < END);
+  }
+
+  /** Returns whether a character for which {@link #mayBeIn} is true may start with a UTF-8 byte. */
+  public static boolean mayStartWith(int lead) {
+    return (lead >= 0xC3 && lead <= 0xD3) || lead == 0xE1;
   }
 
   /** Returns false if {@link #fold} changes at most the case of ASCII letters. */
   public static boolean mayBeIn(String text) {
-    return text.chars().anyMatch(Accents::isAffected);
+    return !Ascii.isAscii(text) && text.chars().anyMatch(Accents::isAffected);
   }
 
   /** Returns the text in lowercase and without accents. Other scripts are left unchanged. */
   public static String fold(String text) {
+    if (Ascii.isAscii(text)) {
+      return text.toLowerCase(Locale.ROOT);
+    }
     StringBuilder folded = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

@@ -5,6 +5,7 @@ import gotourl.io.Varint;
 import gotourl.link.code.Accents;
 import gotourl.owner.Owner;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
@@ -23,6 +24,10 @@ final class FrameFields {
   private int titleEnd;
   private int noteAt;
   private int noteEnd;
+  private int templateAt;
+  private int templateEnd;
+  private int otherCodesAt;
+  private int otherCodesEnd;
   private int tagsAt;
   private int tagsEnd;
   private int ownerAt;
@@ -36,12 +41,13 @@ final class FrameFields {
   /** Locates the parts of a frame. Returns false if its fields are malformed. */
   boolean read(LinkFrame frame) {
     if (frame.restBytes() > in.capacity()) {
-      in = ByteBuffer.allocate(2 * frame.restBytes());
+      in = ByteBuffer.allocate(2 * frame.restBytes()).order(ByteOrder.LITTLE_ENDIAN);
     }
     frame.copyRest(in.clear());
     in.flip();
     codeEnd = 1 + Byte.toUnsignedInt(in.get());
     titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
+    templateAt = templateEnd = otherCodesAt = otherCodesEnd = 0;
     importedVisits = 0;
     isArchived = false;
     author = LinkFrameCodec.NONE.author();
@@ -71,7 +77,6 @@ final class FrameFields {
       importedVisits = Varint.read(in);
     } else if (tag == LinkFrameCodec.AUTHOR) {
       author = Varint.read(in);
-
     } else if (tag == LinkFrameCodec.ARCHIVED) {
       isArchived = length == 1 && in.get() == 1;
     } else if (tag == LinkFrameCodec.TITLE) {
@@ -80,6 +85,12 @@ final class FrameFields {
     } else if (tag == LinkFrameCodec.NOTE) {
       noteAt = at;
       noteEnd = end;
+    } else if (tag == LinkFrameCodec.TEMPLATE) {
+      templateAt = at;
+      templateEnd = end;
+    } else if (tag == LinkFrameCodec.PREVIOUS_CODES) {
+      otherCodesAt = at;
+      otherCodesEnd = end;
     } else if (tag == LinkFrameCodec.OWNER) {
       ownerAt = at;
       ownerEnd = end;
@@ -107,6 +118,10 @@ final class FrameFields {
 
   String title() {
     return new String(in.array(), titleAt, titleEnd - titleAt, StandardCharsets.UTF_8);
+  }
+
+  String target() {
+    return new String(in.array(), targetAt, in.limit() - targetAt, StandardCharsets.ISO_8859_1);
   }
 
   /** Hashes the owner with the store's secret seed, so that nobody can choose a collision. */
@@ -143,23 +158,43 @@ final class FrameFields {
   }
 
   /**
-   * Returns whether the frame may have a character for which {@link Accents#mayBeIn} is true, in
-   * UTF-8 or percent-encoded.
+   * Returns whether a text that searches cover may have a character for which {@link
+   * Accents#mayBeIn} is true, in UTF-8 or percent-encoded.
    */
   boolean mayHaveAccents() {
+    return mayHaveAccents(titleAt, titleEnd)
+        || mayHaveAccents(targetAt, in.limit())
+        || mayHaveAccents(1, codeEnd)
+        || mayHaveAccents(noteAt, noteEnd)
+        || mayHaveAccents(templateAt, templateEnd)
+        || mayHaveAccents(otherCodesAt, otherCodesEnd);
+  }
+
+  private boolean mayHaveAccents(int from, int to) {
     byte[] bytes = in.array();
-    for (int i = 1; i < in.limit() - 1; i++) {
-      int lead = bytes[i] & 0xff;
-      if (lead == '%' && i + 2 < in.limit()) {
-        lead = Character.digit(bytes[i + 1], 16) << 4 | Character.digit(bytes[i + 2], 16);
-      } else if (bytes[i + 1] >= 0) {
-        continue;
+    for (int at = skipPlain(from, to); at < to; at = skipPlain(at + 1, to)) {
+      int lead = bytes[at] & 0xff;
+      if (lead == '%' && at + 2 < to) {
+        lead = Character.digit(bytes[at + 1], 16) << 4 | Character.digit(bytes[at + 2], 16);
       }
-      if ((lead >= 0xC3 && lead <= 0xD3) || lead == 0xE1) {
+      if (Accents.mayStartWith(lead)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Skips the bytes that cannot start an accented character, but never the last few. */
+  private int skipPlain(int from, int to) {
+    int at = from;
+    for (; at <= to - Long.BYTES; at += Long.BYTES) {
+      long word = in.getLong(at);
+      long starts = AccentSearch.percentSigns(word) | AccentSearch.leadBytes(word);
+      if (starts != 0) {
+        return at + Long.numberOfTrailingZeros(starts) / Byte.SIZE;
+      }
+    }
+    return at;
   }
 
   /**
@@ -176,9 +211,7 @@ final class FrameFields {
   private boolean contains(int from, int to, byte[] text) {
     byte[] bytes = in.array();
     for (int at = from; at <= to - text.length; at++) {
-      int end = at + text.length;
-      // A non-ASCII character after the text could be an accent that changes its last letter.
-      if (isAt(at, text) && (end == to || bytes[end] >= 0)) {
+      if ((bytes[at] | 0x20) == (text[0] | 0x20) && isAt(at, text)) {
         return true;
       }
     }

@@ -7,6 +7,10 @@ import gotourl.journal.RawFrameReader;
 import gotourl.link.LinkFilter;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
+import gotourl.text.Ascii;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -14,8 +18,8 @@ import java.util.List;
 /**
  * Rules out the links that cannot contain a filter's texts, by searching the raw bytes of their
  * frames. Links that were added together are stored together, so nearby frames are searched in one
- * pass, including any superseded frames between them. Isolated frames are not searched here,
- * because reading and verifying one is just as fast. Not thread-safe.
+ * pass, including any superseded frames between them. The isolated frames, such as those of edited
+ * links, are copied next to each other and then searched in the same way. Not thread-safe.
  *
  * <p>A match in a frame header or a superseded frame is a false positive, so the caller checks the
  * link. There are no false negatives, because a link's newest frame stores its code, target, title
@@ -31,6 +35,12 @@ final class FrameSearch {
   /** The minimum number of frames that justifies a bulk read. */
   static final int MIN_FRAMES = 8;
 
+  /** The number of consecutive frames that may be stored elsewhere without ending a run. */
+  private static final int MAX_SKIPPED = 8;
+
+  /** The size of the buffer for isolated frames, which is searched whenever it is half full. */
+  private static final int COPY_BYTES = 32 << 10;
+
   private final LinkSource source;
   private final List<TextSieve> texts = new ArrayList<>();
 
@@ -38,9 +48,12 @@ final class FrameSearch {
   private final List<Long> resolved = new ArrayList<>();
 
   private final long[] positions;
+  private final FrameRun run = new FrameRun();
+  private final BitSet pending = new BitSet(0);
+  private final BitSet isolated = new BitSet(0);
   private final BitSet remaining = new BitSet(0);
-  private final BitSet excluded = new BitSet(0);
-  private final FrameRun run;
+  private ByteBuffer copies = ByteBuffer.allocate(0);
+  private MemorySegment copiedBytes = MemorySegment.NULL;
 
   FrameSearch(LinkSource source, LinkFilter filter) {
     this.source = source;
@@ -50,10 +63,14 @@ final class FrameSearch {
         resolved.addAll(text.resolved().keySet());
       } else if (condition instanceof TargetHostFilter host) {
         texts.add(TextSieve.ofLiteral(host.text()));
+      } else if (condition instanceof LinkFilter.WithPrefix(String prefix)
+          && prefix.length() > 1
+          && Ascii.isAscii(prefix)) {
+        // A single letter is in nearly every frame.
+        texts.add(TextSieve.ofPrefix(prefix));
       }
     }
     this.positions = new long[texts.isEmpty() ? 0 : ROWS];
-    this.run = new FrameRun(source, positions);
   }
 
   /** Removes the rows whose links cannot match. */
@@ -61,51 +78,89 @@ final class FrameSearch {
     if (texts.isEmpty() || rows.cardinality() < MIN_FRAMES) {
       return;
     }
-    for (int row = 0; row < ROWS; row++) {
-      positions[row] = rows.get(row) ? source.position(block.number(row)) : LinkSource.NOWHERE;
-    }
-    run.setAccented(block.rows(IndexBlock.Column.MAY_HAVE_ACCENTS));
-    texts.forEach(text -> text.startBlock(block, rows));
-    excluded.clear();
-    int begin = 0;
-    while (begin < ROWS) {
-      begin = positions[begin] == LinkSource.NOWHERE ? begin + 1 : searchFrom(begin);
-    }
-    // If compaction has moved a link meanwhile, its old position may have held other bytes.
-    BlockCondition.retain(excluded, row -> source.position(block.number(row)) == positions[row]);
+    pending.or(rows);
     for (long number : resolved) {
       if (IndexBlock.firstOf(number) == block.number(0)) {
-        excluded.clear((int) (number - block.number(0)));
+        pending.clear((int) (number - block.number(0)));
       }
     }
-    rows.andNot(excluded);
+    for (int row = pending.nextSetBit(0); row >= 0; row = pending.nextSetBit(row + 1)) {
+      positions[row] = source.position(block.number(row));
+    }
+    texts.forEach(text -> text.startBlock(block, rows));
+    isolated.clear();
+    for (int row = pending.nextSetBit(0); row >= 0; row = pending.nextSetBit(row + 1)) {
+      if (readRun(block, row)) {
+        searchRun(rows);
+      } else {
+        isolated.or(run.rows());
+      }
+      pending.andNot(run.rows());
+    }
+    for (int row = isolated.nextSetBit(0); row >= 0; ) {
+      row = copyRun(block, row);
+      searchRun(rows);
+    }
   }
 
-  /** Searches the adjacent frames that start at the row {@code begin}, and returns the next row. */
-  private int searchFrom(int begin) {
-    remaining.clear();
-    remaining.set(begin);
-    int frames = 1;
-    int last = begin;
-    int end = begin + 1;
-    for (; end < ROWS; end++) {
-      long position = positions[end];
-      if (position != LinkSource.NOWHERE) {
-        if (!isNear(positions[last], position)
-            || position - positions[begin] > RawFrameReader.MAX_BYTES) {
-          break;
-        }
-        remaining.set(end);
-        frames++;
-        last = end;
+  /**
+   * Makes a run of the pending frames that are stored after that of the row {@code first}. Returns
+   * false if they are too few or cannot be read together.
+   */
+  private boolean readRun(IndexBlock block, int first) {
+    long start = positions[first];
+    long last = start;
+    run.clear();
+    run.add(first, 0);
+    int skipped = 0;
+    int row = pending.nextSetBit(first + 1);
+    for (; row >= 0 && skipped <= MAX_SKIPPED; row = pending.nextSetBit(row + 1)) {
+      long position = positions[row];
+      if (isNear(last, position) && position - start <= RawFrameReader.MAX_BYTES) {
+        run.add(row, (int) (position - start));
+        last = position;
+        skipped = 0;
+      } else {
+        skipped++;
       }
     }
-    if (frames >= MIN_FRAMES && run.read(begin, last)) {
-      excluded.or(remaining);
-      texts.forEach(text -> text.retainMatching(run, remaining));
-      excluded.andNot(remaining);
+    if (run.size() < MIN_FRAMES || start == LinkSource.NOWHERE) {
+      return false;
     }
-    return end;
+    MemorySegment bytes = source.bytes(start, last);
+    // Compaction reuses a segment's positions only after it has moved all of its links.
+    if (bytes == null || source.position(block.number(first)) != start) {
+      return false;
+    }
+    run.complete(bytes);
+    return true;
+  }
+
+  /** Makes a run of isolated frames from a row on, and returns the next such row, or -1. */
+  private int copyRun(IndexBlock block, int first) {
+    if (!copies.isDirect()) {
+      copiedBytes = Arena.ofAuto().allocate(COPY_BYTES);
+      copies = copiedBytes.asByteBuffer();
+    }
+    run.clear();
+    copies.clear();
+    int row = first;
+    for (; row >= 0 && copies.position() < COPY_BYTES / 2; row = isolated.nextSetBit(row + 1)) {
+      int offset = copies.position();
+      if (source.tryCopy(block.number(row), copies)) {
+        run.add(row, offset);
+      }
+    }
+    run.complete(copiedBytes.asSlice(0, copies.position()));
+    return row;
+  }
+
+  private void searchRun(BitSet rows) {
+    remaining.clear();
+    remaining.or(run.rows());
+    texts.forEach(text -> text.retainMatching(run, remaining));
+    rows.andNot(run.rows());
+    rows.or(remaining);
   }
 
   private static boolean isNear(long position, long next) {

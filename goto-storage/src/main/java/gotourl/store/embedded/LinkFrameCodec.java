@@ -88,7 +88,7 @@ record LinkFrameCodec(
   private static final int PREVIEW_IMAGE = 22;
 
   private static final int EXTRA_PATH = 23;
-  private static final int TEMPLATE = 24;
+  static final int TEMPLATE = 24;
 
   /** Marks the first codes in {@link #PREVIOUS_CODES} as aliases (see {@link #aliasMark}). */
   private static final int ALIASES = 25;

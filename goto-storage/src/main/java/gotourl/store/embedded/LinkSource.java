@@ -5,6 +5,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkRow;
 import gotourl.owner.Owner;
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,12 @@ interface LinkSource {
    * {@link RawFrameReader#MAX_BYTES} apart. The bytes are valid until the next call.
    */
   @Nullable MemorySegment bytes(long first, long last);
+
+  /**
+   * Appends the part of a link's newest frame that has its texts. Returns false if the link is not
+   * served, or if the buffer has no room for it.
+   */
+  boolean tryCopy(long number, ByteBuffer out);
 
   /** Returns the link with this number, or null if it is not served. */
   @Nullable Link link(long number);

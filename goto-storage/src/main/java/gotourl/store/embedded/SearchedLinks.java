@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,16 @@ final class SearchedLinks implements LinkSource {
   }
 
   @Override
+  public boolean tryCopy(long number, ByteBuffer out) {
+    LinkFrame frame = links.frame(number);
+    if (frame == null || frame.restBytes() > out.remaining()) {
+      return false;
+    }
+    frame.copyRest(out);
+    return true;
+  }
+
+  @Override
   public @Nullable Link link(long number) {
     return links.link(number);
   }
@@ -75,9 +86,7 @@ final class SearchedLinks implements LinkSource {
   @Override
   public Match match(long number, List<FrameCondition> conditions) {
     LinkFrame frame = links.frame(number);
-    return frame != null && fields.read(frame)
-        ? FrameCondition.all(conditions, frame, fields)
-        : Match.NO;
+    return frame == null ? Match.NO : FrameCondition.all(conditions, frame);
   }
 
   @Override

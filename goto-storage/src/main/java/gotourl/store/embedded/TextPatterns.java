@@ -1,9 +1,11 @@
 package gotourl.store.embedded;
 
 import gotourl.link.SearchTerm;
+import gotourl.link.code.Accents;
 import gotourl.link.code.CodeReference;
 import gotourl.link.url.ReadableUrl;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Stored text may differ in case and Unicode composition. If all variants of a character have
  * the same length, one pattern covers them by ignoring the bits in which they differ. Other
  * variants are rare, so a frame that contains one is always decoded. The patterns do not find
- * letters that have additional accents, which is left to {@link TextSieve}.
+ * letters that have additional accents, which is left to {@link AccentSearch}.
  *
  * @param needed a pattern that the frame must contain, or null if there is none
  * @param any patterns of which the frame must contain at least one; if empty, every frame may match
@@ -76,20 +78,15 @@ record TextPatterns(@Nullable TextSearch needed, List<TextSearch> any) {
 
   static TextPatterns of(SearchTerm term, boolean coversOtherCodes) {
     List<TextSearch> any = new ArrayList<>();
-    boolean isAnywhere = !add(withoutScheme(term.text()), Encoding.UTF_8, any);
-    if (!term.decodedUrl().isEmpty() && !isSameWhenDecoded(term)) {
-      isAnywhere |= !add(term.decodedUrl(), Encoding.PERCENT, any);
-    }
-    if (isAnywhere) {
+    if (isFoundUnaccented(term)) {
+      addUnfolded(term, any);
+    } else if (!addVariants(term, any)) {
       return new TextPatterns(null, List.of());
     }
     for (String address : term.urlForms()) {
       if (!address.equals(term.text())) {
         any.add(new TextSearch(address));
       }
-    }
-    if (!term.unaccented().equals(term.text())) {
-      any.add(new TextSearch(term.unaccented()));
     }
     for (String code : term.codes()) {
       any.add(TextSearch.ofCode(code));
@@ -100,24 +97,50 @@ record TextPatterns(@Nullable TextSearch needed, List<TextSearch> any) {
     return new TextPatterns(any.size() == 1 ? null : needed(term), any);
   }
 
-  /** Returns whether a target can contain the term only as the same bytes that a title would. */
-  private static boolean isSameWhenDecoded(SearchTerm term) {
-    return term.decodedUrl().equals(term.text())
-        && term.text().chars().allMatch(TextPatterns::isLiteral);
+  /**
+   * Returns whether {@link AccentSearch} finds the usual variants of all of the term's characters,
+   * so that they need no patterns, each of which takes a pass over the bytes.
+   */
+  private static boolean isFoundUnaccented(SearchTerm term) {
+    return (term.decodedUrl().isEmpty() || term.decodedUrl().equals(term.text()))
+        && term.text()
+            .codePoints()
+            .allMatch(c ->
+                !ReadableUrl.isEncoded(c)
+                    || (Character.isLetter(c) && Accents.mayBeIn(Character.toString(c))));
+  }
+
+  /** Adds the unaccented text, and the variants that do not fold to it, such as the Kelvin sign. */
+  private static void addUnfolded(SearchTerm term, List<TextSearch> to) {
+    to.add(new TextSearch(term.unaccented()));
+    Set<Integer> unfolded = new TreeSet<>();
+    String letters = term.text() + Normalizer.normalize(term.text(), Normalizer.Form.NFD);
+    for (int letter : letters.codePoints().filter(c -> !LetterVariants.isPart(c)).toArray()) {
+      String folded = Accents.fold(Character.toString(letter));
+      for (int variant : LetterVariants.of(letter)) {
+        if (!Accents.fold(Character.toString(variant)).equals(folded)) {
+          unfolded.add(variant);
+        }
+      }
+    }
+    addUnusual(unfolded, Encoding.UTF_8, to);
+    if (!term.decodedUrl().isEmpty()) {
+      addUnusual(unfolded, Encoding.PERCENT, to);
+    }
+  }
+
+  /** Adds patterns for all variants of the term. Returns false if no such patterns exist. */
+  private static boolean addVariants(SearchTerm term, List<TextSearch> to) {
+    if (!term.unaccented().equals(term.text())) {
+      to.add(new TextSearch(term.unaccented()));
+    }
+    return add(term.text(), Encoding.UTF_8, to)
+        && (term.decodedUrl().isEmpty() || add(term.decodedUrl(), Encoding.PERCENT, to));
   }
 
   /** Returns whether a character is ASCII, is never escaped and has no unusual variants. */
   private static boolean isLiteral(int c) {
     return !ReadableUrl.isEncoded(c) && letter(c, Encoding.UTF_8).unusual.isEmpty();
-  }
-
-  /**
-   * Strips the URL scheme from the search text. Nearly every frame contains the scheme, and the "s"
-   * in "https" would require an extra pattern for its Unicode variant.
-   */
-  private static String withoutScheme(String words) {
-    String rest = words.replaceFirst("^https?://", "");
-    return rest.isEmpty() ? words : rest;
   }
 
   /**
@@ -163,10 +186,14 @@ record TextPatterns(@Nullable TextSearch needed, List<TextSearch> any) {
     to.add(search(together));
     Set<Integer> unusual = new TreeSet<>();
     together.forEach(letter -> unusual.addAll(letter.unusual));
-    for (List<Integer> near : groups(unusual)) {
+    addUnusual(unusual, encoding, to);
+    return true;
+  }
+
+  private static void addUnusual(Set<Integer> variants, Encoding encoding, List<TextSearch> to) {
+    for (List<Integer> near : groups(variants)) {
       to.add(TextSearch.ofVariants(List.of(near.stream().map(encoding::ofUnusual).toList())));
     }
-    return true;
   }
 
   private static TextSearch search(List<Letter> letters) {

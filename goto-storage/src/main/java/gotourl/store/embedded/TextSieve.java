@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.link.SearchTerm;
 import gotourl.link.TextFilter;
+import gotourl.link.code.Accents;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -24,11 +25,14 @@ final class TextSieve {
   private static final Comparator<Term> RAREST_FIRST =
       Comparator.comparingDouble(term -> term.matchRate);
 
+  private static final BlockCondition NO_ROWS = (_, rows, _) -> rows.clear();
+
   /** A frame may match if it may match all terms of any one alternative. */
   private final Term[][] alternatives;
 
   private final BitSet unmatched = new BitSet();
   private final BitSet matching = new BitSet();
+  private BitSet accented = new BitSet(0);
 
   private TextSieve(Term[]... alternatives) {
     this.alternatives = alternatives;
@@ -37,25 +41,30 @@ final class TextSieve {
   static TextSieve of(TextFilter text, TagTable tags) {
     Stream<Term[]> words =
         text.alternatives().stream().map(terms -> terms(terms, text.coversOtherCodes(), tags));
-    Stream<Term[]> urls = text.urlStart().stream().map(start -> terms(start, tags));
+    Stream<Term[]> urls = text.urlStart().stream().map(start -> terms(start));
     return new TextSieve(Stream.concat(words, urls).toArray(Term[][]::new));
   }
 
-  private static Term[] terms(TextFilter.UrlStart start, TagTable tags) {
+  private static Term[] terms(TextFilter.UrlStart start) {
     if (!start.code().isEmpty()) {
-      return terms(List.of(SearchTerm.of(start.code())), false, tags);
+      return new Term[] {Term.of(SearchTerm.of(start.code()), false, NO_ROWS)};
     }
     BlockCondition ofDomain =
         BlockCondition.has(IndexBlock.Column.DOMAIN, domain -> domain == start.domain());
     return new Term[] {new Term(null, null, ofDomain)};
   }
 
+  /** Returns a sieve for an ASCII prefix of a code, which may have "ı" for "i" or "ſ" for "s". */
+  static TextSieve ofPrefix(String prefix) {
+    String text = Accents.fold(prefix);
+    TextPatterns literal = TextPatterns.of(new TextSearch(text));
+    return new TextSieve(new Term[] {new Term(literal, new AccentSearch(text), NO_ROWS)});
+  }
+
   /** Returns a sieve for a lowercase ASCII text that a matching frame contains literally. */
   static TextSieve ofLiteral(String text) {
     return new TextSieve(
-        new Term[] {
-          new Term(TextPatterns.of(new TextSearch(text)), null, (_, rows, _) -> rows.clear())
-        });
+        new Term[] {new Term(TextPatterns.of(new TextSearch(text)), null, NO_ROWS)});
   }
 
   /** Returns the longest term first, because it is likely to be the rarest. */
@@ -63,15 +72,14 @@ final class TextSieve {
     return terms.stream()
         .sorted(Comparator.comparingInt(term -> -term.text().length()))
         .map(term ->
-            new Term(
-                TextPatterns.of(term, coversOtherCodes),
-                term.unaccented(),
+            Term.of(term, coversOtherCodes,
                 BlockCondition.hasTags(tags.numbers(term::isIn), 1)))
         .toArray(Term[]::new);
   }
 
   /** Prepares to search the frames of these rows. */
   void startBlock(IndexBlock block, BitSet rows) {
+    accented = block.rows(IndexBlock.Column.MAY_HAVE_ACCENTS);
     for (Term[] terms : alternatives) {
       for (Term term : terms) {
         copy(rows, term.taggedRows);
@@ -86,7 +94,7 @@ final class TextSieve {
     for (Term[] terms : alternatives) {
       copy(unmatched, matching);
       for (int i = 0; i < terms.length && !matching.isEmpty(); i++) {
-        terms[i].retainMatching(run, matching);
+        terms[i].retainMatching(run, accented, matching);
       }
       Arrays.sort(terms, RAREST_FIRST);
       unmatched.andNot(matching);
@@ -104,7 +112,7 @@ final class TextSieve {
     /** The patterns, or null if only {@link #tagged} accepts frames. */
     private final @Nullable TextPatterns patterns;
 
-    private final @Nullable String unaccented;
+    private final @Nullable AccentSearch unaccented;
 
     /** Accepts the links that match by the name of a tag or domain, which frames do not store. */
     private final BlockCondition tagged;
@@ -120,13 +128,18 @@ final class TextSieve {
     /** Whether the required pattern has matched too many frames to be worth searching for first. */
     private boolean isNeededCommon;
 
-    Term(@Nullable TextPatterns patterns, @Nullable String unaccented, BlockCondition tagged) {
+    Term(@Nullable TextPatterns patterns, @Nullable AccentSearch unaccented, BlockCondition tagged) {
       this.unaccented = unaccented;
       this.patterns = patterns;
       this.tagged = tagged;
     }
 
-    void retainMatching(FrameRun run, BitSet frames) {
+    static Term of(SearchTerm term, boolean coversOtherCodes, BlockCondition tagged) {
+      return new Term(
+          TextPatterns.of(term, coversOtherCodes), new AccentSearch(term.unaccented()), tagged);
+    }
+
+    void retainMatching(FrameRun run, BitSet accented, BitSet frames) {
       int offered = frames.cardinality();
       containing.clear();
       if (patterns != null) {
@@ -137,7 +150,7 @@ final class TextSieve {
       missing.andNot(containing);
       missing.andNot(taggedRows);
       if (unaccented != null) {
-        run.removeContainingUnaccented(unaccented, missing);
+        run.removeContaining(unaccented, accented, missing);
       }
       frames.andNot(missing);
       matchRate = (double) frames.cardinality() / offered;

@@ -6,6 +6,7 @@ import gotourl.link.LinkRow;
 import gotourl.owner.Owner;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ public final class FrameSource implements LinkSource {
   }
 
   public void put(Link link) {
-    byte[] text = (link.key().code() + link.target()).getBytes(StandardCharsets.UTF_8);
+    byte[] text = texts(link);
     byte[] frame = new byte[5 + random.nextInt(20) + text.length];
     random.nextBytes(frame);
     System.arraycopy(text, 0, frame, frame.length - text.length, text.length);
@@ -65,6 +66,10 @@ public final class FrameSource implements LinkSource {
 
     links.put(link.number(), link);
     used += frame.length;
+  }
+
+  private static byte[] texts(Link link) {
+    return (link.key().code() + link.target()).getBytes(StandardCharsets.UTF_8);
   }
 
   /** Moves all links to new segments and overwrites the old ones, as compaction does. */
@@ -131,6 +136,15 @@ public final class FrameSource implements LinkSource {
     long from = Position.offset(first);
     int bytes = frameBytes.getOrDefault(last, 0);
     return segments.get(ordinal).asSlice(from, Position.offset(last) + bytes - from);
+  }
+
+  @Override
+  public boolean tryCopy(long number, ByteBuffer out) {
+    Link link = links.get(number);
+    if (link != null) {
+      out.put(texts(link));
+    }
+    return link != null;
   }
 
   @Override

@@ -50,16 +50,18 @@ class PageScanTest {
   }
 
   @Test
-  void aTextWithoutMatchesNeedsAlmostNoDecoding() {
+  void aTextWithoutMatchesNeedsNoDecodingEvenAfterEdits() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://t/" + number));
     }
-    int few = tooFewToSearch(source);
+    for (int i = 0; i < 1_000; i++) {
+      source.put(link(random.nextInt(4_000), 2, "http://edited/"));
+    }
     assertThat(all(source, Order.NEWEST, text("nothing-like-this"), 10)).isEmpty();
-    assertThat(source.decoded).isLessThan(few).isLessThan(500);
+    assertThat(source.decoded).isZero();
     assertThat(all(source, Order.OLDEST, text("/4321"), 10)).hasSize(1);
-    assertThat(source.decoded).isLessThan(2 * few);
+    assertThat(source.decoded).isOne();
   }
 
   @Test
@@ -70,7 +72,7 @@ class PageScanTest {
     }
     LinkFilter filter = both(text("http://everywhere/"), text("/4321"));
     assertThat(all(source, Order.NEWEST, filter, 10)).hasSize(1);
-    assertThat(source.decoded).isBetween(1, tooFewToSearch(source));
+    assertThat(source.decoded).isOne();
   }
 
   @Test
@@ -81,17 +83,8 @@ class PageScanTest {
         source.put(link(number, 1, "http://everywhere/" + number));
       }
       assertThat(all(source, Order.NEWEST, text(words), 10)).hasSize(1);
-      assertThat(source.decoded).isBetween(1, tooFewToSearch(source));
+      assertThat(source.decoded).isOne();
     }
-  }
-
-  /**
-   * Returns an exclusive upper limit on the number of frames that a scan decodes without searching
-   * their bytes first. A scan does this when too few frames are left at the end of a segment or
-   * block to justify a bulk read.
-   */
-  private static int tooFewToSearch(FrameSource source) {
-    return FrameSearch.MIN_FRAMES * source.segments();
   }
 
   /**
@@ -109,7 +102,7 @@ class PageScanTest {
           .extracting(link -> link.key().code())
           .hasSize(11)
           .allMatch(code -> code.startsWith("k" + letter + "432"));
-      assertThat(source.decoded).isBetween(11, 10 + tooFewToSearch(source));
+      assertThat(source.decoded).isEqualTo(11);
     }
   }
 
@@ -158,7 +151,7 @@ class PageScanTest {
    * directly.
    */
   @Test
-  void isolatedFramesAreDecodedWithoutAByteScan() {
+  void aFewLinksAreDecodedWithoutAByteScan() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < FrameSearch.MIN_FRAMES - 1; number++) {
       source.put(link(number, 1, "http://t/" + number));

@@ -4,12 +4,22 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkSettings;
+import gotourl.link.LinkStore;
+import gotourl.link.ListRequest;
+import gotourl.link.LinkStore.Total;
+import gotourl.link.code.LinkKey;
+import gotourl.link.url.UrlTemplate;
+import gotourl.support.Listings;
+import gotourl.support.SimDisk;
+import java.util.Optional;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.TextFilter;
 import gotourl.link.code.Accents;
+import gotourl.link.code.DomainKey;
 import gotourl.link.url.PercentEncoding;
-import gotourl.link.url.ReadableUrl;
 import gotourl.support.Seed;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
@@ -19,7 +29,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +47,9 @@ class TextPatternsTest {
           "\ud55c\uae00\u1112\u1161\u11ab\ud558\u1100\u1173\u11af",
           "\u0915\u0958\u093c\u094d\u09c7\u09be\u09cb\u0e49\u0e38",
           "\u304b\u304c\u3099\u8c48\uf900\u6211\u10d0\u1c90\u0561\u0531",
+          "sSeEaA \u00df\u1e9e\u00e6\u00c6\u00e9\u0301\u6211\ud83d\ude00",
+          "kK\u212a\u1e31\u0301o\u043e\u1c82\u04e7\u0308\u0250\u2c6f;\u037e\u1e9b\u017f\u0307",
+          "e%2F%cc%81\u0301\u00e9",
           "a/.%'\"<{}`^?&=+ \u00e9%C3%A9%20");
 
   private final Random random = new Random(Seed.next("TextPatternsTest"));
@@ -47,11 +59,10 @@ class TextPatternsTest {
   @Tag("slow")
   void eachLinkThatMatchesHasOneOfThePatternsInItsFrame() {
     int matches = 0;
-    for (int round = 0; round < Seed.rounds(6_000, 3_000_000); round++) {
-      int kind = random.nextInt(HARD.size() + 2);
-      String letters = kind < HARD.size() ? HARD.get(kind) : someThatChange();
+    for (int round = 0; round < Seed.rounds(20_000, 3_000_000); round++) {
+      String letters = someLetters();
       String stored = text(letters, 1 + random.nextInt(8));
-      Link link = link(stored);
+      Link link = new Link(1, 1, key("abc"), content(stored), Instant.EPOCH, Instant.EPOCH);
       TextFilter filter = filter(asSomeoneTypesIt(letters, stored));
       if (filter.isMetBy(link)) {
         matches++;
@@ -60,7 +71,59 @@ class TextPatternsTest {
             .isTrue();
       }
     }
-    assertThat(matches).isGreaterThan(Seed.rounds(6_000, 3_000_000) / 4);
+    assertThat(matches).isGreaterThan(Seed.rounds(20_000, 3_000_000) / 4);
+  }
+
+  /** Covers the index's flag for accents, and both adjacent and isolated frames. */
+  @Test
+  @Tag("slow")
+  void aStoreFindsTheSameLinksAsTheFilter() throws Exception {
+    for (int round = 0; round < Seed.rounds(20, 2_000); round++) {
+      String letters = someLetters();
+      try (EmbeddedStore store = SimStore.open(new SimDisk(1))) {
+        fill(store, letters);
+        List<Link> links = SimStore.links(store);
+        for (int i = 0; i < 40; i++) {
+          String typed = asSomeoneTypesIt(letters, text(letters, 3));
+          LinkFilter filter =
+              LinkFilter.of(
+                  i % 8 == 0
+                      ? new LinkFilter.WithPrefix("k" + typed)
+                      : filter(typed).withOtherCodes(LinkFilter.ALL));
+          List<Link> passing = links.stream().filter(filter::passes).toList();
+          ListRequest all = ListRequest.first(ListRequest.Order.NEWEST, 1_000).withFilter(filter);
+          assertThat(Listings.all(all, page -> SimStore.page(store, page)))
+              .as(escaped(typed))
+              .isEqualTo(passing);
+          assertThat(SimStore.page(store, ListRequest.count(filter)).total())
+              .as(escaped(typed))
+              .contains(new Total(passing.size(), true));
+        }
+      }
+    }
+  }
+
+  /** Adds links that have these letters in one of their texts, and edits or renames some. */
+  private void fill(EmbeddedStore store, String letters) {
+    int count = 200;
+    for (int i = 0; i < count; i++) {
+      var _ = store.add(key("n" + i), content(text(letters, 8)));
+      store.saveOnce();
+    }
+    for (int i = 0; i < count / 4; i++) {
+      LinkKey edited = key("n" + random.nextInt(count));
+      var _ = store.replace(edited, LinkStore.ANY_VERSION, content(text(letters, 8)));
+      store.saveOnce();
+      if (LinkKey.parse(new DomainKey(DomainKey.DEFAULT_NUMBER, false), "k" + text(letters, 4))
+          instanceof LinkKey.Valid(LinkKey code)) {
+        var _ = store.add(code, content(""));
+        store.saveOnce();
+        if (random.nextBoolean()) {
+          var _ = store.move(code, LinkStore.ANY_VERSION, key("m" + i), content(""), true);
+          store.saveOnce();
+        }
+      }
+    }
   }
 
   /**
@@ -105,6 +168,11 @@ class TextPatternsTest {
             .isEqualTo(filter.isMetBy(link));
       }
     }
+  }
+
+  private String someLetters() {
+    int kind = random.nextInt(HARD.size() + 2);
+    return kind < HARD.size() ? HARD.get(kind) : someThatChange();
   }
 
   /**
@@ -154,23 +222,26 @@ class TextPatternsTest {
           case 1 -> part.toLowerCase(Locale.ROOT);
           default -> part;
         };
-    return switch (random.nextInt(4)) {
+    return switch (random.nextInt(5)) {
       case 0 -> Normalizer.normalize(cased, Normalizer.Form.NFC);
+      case 2 -> Accents.fold(cased).isEmpty() ? cased : Accents.fold(cased);
       case 1 -> Normalizer.normalize(cased, Normalizer.Form.NFD);
       default -> cased;
     };
   }
 
-  private Link link(String text) {
+  private LinkContent content(String text) {
     LinkContent plain = LinkContent.to("https://t/");
-    LinkContent content =
-        switch (random.nextInt(4)) {
-          case 0 -> plain.withMetadata(new LinkMetadata(text, ""));
-          case 1 -> plain.withMetadata(new LinkMetadata("", text));
-          case 2 -> LinkContent.to("https://t/" + PercentEncoding.PATH.encode(text));
-          default -> LinkContent.to("https://t/?" + PercentEncoding.QUERY.encode(text));
-        };
-    return new Link(1, 1, key("abc"), content, Instant.EPOCH, Instant.EPOCH);
+    String path = "https://t/" + PercentEncoding.PATH.encode(text);
+    return switch (random.nextInt(5)) {
+      case 0 -> plain.withMetadata(new LinkMetadata(text, ""));
+      case 1 -> plain.withMetadata(new LinkMetadata("", text));
+      case 2 -> LinkContent.to(path);
+      case 3 ->
+          plain.withSettings(
+              LinkSettings.NONE.withTemplate(Optional.of(new UrlTemplate(path + "/{1}"))));
+      default -> LinkContent.to("https://t/?" + PercentEncoding.QUERY.encode(text));
+    };
   }
 
   /** Returns a simplified frame: the link's texts, each preceded by a length byte. */
@@ -178,7 +249,7 @@ class TextPatternsTest {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
     for (String text :
         List.of(
-            link.key().code(), link.metadata().title(), link.metadata().note(), link.target())) {
+            link.key().code(), link.metadata().title(), link.metadata().note(), link.settings().template().map(UrlTemplate::text).orElse(""), link.target())) {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       frame.write(bytes.length);
       frame.writeBytes(bytes);
@@ -187,23 +258,16 @@ class TextPatternsTest {
   }
 
   private static boolean isFound(TextFilter filter, byte[] frame) {
-    String raw = new String(frame, StandardCharsets.UTF_8);
-    // The sieve also searches the frames that have accents without them.
-    List<String> folded =
-        Stream.of(raw, ReadableUrl.decode(raw))
-            .filter(Accents::mayBeIn)
-            .map(Accents::fold)
-            .toList();
+    MemorySegment bytes = MemorySegment.ofArray(frame);
     return filter.alternatives().stream()
         .anyMatch(terms ->
             terms.stream()
                 .allMatch(term ->
-                    isFound(TextPatterns.of(term, false), frame)
-                        || folded.stream().anyMatch(text -> text.contains(term.unaccented()))));
+                    isFound(TextPatterns.of(term, false), bytes)
+                        || new AccentSearch(term.unaccented()).isIn(bytes, 0, frame.length)));
   }
 
-  private static boolean isFound(TextPatterns patterns, byte[] frame) {
-    MemorySegment bytes = MemorySegment.ofArray(frame);
+  private static boolean isFound(TextPatterns patterns, MemorySegment bytes) {
     TextSearch needed = patterns.needed();
     return (needed == null || isFound(needed, bytes))
         && (patterns.any().isEmpty()
