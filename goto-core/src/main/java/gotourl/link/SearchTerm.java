@@ -241,7 +241,7 @@ public final class SearchTerm {
 
   /** Returns whether a code, title or note contains the term. */
   public boolean isInText(String field) {
-    // Both forms of an ASCII field are the same, and can contain the text only if it has no accents.
+    // For an ASCII field, the first test covers the second.
     return Accents.fold(field).contains(unaccented)
         || (!Ascii.isAscii(field) && TextNormalizer.searchable(field).contains(text));
   }

@@ -4,6 +4,8 @@ import gotourl.link.code.Accents;
 import gotourl.link.url.ReadableUrl;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * bytes at a time, and compares only around the symbols that occur in the text. Not thread-safe.
  */
 final class AccentSearch {
-  private static final ValueLayout.OfLong WORD =
-      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle WORD =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private static final long ONES = 0x0101010101010101L;
   private static final long HIGH_BITS = 0x8080808080808080L;
@@ -42,6 +44,11 @@ final class AccentSearch {
 
   /** For each symbol that has been met, the offsets in the text at which it fits. */
   private final int[][] offsets = new int[FOLDED.length][];
+
+  /** A copy of the frame, followed by a word of zeros that ends every symbol. */
+  private byte[] bytes = {};
+
+  private int length;
 
   /** The stored length of the symbol that was read last. */
   private int symbolBytes;
@@ -76,38 +83,51 @@ final class AccentSearch {
   }
 
   /** Returns whether the text may lie between {@code from} and {@code to}. */
-  boolean isIn(MemorySegment bytes, int from, int to) {
-    int at = from;
-    for (; at < to - Long.BYTES; at += Long.BYTES) {
-      long word = bytes.get(WORD, at);
-      // Most random bytes, such as those of checksums, lack the continuation byte.
-      long next = bytes.get(WORD, at + 1L);
-      long starts = percentSigns(word) | (leadBytes(word) & next & ~(next << 1));
-      for (; starts != 0; starts &= starts - 1) {
-        if (isAround(bytes, at + Long.numberOfTrailingZeros(starts) / Byte.SIZE, from, to)) {
+  boolean isIn(MemorySegment frames, int from, int to) {
+    length = to - from;
+    if (length + Long.BYTES > bytes.length) {
+      bytes = new byte[2 * length + Long.BYTES];
+    }
+    // The JIT cannot move a segment's checks out of these loops, so a copy is faster.
+    MemorySegment.copy(frames, ValueLayout.JAVA_BYTE, from, bytes, 0, length);
+    WORD.set(bytes, length, 0L);
+    for (int at = skipPlain(0); at < length; at = skipPlain(at + Long.BYTES)) {
+      for (long starts = starts(at); starts != 0; starts &= starts - 1) {
+        if (isAround(at + Long.numberOfTrailingZeros(starts) / Byte.SIZE)) {
           return true;
         }
-      }
-    }
-    for (; at < to; at++) {
-      if (isAround(bytes, at, from, to)) {
-        return true;
       }
     }
     return false;
   }
 
+  private int skipPlain(int from) {
+    int at = from;
+    while (at < length && starts(at) == 0) {
+      at += Long.BYTES;
+    }
+    return at;
+  }
+
+  /** Marks the bytes of a word at which a symbol of several bytes may start. */
+  private long starts(int at) {
+    long word = (long) WORD.get(bytes, at);
+    // Most random bytes, such as those of checksums, lack the continuation byte.
+    long next = (long) WORD.get(bytes, at + 1);
+    return percentSigns(word) | (leadBytes(word) & next & ~(next << 1));
+  }
+
   /** Returns whether a match may have its first symbol that is not a plain byte at this offset. */
-  private boolean isAround(MemorySegment bytes, int at, int from, int to) {
-    int symbol = readSymbol(bytes, at, to);
+  private boolean isAround(int at) {
+    int symbol = readSymbol(at);
     if (symbolBytes == 1) {
       return false;
     }
     int next = at + symbolBytes;
     for (int offset : offsets(symbol)) {
-      if (at - offset >= from
-          && hasPrefix(bytes, at, offset)
-          && hasSuffix(bytes, next, to, offset + FOLDED[symbol].length)) {
+      if (offset <= at
+          && hasPrefix(at, offset)
+          && hasSuffix(next, offset + FOLDED[symbol].length)) {
         return true;
       }
     }
@@ -119,7 +139,8 @@ final class AccentSearch {
     if (known == null) {
       // The offset is negative if the text starts within a symbol, as "se" does in "ße".
       byte[] folded = FOLDED[symbol];
-      known = IntStream.range(1 - folded.length, text.length).filter(i -> fits(folded, i)).toArray();
+      known =
+          IntStream.range(1 - folded.length, text.length).filter(i -> fits(folded, i)).toArray();
       offsets[symbol] = known;
     }
     return known;
@@ -136,9 +157,9 @@ final class AccentSearch {
   }
 
   /** Returns whether the first {@code count} bytes of the text are stored before {@code end}. */
-  private boolean hasPrefix(MemorySegment bytes, int end, int count) {
+  private boolean hasPrefix(int end, int count) {
     for (int i = 1; i <= count; i++) {
-      if (lowercase(byteAt(bytes, end - i)) != text[count - i]) {
+      if (lowercase(byteAt(end - i)) != text[count - i]) {
         return false;
       }
     }
@@ -146,16 +167,16 @@ final class AccentSearch {
   }
 
   /** Returns whether the symbols at {@code from} may be the text from an offset on. */
-  private boolean hasSuffix(MemorySegment bytes, int from, int to, int offset) {
+  private boolean hasSuffix(int from, int offset) {
     int at = from;
     for (int i = offset; i < text.length; at += symbolBytes) {
-      if (at == to) {
+      if (at == length) {
         return false;
       }
-      if (text[i] == '%' && byteAt(bytes, at) == '%') {
+      if (text[i] == '%' && byteAt(at) == '%') {
         return true; // Whether this escape is decoded depends on its field.
       }
-      byte[] folded = FOLDED[readSymbol(bytes, at, to)];
+      byte[] folded = FOLDED[readSymbol(at)];
       if (!fits(folded, i)) {
         return false;
       }
@@ -165,19 +186,19 @@ final class AccentSearch {
   }
 
   /** Returns the symbol at an offset, and sets {@link #symbolBytes}. */
-  private int readSymbol(MemorySegment bytes, int at, int to) {
-    int escaped = escapedByte(bytes, at, to);
+  private int readSymbol(int at) {
+    int escaped = escapedByte(at);
     boolean isEscaped = escaped >= 0 && ReadableUrl.isEncoded(escaped);
-    int lead = isEscaped ? escaped : byteAt(bytes, at);
+    int lead = isEscaped ? escaped : byteAt(at);
     int step = isEscaped ? ESCAPE : 1;
     symbolBytes = step;
     int count = lead < 0xE0 ? 2 : 3;
-    if (!Accents.mayStartWith(lead) || at + count * step > to) {
+    if (!Accents.mayStartWith(lead)) {
       return lead;
     }
     int character = lead & 0x1F;
     for (int i = 1; i < count; i++) {
-      int next = isEscaped ? escapedByte(bytes, at + i * step, to) : byteAt(bytes, at + i);
+      int next = isEscaped ? escapedByte(at + i * step) : byteAt(at + i);
       if (next >> 6 != 0b10) {
         return lead;
       }
@@ -191,18 +212,18 @@ final class AccentSearch {
   }
 
   /** Returns the value of the percent-encoded byte at an offset, or -1 if there is none. */
-  private static int escapedByte(MemorySegment bytes, int at, int to) {
-    if (byteAt(bytes, at) != '%' || at + ESCAPE > to) {
+  private int escapedByte(int at) {
+    if (byteAt(at) != '%') {
       return -1;
     }
-    int high = byteAt(bytes, at + 1);
-    int low = byteAt(bytes, at + 2);
+    int high = byteAt(at + 1);
+    int low = byteAt(at + 2);
     return HexFormat.isHexDigit(high) && HexFormat.isHexDigit(low)
         ? HexFormat.fromHexDigit(high) << 4 | HexFormat.fromHexDigit(low)
         : -1;
   }
 
-  private static int byteAt(MemorySegment bytes, int at) {
-    return Byte.toUnsignedInt(bytes.get(ValueLayout.JAVA_BYTE, at));
+  private int byteAt(int at) {
+    return Byte.toUnsignedInt(bytes[at]);
   }
 }

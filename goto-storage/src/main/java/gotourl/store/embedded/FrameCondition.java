@@ -26,7 +26,8 @@ interface FrameCondition {
 
   /**
    * Confirms the usual matches, in which each word is plain ASCII, or part of a tag, the title or
-   * the target. It never rejects a link, because the byte search has already excluded nearly all that do not match.
+   * the target. It never rejects a link, because the byte search has already excluded nearly all
+   * that do not match.
    */
   private static FrameCondition hasWords(List<SearchTerm> words, TagTable tags) {
     FrameFields fields = new FrameFields();

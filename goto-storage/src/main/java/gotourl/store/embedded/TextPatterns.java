@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Stored text may differ in case and Unicode composition. If all variants of a character have
  * the same length, one pattern covers them by ignoring the bits in which they differ. Other
- * variants are rare, so a frame that contains one is always decoded. The patterns do not find
- * letters that have additional accents, which is left to {@link AccentSearch}.
+ * variants are rare, so a frame that contains one is always decoded. Letters with additional
+ * accents are left to {@link AccentSearch}, as are most variants of Latin, Greek and Cyrillic
+ * words.
  *
  * @param needed a pattern that the frame must contain, or null if there is none
  * @param any patterns of which the frame must contain at least one; if empty, every frame may match

@@ -72,8 +72,7 @@ final class TextSieve {
     return terms.stream()
         .sorted(Comparator.comparingInt(term -> -term.text().length()))
         .map(term ->
-            Term.of(term, coversOtherCodes,
-                BlockCondition.hasTags(tags.numbers(term::isIn), 1)))
+            Term.of(term, coversOtherCodes, BlockCondition.hasTags(tags.numbers(term::isIn), 1)))
         .toArray(Term[]::new);
   }
 
@@ -128,7 +127,8 @@ final class TextSieve {
     /** Whether the required pattern has matched too many frames to be worth searching for first. */
     private boolean isNeededCommon;
 
-    Term(@Nullable TextPatterns patterns, @Nullable AccentSearch unaccented, BlockCondition tagged) {
+    Term(
+        @Nullable TextPatterns patterns, @Nullable AccentSearch unaccented, BlockCondition tagged) {
       this.unaccented = unaccented;
       this.patterns = patterns;
       this.tagged = tagged;

@@ -46,9 +46,9 @@
  * and owner, and also give a link's tags and visits to a ranking. They are not stored, so a large
  * store rebuilds them in the background after a start. A text is searched for in raw frames,
  * because a trigram index would take more memory than everything else combined. The byte patterns
- * that rule links out are derived from the normalization of {@code TextFilter}. {@code AccentSearch}
- * compares only around the accented letters of a frame. Edited links are scattered, so their frames
- * are copied next to each other first.
+ * that rule links out are derived from the normalization of {@code TextFilter}. {@code
+ * AccentSearch} compares only around the accented letters of a frame. Edited links are scattered,
+ * so their frames are copied next to each other first.
  *
  * <p><b>Reuse.</b> The save loop decides whether an identical link exists, so that only one of many
  * identical requests creates a link. An idempotency key is stored in the link's own frame, so the

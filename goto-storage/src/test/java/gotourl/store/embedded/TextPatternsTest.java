@@ -4,23 +4,22 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
-import gotourl.link.ListRequest;
 import gotourl.link.LinkStore.Total;
-import gotourl.link.code.LinkKey;
-import gotourl.link.url.UrlTemplate;
-import gotourl.support.Listings;
-import gotourl.support.SimDisk;
-import java.util.Optional;
-import gotourl.link.LinkContent;
-import gotourl.link.LinkMetadata;
+import gotourl.link.ListRequest;
 import gotourl.link.TextFilter;
 import gotourl.link.code.Accents;
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.PercentEncoding;
+import gotourl.link.url.UrlTemplate;
+import gotourl.support.Listings;
 import gotourl.support.Seed;
+import gotourl.support.SimDisk;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +27,7 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -249,7 +249,11 @@ class TextPatternsTest {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
     for (String text :
         List.of(
-            link.key().code(), link.metadata().title(), link.metadata().note(), link.settings().template().map(UrlTemplate::text).orElse(""), link.target())) {
+            link.key().code(),
+            link.metadata().title(),
+            link.metadata().note(),
+            link.settings().template().map(UrlTemplate::text).orElse(""),
+            link.target())) {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       frame.write(bytes.length);
       frame.writeBytes(bytes);
