@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The bytes are read as symbols. A symbol is a character that folding changes, or else one byte,
  * and either may be percent-encoded. A match that {@link TextSearch} misses has a first symbol that
- * is not a plain byte, and before it the text is stored as it is. So the search skips ASCII eight
- * bytes at a time, and compares only around the symbols that occur in the text. Not thread-safe.
+ * is not a plain byte, and before it the text is stored as it is. So the search tests eight bytes
+ * at a time, and compares only around the symbols that occur in the text. Not thread-safe.
  */
 final class AccentSearch {
   private static final VarHandle WORD =
@@ -27,6 +27,9 @@ final class AccentSearch {
 
   private static final long ONES = 0x0101010101010101L;
   private static final long HIGH_BITS = 0x8080808080808080L;
+
+  /** Multiplying by this moves the lowest bit of each byte into the highest byte. */
+  private static final long GATHER = 0x0102040810204080L;
 
   /** The length of a percent-encoded byte. */
   private static final int ESCAPE = 3;
@@ -85,15 +88,15 @@ final class AccentSearch {
   /** Returns whether the text may lie between {@code from} and {@code to}. */
   boolean isIn(MemorySegment frames, int from, int to) {
     length = to - from;
-    if (length + Long.BYTES > bytes.length) {
-      bytes = new byte[2 * length + Long.BYTES];
+    if (length + Long.SIZE > bytes.length) {
+      bytes = new byte[2 * length + Long.SIZE];
     }
     // The JIT cannot move a segment's checks out of these loops, so a copy is faster.
     MemorySegment.copy(frames, ValueLayout.JAVA_BYTE, from, bytes, 0, length);
     WORD.set(bytes, length, 0L);
-    for (int at = skipPlain(0); at < length; at = skipPlain(at + Long.BYTES)) {
-      for (long starts = starts(at); starts != 0; starts &= starts - 1) {
-        if (isAround(at + Long.numberOfTrailingZeros(starts) / Byte.SIZE)) {
+    for (int group = 0; group < length; group += Long.SIZE) {
+      for (long starts = starts(group); starts != 0; starts &= starts - 1) {
+        if (isAround(group + Long.numberOfTrailingZeros(starts))) {
           return true;
         }
       }
@@ -101,20 +104,17 @@ final class AccentSearch {
     return false;
   }
 
-  private int skipPlain(int from) {
-    int at = from;
-    while (at < length && starts(at) == 0) {
-      at += Long.BYTES;
+  /** Returns a bit for each of 64 bytes, which is set if a longer symbol may start there. */
+  private long starts(int group) {
+    long starts = 0;
+    for (int i = 0; i < Long.SIZE; i += Long.BYTES) {
+      long word = (long) WORD.get(bytes, group + i);
+      // Most random bytes, such as those of checksums, lack the continuation byte.
+      long next = (long) WORD.get(bytes, group + i + 1);
+      long marks = percentSigns(word) | (leadBytes(word) & next & ~(next << 1));
+      starts |= (((marks >>> 7) * GATHER) >>> 56) << i;
     }
-    return at;
-  }
-
-  /** Marks the bytes of a word at which a symbol of several bytes may start. */
-  private long starts(int at) {
-    long word = (long) WORD.get(bytes, at);
-    // Most random bytes, such as those of checksums, lack the continuation byte.
-    long next = (long) WORD.get(bytes, at + 1);
-    return percentSigns(word) | (leadBytes(word) & next & ~(next << 1));
+    return starts & (-1L >>> Math.max(0, group + Long.SIZE - length));
   }
 
   /** Returns whether a match may have its first symbol that is not a plain byte at this offset. */

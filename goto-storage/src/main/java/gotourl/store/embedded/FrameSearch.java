@@ -47,9 +47,10 @@ final class FrameSearch {
   /** The numbers of the links that match a text whatever their frames contain. */
   private final List<Long> resolved = new ArrayList<>();
 
+  /** The position of each frame that is not in a run yet, or else {@link LinkSource#NOWHERE}. */
   private final long[] positions;
+
   private final FrameRun run = new FrameRun();
-  private final BitSet pending = new BitSet(0);
   private final BitSet isolated = new BitSet(0);
   private final BitSet remaining = new BitSet(0);
   private ByteBuffer copies = ByteBuffer.allocate(0);
@@ -78,24 +79,25 @@ final class FrameSearch {
     if (texts.isEmpty() || rows.cardinality() < MIN_FRAMES) {
       return;
     }
-    pending.or(rows);
+    for (int row = 0; row < ROWS; row++) {
+      positions[row] = rows.get(row) ? source.position(block.number(row)) : LinkSource.NOWHERE;
+    }
     for (long number : resolved) {
       if (IndexBlock.firstOf(number) == block.number(0)) {
-        pending.clear((int) (number - block.number(0)));
+        positions[(int) (number - block.number(0))] = LinkSource.NOWHERE;
       }
-    }
-    for (int row = pending.nextSetBit(0); row >= 0; row = pending.nextSetBit(row + 1)) {
-      positions[row] = source.position(block.number(row));
     }
     texts.forEach(text -> text.startBlock(block, rows));
     isolated.clear();
-    for (int row = pending.nextSetBit(0); row >= 0; row = pending.nextSetBit(row + 1)) {
+    for (int row = 0; row < ROWS; row++) {
+      if (positions[row] == LinkSource.NOWHERE) {
+        continue;
+      }
       if (readRun(block, row)) {
         searchRun(rows);
       } else {
         isolated.or(run.rows());
       }
-      pending.andNot(run.rows());
     }
     for (int row = isolated.nextSetBit(0); row >= 0; ) {
       row = copyRun(block, row);
@@ -104,8 +106,8 @@ final class FrameSearch {
   }
 
   /**
-   * Makes a run of the pending frames that are stored after that of the row {@code first}. Returns
-   * false if they are too few or cannot be read together.
+   * Makes a run of the frames that are stored after that of the row {@code first}. Returns false if
+   * they are too few or cannot be read together.
    */
   private boolean readRun(IndexBlock block, int first) {
     long start = positions[first];
@@ -113,18 +115,18 @@ final class FrameSearch {
     run.clear();
     run.add(first, 0);
     int skipped = 0;
-    int row = pending.nextSetBit(first + 1);
-    for (; row >= 0 && skipped <= MAX_SKIPPED; row = pending.nextSetBit(row + 1)) {
+    for (int row = first + 1; row < ROWS && skipped <= MAX_SKIPPED; row++) {
       long position = positions[row];
       if (isNear(last, position) && position - start <= RawFrameReader.MAX_BYTES) {
         run.add(row, (int) (position - start));
+        positions[row] = LinkSource.NOWHERE;
         last = position;
         skipped = 0;
-      } else {
+      } else if (position != LinkSource.NOWHERE) {
         skipped++;
       }
     }
-    if (run.size() < MIN_FRAMES || start == LinkSource.NOWHERE) {
+    if (run.size() < MIN_FRAMES) {
       return false;
     }
     MemorySegment bytes = source.bytes(start, last);
