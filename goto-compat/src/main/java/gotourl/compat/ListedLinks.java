@@ -4,8 +4,8 @@ import gotourl.api.Api.Services;
 import gotourl.click.ClickStore.Count;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkWalk;
+import gotourl.link.SearchRow;
 import gotourl.link.ranking.LinkClicks;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ public record ListedLinks(Services services) {
   }
 
   /** Starts a walk that passes each matching link to a visitor. */
-  public LinkWalk walk(LinkFilter filter, LinkRow.Visitor visitor) {
+  public LinkWalk walk(LinkFilter filter, SearchRow.Visitor visitor) {
     AtomicLong rows = new AtomicLong();
     return services
         .links()
@@ -40,7 +40,7 @@ public record ListedLinks(Services services) {
   }
 
   /** Works like {@link #walk}, and passes on the visits of each link too. */
-  public LinkWalk walkWithVisits(LinkFilter filter, BiPredicate<LinkRow, Count> visitor) {
+  public LinkWalk walkWithVisits(LinkFilter filter, BiPredicate<SearchRow, Count> visitor) {
     LinkClicks clicks = services.clicks();
     if (!isCluster()) {
       return walk(

@@ -101,9 +101,9 @@ public final class AccessibleTags {
   }
 
   private record Counter(Map<TagName, Long> counts, boolean takesOtherCodes)
-      implements LinkRow.Visitor {
+      implements SearchRow.Visitor {
     @Override
-    public boolean visit(LinkRow row) {
+    public boolean visit(SearchRow row) {
       for (TagName tag : row.tags()) {
         counts.merge(tag, 1L, Long::sum);
       }

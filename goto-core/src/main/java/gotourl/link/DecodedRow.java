@@ -10,7 +10,7 @@ import java.util.function.Function;
  *
  * @param find looks up the link's other codes, whatever the caller's restrictions are
  */
-record DecodedRow(Link link, Function<LinkKey, Optional<Link>> find) implements LinkRow {
+record DecodedRow(Link link, Function<LinkKey, Optional<Link>> find) implements SearchRow {
   @Override
   public long number() {
     return link.number();

@@ -18,7 +18,7 @@ public record ListRequest(
     LinkFilter filter,
     int maxBytes,
     boolean isCount,
-    Optional<LinkRow.Visitor> rows) {
+    Optional<SearchRow.Visitor> rows) {
   public static final int MAX_LIMIT = 1_000;
 
   /** The default size limit, which fits a full page of links with 1,500 characters each. */

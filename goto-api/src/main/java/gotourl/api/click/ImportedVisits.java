@@ -7,10 +7,10 @@ import gotourl.api.message.StoreFailures;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
+import gotourl.link.SearchRow;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,7 +36,7 @@ record ImportedVisits(long count, boolean isExact) {
   static ImportedVisits sum(ApiRequest call, LinkService links, LinkFilter filter)
       throws ApiException {
     AtomicLong count = new AtomicLong();
-    LinkRow.Visitor add =
+    SearchRow.Visitor add =
         row -> {
           count.setPlain(
               count.getPlain() + Math.min(row.importedVisits(), Long.MAX_VALUE - count.getPlain()));

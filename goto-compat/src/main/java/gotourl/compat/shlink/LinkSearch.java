@@ -8,13 +8,13 @@ import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.AtLimit;
 import gotourl.link.LinkFilter.Not;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.TextFilter;
@@ -173,7 +173,7 @@ record LinkSearch(LinkFilter selection, Optional<AtLimit> excluded) {
 
   private static long countByWalk(ShlinkCall call, LinkFilter filter) throws ApiException {
     AtomicLong count = new AtomicLong();
-    LinkRow.Visitor counter =
+    SearchRow.Visitor counter =
         _ -> {
           count.incrementAndGet();
           return true;

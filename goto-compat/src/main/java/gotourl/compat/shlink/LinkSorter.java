@@ -5,9 +5,9 @@ import gotourl.api.message.ApiException;
 import gotourl.click.ClickStore.Count;
 import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.SearchRow;
 import gotourl.memory.Footprint;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param isWanted selects among the links that pass the filter, and must be as fast as a visitor
  */
 record LinkSorter(
-    LinkFilter filter, Predicate<LinkRow> isWanted, SortField field, boolean isDescending) {
+    LinkFilter filter, Predicate<SearchRow> isWanted, SortField field, boolean isDescending) {
 
   /** The number of first links, whose longest keys fit into {@link NumberSorter#MAX_BYTES}. */
   private static final int FIRST_LINKS = 5_000;
@@ -96,7 +96,7 @@ record LinkSorter(
    */
   private LinkSorter without(long[] listed, long highestNumber) {
     long[] sorted = LongStream.of(listed).sorted().toArray();
-    Predicate<LinkRow> isLeft =
+    Predicate<SearchRow> isLeft =
         link -> link.number() <= highestNumber && Arrays.binarySearch(sorted, link.number()) < 0;
     return new LinkSorter(filter, isWanted.and(isLeft), field, isDescending);
   }
@@ -128,7 +128,7 @@ record LinkSorter(
   /** Starts a walk that passes the {@link NumberSorter#entry} of each link to a visitor. */
   private LinkWalk walk(ShlinkCall call, IntPredicate needsRest, Predicate<byte[]> visitor)
       throws ApiException {
-    BiPredicate<LinkRow, Count> visit =
+    BiPredicate<SearchRow, Count> visit =
         (link, visits) ->
             !isWanted.test(link)
                 || visitor.test(

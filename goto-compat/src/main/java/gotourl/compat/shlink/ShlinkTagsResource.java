@@ -9,8 +9,8 @@ import gotourl.click.ClickStore.Count;
 import gotourl.compat.ListedLinks;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkWalk;
+import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
@@ -100,7 +100,7 @@ record ShlinkTagsResource(ListResponses lists) {
       return tags;
     }
     Map<TagName, Long> links = new HashMap<>();
-    BiPredicate<LinkRow, Count> add =
+    BiPredicate<SearchRow, Count> add =
         (link, visits) -> {
           for (TagName tag : link.tags()) {
             links.merge(tag, 1L, Long::sum);

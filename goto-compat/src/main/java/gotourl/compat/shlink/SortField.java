@@ -3,7 +3,7 @@ package gotourl.compat.shlink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.click.ClickStore.Count;
-import gotourl.link.LinkRow;
+import gotourl.link.SearchRow;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
@@ -48,12 +48,12 @@ enum SortField {
    * @param needsRest tests the first byte of a text's key. If it fails, the key may end there,
    *     which saves converting the text.
    */
-  byte[] key(LinkRow link, Count visits, IntPredicate needsRest) {
+  byte[] key(SearchRow link, Count visits, IntPredicate needsRest) {
     return switch (this) {
       case DATE_CREATED -> key(link.createdMillis());
-      case SHORT_CODE -> key(link.text(LinkRow.Text.CODE), needsRest);
-      case LONG_URL -> key(link.text(LinkRow.Text.TARGET), needsRest);
-      case TITLE -> key(link.text(LinkRow.Text.TITLE), needsRest);
+      case SHORT_CODE -> key(link.text(SearchRow.Text.CODE), needsRest);
+      case LONG_URL -> key(link.text(SearchRow.Text.TARGET), needsRest);
+      case TITLE -> key(link.text(SearchRow.Text.TITLE), needsRest);
       case VISITS -> key(visits.total());
       case NON_BOT_VISITS -> key(visits.people());
     };

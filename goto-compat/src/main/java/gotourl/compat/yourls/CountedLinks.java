@@ -9,10 +9,10 @@ import gotourl.click.ClickStore.Count;
 import gotourl.click.QueryBudget;
 import gotourl.compat.ListedLinks;
 import gotourl.link.Link;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest;
+import gotourl.link.SearchRow;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -44,11 +44,11 @@ record CountedLinks(Api.Services services) {
 
   /**
    * Passes each link and its clicks to a consumer, which has the duties of a {@link
-   * LinkRow.Visitor}. Returns false if a cluster has more than {@link #MAX_CLUSTER_LINKS} links, so
-   * that the older ones were left out.
+   * SearchRow.Visitor}. Returns false if a cluster has more than {@link #MAX_CLUSTER_LINKS} links,
+   * so that the older ones were left out.
    */
-  boolean scan(QueryBudget budget, ObjLongConsumer<LinkRow> consumer) throws ApiException {
-    BiPredicate<LinkRow, Count> visitor =
+  boolean scan(QueryBudget budget, ObjLongConsumer<SearchRow> consumer) throws ApiException {
+    BiPredicate<SearchRow, Count> visitor =
         (link, visits) -> {
           consumer.accept(link, visits.total());
           return true;

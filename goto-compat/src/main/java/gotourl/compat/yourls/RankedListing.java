@@ -6,7 +6,7 @@ import gotourl.click.ClickStore.Rank;
 import gotourl.click.QueryBudget;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
+import gotourl.link.SearchRow;
 import gotourl.link.ranking.LinkRanking;
 import gotourl.link.ranking.TopRanks;
 import java.util.Arrays;
@@ -35,7 +35,7 @@ final class RankedListing implements YourlsListing {
     Score NEWEST = (link, _) -> link.createdMillis();
     Score BOTTOM = (_, clicks) -> -clicks;
 
-    long of(LinkRow link, long clicks);
+    long of(SearchRow link, long clicks);
 
     /** Returns a random order that is the same in every scan. */
     static Score random() {

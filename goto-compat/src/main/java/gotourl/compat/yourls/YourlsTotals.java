@@ -7,9 +7,9 @@ import gotourl.compat.ListedLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkCount;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWalk;
+import gotourl.link.SearchRow;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -53,7 +53,7 @@ record YourlsTotals(long links, long clicks, boolean isExact) {
     long links;
     long clicks;
 
-    void add(LinkRow unused, long more) {
+    void add(SearchRow unused, long more) {
       links++;
       clicks = YourlsLink.addClicks(clicks, more);
     }

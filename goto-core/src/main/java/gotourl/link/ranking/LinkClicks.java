@@ -6,9 +6,9 @@ import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkWithCodes;
+import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -67,7 +67,7 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
   }
 
   /** Works like {@link #count(Link)}, with one lookup for each of the link's numbers. */
-  public Count count(LinkRow link) {
+  public Count count(SearchRow link) {
     Count count = clicks.count(link.number());
     for (long number : link.otherNumbers()) {
       count = count.plus(clicks.count(number));

@@ -8,13 +8,13 @@ import gotourl.link.LinkFilter.Condition;
 import gotourl.link.LinkFilter.Not;
 import gotourl.link.LinkFilter.WithEarlierVisits;
 import gotourl.link.LinkFilter.WithSeveralCodes;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.link.SearchRow;
 import gotourl.link.ranking.RankCursor.Measure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -150,7 +150,7 @@ public final class LinkRanking {
      */
     Optional<Unlisted> offerUpTo(Rank highest, LinkFilter filter, Cursor from) {
       LongPredicate mayReachPage = number -> top.hasRoomFor(highest.clicks(), number);
-      LinkRow.Visitor offer =
+      SearchRow.Visitor offer =
           row -> {
             top.offer(count(row), row.number());
             return mayReachPage.test(row.number());
@@ -160,7 +160,7 @@ public final class LinkRanking {
           () -> !mayReachPage.test(walk.position().orElseThrow().number()), _ -> {});
     }
 
-    private long count(LinkRow row) {
+    private long count(SearchRow row) {
       long people = totals.count(row).people();
       return measure == Measure.VISITS ? LinkClicks.visits(people, row.importedVisits()) : people;
     }

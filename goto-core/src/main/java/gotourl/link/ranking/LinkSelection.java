@@ -5,12 +5,12 @@ import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkWalk;
 import gotourl.link.PendingPage;
+import gotourl.link.SearchRow;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -140,7 +140,7 @@ public final class LinkSelection {
   }
 
   /** Adds a link's other codes and possibly its own. Returns whether the page may go on. */
-  private boolean add(LinkRow link, boolean addsOwnNumber) {
+  private boolean add(SearchRow link, boolean addsOwnNumber) {
     long[] others = link.otherNumbers();
     if (addsOwnNumber || others.length > 0) {
       add(link.number());

@@ -19,10 +19,10 @@ import gotourl.click.StatisticsQuery;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkService;
 import gotourl.link.LinkWalk;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
@@ -152,7 +152,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
      * Reads the tags of the accessible links. Other codes, and all links after a failure, remain.
      */
     private void readRows(long first, long last) {
-      LinkRow.Visitor visitor =
+      SearchRow.Visitor visitor =
           row -> {
             Long clicks = unread.remove(row.number());
             if (clicks != null) {

@@ -113,14 +113,16 @@ final class CreatedScan implements Search {
 
   /** Offers the newest links first, so that they do not displace each other. */
   private void scan(Entry entry) {
-    Candidates found = blocks.candidates(entry.first(), this::retainCovered);
+    boolean isCovered =
+        page.covers(entry.oldestMillis(), entry.first())
+            && page.covers(entry.newestMillis(), entry.last());
+    Candidates found =
+        blocks.candidates(entry.first(), isCovered ? (_, _) -> {} : this::retainCovered);
     PackedLongs created = found.block.column(Column.CREATED_MILLIS);
     Comparator<Integer> oldestFirst = Comparator.comparingLong(created::get);
     for (int row : found.rows.stream().boxed().sorted(oldestFirst).toList().reversed()) {
-      if (!page.covers(created.get(row), found.block.number(row))) {
-        return;
-      }
-      Link link = blocks.link(found.block.number(row));
+      long number = found.block.number(row);
+      Link link = page.covers(created.get(row), number) ? blocks.link(number) : null;
       if (link != null) {
         page.offer(link);
       }

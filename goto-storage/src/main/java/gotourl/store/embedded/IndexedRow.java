@@ -1,6 +1,6 @@
 package gotourl.store.embedded;
 
-import gotourl.link.LinkRow;
+import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import gotourl.store.embedded.IndexBlock.Column;
 import gotourl.store.embedded.IndexBlock.ListColumn;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A row of an {@link IndexBlock}. One instance moves through all rows of a block. */
-final class IndexedRow implements LinkRow {
+final class IndexedRow implements SearchRow {
   private static final long[] NO_NUMBERS = {};
 
   private final IndexBlock block;

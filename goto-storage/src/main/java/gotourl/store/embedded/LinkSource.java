@@ -2,7 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
-import gotourl.link.LinkRow;
+import gotourl.link.SearchRow;
 import gotourl.owner.Owner;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -53,8 +53,8 @@ interface LinkSource {
   /** Tests the same link as {@link #link} against all conditions, but does not decode it. */
   Match match(long number, List<FrameCondition> conditions);
 
-  /** Implements {@link LinkRow#text}. */
-  String text(long number, LinkRow.Text field);
+  /** Implements {@link SearchRow#text}. */
+  String text(long number, SearchRow.Text field);
 
   /** Releases the file used by {@link #bytes}. Both methods must be called on the same thread. */
   void close();

@@ -4,9 +4,9 @@ import static gotourl.store.embedded.IndexBlock.ROWS;
 
 import gotourl.link.Cursor;
 import gotourl.link.Link;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest;
+import gotourl.link.SearchRow;
 import gotourl.store.embedded.BlockScan.Candidates;
 import gotourl.store.embedded.IndexBlock.Column;
 import gotourl.store.embedded.ScanLoop.Search;
@@ -126,7 +126,7 @@ final class PageScan implements Search {
     }
   }
 
-  private IntPredicate visiting(Candidates found, LinkRow.Visitor visitor) {
+  private IntPredicate visiting(Candidates found, SearchRow.Visitor visitor) {
     IndexedRow indexed = new IndexedRow(found.block, source);
     BitSet decoded = found.block.rows(Column.LACKS_A_CODE);
     if (!visitor.takesOtherCodes()) {

@@ -2,7 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
-import gotourl.link.LinkRow;
+import gotourl.link.SearchRow;
 import gotourl.owner.Owner;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
@@ -90,7 +90,7 @@ final class SearchedLinks implements LinkSource {
   }
 
   @Override
-  public String text(long number, LinkRow.Text field) {
+  public String text(long number, SearchRow.Text field) {
     LinkFrame frame = links.frame(number);
     if (frame == null) {
       return "";

@@ -2,7 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Position;
 import gotourl.link.Link;
-import gotourl.link.LinkRow;
+import gotourl.link.SearchRow;
 import gotourl.owner.Owner;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -148,7 +148,7 @@ public final class FrameSource implements LinkSource {
   }
 
   @Override
-  public String text(long number, LinkRow.Text field) {
+  public String text(long number, SearchRow.Text field) {
     throw new UnsupportedOperationException("no test visits the rows of this source");
   }
 

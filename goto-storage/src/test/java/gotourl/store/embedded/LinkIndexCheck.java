@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkRow;
 import gotourl.link.LinkStore.Total;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.SearchRow;
 import gotourl.link.TagName;
 import gotourl.support.Listings;
 import gotourl.support.RandomLinkContent;
@@ -70,7 +70,7 @@ final class LinkIndexCheck {
   /** Returns the rows, newest first. The visitor ends a page after every seventh one. */
   private static List<Row> rows(EmbeddedStore store, LinkFilter filter) {
     List<Row> rows = new ArrayList<>();
-    LinkRow.Visitor visitor =
+    SearchRow.Visitor visitor =
         row -> {
           rows.add(
               new Row(
@@ -79,7 +79,7 @@ final class LinkIndexCheck {
                   row.createdMillis(),
                   row.importedVisits(),
                   Set.copyOf(row.tags()),
-                  Stream.of(LinkRow.Text.values()).map(row::text).toList()));
+                  Stream.of(SearchRow.Text.values()).map(row::text).toList()));
           return rows.size() % 7 != 0;
         };
     ListRequest first =

@@ -6,7 +6,7 @@ import java.util.List;
  * What selections, sums and rankings need to know about a link. The embedded store reads it from
  * its index, which is a hundred times faster than decoding the link.
  */
-public interface LinkRow {
+public interface SearchRow {
   enum Text {
     CODE,
     TARGET,
@@ -42,7 +42,7 @@ public interface LinkRow {
      * Takes a row, which is valid only during the call. Returns false to ask that the page end
      * here, although more of its rows may follow.
      */
-    boolean visit(LinkRow row);
+    boolean visit(SearchRow row);
 
     /**
      * Returns whether aliases and previous codes may come straight from the store. Otherwise they
