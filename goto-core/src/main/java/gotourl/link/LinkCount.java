@@ -26,11 +26,11 @@ public record LinkCount(LinkService links, Consumer<PendingPage> searches) {
           ? withMatchingCodes(filter)
           : stored(filter);
     }
-    // The stores count these two selections without reading links, but include all codes.
+    // The stores have counters for tags, and a cluster also for totals. They include all codes.
     LinkFilter records = filter.without(PrimaryCode.class);
     LinkFilter restricted = records.and(links.restrictions());
     Optional<Long> count =
-        restricted.isCountedByTotals() || restricted.countedTag().isPresent()
+        (restricted.isCountedByTotals() && !links.isLocal()) || restricted.countedTag().isPresent()
             ? exact(records.and(LinkFilter.OTHER_CODES))
                 .flatMap(others -> exact(records).map(all -> Math.max(0, all - others)))
             : Optional.empty();

@@ -52,12 +52,20 @@ final class BlockScan {
     this.testsKeys = hasKeyCondition;
   }
 
-  /** A caller's own predicate is tested last, and then only on the links that are left. */
+  /** Each condition is tested only on the links that those before it have left. */
   private static List<LinkFilter.Condition> cheapestFirst(LinkFilter filter) {
     return filter.conditions().stream()
         .distinct()
-        .sorted(Comparator.comparing(LinkFilter.WithNumber.class::isInstance))
+        .sorted(Comparator.comparingInt(BlockScan::cost))
         .toList();
+  }
+
+  private static int cost(LinkFilter.Condition condition) {
+    return switch (condition) {
+      case LinkFilter.OtherCode _, LinkFilter.WithSeveralCodes _ -> 0;
+      case LinkFilter.WithNumber _ -> 2;
+      default -> 1;
+    };
   }
 
   /** Returns whether the index alone rules links out, which takes microseconds per block. */

@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.store.embedded.IndexBlock.ROWS;
 
 import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -14,7 +15,11 @@ final class FrameRun {
   /** Searching a frame on its own costs about as much as searching this many in one pass. */
   private static final int FRAMES_PER_SINGLE_SEARCH = 8;
 
-  private final BitSet rows = new BitSet(ROWS);
+  /**
+   * A bit for each row. Setting it in a {@link BitSet} would take longer than searching a frame.
+   */
+  private final long[] rows = new long[ROWS / Long.SIZE];
+
   private final int[] starts = new int[ROWS];
   private final int[] ends = new int[ROWS];
   private MemorySegment bytes = MemorySegment.NULL;
@@ -22,14 +27,14 @@ final class FrameRun {
   private int last;
 
   void clear() {
-    rows.clear();
+    Arrays.fill(rows, 0);
     size = 0;
     last = 0;
   }
 
   /** Appends a frame that starts at this offset of the bytes. */
   void add(int row, int offset) {
-    rows.set(row);
+    rows[row >>> 6] |= 1L << row;
     ends[last] = offset;
     starts[row] = offset;
     last = row;
@@ -42,9 +47,8 @@ final class FrameRun {
     ends[last] = (int) all.byteSize();
   }
 
-  /** Returns the rows of the frames. The caller must not change them. */
   BitSet rows() {
-    return rows;
+    return BitSet.valueOf(rows);
   }
 
   int size() {

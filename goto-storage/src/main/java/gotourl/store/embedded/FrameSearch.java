@@ -12,6 +12,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -52,7 +53,7 @@ final class FrameSearch {
 
   private final FrameRun run = new FrameRun();
   private final BitSet isolated = new BitSet(0);
-  private final BitSet remaining = new BitSet(0);
+
   private ByteBuffer copies = ByteBuffer.allocate(0);
   private MemorySegment copiedBytes = MemorySegment.NULL;
 
@@ -79,8 +80,12 @@ final class FrameSearch {
     if (texts.isEmpty() || rows.cardinality() < MIN_FRAMES) {
       return;
     }
-    for (int row = 0; row < ROWS; row++) {
-      positions[row] = rows.get(row) ? source.position(block.number(row)) : LinkSource.NOWHERE;
+    Arrays.fill(positions, LinkSource.NOWHERE);
+    for (int from = rows.nextSetBit(0), to; from >= 0; from = rows.nextSetBit(to)) {
+      to = rows.nextClearBit(from);
+      for (int row = from; row < to; row++) {
+        positions[row] = source.position(block.number(row));
+      }
     }
     for (long number : resolved) {
       if (IndexBlock.firstOf(number) == block.number(0)) {
@@ -158,8 +163,7 @@ final class FrameSearch {
   }
 
   private void searchRun(BitSet rows) {
-    remaining.clear();
-    remaining.or(run.rows());
+    BitSet remaining = run.rows();
     texts.forEach(text -> text.retainMatching(run, remaining));
     rows.andNot(run.rows());
     rows.or(remaining);

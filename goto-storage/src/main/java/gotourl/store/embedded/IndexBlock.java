@@ -150,6 +150,10 @@ final class IndexBlock {
         Stream.generate(PackedLongs.Builder::new).limit(OWNERS_AT + 1L).toList();
     private final Map<Long, Integer> owners = new HashMap<>();
     private int row;
+
+    /** The index of the last row's owner, who usually owns the next link too. */
+    private int owner;
+
     private long oldestMillis;
     private long newestMillis;
 
@@ -169,11 +173,14 @@ final class IndexBlock {
       set(Column.CREATED_MILLIS, createdMillis);
       oldestMillis = Math.min(oldestMillis, createdMillis);
       newestMillis = Math.max(newestMillis, createdMillis);
-      Integer owner = owners.putIfAbsent(ownerHash, owners.size());
-      if (owner == null) {
-        columns.get(OWNERS_AT).add(ownerHash);
+      PackedLongs.Builder hashes = columns.get(OWNERS_AT);
+      if (hashes.size() == 0 || hashes.get(owner) != ownerHash) {
+        owner = owners.computeIfAbsent(ownerHash, _ -> hashes.size());
+        if (owner == hashes.size()) {
+          hashes.add(ownerHash);
+        }
       }
-      set(Column.OWNER, owner == null ? owners.size() - 1 : owner);
+      set(Column.OWNER, owner);
     }
 
     void set(Column column, long value) {
