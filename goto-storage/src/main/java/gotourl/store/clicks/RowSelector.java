@@ -1,6 +1,7 @@
 package gotourl.store.clicks;
 
 import gotourl.click.ClickFilter;
+import gotourl.click.LinkNumbers;
 import gotourl.concurrent.TimeSlices;
 import gotourl.store.clicks.ClickBlock.Batch;
 import java.lang.foreign.Arena;
@@ -8,13 +9,17 @@ import java.nio.ByteOrder;
 import java.nio.IntBuffer;
 
 /**
- * Evaluates a query's conditions on dimensions once, so that its scans need not repeat that. The
- * matching rows are listed off the heap until this object is closed. Not thread-safe.
+ * Evaluates a query's conditions on links and dimensions once, so that its scans need not repeat
+ * that, and can read whole batches. The matching rows are listed off the heap until this object is
+ * closed. Not thread-safe.
  */
 final class RowSelector implements AutoCloseable {
 
   /** The number of rows that a query lists, in 96 MiB. Further blocks are scanned whole. */
   private static final int MAX_ROWS = 24 << 20;
+
+  /** Links with at least this many rows on average are quicker to read as ranges. */
+  private static final int LONG_RANGE = 128;
 
   private final Arena arena = Arena.ofConfined();
   private final ClickFilter filter;
@@ -25,22 +30,44 @@ final class RowSelector implements AutoCloseable {
   /** Collects the rows of the current block. */
   private IntBuffer found = IntBuffer.allocate(0);
 
+  /** The number of ranges that the selected links have in the current block. */
+  private int ranges;
+
   RowSelector(ClickFilter filter) {
     this.filter = filter;
   }
 
   /** Returns a block in which the filter matches the same clicks, and that is quicker to scan. */
   ClickBlock narrow(ClickBlock block) {
-    if (filter.values().isEmpty()
+    boolean hasSeveralLinks = filter.links() instanceof LinkNumbers links && links.size() > 1;
+    if ((filter.values().isEmpty() && !hasSeveralLinks)
         || !(block instanceof StoredClicks stored)
         || stored.rows() > rowsLeft) {
       return block;
     }
-    ValueFilter conditions = stored.valueFilter(filter);
     found.clear();
-    stored.ranges(filter.links(), (from, until) -> collect(conditions, from, until));
+    if (filter.values().isEmpty()) {
+      ranges = 0;
+      stored.ranges(filter.links(), this::collectAll);
+      if (found.position() / LONG_RANGE > ranges) {
+        return block;
+      }
+    } else {
+      ValueFilter conditions = stored.valueFilter(filter);
+      stored.ranges(filter.links(), (from, until) -> collect(conditions, from, until));
+    }
     rowsLeft -= found.flip().limit();
     return new MatchingClicks(stored, allocate(found.limit()).put(found).flip());
+  }
+
+  private void collectAll(int from, int until) {
+    if (ranges++ % ClickBlock.BATCH_ROWS == 0) {
+      TimeSlices.yieldIfDue();
+    }
+    reserve(until - from);
+    for (int row = from; row < until; row++) {
+      found.put(row);
+    }
   }
 
   private void collect(ValueFilter conditions, int from, int until) {
@@ -51,10 +78,14 @@ final class RowSelector implements AutoCloseable {
       for (int i = 0; i < count; i++) {
         selected[i] += at;
       }
-      if (found.remaining() < count) {
-        found = allocate(2 * (found.position() + count)).put(found.flip());
-      }
+      reserve(count);
       found.put(selected, 0, count);
+    }
+  }
+
+  private void reserve(int rows) {
+    if (found.remaining() < rows) {
+      found = allocate(2 * (found.position() + rows)).put(found.flip());
     }
   }
 
