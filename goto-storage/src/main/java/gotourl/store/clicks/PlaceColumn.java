@@ -5,9 +5,7 @@ import gotourl.click.PlaceName;
 import gotourl.store.clicks.ClickBlock.Batch;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The {@link PlaceName}s of a block. Few of the possible combinations of their parts occur, so the
@@ -18,11 +16,17 @@ final class PlaceColumn implements DimensionColumn {
   /** This many places take about 2 MB of heap. */
   private static final int MAX_PLACES = 1 << 14;
 
+  /** The table has this many slots per place, so that most lookups end at the first slot. */
+  private static final int SLOTS_PER_PLACE = 4;
+
   private final List<DimensionColumn> parts;
   private final List<String> names = new ArrayList<>();
 
-  /** Maps a place's key, which has one digit for the index of each part, to its name's index. */
-  private final Map<Long, Integer> indexes = new HashMap<>();
+  /** The key of each name, which has one digit for the index of each part. */
+  private long[] places = new long[64];
+
+  /** A hash table with linear probing of each name's index plus 1, in which 0 is a free slot. */
+  private int[] slots = new int[SLOTS_PER_PLACE * places.length];
 
   private final long[] keys = new long[ClickBlock.BATCH_ROWS];
 
@@ -46,19 +50,47 @@ final class PlaceColumn implements DimensionColumn {
       }
     }
     for (int i = 0; i < count; i++) {
-      batch.numbers[i] = indexes.computeIfAbsent(keys[i], this::add);
+      int index = slots[slot(keys[i])] - 1;
+      batch.numbers[i] = index >= 0 ? index : add(keys[i]);
     }
   }
 
+  private int slot(long key) {
+    int mask = slots.length - 1;
+    int slot = (int) EarliestClicks.mix(key) & mask;
+    while (slots[slot] != 0 && places[slots[slot] - 1] != key) {
+      slot = (slot + 1) & mask;
+    }
+    return slot;
+  }
+
   private int add(long key) {
+    int index = names.size();
+    if (index == places.length) {
+      grow();
+    }
+    places[index] = key;
+    slots[slot(key)] = index + 1;
+    names.add(name(key));
+    return index;
+  }
+
+  private void grow() {
+    places = Arrays.copyOf(places, 2 * places.length);
+    slots = new int[SLOTS_PER_PLACE * places.length];
+    for (int index = 0; index < names.size(); index++) {
+      slots[slot(places[index])] = index + 1;
+    }
+  }
+
+  private String name(long key) {
     List<String> texts = new ArrayList<>();
     long rest = key;
     for (DimensionColumn part : parts) {
       texts.add(part.values().get((int) (rest % part.values().size())));
       rest /= part.values().size();
     }
-    names.add(PlaceName.of(texts));
-    return names.size() - 1;
+    return PlaceName.of(texts);
   }
 
   boolean isFull() {
@@ -68,6 +100,6 @@ final class PlaceColumn implements DimensionColumn {
   /** Empties the list of values, which invalidates the indexes that have been read. */
   void clear() {
     names.clear();
-    indexes.clear();
+    Arrays.fill(slots, 0);
   }
 }
