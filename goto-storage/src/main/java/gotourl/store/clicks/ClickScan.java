@@ -70,8 +70,12 @@ final class ClickScan {
     boolean splitsMinute =
         Arrays.stream(periods.starts())
             .anyMatch(border -> border % ClickBlock.MINUTE != 0 && border > start && border < end);
-    this.periods = splitsMinute ? bySecond(periods, start) : block.periods(periods);
     this.isWithin = start >= periods.from() && end <= periods.until();
+    if (isWithin && periods.count() == 1) {
+      this.periods = (_, count, batch) -> Arrays.fill(batch.numbers, 0, count, 0);
+    } else {
+      this.periods = splitsMinute ? bySecond(periods, start) : block.periods(periods);
+    }
     this.visitor = visitor;
     this.conditions = block.valueFilter(filter);
   }

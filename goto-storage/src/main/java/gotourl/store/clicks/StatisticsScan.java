@@ -22,12 +22,15 @@ import java.util.function.ObjLongConsumer;
 public final class StatisticsScan {
 
   private final StatisticsQuery query;
+
+  /** The query's time range as one period, so that a block within it needs no times to be read. */
   private final Periods periods;
+
   private final Breakdowns values;
 
   private StatisticsScan(StatisticsQuery query, Periods periods, Breakdowns values) {
     this.query = query;
-    this.periods = periods;
+    this.periods = new Periods(new long[] {periods.from(), periods.until()});
     this.values = values;
   }
 

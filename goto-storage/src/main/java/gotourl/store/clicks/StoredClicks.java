@@ -238,13 +238,14 @@ final class StoredClicks implements ClickBlock {
 
     private Runs runs = links.runs(0);
     private int entry = -1;
+    private long link;
     private int from;
     private int end;
 
     @Override
     public long at(int row) {
       move(row);
-      return links.number(entry);
+      return link;
     }
 
     @Override
@@ -274,6 +275,7 @@ final class StoredClicks implements ClickBlock {
         from = end;
         end += runs.next();
       }
+      link = links.number(entry);
     }
 
     private int skipEntry(int row) {
