@@ -14,6 +14,7 @@ import java.util.Optional;
  * Fills the columns of a block from its links' frames. It decodes only the links that have settings
  * or several codes. Not thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // The index is never stored.
 final class BlockIndexer {
   private final LinkTable table;
   private final NumberedLinks links;

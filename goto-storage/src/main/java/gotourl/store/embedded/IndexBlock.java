@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What the {@link LinkIndex} knows about {@link #ROWS} consecutive link numbers, as columns. A row
  * is a link number minus the first one. Not thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // The index is never stored.
 final class IndexBlock {
   /** Indexing a block takes about 0.3 ms, and must be repeated after any of its links changes. */
   static final int ROWS = 1024;

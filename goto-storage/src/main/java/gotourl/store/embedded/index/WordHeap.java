@@ -53,10 +53,14 @@ public final class WordHeap {
 
   /** Copies the array at this address to the start of {@code into}. */
   public void read(long address, int words, long[] into) {
-    OffHeap.read(address, into, words);
-    Reference.reachabilityFence(this);
+    try {
+      OffHeap.read(address, into, words);
+    } finally {
+      Reference.reachabilityFence(this);
+    }
   }
 
+  /** Frees an array that {@link #add} has returned. */
   public void free(long address, int words) {
     OffHeap.set(address, free[sizeClass(words)]);
     free[sizeClass(words)] = address;
