@@ -270,6 +270,6 @@ final class BulkChange {
     LinkField.ALL.stream()
         .filter(row -> row.access().allowsEdit() && row != LinkField.SHORT_CODE)
         .forEach(row -> fields.add(LinkJson.input(row, Purpose.EDIT)));
-    return JsonObject.request(AS_SENT, fields).named("SearchRow");
+    return JsonObject.request(AS_SENT, fields).named("LinkRow");
   }
 }

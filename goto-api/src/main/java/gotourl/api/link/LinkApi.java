@@ -274,7 +274,7 @@ public final class LinkApi {
           .needs(WRITE)
           .pathGuard((_, call) -> call.access().require(WRITE))
           .query(CreationQuery.DRY_RUN)
-          .body(Content.json("LinkRows"), Content.rows("SearchRow"))
+          .body(Content.json("LinkRows"), Content.rows("LinkRow"))
           .returns(200, List.of(Content.json("RowResults"), Content.rows("RowResult")))
           .streams(
               Streaming.ROWS,

@@ -79,7 +79,7 @@ final class Examples {
      "LinkHistory": {"value": {"versions": [%1$s]}},
      "NewLink": {"value": {"longUrl": "https://example.org/manual", "shortCode": "docs", "title": "Manual", "tags": ["manuals"]}},
      "LinkChange": {"value": {"longUrl": "https://example.org/manual/v2", "title": null}},
-     "SearchRow": {"value": {"shortCode": "docs", "enabled": false}},
+     "LinkRow": {"value": {"shortCode": "docs", "enabled": false}},
      "LinkRows": {"value": [{"shortCode": "docs", "enabled": false}, {"shortCode": "sale", "remove": "bin"}]},
      "RowResult": {"value": {"row": 1, "status": 200, "shortCode": "docs", "shortUrl": "https://go.example/docs"}},
      "RowResults": {"value": [{"row": 1, "status": 200, "shortCode": "docs", "shortUrl": "https://go.example/docs"},

@@ -82,7 +82,7 @@ class ApiNullFieldsTest {
     check("SimulationRequest", admin, "POST", "simulations", "'urls': ['http://goto.example/a']");
     String secret = String.valueOf(admin.post("secrets", "{" + key + "}").field("secret"));
     check("SignIn", accounts.anonymous(), "POST", "session", "'secret': '" + secret + "'");
-    check("SearchRow", admin, "POST", "changes", "'shortCode': 'a', 'remove': 'bin'");
+    check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'remove': 'bin'");
     String confirmation = "'currentPassword': '" + PASSWORD + "'";
     check("PasswordConfirmation", member, "POST", "account/two-factor-setup", confirmation);
     checkTwoFactorConfirmation(member.post("account/two-factor-setup", "{" + confirmation + "}"));
