@@ -8,7 +8,9 @@ import gotourl.store.embedded.IndexBlock.Column;
 import gotourl.store.embedded.IndexBlock.ListColumn;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills the columns of a block from its links' frames. It decodes only the links that have settings
@@ -26,16 +28,25 @@ final class BlockIndexer {
     this.links = table.byNumber();
   }
 
-  /** Reads the first {@code count} numbers of a block. The result is valid until the next call. */
-  IndexBlock.Builder index(long first, int count) {
+  /** Reads the links of these rows, and takes all other rows from the old block if there is one. */
+  IndexBlock.Packed index(long first, BitSet rows, @Nullable IndexBlock old) {
     block.reset();
-    for (int row = 0; row < count; row++) {
-      LinkFrame frame = links.frame(first + row);
-      if (frame != null && fields.read(frame)) {
-        add(row, frame);
+    for (int row = 0; row < IndexBlock.ROWS; ) {
+      if (rows.get(row)) {
+        LinkFrame frame = links.frame(first + row);
+        if (frame != null && fields.read(frame)) {
+          add(row, frame);
+        }
+        row++;
+      } else {
+        int end = row < rows.length() ? rows.nextSetBit(row) : IndexBlock.ROWS;
+        if (old != null) {
+          block.copyRows(old, row, end);
+        }
+        row = end;
       }
     }
-    return block;
+    return block.build();
   }
 
   private void add(int row, LinkFrame frame) {

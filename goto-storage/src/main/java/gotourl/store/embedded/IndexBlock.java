@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // The index is never stored.
 final class IndexBlock {
-  /** Indexing a block takes about 0.3 ms, and must be repeated after any of its links changes. */
+  /** Indexing a block takes 0.1 to 0.7 ms, and replacing a few of its rows about 0.05 ms. */
   static final int ROWS = 1024;
 
   /** The {@link Column#STATE} of a link whose state depends on the time or on its visits. */
@@ -68,7 +68,7 @@ final class IndexBlock {
   /** For each list column that has been read, the index of each row's first value. */
   private final int[] @Nullable [] starts = new int[LISTS][];
 
-  /** Creates a view of a result of {@link Builder#build}. */
+  /** Creates a view of {@link Packed#words}. */
   IndexBlock(long first, long[] words) {
     this.first = first;
     this.columns = PackedLongs.unpack(words, OWNERS_AT + 1);
@@ -145,26 +145,26 @@ final class IndexBlock {
     column(Column.OWNER).retain(rows, owner -> wanted.get((int) owner));
   }
 
+  /** A block as it is cached. Without links, {@code oldestMillis} is after {@code newestMillis}. */
+  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
+  record Packed(long[] words, long oldestMillis, long newestMillis) {}
+
   /** Collects the values of a block, in the order of its rows. It can be reused. */
   static final class Builder {
+    /** Until {@link #build}, the column of owners has their hashes. */
     private final List<PackedLongs.Builder> columns =
         Stream.generate(PackedLongs.Builder::new).limit(OWNERS_AT + 1L).toList();
-    private final Map<Long, Integer> owners = new HashMap<>();
+
     private int row;
-
-    /** The index of the last row's owner, who usually owns the next link too. */
-    private int owner;
-
-    private long oldestMillis;
-    private long newestMillis;
 
     void reset() {
       for (int i = 0; i < columns.size(); i++) {
         columns.get(i).reset(i < VALUES_AT ? ROWS : 0);
       }
-      owners.clear();
-      oldestMillis = Long.MAX_VALUE;
-      newestMillis = Long.MIN_VALUE;
+    }
+
+    private PackedLongs.Builder column(Column column) {
+      return columns.get(column.ordinal());
     }
 
     /** Starts the row of a link, to which the following calls add values. */
@@ -172,20 +172,11 @@ final class IndexBlock {
       row = linkRow;
       set(Column.IS_LINK, true);
       set(Column.CREATED_MILLIS, createdMillis);
-      oldestMillis = Math.min(oldestMillis, createdMillis);
-      newestMillis = Math.max(newestMillis, createdMillis);
-      PackedLongs.Builder hashes = columns.get(OWNERS_AT);
-      if (hashes.size() == 0 || hashes.get(owner) != ownerHash) {
-        owner = owners.computeIfAbsent(ownerHash, _ -> hashes.size());
-        if (owner == hashes.size()) {
-          hashes.add(ownerHash);
-        }
-      }
-      set(Column.OWNER, owner);
+      set(Column.OWNER, ownerHash);
     }
 
     void set(Column column, long value) {
-      columns.get(column.ordinal()).set(row, value);
+      column(column).set(row, value);
     }
 
     void set(Column flag, boolean isSet) {
@@ -198,22 +189,57 @@ final class IndexBlock {
       columns.get(VALUES_AT + column.ordinal()).add(value);
     }
 
-    /** Returns the earliest creation time, which is after the latest if there are no links. */
-    long oldestMillis() {
-      return oldestMillis;
-    }
-
-    long newestMillis() {
-      return newestMillis;
-    }
-
-    long[] build() {
-      // A time of 0 in the rows without a link would widen the column.
-      PackedLongs.Builder created = columns.get(Column.CREATED_MILLIS.ordinal());
-      for (int i = 0; i < ROWS; i++) {
-        created.set(i, Math.max(created.get(i), oldestMillis));
+    /** Adds the rows from {@code from} to {@code to - 1} of another block. */
+    void copyRows(IndexBlock old, int from, int to) {
+      for (int i = 0; i < VALUES_AT; i++) {
+        columns.get(i).copy(old.columns[i], from, to);
       }
-      return PackedLongs.pack(columns);
+      PackedLongs.Builder owners = column(Column.OWNER);
+      for (int i = from; i < to; i++) {
+        owners.set(i, old.columns[OWNERS_AT].get((int) owners.get(i)));
+      }
+      for (ListColumn list : ListColumn.values()) {
+        int at = VALUES_AT + list.ordinal();
+        if (old.columns[at].size() > 0) {
+          columns.get(at).addAll(old.columns[at], old.starts(list)[from], old.starts(list)[to]);
+        }
+      }
+    }
+
+    Packed build() {
+      PackedLongs.Builder isLink = column(Column.IS_LINK);
+      PackedLongs.Builder created = column(Column.CREATED_MILLIS);
+      long oldest = Long.MAX_VALUE;
+      long newest = Long.MIN_VALUE;
+      for (int i = 0; i < ROWS; i++) {
+        if (isLink.get(i) != 0) {
+          oldest = Math.min(oldest, created.get(i));
+          newest = Math.max(newest, created.get(i));
+        }
+      }
+      for (int i = 0; i < ROWS; i++) {
+        if (isLink.get(i) == 0) {
+          created.set(i, oldest); // Any other time could widen the column.
+        }
+      }
+      numberOwners();
+      return new Packed(PackedLongs.pack(columns), oldest, newest);
+    }
+
+    /** Replaces the owners' hashes with indexes into a list of the distinct ones. */
+    private void numberOwners() {
+      PackedLongs.Builder owners = column(Column.OWNER);
+      PackedLongs.Builder hashes = columns.get(OWNERS_AT);
+      Map<Long, Integer> indexes = new HashMap<>();
+      for (int i = 0, index = 0; i < ROWS; i++) {
+        if (i == 0 || hashes.get(index) != owners.get(i)) {
+          index = indexes.computeIfAbsent(owners.get(i), _ -> hashes.size());
+          if (index == hashes.size()) {
+            hashes.add(owners.get(i));
+          }
+        }
+        owners.set(i, index);
+      }
     }
   }
 }

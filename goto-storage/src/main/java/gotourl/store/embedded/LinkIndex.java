@@ -4,9 +4,9 @@ import static gotourl.store.embedded.IndexBlock.ROWS;
 
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.index.WordHeap;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,18 +16,15 @@ import org.jspecify.annotations.Nullable;
  * them. The blocks are stored off the heap. The heap holds 60 bytes per block, or 6 MB for 100
  * million links. Thread-safe.
  *
- * <p>The writer never updates a block, and never waits for a reader. It only increments a revision
- * when a link changes, and the next reader indexes that block again. Adding a link costs nothing,
- * because it only makes the last block longer than its cached copy.
+ * <p>The writer never updates a block, and never waits for a reader. It only notes which link has
+ * changed, and the next reader indexes that link again. Adding a link costs nothing, because it
+ * only makes the last block longer than its cached copy.
  */
 final class LinkIndex {
   /**
    * The number of blocks per array. Arrays are allocated on demand, since numbers can be sparse.
    */
   private static final int GROUP = 256;
-
-  /** The number of revisions. Beyond 16 million links, several blocks share each one. */
-  private static final int REVISIONS = 1 << 14;
 
   /** The number of links that requests may have to index themselves, in about 0.1 s. */
   private static final int MAX_COLD_NUMBERS = 256 * ROWS;
@@ -54,9 +51,10 @@ final class LinkIndex {
 
   private final NumberIndex numbers;
   private final Supplier<BlockIndexer> indexers;
-  private final AtomicIntegerArray revisions = new AtomicIntegerArray(REVISIONS);
+  private final BlockRevisions revisions = new BlockRevisions();
   private final Map<Long, @Nullable Entry[]> groups = new HashMap<>();
   private final WordHeap heap = new WordHeap();
+  private final Reader outdatedBlocks = new Reader();
   private @Nullable BlockIndexer indexer;
 
   /** The link number at which {@link #warmUp} continues. */
@@ -67,13 +65,9 @@ final class LinkIndex {
     this.indexers = indexers;
   }
 
-  /** Invalidates the block that has this link. Call it after the change is visible. */
+  /** Invalidates a link's row. Only the writer may call this, after the change is visible. */
   void changed(long number) {
-    revisions.incrementAndGet(revisionIndex(number));
-  }
-
-  private static int revisionIndex(long number) {
-    return (int) (number / ROWS % REVISIONS);
+    revisions.add(number);
   }
 
   /** Returns the off-heap size. */
@@ -88,13 +82,16 @@ final class LinkIndex {
     /** Returns the current block that starts at this number. It is valid until the next call. */
     IndexBlock read(long first) {
       synchronized (LinkIndex.this) {
-        Entry entry = current(first);
-        if (entry.words > buffer.length) {
-          buffer = new long[2 * entry.words];
-        }
-        heap.read(entry.address, entry.words, buffer);
+        return copy(current(first));
       }
-      return new IndexBlock(first, buffer);
+    }
+
+    private IndexBlock copy(Entry entry) {
+      if (entry.words > buffer.length) {
+        buffer = new long[2 * entry.words];
+      }
+      heap.read(entry.address, entry.words, buffer);
+      return new IndexBlock(entry.first, buffer);
     }
   }
 
@@ -128,41 +125,56 @@ final class LinkIndex {
 
   private @Nullable Entry cached(long first) {
     Entry entry = group(first)[slot(first)];
-    return entry != null
-            && entry.revision == revisions.get(revisionIndex(first))
-            && entry.count == count(first)
+    return entry != null && entry.revision == revisions.of(first) && entry.count == count(first)
         ? entry
         : null;
   }
 
   private Entry current(long first) {
-    Entry cached = cached(first);
-    if (cached != null) {
-      return cached;
+    Entry entry = cached(first);
+    if (entry == null) {
+      entry = update(first, group(first)[slot(first)]);
+      group(first)[slot(first)] = entry;
+    }
+    return entry;
+  }
+
+  /** Indexes the links that have changed or were added, or all if those are not known. */
+  private Entry update(long first, @Nullable Entry old) {
+    // A change that the block misses comes after these two reads, and so invalidates it.
+    int revision = revisions.of(first);
+    int count = count(first);
+    BitSet rows = new BitSet(ROWS);
+    rows.set(0, count);
+    if (old != null) {
+      revisions
+          .changedRows(first, old.revision, revision)
+          .ifPresent(changed -> {
+            rows.clear(0, old.count);
+            rows.or(changed);
+          });
+      if (rows.isEmpty()) {
+        return new Entry(
+            first, count, revision, old.oldestMillis, old.newestMillis, old.address, old.words);
+      }
     }
     if (indexer == null) {
       indexer = indexers.get();
     }
-    // A change that the block misses comes after these two reads, and so invalidates it.
-    int revision = revisions.get(revisionIndex(first));
-    int count = count(first);
-    IndexBlock.Builder block = indexer.index(first, count);
-    long[] words = block.build();
-    Entry entry =
-        new Entry(
-            first,
-            count,
-            revision,
-            block.oldestMillis(),
-            block.newestMillis(),
-            heap.add(words),
-            words.length);
-    Entry outdated = group(first)[slot(first)];
-    group(first)[slot(first)] = entry;
-    if (outdated != null) {
-      heap.free(outdated.address, outdated.words);
+    IndexBlock.Packed block =
+        indexer.index(first, rows, old == null ? null : outdatedBlocks.copy(old));
+    long address = heap.add(block.words());
+    if (old != null) {
+      heap.free(old.address, old.words);
     }
-    return entry;
+    return new Entry(
+        first,
+        count,
+        revision,
+        block.oldestMillis(),
+        block.newestMillis(),
+        address,
+        block.words().length);
   }
 
   private int count(long first) {

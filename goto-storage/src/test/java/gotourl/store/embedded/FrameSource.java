@@ -118,7 +118,7 @@ public final class FrameSource implements LinkSource {
       block.set(IndexBlock.Column.IS_TRASHED, link.settings().trashed());
       block.set(IndexBlock.Column.MAY_HAVE_ACCENTS, true);
     }
-    return new IndexBlock(first, block.build());
+    return new IndexBlock(first, block.build().words());
   }
 
   @Override

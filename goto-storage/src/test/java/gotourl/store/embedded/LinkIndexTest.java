@@ -34,6 +34,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the index selects, counts and describes links exactly as decoding them would. */
 class LinkIndexTest {
@@ -74,6 +76,34 @@ class LinkIndexTest {
     save(store.replace(key("alias"), LinkStore.ANY_VERSION, plain));
 
     LinkIndexCheck.assertExact(store);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      ints = {1, BlockRevisions.KEPT - 1, BlockRevisions.KEPT, 3 * BlockRevisions.KEPT + 1})
+  void anyNumberOfChangesBetweenTwoSearchesIsSeen(int changes) {
+    for (int i = 0; i < 100; i++) {
+      save(store.add(key("k" + i), content()));
+    }
+    LinkIndexCheck.assertExact(store);
+
+    for (int i = 0; i < changes; i++) {
+      save(store.replace(key("k" + 2 * i), LinkStore.ANY_VERSION, content()));
+    }
+    save(store.add(key("last"), content()));
+
+    LinkIndexCheck.assertExact(store);
+  }
+
+  @Test
+  void blocksThatShareARevisionKeepTheirOwnChanges() {
+    save(store.add(key("near"), content()));
+    save(store.claim(LinkStore.NUMBERS, 1 << 22, 1));
+    save(store.add(key("far"), content()));
+    for (String code : List.of("near", "far", "near")) {
+      save(store.replace(key(code), LinkStore.ANY_VERSION, content()));
+      LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
+    }
   }
 
   @Test

@@ -133,6 +133,23 @@ public final class PackedLongs {
       values[size++] = value;
     }
 
+    /** Sets a range of values to those at the same indexes of a column. */
+    public void copy(PackedLongs column, int from, int to) {
+      if (column.width == 0) {
+        Arrays.fill(values, from, to, column.min);
+        return;
+      }
+      for (int i = from; i < to; i++) {
+        values[i] = column.get(i);
+      }
+    }
+
+    public void addAll(PackedLongs column, int from, int to) {
+      for (int i = from; i < to; i++) {
+        add(column.get(i));
+      }
+    }
+
     private void measure() {
       long lowest = size == 0 ? 0 : values[0];
       long highest = lowest;
