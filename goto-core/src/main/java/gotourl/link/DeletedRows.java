@@ -111,13 +111,13 @@ public record DeletedRows(LinkStore store) {
   /** Returns every key that the link's row may have had. */
   private static Set<LinkKey> possibleKeys(Link link) {
     Set<LinkKey> keys = new LinkedHashSet<>();
-    link.allKeys()
-        .forEach(key -> {
-          keys.add(key);
-          if (key.code().contains("-")) {
-            keys.add(key.withCode(SUFFIX.matcher(key.code()).replaceFirst("")));
-          }
-        });
+    keys.add(link.key());
+    keys.addAll(link.otherKeys());
+    for (LinkKey key : List.copyOf(keys)) {
+      if (key.code().contains("-")) {
+        keys.add(key.withCode(SUFFIX.matcher(key.code()).replaceFirst("")));
+      }
+    }
     return keys;
   }
 

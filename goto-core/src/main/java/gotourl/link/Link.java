@@ -168,7 +168,9 @@ public record Link(
 
   /** Returns the keys of the aliases and previous codes that this link lists. */
   public List<LinkKey> otherKeys() {
-    return metadata.otherCodes().stream().map(key::resolve).toList();
+    return metadata.otherCodes().isEmpty()
+        ? List.of()
+        : metadata.otherCodes().stream().map(key::resolve).toList();
   }
 
   /** Returns the keys of the other records that this record names. */

@@ -106,8 +106,15 @@ final class DeletedRowTable {
 
   /** Returns whether compaction must keep this record, which it must unless the row is gone. */
   boolean isNeeded(JournalRecord.OfDeletedRow record) {
-    return !(record instanceof RowDeleted(int number, DeletedRow row, _))
-        || find(row.hash()).stream().anyMatch(each -> each.number() == number);
+    if (!(record instanceof RowDeleted(int number, DeletedRow row, _))) {
+      return true;
+    }
+    for (RowDeleted each : find(row.hash())) {
+      if (each.number() == number) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Writes the rows to a checkpoint while they may still change. */

@@ -78,7 +78,9 @@ public final class EmbeddedDeletedRows implements DeletedRowStore {
   }
 
   private List<RowDeleted> copies(DeletedRow row) {
-    return table.find(row.hash()).stream().filter(each -> each.row().equals(row)).toList();
+    List<RowDeleted> found = table.find(row.hash());
+    found.removeIf(each -> !each.row().equals(row));
+    return found;
   }
 
   private StoreSave<Optional<Unsaved>> save(int maxFrames, Consumer<Batch> write) {

@@ -463,7 +463,8 @@ record LinkFrameCodec(
 
     private final ByteBuffer in;
     private final int first;
-    private final ByteBuffer unknown;
+    private byte[] unknown = NO_BYTES;
+    private boolean hasSettings;
     private int flags;
     private Optional<Instant> validSince = Optional.empty();
     private Optional<Instant> validUntil = Optional.empty();
@@ -497,7 +498,6 @@ record LinkFrameCodec(
     Parser(byte[] bytes, int from, int count) {
       in = ByteBuffer.wrap(bytes, from, count);
       first = from;
-      unknown = ByteBuffer.allocate(count);
     }
 
     LinkFrameCodec all() {
@@ -505,33 +505,6 @@ record LinkFrameCodec(
         while (in.hasRemaining()) {
           field();
         }
-        boolean isDisabled = (flags & DISABLED) != 0;
-        if (!isDisabled) {
-          movedTo = Optional.empty(); // An older Goto version made this code a separate link.
-        }
-        LinkSettings read =
-            new LinkSettings(
-                !isDisabled || redirects,
-                (flags & TRASHED) != 0,
-                isUndone,
-                validSince,
-                validUntil,
-                (flags & FORWARDS_QUERY) != 0,
-                redirectStatus,
-                cacheSeconds,
-                (flags & CRAWLABLE) != 0,
-                maxVisits,
-                confirmsVisit,
-                expiredUrl,
-                password,
-                rules,
-                preview,
-                extraPath,
-                template,
-                isPrivate,
-                movedTo);
-        byte[] rest = new byte[unknown.position()];
-        unknown.get(0, rest);
         LinkMetadata metadata =
             new LinkMetadata(
                 title,
@@ -544,19 +517,46 @@ record LinkFrameCodec(
                 fetchedTitle,
                 baseline,
                 isArchived);
-        // Links without settings share one object.
         return new LinkFrameCodec(
-            read.equals(LinkSettings.NONE) ? LinkSettings.NONE : read,
+            hasSettings ? settings() : LinkSettings.NONE,
             otherCodes.isEmpty() ? metadata : metadata.withOtherCodes(otherCodes, aliases()),
             author,
             tags,
             lineage,
-            rest);
+            unknown);
       } catch (BufferUnderflowException e) {
         throw new MalformedRecordException("a field is truncated");
       } catch (IllegalArgumentException e) {
         throw new MalformedRecordException("a field is invalid: " + e.getMessage());
       }
+    }
+
+    private LinkSettings settings() {
+      boolean isDisabled = (flags & DISABLED) != 0;
+      LinkSettings read =
+          new LinkSettings(
+              !isDisabled || redirects,
+              (flags & TRASHED) != 0,
+              isUndone,
+              validSince,
+              validUntil,
+              (flags & FORWARDS_QUERY) != 0,
+              redirectStatus,
+              cacheSeconds,
+              (flags & CRAWLABLE) != 0,
+              maxVisits,
+              confirmsVisit,
+              expiredUrl,
+              password,
+              rules,
+              preview,
+              extraPath,
+              template,
+              isPrivate,
+              // Without the flag, an older Goto version has made this code a separate link.
+              isDisabled ? movedTo : Optional.empty());
+      // Links without settings share one object.
+      return read.equals(LinkSettings.NONE) ? LinkSettings.NONE : read;
     }
 
     private void field() {
@@ -571,11 +571,14 @@ record LinkFrameCodec(
       if (tag == DomainField.TAG) {
         return; // Skip the domain field, because LinkFrame has already read it.
       }
+      hasSettings |= !isMetadata(tag);
       if (!readValue(tag, value)) {
         if (tag >= MIN_MUST_UNDERSTAND && tag <= MAX_MUST_UNDERSTAND) {
           throw new MalformedRecordException("required field " + tag + " is unknown");
         }
-        unknown.put(in.slice(start, in.position() - start));
+        int known = unknown.length;
+        unknown = Arrays.copyOf(unknown, known + in.position() - start);
+        in.get(start, unknown, known, unknown.length - known);
       } else if (value.hasRemaining()) {
         throw new MalformedRecordException("a field has trailing bytes");
       }
@@ -675,7 +678,9 @@ record LinkFrameCodec(
     }
 
     private static String text(ByteBuffer value) {
-      return StandardCharsets.UTF_8.decode(value).toString();
+      byte[] text = new byte[value.remaining()];
+      value.get(text);
+      return new String(text, StandardCharsets.UTF_8);
     }
   }
 }
