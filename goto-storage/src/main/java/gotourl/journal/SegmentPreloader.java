@@ -4,6 +4,7 @@ import gotourl.journal.ReplayListener.DamagedRange;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one pass, in small steps, over all segments that existed at startup. This loads their pages
@@ -17,7 +18,11 @@ public final class SegmentPreloader {
   private final CRC32C crc = new CRC32C();
   private final int ordinalsEnd;
   private int ordinal;
-  private int offset = SegmentHeader.BYTES;
+
+  /** The segment that {@link #offset} refers to. Compaction can give its ordinal to another. */
+  private @Nullable SegmentHeader segment;
+
+  private int offset;
 
   /**
    * Creates a preloader for the segments that currently exist. It reports damage to {@code found}.
@@ -33,9 +38,13 @@ public final class SegmentPreloader {
     int left = bytes;
     while (ordinal < ordinalsEnd) {
       SegmentView view = segments.view(ordinal);
+      if (view != null && !view.header().equals(segment)) {
+        segment = view.header();
+        offset = SegmentHeader.BYTES;
+      }
       if (view == null || !view.isSealed() || offset >= view.mapped().limit()) {
         ordinal++;
-        offset = SegmentHeader.BYTES;
+        segment = null;
       } else if (left <= 0) {
         return true;
       } else {

@@ -23,6 +23,20 @@ class SegmentPreloaderTest {
     assertThat(damages(segments())).isEmpty();
   }
 
+  /** Between two steps, compaction can drop a segment and give its ordinal to a new one. */
+  @Test
+  void aSegmentThatReplacesAHalfReadOneIsNotDamaged() throws IOException {
+    Segments segments = segments().segments;
+    List<DamagedRange> damages = new ArrayList<>();
+    SegmentPreloader ahead = new SegmentPreloader(segments, damages::add);
+    assertThat(ahead.read(10_000)).isTrue();
+
+    segments.set(0, segments.view(2));
+
+    assertThat(ahead.read(1_000_000)).isFalse();
+    assertThat(damages).isEmpty();
+  }
+
   /** An unreadable page must be reported as damage instead of crashing the process. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "relies on how Linux treats a truncated mapping")
