@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,9 @@ final class ClickFileMaintainer {
 
   /** Removes a damaged file from service. */
   private final Consumer<DamagedClicksException> damaged;
+
+  /** The number of clicks that finished imports have added since the last merge. */
+  private final AtomicLong imported = new AtomicLong();
 
   private Instant merged;
   private @Nullable LocalDate aged;
@@ -159,6 +163,11 @@ final class ClickFileMaintainer {
     return merger.summarize(budget);
   }
 
+  /** Notes that an import has finished. Thread-safe. */
+  void addImported(long clicks) {
+    imported.addAndGet(clicks);
+  }
+
   private boolean isMergeDue() {
     ClickFiles.Backlog backlog = files.backlog(YearMonth.from(today()));
     long pause =
@@ -166,7 +175,9 @@ final class ClickFileMaintainer {
             backlog.mergedRows() * MERGE_INTERVAL_PER_CLICK.toMillis(),
             MIN_MERGE_INTERVAL.toMillis(),
             MAX_MERGE_INTERVAL.toMillis());
-    return Intervals.hasPassed(Duration.ofMillis(pause), merged, clock.instant())
+    // Reports cannot use summaries for a large import until it is merged.
+    return imported.get() >= Math.max(MIN_SUMMARIZED_CLICKS, backlog.mergedRows())
+        || Intervals.hasPassed(Duration.ofMillis(pause), merged, clock.instant())
         || backlog.deltas() >= ClickFiles.MAX_DELTA_FILES;
   }
 
@@ -212,6 +223,7 @@ final class ClickFileMaintainer {
   /** Merges the clicks recorded so far, and returns the position at which they end. */
   private synchronized long mergeRecorded() throws IOException {
     merger.checkRunning();
+    imported.set(0);
     intake.sealAll();
     long through = flusher.flush();
     merger.merge(through, this::isReduced);

@@ -3,7 +3,6 @@ package gotourl.store.clicks;
 import gotourl.click.Click;
 import gotourl.click.ClickStore.Import;
 import gotourl.concurrent.Retry;
-import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,12 +22,18 @@ final class ClickImport implements Import {
   private static final Retry RETRY =
       new Retry(6_000, time -> LockSupport.parkNanos(time.toNanos()));
 
+  /** Makes the imported clicks durable, given their number. */
+  interface End {
+    void finish(long clicks) throws IOException;
+  }
+
   private final ClickIntake intake;
-  private final Closeable end;
+  private final End end;
   private final List<Click> batch = new ArrayList<>();
 
-  /** Starts an import. Closing {@code end} must make the imported clicks durable. */
-  ClickImport(ClickIntake intake, Closeable end) {
+  private long count;
+
+  ClickImport(ClickIntake intake, End end) {
     this.intake = intake;
     this.end = end;
   }
@@ -36,6 +41,7 @@ final class ClickImport implements Import {
   @Override
   public void add(Click click) throws IOException {
     batch.add(click);
+    count++;
     if (batch.size() == BATCH) {
       flush();
     }
@@ -52,6 +58,6 @@ final class ClickImport implements Import {
   @Override
   public void close() throws IOException {
     flush();
-    end.close();
+    end.finish(count);
   }
 }

@@ -425,9 +425,11 @@ public final class EmbeddedClicks implements ServerClicks {
     intake.sealAll();
     return new ClickImport(
         intake,
-        () -> {
+        clicks -> {
           intake.writeNow();
           journal.sync();
+          maintainer.addImported(clicks);
+          maintenance.wake();
         });
   }
 

@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
  * Counts the changes to each block of link numbers, and remembers which links the latest ones
- * concerned. It takes 272 kB. One thread writes it, and any thread may read it.
+ * concerned. It takes 520 kB. One thread writes it, and any thread may read it.
  */
 final class BlockRevisions {
-  /** Beyond four million links, several blocks share each slot. */
-  private static final int SLOTS = 4096;
+  /** Beyond two million links, several blocks share each slot. */
+  private static final int SLOTS = 2048;
 
   /** The number of changes that a slot remembers, which is a power of two. */
-  static final int KEPT = 16;
+  static final int KEPT = 64;
 
   private final AtomicIntegerArray revisions = new AtomicIntegerArray(SLOTS);
 

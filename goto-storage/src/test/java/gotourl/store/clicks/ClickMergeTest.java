@@ -6,6 +6,7 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
 import gotourl.click.FirstClick;
 import gotourl.click.LinkNumbers;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that merging delta files into their monthly file changes no query result. */
 class ClickMergeTest {
@@ -75,6 +78,22 @@ class ClickMergeTest {
       assertThat(visitors(clicks, filter.by(Audience.PEOPLE))).isEqualTo(3);
       assertThat(visitors(clicks, filter.by(Audience.BOTS))).isEqualTo(2);
       assertThat(visitors(clicks, filter.by(Audience.ALL))).isEqualTo(3);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false", "140000, true"})
+  void onlyALargeImportIsMergedAtOnce(int count, boolean isMerged) throws IOException {
+    try (EmbeddedClicks clicks = open(LONG_DAYS)) {
+      try (ClickStore.Import into = clicks.beginImport()) {
+        for (int i = 0; i < count; i++) {
+          into.add(click(i % 100, i % 1_000, false, 0));
+        }
+      }
+
+      assertThat(clicks.maintainer().workOnce()).isTrue();
+
+      assertThat(disks.months().list().contains("2021-03.parquet")).isEqualTo(isMerged);
     }
   }
 

@@ -82,7 +82,7 @@ class LinkIndexTest {
   @ValueSource(
       ints = {1, BlockRevisions.KEPT - 1, BlockRevisions.KEPT, 3 * BlockRevisions.KEPT + 1})
   void anyNumberOfChangesBetweenTwoSearchesIsSeen(int changes) {
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 2 * changes; i++) {
       save(store.add(key("k" + i), content()));
     }
     LinkIndexCheck.assertExact(store);
