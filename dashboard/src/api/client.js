@@ -24,7 +24,7 @@ export const EMPTY = { toString: () => '' };
 /** @typedef {NonNullable<Api.Problem['errors']>[number]} FieldError */
 
 /** Problem types whose text also explains the field that they mention. */
-const CONFLICTS = ['code-taken', 'domain-exists', 'tag-taken'];
+const CONFLICTS = ['code-taken', 'external-id-taken', 'domain-exists', 'tag-taken'];
 
 /**
  * Returns the translation of a field's error, if there is one.
@@ -235,6 +235,7 @@ function addLinkDefaults(/** @type {any} */ value) {
     value.archived ??= false;
     value.confirmVisit ??= false;
     value.expiredUrl ??= null;
+    value.externalId ??= null;
   } else if (value && typeof value === 'object') {
     Object.values(value).forEach(addLinkDefaults);
   }

@@ -6,13 +6,14 @@ import { DEFAULTS } from '../fields/link-fields.js';
 import { pickRandomCode } from '../link-editor/code-check.js';
 import { Draft, isSame } from '../link-editor/draft.js';
 
-/** Returns the draft of a new link. A duplicate gets neither the password nor the owner of its original. */
+/** Returns the draft of a new link. A duplicate gets neither the password, the owner nor the external ID of its original. */
 export function newDraft(/** @type {Partial<Api.Link>} */ initial = {}) {
   const domain = initial.domain === null || initial.domain === DEFAULT_DOMAIN ? '' : initial.domain;
   const values = Object.entries(DEFAULTS).map(([name, value]) => [name, Reflect.get(initial, name) || value]);
   const draft = new Draft({
     ...Object.fromEntries(values),
     owner: undefined,
+    externalId: null,
     domain: ownDomains().find((name) => name === domain) ?? chosenDomain(),
   });
   if (!initial.shortCode) {
@@ -28,7 +29,7 @@ export function requestsOf(/** @type {Draft} */ draft) {
     const link = {
       ...values,
       ...draft.finalUrls(url),
-      ...(isBatch && { shortCode: '', title: null }),
+      ...(isBatch && { shortCode: '', title: null, externalId: null }),
       confirmVisit: !!values.maxVisits && values.confirmVisit,
     };
     const chosen = Object.entries(link)

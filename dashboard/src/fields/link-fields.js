@@ -27,6 +27,7 @@ export const DEFAULTS = {
   private: false,
   confirmVisit: false,
   expiredUrl: null,
+  externalId: null,
 };
 
 /** The fields whose changes the history describes. */

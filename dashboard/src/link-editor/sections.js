@@ -60,10 +60,10 @@ const SECTIONS = {
   },
   advanced: {
     icon: 'settings',
-    fields: [...REDIRECT_FIELDS, 'note', 'owner'],
-    // The head of a link's page shows its saved owner.
+    fields: [...REDIRECT_FIELDS, 'note', 'owner', 'externalId'],
+    // The head of a link's page shows its saved owner and external ID.
     hasValues: ({ values, changes }, { startsWithNote }) =>
-      REDIRECT_FIELDS.some((name) => values[name]) || 'owner' in changes || (!!values.note && !startsWithNote),
+      REDIRECT_FIELDS.some((name) => values[name]) || 'owner' in changes || 'externalId' in changes || (!!values.note && !startsWithNote),
     render: advanced,
   },
 };
@@ -149,6 +149,7 @@ function advanced(/** @type {Draft} */ draft, /** @type {LinkForm} */ form) {
   return html`<div class="field-grid">
       ${form.startsWithNote ? nothing : textarea(draft, 'note')} ${form.owner()}
       ${field(draft, 'redirectStatus', status)} ${input(draft, 'cacheSeconds', { type: 'number', min: 0, read: Number })}
+      ${draft.isBatch ? nothing : input(draft, 'externalId', { read: (text) => text.trim() || null })}
     </div>
     ${checkbox(draft, 'forwardQuery')} ${checkbox(draft, 'crawlable')}`;
 }

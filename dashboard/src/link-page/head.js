@@ -85,6 +85,7 @@ function labels(/** @type {Link} */ link) {
       >${icon(ownerIcon(link.owner))}<bdi>${t.links.ownedBy(ownerLabel(link))}</bdi></a>`
         : nothing
     }
+    ${link.externalId ? html`<span class="badge external-id"><bdi>${t.common.labelled(t.fields.externalId.label, link.externalId)}</bdi></span>` : nothing}
     <time class="soft" datetime=${createdAt} title=${moment(createdAt)}>${t.link.created(day(createdAt))}</time>
   </div>`;
 }

@@ -8,6 +8,7 @@ export const fields = {
     longUrl: { label: 'Ziel-URL' },
     title: { label: 'Titel', hint: 'Geteilte Statistiken zeigen den Titel.' },
     note: { label: 'Notiz' },
+    externalId: { label: 'Externe ID' },
     tags: { label: 'Tags' },
     enabled: { turnedOff: 'Deaktiviert', turnedOn: 'Aktiviert' },
     validSince: { label: 'Gültig ab' },

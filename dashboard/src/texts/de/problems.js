@@ -14,6 +14,7 @@ const TYPES = {
   'method-not-allowed': 'Diese Aktion ist hier nicht möglich.',
   'too-slow': 'Die Übertragung hat zu lange gedauert. Prüfen Sie Ihre Verbindung.',
   'code-taken': 'Dieser Kurzcode ist bereits vergeben.',
+  'external-id-taken': 'Diese externe ID ist bereits vergeben.',
   'in-bin': 'Der Link liegt im Papierkorb. Stellen Sie ihn zuerst wieder her.',
   moved: 'Der Link hat inzwischen einen neuen Kurzcode. Bearbeiten Sie ihn dort.',
   'domain-exists': 'Diese Domain ist bereits eingerichtet.',

@@ -7,6 +7,7 @@ export const fields = {
     longUrl: { label: 'Destination URL' },
     title: { label: 'Title', hint: 'Shared statistics show the title.' },
     note: { label: 'Note' },
+    externalId: { label: 'External ID' },
     tags: { label: 'Tags' },
     enabled: { turnedOff: 'Disabled', turnedOn: 'Enabled' },
     validSince: { label: 'Starts' },

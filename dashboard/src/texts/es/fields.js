@@ -8,6 +8,7 @@ export const fields = {
     longUrl: { label: 'URL de destino' },
     title: { label: 'Título', hint: 'El título aparece en las estadísticas compartidas.' },
     note: { label: 'Nota' },
+    externalId: { label: 'ID externo' },
     tags: { label: 'Etiquetas' },
     enabled: { turnedOff: 'Desactivado', turnedOn: 'Activado' },
     validSince: { label: 'Inicio' },

@@ -16,6 +16,7 @@ export const problems = {
       forbidden: 'No tienes permiso para hacer esto.',
       'not-found': 'El elemento no existe o se ha eliminado.',
       'code-taken': 'Este código corto ya está en uso.',
+      'external-id-taken': 'Este ID externo ya está en uso.',
       'in-bin': 'El enlace está en la papelera. Restáuralo primero.',
       moved: 'El enlace tiene un nuevo código corto. Edítalo con ese código.',
       'code-required': 'Introduce un código de tu aplicación de autenticación o un código de recuperación.',

@@ -8,6 +8,7 @@ export const fields = {
     longUrl: { label: 'URL de destination' },
     title: { label: 'Titre', hint: 'Le titre apparaît dans les statistiques partagées.' },
     note: { label: 'Note' },
+    externalId: { label: 'ID externe' },
     tags: { label: 'Tags' },
     enabled: { turnedOff: 'Désactivé', turnedOn: 'Activé' },
     validSince: { label: 'Début' },

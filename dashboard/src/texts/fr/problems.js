@@ -16,6 +16,7 @@ export const problems = {
       forbidden: 'Vous n’avez pas l’autorisation d’effectuer cette action.',
       'not-found': 'Cet élément n’existe pas ou a été supprimé.',
       'code-taken': 'Ce code court est déjà utilisé.',
+      'external-id-taken': 'Cet ID externe est déjà utilisé.',
       'in-bin': 'Le lien est dans la corbeille. Restaurez-le d’abord.',
       moved: 'Le lien a un nouveau code court. Modifiez-le sous ce code.',
       'code-required': 'Saisissez un code de votre application d’authentification ou un code de récupération.',

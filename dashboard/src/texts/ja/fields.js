@@ -8,6 +8,7 @@ export const fields = {
     longUrl: { label: 'リンク先URL' },
     title: { label: 'タイトル', hint: 'タイトルは共有した統計に表示されます。' },
     note: { label: 'メモ' },
+    externalId: { label: '外部ID' },
     tags: { label: 'タグ' },
     enabled: { turnedOff: '無効化', turnedOn: '有効化' },
     validSince: { label: '開始日時' },

@@ -8,6 +8,7 @@ export const fields = {
     longUrl: { label: '目标网址' },
     title: { label: '标题', hint: '标题会显示在分享的统计数据中。' },
     note: { label: '备注' },
+    externalId: { label: '外部 ID' },
     tags: { label: '标签' },
     enabled: { turnedOff: '已停用', turnedOn: '已启用' },
     validSince: { label: '生效时间' },

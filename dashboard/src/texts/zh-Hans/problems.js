@@ -14,6 +14,7 @@ export const problems = {
       forbidden: '您没有执行此操作的权限。',
       'not-found': '该项目不存在或已被删除。',
       'code-taken': '此短码已被使用。',
+      'external-id-taken': '此外部 ID 已被使用。',
       'in-bin': '该链接在回收站中，请先恢复。',
       moved: '该链接已改用新短码，请通过新短码编辑。',
       'code-required': '请输入身份验证器应用中的验证码或恢复码。',

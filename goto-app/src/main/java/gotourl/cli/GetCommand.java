@@ -22,8 +22,8 @@ final class GetCommand extends RemoteCommand {
 
   /** The help text for the LINK argument, shared by all commands that take it. */
   static final String LINK =
-      "LINK is a short code, such as docs, or a short URL, such as "
-          + "https://go.example/docs or go.example/docs.";
+      "LINK is a short code (docs), a short URL (go.example/docs), or an external ID "
+          + "(id:cust_42 or go.example/id:cust_42).";
 
   @Override
   public CommandInfo info() {
@@ -41,7 +41,9 @@ final class GetCommand extends RemoteCommand {
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
     ServerAccess access = new ServerLocator(configuration).find();
-    if (access.isSecretGiven() || !input.options().isEmpty()) {
+    if (access.isSecretGiven()
+        || !input.options().isEmpty()
+        || LinkResolver.isExternalId(input.first())) {
       return super.run(configuration, input, terminal);
     }
     String code = LinkResolver.resolve(access.base().url(), input.first());

@@ -15,6 +15,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Resolves a short code or short URL from the command line to a link.
@@ -22,9 +24,13 @@ import java.util.Set;
  * <p>The text before the first slash, as in {@code go.example/docs}, is treated as a host if it is
  * the server's base host or one of its domains. Otherwise the whole text is the short code. Text
  * with an unknown host and a scheme or port refers to another server and is rejected. A leading
- * slash, as in {@code /docs}, marks the rest of the text as a short code.
+ * slash, as in {@code /docs}, marks the rest of the text as a short code. A running server also
+ * resolves an external ID, as in {@code id:cust_42} or {@code go.example/id:cust_42}.
  */
 final class LinkResolver {
+
+  /** An external ID with an optional host. No short code contains a colon. */
+  private static final Pattern EXTERNAL_ID = Pattern.compile("(?:([^/:]+)/)?id:(.*)");
 
   interface Site {
 
@@ -39,6 +45,10 @@ final class LinkResolver {
   }
 
   private LinkResolver() {}
+
+  static boolean isExternalId(String text) {
+    return EXTERNAL_ID.matcher(text).matches();
+  }
 
   /**
    * Resolves a short code or short URL to a link on a running server. A code without a slash is
@@ -57,6 +67,10 @@ final class LinkResolver {
   }
 
   static LinkPath resolve(DomainList domains, BaseUrl base, String text) throws CommandException {
+    if (isExternalId(text)) {
+      throw new CommandException(
+          text + " is an external ID, which only a running server can look up; use the short code");
+    }
     Set<String> names = new HashSet<>();
     domains.all().stream().map(NamedDomain::name).forEach(names::add);
     return resolve(new Known(base.scheme() + "://" + base.authority() + base.path(), names), text);
@@ -116,7 +130,14 @@ final class LinkResolver {
     }
 
     LinkPath resolve(String text) throws CommandException {
-      return LinkResolver.resolve(this, text);
+      Matcher id = EXTERNAL_ID.matcher(text);
+      if (!id.matches()) {
+        return LinkResolver.resolve(this, text);
+      }
+      Optional<String> domain = Optional.ofNullable(id.group(1));
+      String query = ApiClient.query(Map.of("domain", domain.stream().toList()));
+      HttpReply link = api.get("external-ids/" + ApiClient.segment(id.group(2)) + query);
+      return new LinkPath(JsonTree.text(link.object(), "shortCode"), domain);
     }
 
     @Override

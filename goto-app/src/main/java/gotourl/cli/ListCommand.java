@@ -121,7 +121,11 @@ final class ListCommand extends RemoteCommand {
         new CommandOption(
             "search",
             "TEXT",
-            "only links whose short code, target, title, note or tags contain all of these words"),
+            "only links whose short code, target, title, note, external ID or tags contain all of these words"),
+        new CommandOption(
+            "external-id-prefix",
+            "ID",
+            "only links whose external ID is ID, or begins with ID and a colon"),
         STATE,
         new CommandOption(
             "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),

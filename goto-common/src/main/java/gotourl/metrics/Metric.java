@@ -98,7 +98,7 @@ public enum Metric {
       "goto_index_bytes",
       Kind.GAUGE,
       "index",
-      "Off-heap memory used by each index: keys, numbers, search."),
+      "Off-heap memory used by each index: keys, numbers, search, external-ids."),
   DAMAGED_FRAMES(
       "goto_damaged_frames",
       Kind.GAUGE,

@@ -45,6 +45,10 @@ public record AddOptions(
     return new AddOptions(idempotencyKey, Optional.of(rule), origin, isGenerated);
   }
 
+  public AddOptions withoutReuse() {
+    return reuses() ? new AddOptions(idempotencyKey, false) : this;
+  }
+
   /** Changes the rule, if these options have one. */
   public AddOptions changingReuse(UnaryOperator<ReuseRule> change) {
     return reuses() ? reusing(change.apply(reuse.orElseThrow())) : this;

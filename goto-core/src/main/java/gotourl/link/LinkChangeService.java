@@ -312,6 +312,14 @@ public final class LinkChangeService {
       return new OwnerRefused(owner, refusal.get());
     }
     Link edited = link.withContent(content).withKey(key);
+    // The store refuses an ID that is taken, so only a dry run looks for it.
+    Optional<Link> holder =
+        ExternalId.onlyOf(edited, link)
+            .filter(_ -> guard.isDryRun())
+            .flatMap(id -> await(store.find(id)));
+    if (holder.isPresent()) {
+      return new LinkStore.ExternalIdTaken(holder.get());
+    }
     return guard.edit(link, edited, () -> save(link, key, edited.content(), change));
   }
 
@@ -350,12 +358,14 @@ public final class LinkChangeService {
 
   /**
    * Returns whether the edit changes only what is editable on a previous code, namely the metadata
-   * except the owner and {@code archived}, and the {@code enabled} and {@code trashed} settings.
+   * except the owner, the external ID and {@code archived}, and the {@code enabled} and {@code
+   * trashed} settings.
    */
   private static boolean isAllowedForPreviousCode(Link link, LinkContent content) {
     LinkSettings settings = link.settings();
     return content.target().equals(link.target())
         && content.metadata().aliases().isEmpty()
+        && content.metadata().externalId().isEmpty()
         && content.metadata().owner().equals(link.owner())
         && content.metadata().archived() == link.metadata().archived()
         && settings.equals(

@@ -60,6 +60,7 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
     bytes += settings.template().map(template -> Footprint.of(template.text())).orElse(0);
     bytes += settings.password().map(hash -> Footprint.of(hash.text())).orElse(0);
     bytes += Footprint.of(metadata.title()) + Footprint.of(metadata.note());
+    bytes += metadata.externalId().isEmpty() ? 0 : Footprint.of(metadata.externalId());
     bytes += metadata.owner().isNone() ? 0 : Footprint.of(metadata.owner().text());
     for (TagName tag : metadata.tags().names()) {
       bytes += Footprint.of(tag.text());

@@ -76,9 +76,9 @@ public record LinkEdit(
   }
 
   /**
-   * Returns an edit that replaces all content except the owner, the other codes, the import
-   * baseline, {@code archived} and {@code movedTo}. A private link stays private, and a link with a
-   * password keeps it.
+   * Returns an edit that replaces all content except the owner, the other codes, the external ID,
+   * the import baseline, {@code archived} and {@code movedTo}. A private link stays private, and a
+   * link with a password keeps it.
    */
   static LinkEdit to(LinkContent content, int author) {
     return new LinkEdit(
@@ -95,6 +95,7 @@ public record LinkEdit(
                 .withOtherCodes(old.otherCodes(), old.aliases())
                 .withOwner(old.owner())
                 .withArchived(old.archived())
+                .withExternalId(old.externalId())
                 .withBaseline(old.baseline()),
         author);
   }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param fetchedTitle present if the title was fetched. It is dropped when the title changes.
  * @param baseline what the source of an import had, if the link was imported
  * @param archived whether the link is hidden from the dashboard's default list
+ * @param externalId the text of the link's {@link ExternalId}, or empty if it has none
  */
 @RecordBuilder
 public record LinkMetadata(
@@ -34,7 +35,8 @@ public record LinkMetadata(
     Owner owner,
     Optional<FetchedTitle> fetchedTitle,
     ImportBaseline baseline,
-    boolean archived)
+    boolean archived,
+    String externalId)
     implements LinkMetadataBuilder.With {
 
   /**
@@ -57,6 +59,9 @@ public record LinkMetadata(
     }
     if (!Utf16.isWellFormed(title) || !Utf16.isWellFormed(note)) {
       throw new IllegalArgumentException("a title or note contains an unpaired surrogate");
+    }
+    if (length(externalId) > ExternalId.MAX_LENGTH || !Utf16.isWellFormed(externalId)) {
+      throw new IllegalArgumentException("an external ID is too long, or is not valid Unicode");
     }
     if (importedVisits < 0) {
       throw new IllegalArgumentException("the visit count must not be negative: " + importedVisits);
@@ -86,7 +91,8 @@ public record LinkMetadata(
         Owner.NONE,
         Optional.empty(),
         ImportBaseline.NONE,
-        false);
+        false,
+        "");
   }
 
   public LinkMetadata(String title, String note, Tags tags, long importedVisits) {

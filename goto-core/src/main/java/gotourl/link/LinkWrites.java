@@ -7,6 +7,9 @@ import java.util.concurrent.CompletionStage;
 /**
  * The methods of a {@link LinkStore} that create, change and delete links. A class whose changes
  * must become webhook events gets them separately from the store, and writes only through them.
+ *
+ * <p>No write gives a link the {@link ExternalId} of another. If the code is taken too, that is the
+ * outcome.
  */
 public interface LinkWrites {
 

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  * A word or phrase of a {@link TextFilter}. A link matches in any of these cases:
  *
  * <ul>
- *   <li>Its code, title, note or one of its tags contains the term, ignoring case, accents and
- *       Unicode composition.
+ *   <li>Its code, title, note, external ID or one of its tags contains the term, ignoring case,
+ *       accents and Unicode composition.
  *   <li>Its target or template contains the term, ignoring case, either literally or serialized as
  *       a URL (with {@code %20} for a space, {@code xn--} for an international host, and no default
  *       port). A term without a scheme is also matched against the decoded target.
@@ -228,6 +228,7 @@ public final class SearchTerm {
         || isInTarget(link.target())
         || link.settings().template().filter(each -> isInTarget(each.text())).isPresent()
         || isInText(link.metadata().note())
+        || isInText(link.metadata().externalId())
         || link.metadata().tags().names().stream().anyMatch(this::isIn);
   }
 
@@ -239,7 +240,7 @@ public final class SearchTerm {
     return tag.folded().contains(text) || Accents.fold(tag.folded()).contains(unaccented);
   }
 
-  /** Returns whether a code, title or note contains the term. */
+  /** Returns whether a code, title, note or external ID contains the term. */
   public boolean isInText(String field) {
     // For an ASCII field, the first test covers the second.
     return Accents.fold(field).contains(unaccented)

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,6 +173,12 @@ public final class Shortener implements AutoCloseable {
                 .orElse(outcome));
   }
 
+  /** Runs {@code create}, unless a link has the request's external ID. */
+  public CompletionStage<Shortened> once(
+      RepeatedCreation request, Passwords passwords, Supplier<CompletionStage<Shortened>> create) {
+    return request.run(store, passwords, create);
+  }
+
   /** Returns a guard for one link of an anonymous visitor. */
   public UrlGuard anonymousGuard() {
     return new UrlGuard(store, policy.base(), LinkFilter.NONE, false);
@@ -213,7 +220,8 @@ public final class Shortener implements AutoCloseable {
       case Valid(LinkKey key) ->
           requestingTitle(
               new LinkWriter(store, writes)
-                  .create(key, accepted, withoutReuse(options))
+                  // The store could return an identical link with a different code.
+                  .create(key, accepted, options.withoutReuse())
                   .<Shortened>thenApply(added ->
                       added instanceof Taken(Link holder) && isReusable(holder, accepted, options)
                           ? new Existing(holder)
@@ -244,11 +252,6 @@ public final class Shortener implements AutoCloseable {
       }
       return added;
     });
-  }
-
-  /** Turns off reuse, because the store could return an identical link with a different code. */
-  private static AddOptions withoutReuse(AddOptions options) {
-    return options.reuses() ? new AddOptions(options.idempotencyKey(), false) : options;
   }
 
   private CodeAllocator codes() {

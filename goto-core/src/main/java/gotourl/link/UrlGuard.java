@@ -171,7 +171,8 @@ public final class UrlGuard {
     }
     Link link = unsaved(key, content);
     return Blocking.start(() -> takesFromHiddenLink(link))
-        .thenApply(takes -> Optional.<Shortened>of(new LinkStore.Taken(link)).filter(_ -> takes))
+        .thenApply(
+            takes -> Optional.<Shortened>of(new LinkStore.Taken(standIn(key))).filter(_ -> takes))
         .exceptionally(failure -> Optional.of(Unsaved.unreachable(failure)))
         .thenCompose(refusal -> refusal.isPresent() ? completedFuture(refusal.get()) : save.get());
   }
@@ -186,7 +187,7 @@ public final class UrlGuard {
   private Optional<Edited> hiddenPrefix(Link link, String prefix) {
     LinkKey sample = link.key().withCode(prefix + "0".repeat(CodeGenerator.MAX_LENGTH));
     return !prefix.isEmpty() && takesFromHiddenLink(link.withKey(sample))
-        ? Optional.of(new LinkStore.Taken(link.withKey(sample.withCode(prefix))))
+        ? Optional.of(new LinkStore.Taken(standIn(sample.withCode(prefix))))
         : Optional.empty();
   }
 
@@ -309,6 +310,11 @@ public final class UrlGuard {
     return new Link(0, 1, key, content, Instant.EPOCH, Instant.EPOCH);
   }
 
+  /** Returns the holder to report for a code whose URL belongs to a hidden link. */
+  private static Link standIn(LinkKey key) {
+    return unsaved(key, LinkContent.to(""));
+  }
+
   private PlannedWrite plan(Optional<Link> before, Link after, List<LinkKey> gained) {
     return new PlannedWrite(
         store, store.domains().current(), urls.base(), before, after, gained, !visible.isEmpty());
@@ -348,7 +354,7 @@ public final class UrlGuard {
     return keys.stream()
         .filter(key -> !isLeftToStore(write, key) && takeovers.takesFromHiddenLink(write, key))
         .findFirst()
-        .map(key -> taken(write, key, write.after()));
+        .map(key -> taken(write, key, standIn(key)));
   }
 
   /** The store refuses a code that another link has, unless it recognizes a repeated request. */

@@ -33,7 +33,7 @@ final class ClickBatcher {
   private static final int LOOKUPS = 64;
 
   /** The size of an entry without the texts that can be long. */
-  private static final int ENTRY_CHARS = 120;
+  private static final int ENTRY_CHARS = 140;
 
   private static final int DETAILS_CHARS = 300;
 
@@ -116,10 +116,12 @@ final class ClickBatcher {
     json.put("shortCode", link.key().code());
     json.put("domain", isDefault ? null : domain);
     json.put("longUrl", link.target());
+    String externalId = link.metadata().externalId();
+    json.put("externalId", externalId.isEmpty() ? null : externalId);
     json.put("count", clicks.count());
     json.put("time", clicks.time());
     json.put("bots", clicks.bots());
-    int chars = ENTRY_CHARS + 2 * shortUrl.length() + link.target().length();
+    int chars = ENTRY_CHARS + 2 * shortUrl.length() + link.target().length() + externalId.length();
     if (clicks.details() != null) {
       chars += DETAILS_CHARS + putDetails(json, clicks.details());
     }

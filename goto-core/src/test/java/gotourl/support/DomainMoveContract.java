@@ -222,12 +222,12 @@ public abstract class DomainMoveContract extends AliasContract {
     assertThat(store.hasCrawlable(shop.number())).isTrue();
   }
 
-  private DomainKey addDomain(boolean foldsCase, DomainOptions options) {
+  DomainKey addDomain(boolean foldsCase, DomainOptions options) {
     var created = store.domains().create("shop.example", foldsCase, Fallbacks.NONE, options);
     return ((Domains.Saved) await(created)).domain().domain();
   }
 
-  private static LinkKey in(DomainKey domain, String code) {
+  static LinkKey in(DomainKey domain, String code) {
     return LinkKey.ofStored(domain, code);
   }
 

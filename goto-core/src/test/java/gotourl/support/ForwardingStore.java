@@ -5,6 +5,7 @@ import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -74,6 +75,11 @@ public class ForwardingStore implements LinkStore {
   @Override
   public CompletionStage<Boolean> hasDeletedPrivateLinks() {
     return store.hasDeletedPrivateLinks();
+  }
+
+  @Override
+  public CompletionStage<Optional<Link>> find(ExternalId id) {
+    return store.find(id);
   }
 
   @Override

@@ -7,6 +7,7 @@ import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
@@ -197,6 +198,20 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
+  public synchronized CompletionStage<Optional<Link>> find(ExternalId id) {
+    return CompletableFuture.completedFuture(byKey.values().stream().filter(id::isOf).findAny());
+  }
+
+  /** Returns the refusal if a link other than the one under {@code own} has the content's ID. */
+  private @Nullable ExternalIdTaken conflict(LinkKey own, int inDomain, LinkContent content) {
+    return ExternalId.of(inDomain, content)
+        .flatMap(id -> find(id).toCompletableFuture().join())
+        .filter(holder -> !holder.key().equals(own))
+        .map(ExternalIdTaken::new)
+        .orElse(null);
+  }
+
+  @Override
   public synchronized CompletionStage<OptionalLong> findHeir(long deletedCode) {
     Long heir = heirs.get(deletedCode);
     return CompletableFuture.completedFuture(
@@ -220,6 +235,10 @@ public class MemoryStore implements TestStore {
     Link holder = byKey.get(key);
     if (holder != null) {
       return CompletableFuture.completedFuture(new Taken(holder));
+    }
+    ExternalIdTaken conflict = conflict(key, key.domain(), draft);
+    if (conflict != null) {
+      return CompletableFuture.completedFuture(conflict);
     }
     return CompletableFuture.completedFuture(
         tags.intern(draft)
@@ -319,6 +338,10 @@ public class MemoryStore implements TestStore {
     if (version != ANY_VERSION && version != link.version()) {
       return CompletableFuture.completedFuture(new Stale(link));
     }
+    ExternalIdTaken conflict = conflict(key, key.domain(), draft);
+    if (conflict != null) {
+      return CompletableFuture.completedFuture(conflict);
+    }
     return CompletableFuture.completedFuture(
         tags.intern(draft)
             .<Replaced>map(spelled ->
@@ -340,9 +363,11 @@ public class MemoryStore implements TestStore {
     if (domains.current().of(to.domain()).isEmpty()) {
       return CompletableFuture.completedFuture(new Unsaved(Unsaved.Cause.DOMAIN, Duration.ZERO));
     }
+    ExternalIdTaken conflict = conflict(key, to.domain(), draft);
     return CompletableFuture.completedFuture(
         switch (CodeChangeRules.decide(link, to, each -> Optional.ofNullable(byKey.get(each)))) {
           case CodeChangeRules.Rejected(Moved outcome) -> outcome;
+          case CodeChangeRules.Plan _ when conflict != null -> conflict;
           case CodeChangeRules.Plan plan ->
               tags.intern(draft)
                   .<Moved>map(content -> move(link, plan, content, redirectsOldCode))

@@ -28,7 +28,7 @@ public final class SampleValues {
       case LINE, TEXT ->
           switch (type.format()) {
             case OWNER -> "group:Marketing";
-            case ANY -> "sample";
+            case ANY, ID -> "sample";
             case URL, TARGET -> "https://example.org/sample.png";
             case TEMPLATE -> "https://example.org/{1}?q={path}";
           };

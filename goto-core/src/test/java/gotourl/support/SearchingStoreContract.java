@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests text search and the reuse of identical links, for storage engines that support them. */
-public abstract class SearchingStoreContract extends OwnerContract {
+public abstract class SearchingStoreContract extends ExternalIdContract {
 
   private static final int RACING_THREADS = 8;
 

@@ -5,6 +5,7 @@ import gotourl.http.api.access.LimitedUsersTest;
 import gotourl.http.api.link.ApiAliasTest;
 import gotourl.http.api.link.ApiCodeChangeTest;
 import gotourl.http.api.link.ApiDomainMoveTest;
+import gotourl.http.api.link.ApiExternalIdTest;
 import gotourl.http.api.link.ApiGroupCodesTest;
 import gotourl.http.api.link.ApiHistoryTest;
 import gotourl.http.api.link.ApiLinksCsvTest;
@@ -85,6 +86,11 @@ abstract class HttpSuites {
   @Nested
   class ExpiredUrls extends ExpiredUrlTest {
     ExpiredUrls() throws IOException {}
+  }
+
+  @Nested
+  class ExternalIds extends ApiExternalIdTest {
+    ExternalIds() throws IOException {}
   }
 
   @Nested

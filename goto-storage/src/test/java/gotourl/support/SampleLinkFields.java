@@ -49,7 +49,7 @@ public final class SampleLinkFields {
       case LIST -> List.of("a", "b");
       case LINE, TEXT ->
           switch (type.format()) {
-            case ANY -> "é" + LinkField.ALL.indexOf(field);
+            case ANY, ID -> "é" + LinkField.ALL.indexOf(field);
             case URL, TARGET -> "https://example.org/a.png";
             case TEMPLATE -> "https://example.org/{1}";
             case OWNER -> "group:Sales";

@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.link.Link;
 import gotourl.link.Restriction;
 import gotourl.link.field.LinkField;
 import gotourl.transfer.model.Diagnostic;
@@ -130,6 +131,16 @@ record AccessWarning(String message, Diagnostic diagnostic) {
                     .formatted(QuotedText.code(code), QuotedText.of(String.join(" ", aliases))),
                 new Diagnostic(
                     Code.ALIAS_KEPT, Stream.concat(Stream.of(code), aliases.stream()).toList())));
+  }
+
+  static AccessWarning externalIdTaken(String code, Link holder) {
+    return new AccessWarning(
+        "%s does not get the externalId %s, because the link %s has it"
+            .formatted(
+                QuotedText.code(code),
+                QuotedText.of(holder.metadata().externalId()),
+                QuotedText.of(holder.key().code())),
+        Code.IGNORED_VALUE.of(holder.metadata().externalId()));
   }
 
   static AccessWarning inTrash(String code) {

@@ -59,7 +59,8 @@ final class FieldChecksums {
           LinkField.PRIVATE,
           LinkField.ARCHIVED,
           LinkField.CONFIRM_VISIT,
-          LinkField.EXPIRED_URL);
+          LinkField.EXPIRED_URL,
+          LinkField.EXTERNAL_ID);
 
   /** The fields that stop a link from redirecting, so that it matters if a row lacks them. */
   static final List<LinkField> STOPS =

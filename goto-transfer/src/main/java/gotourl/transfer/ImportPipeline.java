@@ -332,7 +332,7 @@ final class ImportPipeline implements AutoCloseable {
         changes.settled(Outcome.REPLACED, link);
       }
       case Unsaved unsaved -> throw stopped(unsaved.message());
-      case LinkStore.Stale _, LinkStore.Missing _ ->
+      case LinkStore.Stale _, LinkStore.Missing _, LinkStore.ExternalIdTaken _ ->
           throw stopped("a link was changed while it was being imported");
     }
   }

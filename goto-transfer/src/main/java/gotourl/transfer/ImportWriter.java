@@ -23,6 +23,7 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -85,7 +86,7 @@ final class ImportWriter {
           displaced.isEmpty()
               ? add(link, key, intended)
               : displace(displaced.get(), intended, () -> add(link, key, intended));
-      case Replace replace -> Blocking.start(() -> replace(replace));
+      case Replace replace -> Blocking.start(() -> replace(link, replace)).thenCompose(it -> it);
     };
   }
 
@@ -99,6 +100,8 @@ final class ImportWriter {
               case LinkStore.Existing _ ->
                   throw new IllegalStateException("an import never reuses an existing link");
               case LinkStore.Reserved _ -> completedFuture(new Done(Outcome.TAKEN, reserved(key)));
+              case LinkStore.ExternalIdTaken(Link holder) ->
+                  withWarning(add(link.withoutExternalId(), key, intended), link, holder);
               case LinkStore.Taken _ when !key.equals(link.key()) ->
                   completedFuture(conflict(intended));
               case LinkStore.Taken(Link record) -> {
@@ -130,14 +133,31 @@ final class ImportWriter {
     return queued.thenCompose(saving -> saving);
   }
 
-  private Settled replace(Replace write) {
+  private CompletionStage<Settled> replace(LinkValidator.Valid link, Replace write) {
     LinkContent content =
         author == LinkContent.NO_AUTHOR ? write.content() : write.content().withAuthor(author);
     return switch (writer.replace(write.holder(), content)) {
-      case LinkStore.Saved(Link saved) -> write.intended().saved(saved, states);
-      case Unsaved unsaved -> new NotSaved(unsaved, write.intended());
-      case LinkStore.Stale _, LinkStore.Missing _ -> conflict(write.intended());
+      case LinkStore.Saved(Link saved) -> completedFuture(write.intended().saved(saved, states));
+      case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, write.intended()));
+      case LinkStore.Stale _, LinkStore.Missing _ -> completedFuture(conflict(write.intended()));
+      case LinkStore.ExternalIdTaken(Link holder) -> {
+        LinkValidator.Valid rest = link.withoutExternalId();
+        yield withWarning(
+            write(rest, conflicts.decide(rest, write.holder().record())), link, holder);
+      }
     };
+  }
+
+  /** Reports that a row is saved without its external ID, because its short URL matters more. */
+  private static CompletionStage<Settled> withWarning(
+      CompletionStage<Settled> saving, LinkValidator.Valid link, Link holder) {
+    List<AccessWarning> warning = List.of(AccessWarning.externalIdTaken(link.key().code(), holder));
+    return saving.thenApply(settled ->
+        switch (settled) {
+          case Done done -> done.with(warning);
+          case NotSaved(Unsaved unsaved, Done intended) ->
+              new NotSaved(unsaved, intended.with(warning));
+        });
   }
 
   /** Tries to find out whether a failed write was applied. */

@@ -115,6 +115,18 @@ final class LinkValidator {
           key, content, origin, visitsAsClicks, stated, details.asChanged(), sourceKey);
     }
 
+    /** Returns the row as if it said nothing about an external ID. */
+    Valid withoutExternalId() {
+      return new Valid(
+          key,
+          content.withMetadata(content.metadata().withExternalId("")),
+          origin,
+          visitsAsClicks,
+          stated.without(LinkField.EXTERNAL_ID),
+          details,
+          sourceKey);
+    }
+
     Valid withContent(LinkContent other) {
       return new Valid(key, other, origin, visitsAsClicks, stated, details, sourceKey);
     }
@@ -282,7 +294,8 @@ final class LinkValidator {
             link.metadata().owner(),
             link.metadata().fetchedTitle(),
             ImportBaseline.NONE,
-            link.metadata().archived());
+            link.metadata().archived(),
+            link.settings().isCurrentCode() ? link.metadata().externalId() : "");
   }
 
   private static void refusePartial(SourceLink link) throws InvalidRowException {

@@ -161,7 +161,8 @@ final class ReplaceJob implements Jobs.Work, BatchSaver.Stoppable {
         }
         // New URLs may already contain the replacement, which must not be applied twice.
         case LinkStore.Stale(Link now) when hasSameUrls(now, link) -> conflicts.add(now);
-        case LinkStore.Stale _, LinkStore.Missing _ -> refuseAsEdited(link);
+        case LinkStore.Stale _, LinkStore.Missing _, LinkStore.ExternalIdTaken _ ->
+            refuseAsEdited(link);
         case LinkStore.Unsaved unsaved -> refuse(link, unsaved.message(), Diagnostic.NONE);
       }
     }

@@ -314,6 +314,8 @@ final class UndoTask implements BatchSaver.Stoppable {
         warn(read, decision);
       }
       case Stale(Link now) -> report(read.key(), decide(changed, before, Optional.of(now)));
+      case LinkStore.ExternalIdTaken _ ->
+          report(read.key(), Decision.left("had an external ID that another link has now"));
       case Missing _ -> report(read.key(), decide(changed, before, Optional.empty()));
       case Unsaved unsaved ->
           report(read.key(), Decision.left("cannot be changed: " + unsaved.cause().message()));

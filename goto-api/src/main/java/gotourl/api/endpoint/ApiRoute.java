@@ -339,7 +339,7 @@ public final class ApiRoute<F> {
 
   public Operation operation() {
     List<Parameter> listed = new ArrayList<>(parameters);
-    if (path.variables().contains(RoutedCall.SHORT_CODE)) {
+    if (RoutedCall.namesLink(path.variables())) {
       listed.addFirst(Parameter.query(RoutedCall.DOMAIN));
     }
     Set<Problem> all = EnumSet.of(Problem.MALFORMED, Problem.INVALID);

@@ -9,6 +9,7 @@ import gotourl.api.message.FieldError;
 import gotourl.click.ClickStore;
 import gotourl.link.AddOptions;
 import gotourl.link.Allowance;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -19,6 +20,9 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
+import gotourl.link.Passwords;
+import gotourl.link.RepeatedCreation;
+import gotourl.link.ReuseRule;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.TagName;
@@ -37,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -286,6 +291,14 @@ public final class CallerAccess {
                 : null);
   }
 
+  /** Returns the name of the link with an external ID, or throws 404. */
+  LinkName nameOf(String externalId, Optional<String> domain) throws ApiException {
+    return findDomain(domain.orElse(DomainKey.DEFAULT_NAME))
+        .flatMap(named -> links.find(new ExternalId(named.number(), externalId)))
+        .map(link -> new LinkName(link.key().code(), domain))
+        .orElseThrow(CallerAccess::noSuchLink);
+  }
+
   /** Returns a link, an alias or a previous code in any state, or throws 404. */
   public Link link(LinkName name) throws ApiException {
     return find(name).orElseThrow(CallerAccess::noSuchLink);
@@ -345,15 +358,29 @@ public final class CallerAccess {
       CodeFormat format,
       AddOptions options) {
     checkNewLink(domain, content);
-    AddOptions allowed =
-        mayRead()
-            ? options
-            : options.changingReuse(
-                rule -> rule.within(LinkFilter.of(new LinkFilter.SavedBy(Set.of(author())))));
-    CompletionStage<Shortened> created =
+    AddOptions allowed = options.changingReuse(this::narrowed);
+    return withSentTitle(
+        content,
         code == null
             ? shortener.shortenAccepted(domain, content, format, allowed, guard(false))
-            : shortener.shortenAccepted(domain, content, code, allowed);
+            : shortener.shortenAccepted(domain, content, code, allowed));
+  }
+
+  /** Runs {@code create}, unless a link has the request's external ID. It is reused likewise. */
+  public CompletionStage<Shortened> createOnce(
+      RepeatedCreation request, Passwords passwords, Supplier<CompletionStage<Shortened>> create) {
+    checkNewLink(request.domain(), request.content());
+    return withSentTitle(
+        request.content(),
+        shortener.once(request.withRule(narrowed(request.rule())), passwords, create));
+  }
+
+  private ReuseRule narrowed(ReuseRule rule) {
+    return mayRead() ? rule : rule.within(LinkFilter.of(new LinkFilter.SavedBy(Set.of(author()))));
+  }
+
+  private CompletionStage<Shortened> withSentTitle(
+      LinkContent content, CompletionStage<Shortened> created) {
     String title = content.metadata().title();
     // The caller knows the title that it has sent, even if the reused link has it from its page.
     return mayRead() || title.isEmpty()

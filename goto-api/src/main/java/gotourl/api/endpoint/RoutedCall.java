@@ -16,6 +16,7 @@ import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
 import gotourl.link.redirect.SimulatedVisit;
 import gotourl.link.url.RequestUrl;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +37,8 @@ public final class RoutedCall implements ApiRequest {
           "The domain of the link. Omit it or use DEFAULT for the default domain.",
           JsonType.TEXT.withDefault(DomainKey.DEFAULT_NAME));
 
-  static final String SHORT_CODE = "shortCode";
+  private static final String SHORT_CODE = "shortCode";
+  private static final String EXTERNAL_ID = "externalId";
 
   private final ApiRequest request;
   private final Map<String, String> variables;
@@ -46,10 +48,13 @@ public final class RoutedCall implements ApiRequest {
   private final @Nullable List<Parameter> parameters;
   private final Optional<String> domain;
 
+  /** The result of {@link #link}, so that a guard and its handler concern the same link. */
+  private @Nullable LinkName link;
+
   /**
-   * Wraps a request. If the path contains a short code, the {@link #DOMAIN} parameter selects the
-   * link's domain and is removed from the query parameters. {@code caller} and {@code access} are
-   * null for a public route.
+   * Wraps a request. If the path names a link, the {@link #DOMAIN} parameter selects the link's
+   * domain and is removed from the query parameters. {@code caller} and {@code access} are null for
+   * a public route.
    */
   public RoutedCall(
       ApiRequest request,
@@ -64,7 +69,7 @@ public final class RoutedCall implements ApiRequest {
     this.caller = caller;
     this.access = access;
     List<Parameter> all = request.parameters();
-    if (all == null || !variables.containsKey(SHORT_CODE)) {
+    if (all == null || !namesLink(variables.keySet())) {
       this.parameters = all;
       this.domain = Optional.empty();
       return;
@@ -118,8 +123,20 @@ public final class RoutedCall implements ApiRequest {
     return Objects.requireNonNull(variables.get(name), name);
   }
 
-  public LinkName link() {
-    return new LinkName(variable(SHORT_CODE), domain);
+  /** Returns whether a path with these variables names a link, and so takes {@link #DOMAIN}. */
+  static boolean namesLink(Collection<String> variables) {
+    return variables.contains(SHORT_CODE) || variables.contains(EXTERNAL_ID);
+  }
+
+  /** Returns the link in the path. Throws 404 if the caller has no link with its external ID. */
+  public LinkName link() throws ApiException {
+    if (link == null) {
+      link =
+          variables.containsKey(EXTERNAL_ID)
+              ? access().nameOf(variable(EXTERNAL_ID), domain)
+              : new LinkName(variable(SHORT_CODE), domain);
+    }
+    return link;
   }
 
   /** Returns the query parameters of this type that the route declares. */

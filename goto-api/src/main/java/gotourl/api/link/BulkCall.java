@@ -69,12 +69,13 @@ final class BulkCall {
   /**
    * The work of one row.
    *
-   * @param keys the codes that it touches. It waits for the earlier rows that touch one of them.
+   * @param keys the codes and external IDs that it touches. It waits for the earlier rows that
+   *     touch one of them.
    * @param maxConcurrent how many rows may be in progress when it starts, including itself
    * @param storedBytes the heap for the stored links that it loads and saves
    */
   record Work(
-      List<LinkKey> keys,
+      List<?> keys,
       int maxConcurrent,
       int storedBytes,
       Supplier<CompletionStage<RowResult>> start) {}

@@ -141,6 +141,7 @@ public final class LinkApi {
 
     public Routes() {
       links();
+      byExternalId();
       linkDetails();
       icons();
       utmTemplates();
@@ -206,6 +207,7 @@ public final class LinkApi {
           .returns(204, WARNING)
           .problems(Problem.CODE_TAKEN, Problem.RETRY_IN_HAND, Problem.RETRY_GONE, Problem.REFUSED)
           .problems(
+              Problem.EXTERNAL_ID_TAKEN,
               Problem.RETRY_KEY_REUSED,
               Problem.QUOTA_USED_UP,
               Problem.NOT_SAVED,
@@ -241,7 +243,12 @@ public final class LinkApi {
           .query(CreationQuery.DRY_RUN)
           .body(Content.mergePatch("LinkChange"))
           .returns(200, "Link", ETAG, WARNING)
-          .problems(Problem.CODE_TAKEN, Problem.IN_BIN, Problem.MOVED, Problem.REFUSED)
+          .problems(
+              Problem.CODE_TAKEN,
+              Problem.EXTERNAL_ID_TAKEN,
+              Problem.IN_BIN,
+              Problem.MOVED,
+              Problem.REFUSED)
           .handler((api, call) -> api.link.edit(call));
       linkChange(
               "DELETE",
@@ -294,6 +301,33 @@ public final class LinkApi {
           .returns(200, "DisabledLinks")
           .problems(Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.hosts.disable(call));
+    }
+
+    private void byExternalId() {
+      String path = "/external-ids/{externalId...}";
+      route("GET", path, "getLinkByExternalId", "Get a link by its external ID")
+          .describe("This also finds a link in the trash.")
+          .needs(READ)
+          .query(ListParameter.DAYS, ListParameter.ZONE)
+          .headers(IF_MATCH, IF_NONE_MATCH)
+          .returns(200, "Link", ETAG)
+          .returns(304, ETAG)
+          .problems(Problem.OUTDATED)
+          .handler((api, call) -> api.link.show(call));
+      linkChange("PATCH", path, "updateLinkByExternalId", "Update a link by its external ID")
+          .query(CreationQuery.DRY_RUN)
+          .body(Content.mergePatch("LinkChange"))
+          .returns(200, "Link", ETAG, WARNING)
+          .problems(Problem.CODE_TAKEN, Problem.EXTERNAL_ID_TAKEN, Problem.IN_BIN, Problem.REFUSED)
+          .handler((api, call) -> api.link.edit(call));
+      linkChange(
+              "DELETE",
+              path,
+              "deleteLinkByExternalId",
+              "Delete a link by its external ID",
+              RemoveParameter.values())
+          .describe("A link in the trash keeps its ID until it is permanently deleted.")
+          .handler((api, call) -> api.link.remove(call));
     }
 
     private void linkDetails() {

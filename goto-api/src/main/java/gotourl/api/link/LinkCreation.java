@@ -13,6 +13,7 @@ import gotourl.link.Domains;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Passwords;
+import gotourl.link.RepeatedCreation;
 import gotourl.link.ReuseRule;
 import gotourl.link.SeparatorRules;
 import gotourl.link.Shortener.Shortened;
@@ -28,10 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a link from request fields, for single and bulk creation. */
 final class LinkCreation {
+
+  private static final ReuseRule IDENTICAL_OR_UNOWNED = ReuseRule.IDENTICAL.orUnowned();
 
   private final CreationQuotas quotas;
   private final Passwords passwords;
@@ -44,8 +48,17 @@ final class LinkCreation {
     this.passwords = passwords;
   }
 
-  /** A request whose fields are valid. */
-  record Validated(LinkInput input, DomainKey domain, boolean namesExtraPath, AddOptions options) {}
+  /**
+   * A request whose fields are valid.
+   *
+   * @param equal says whether the link that has the request's external ID is returned
+   */
+  record Validated(
+      LinkInput input,
+      DomainKey domain,
+      boolean namesExtraPath,
+      AddOptions options,
+      ReuseRule equal) {}
 
   Validated validate(
       Map<String, @Nullable Object> body,
@@ -66,12 +79,17 @@ final class LinkCreation {
         input,
         input.domain == null ? access.links().domain() : input.domain,
         body.get(LinkField.EXTRA_PATH.label()) != null,
-        acceptsUnowned ? options.changingReuse(ReuseRule::orUnowned) : options);
+        acceptsUnowned ? options.changingReuse(ReuseRule::orUnowned) : options,
+        acceptsUnowned ? IDENTICAL_OR_UNOWNED : ReuseRule.IDENTICAL);
   }
 
-  /** Returns the {@linkplain SeparatorRules#conflictKey conflict keys} of the code and aliases. */
-  List<LinkKey> conflictKeys(Validated request) {
-    List<LinkKey> keys = new ArrayList<>();
+  /**
+   * Returns the {@linkplain SeparatorRules#conflictKey conflict keys} of the code and aliases, and
+   * the external ID.
+   */
+  List<Object> conflictKeys(Validated request) {
+    List<Object> keys = new ArrayList<>();
+    request.input.externalId(request.domain).ifPresent(keys::add);
     List<String> codes = new ArrayList<>(request.input.aliases.orElse(List.of()));
     if (request.input.code != null) {
       codes.add(request.input.code);
@@ -116,8 +134,8 @@ final class LinkCreation {
       codes.add(input.code == null ? input.format().prefix() : input.code);
       draft = DomainRules.withDefaultExtraPath(domains.current(), domain, draft, codes);
     }
+    String code = Objects.requireNonNullElse(input.code, "");
     if (input.aliases.isPresent()) {
-      String code = input.code == null ? "" : input.code;
       switch (Aliases.check(domain, code, draft, input.aliases.get())) {
         case Aliases.Refused refused -> {
           return CompletableFuture.completedFuture(refused);
@@ -126,12 +144,23 @@ final class LinkCreation {
       }
     }
     LinkContent content = draft;
-    return guard.create(
-        domain,
-        Objects.requireNonNullElse(input.code, ""),
-        input.format().prefix(),
-        content,
-        () -> access.create(domain, content, input.code, input.format(), request.options));
+    boolean hasId = !content.metadata().externalId().isEmpty();
+    // Only the link with the same ID can be equal, so the index of targets has nothing to add.
+    AddOptions options = hasId ? request.options.withoutReuse() : request.options;
+    Supplier<CompletionStage<Shortened>> create =
+        () ->
+            guard.create(
+                domain,
+                code,
+                input.format().prefix(),
+                content,
+                () -> access.create(domain, content, input.code, input.format(), options));
+    if (!hasId) {
+      return create.get();
+    }
+    String password = Objects.requireNonNullElse(input.password, "");
+    return access.createOnce(
+        new RepeatedCreation(domain, code, content, password, request.equal), passwords, create);
   }
 
   /** Refunds the quota if the link was not created. */

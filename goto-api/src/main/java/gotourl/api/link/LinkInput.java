@@ -1,5 +1,6 @@
 package gotourl.api.link;
 
+import gotourl.link.ExternalId;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkMetadata;
@@ -61,6 +62,10 @@ final class LinkInput {
 
   Tags tags() {
     return metadataChange.apply(LinkMetadata.EMPTY).tags();
+  }
+
+  Optional<ExternalId> externalId(DomainKey in) {
+    return ExternalId.of(in.number(), metadataChange.apply(LinkMetadata.EMPTY));
   }
 
   /** Returns whether a new link would expire before it becomes valid. */

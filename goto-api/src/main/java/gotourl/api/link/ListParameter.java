@@ -4,9 +4,11 @@ import gotourl.api.message.ApiTypes;
 import gotourl.api.message.ClickDays;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.RequestField;
+import gotourl.api.message.ValueJson;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
+import gotourl.link.ExternalId;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.ListRequest;
@@ -16,6 +18,7 @@ import gotourl.link.Tags;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.link.ranking.RankCursor.Measure;
 import gotourl.link.url.TargetHost;
 import java.util.Arrays;
@@ -51,7 +54,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       "search",
       (text, query) -> query.search = search(text),
       "Filters by words, in any order and ignoring case and accents. Each word must be in a link's shortCode, "
-          + "longUrl, title, note or tags, or be its short URL. Tags match by a part of their name. "
+          + "longUrl, title, note, externalId or tags, or be its short URL. Tags match by a part of their name. "
           + "A link also matches if the text redirects to it. More than "
           + TextFilter.MAX_WORDS
           + " different words are matched as one phrase. See searchExact for the limits of a cluster.",
@@ -161,7 +164,13 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       (text, query) -> query.fields = fields(text),
       "The comma-separated fields that each link has, such as shortUrl,title. All others are omitted, "
           + "including those that the schema Link requires. Long lists are fastest without clicks.",
-      JsonType.TEXT);
+      JsonType.TEXT),
+  EXTERNAL_ID_PREFIX(
+      "externalIdPrefix",
+      ListParameter::readExternalIdPrefix,
+      "Selects the links whose externalId is this value, or begins with it and a colon. "
+          + "cust_42 matches cust_42 and cust_42:welcome, but not cust_421.",
+      JsonType.text(1, ExternalId.MAX_LENGTH));
 
   static final int DEFAULT_LIMIT = 100;
 
@@ -209,6 +218,15 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
     }
     // The record of an alias has a copy of the target, which may be outdated.
     query.simpleConditions.add(new LinkFilter.PrimaryCode());
+  }
+
+  private static void readExternalIdPrefix(String text, ListQuery query)
+      throws InvalidValueException {
+    if (text.isEmpty()) {
+      throw InvalidValueException.shape("must not be empty");
+    }
+    ValueJson.check(LinkField.EXTERNAL_ID.type(), text);
+    query.simpleConditions.add(new ExternalId.Prefix(text));
   }
 
   private static TagName tag(String text, ListQuery query) throws InvalidValueException {

@@ -126,6 +126,7 @@ final class ResultMapper {
           refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, access);
       case Reserved(LinkKey key) -> reserved(key);
+      case LinkStore.ExternalIdTaken(Link holder) -> externalIdTaken(holder, access);
       case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
       case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
       case Shortener.NoFreeCode _ ->
@@ -147,6 +148,25 @@ final class ResultMapper {
         holder.settings().trashed() && access.mayRead() && access.links().canAccess(holder)
             ? "is used by a link in the trash. Restore that link or permanently delete it."
             : "is already used by another link.");
+  }
+
+  /** A caller who cannot see the holder learns only that the ID is taken. */
+  private ApiResponse externalIdTaken(Link holder, CallerAccess access) {
+    String reason = "is already used by another link";
+    String detail = reason + ".";
+    if (access.mayRead() && access.links().canAccess(holder)) {
+      detail =
+          "is used by %s, which %s"
+              .formatted(
+                  urls.shortUrl(holder.key()),
+                  holder.settings().trashed()
+                      ? "is in the trash. Restore that link or permanently delete it."
+                      : "differs from this request. Update that link, or use another ID.");
+    }
+    return Problem.of(
+        Problem.EXTERNAL_ID_TAKEN,
+        "The external ID \"" + holder.metadata().externalId() + "\" " + detail,
+        List.of(FieldError.value(LinkField.EXTERNAL_ID.label(), reason)));
   }
 
   private static ApiResponse reserved(LinkKey key) {
@@ -221,6 +241,7 @@ final class ResultMapper {
           refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, access);
       case Reserved(LinkKey key) -> reserved(key);
+      case LinkStore.ExternalIdTaken(Link holder) -> externalIdTaken(holder, access);
       case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
       case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
       case TooManyCodes _ ->

@@ -31,6 +31,7 @@ public enum Problem {
   METHOD_NOT_ALLOWED(405, "The method is not allowed"),
   TOO_SLOW(408, "The request timed out"),
   CODE_TAKEN(409, "The short code is already in use"),
+  EXTERNAL_ID_TAKEN(409, "The external ID is already in use"),
   IN_BIN(409, "The link is in the trash"),
   MOVED(409, "The link has a new short code"),
   DOMAIN_EXISTS(409, "The domain already exists"),

@@ -57,14 +57,23 @@ public final class OpenApi {
   private static final Map<String, Variable> VARIABLES =
       Map.of(
           "shortCode",
-              new Variable("The short code of the link. Encode a slash as %2F.", TEXT, "docs"),
-          "version", new Variable("The version of the link.", NUMBER, 2),
-          "tag", new Variable("The name of the tag.", TEXT, "manuals"),
-          "host", new Variable("The host name in the target URLs.", TEXT, "spam.example"),
-          "name", new Variable("The host name of the domain, or DEFAULT.", TEXT, "go.example"),
-          "id", new Variable("The ID of the resource.", TEXT, "7"),
-          "delivery", new Variable("The ID of the delivery.", TEXT, "b3a90c5e17f2d846"),
-          "number", new Variable("The number of the API key.", NUMBER, 2));
+          new Variable("The short code of the link. Encode a slash as %2F.", TEXT, "docs"),
+          "externalId",
+          new Variable("The external ID of the link.", TEXT, "cust_42:welcome"),
+          "version",
+          new Variable("The version of the link.", NUMBER, 2),
+          "tag",
+          new Variable("The name of the tag.", TEXT, "manuals"),
+          "host",
+          new Variable("The host name in the target URLs.", TEXT, "spam.example"),
+          "name",
+          new Variable("The host name of the domain, or DEFAULT.", TEXT, "go.example"),
+          "id",
+          new Variable("The ID of the resource.", TEXT, "7"),
+          "delivery",
+          new Variable("The ID of the delivery.", TEXT, "b3a90c5e17f2d846"),
+          "number",
+          new Variable("The number of the API key.", NUMBER, 2));
 
   private final JsonGenerator out;
 

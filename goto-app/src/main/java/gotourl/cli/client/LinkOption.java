@@ -124,6 +124,7 @@ public final class LinkOption {
       case REDIRECT_STATUS -> "STATUS";
       case EXTRA_PATH -> "MODE";
       case OWNER -> "OWNER";
+      case EXTERNAL_ID -> "ID";
       case PASSWORD -> "";
       default ->
           switch (attribute.type().kind()) {

@@ -40,7 +40,8 @@ final class LinkColumns {
           entry(LinkField.PRIVATE, "withheld_private"),
           entry(LinkField.ARCHIVED, "x_is_archived"),
           entry(LinkField.CONFIRM_VISIT, "y_confirm_visit"),
-          entry(LinkField.EXPIRED_URL, "y_expired_url"));
+          entry(LinkField.EXPIRED_URL, "y_expired_url"),
+          entry(LinkField.EXTERNAL_ID, "external_id"));
 
   /** The columns that {@link LinkRowCodec} reads and writes itself. */
   private static final String OTHERS =

@@ -38,6 +38,8 @@ final class LinkEditor {
 
   private static final Unsaved NO_DOMAIN =
       new Unsaved(Unsaved.Cause.DOMAIN, CassandraSession.RETRY_AFTER);
+  private static final Unsaved UPGRADING =
+      new Unsaved(Unsaved.Cause.UPGRADING, CassandraSession.RETRY_AFTER);
   static final Unsaved TOO_MANY_TAGS =
       new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, CassandraSession.RETRY_AFTER);
 
@@ -79,6 +81,9 @@ final class LinkEditor {
     if (!domains.acceptsLinks(key.domain())) {
       return NO_DOMAIN;
     }
+    if (needsUpgrade(content)) {
+      return UPGRADING;
+    }
     if (!options.reuses() && (!tags.hasAll(content) || isProbablyTaken(key, options))) {
       LinkKeyState now = links.readSerial(key);
       if (now.link() != null) {
@@ -95,6 +100,19 @@ final class LinkEditor {
     return options.reuse().isPresent()
         ? reuse.add(key, interned.get(), options.reuse().get(), newLink, creation)
         : creation.create(newLink.get(), UUID.randomUUID(), _ -> true);
+  }
+
+  private boolean needsUpgrade(LinkContent content) {
+    return !content.metadata().externalId().isEmpty() && !writer.sequences().hasNoEarlierServers();
+  }
+
+  /** Runs a write. {@code type} is one of the outcomes that {@code ExternalIdTaken} implements. */
+  private <O> O withExternalId(Class<O> type, LinkContent content, Supplier<O> write) {
+    try {
+      return needsUpgrade(content) ? type.cast(UPGRADING) : write.get();
+    } catch (ExternalIdTable.TakenException e) {
+      return type.cast(e.outcome());
+    }
   }
 
   /** Finds the link that a request would reuse, without creating its tags. */
@@ -164,6 +182,10 @@ final class LinkEditor {
 
   /** Saves an exact copy of a link, as described in {@link LinkReplica#copy}. */
   Added copy(Link link, int visits) {
+    return withExternalId(Added.class, link.content(), () -> copyOrThrow(link, visits));
+  }
+
+  private Added copyOrThrow(Link link, int visits) {
     if (!domains.acceptsLinks(link.key().domain())) {
       return NO_DOMAIN;
     }
@@ -235,6 +257,10 @@ final class LinkEditor {
   }
 
   Replaced replace(LinkKey key, int version, LinkContent content) {
+    return withExternalId(Replaced.class, content, () -> replaceOrThrow(key, version, content));
+  }
+
+  private Replaced replaceOrThrow(LinkKey key, int version, LinkContent content) {
     return writer.decide(
         key,
         cache.state(key),
@@ -294,12 +320,16 @@ final class LinkEditor {
     if (!domains.acceptsLinks(to.domain())) {
       return NO_DOMAIN;
     }
-    return writer.decide(
-        from,
-        null,
-        version,
-        new Missing(),
-        Stale::new,
-        (state, link) -> codeChanges.move(state, link, to, content, redirectsOldCode));
+    return withExternalId(
+        Moved.class,
+        content,
+        () ->
+            writer.decide(
+                from,
+                null,
+                version,
+                new Missing(),
+                Stale::new,
+                (state, link) -> codeChanges.move(state, link, to, content, redirectsOldCode)));
   }
 }

@@ -3,6 +3,7 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new link takes one compare-and-set and four writes, or five with a custom code. A link that
  * expires, is in the trash or is crawlable takes one more write. Reuse adds two compare-and-sets,
- * two writes, and two lookups in 17 small partitions each.
+ * two writes, and two lookups in 17 small partitions each. An external ID adds one compare-and-set.
+ * A write throws {@link ExternalIdTable.TakenException} if another link has that ID.
  *
  * @param regroupings counts the changes of a link's code, tags or privacy
  */
@@ -42,6 +44,7 @@ record VersionWriter(
     LinkDirectory directory,
     SpellingIndex spellings,
     ReuseTable reusable,
+    ExternalIdTable externalIds,
     LinkCounters counters,
     CassandraSequences sequences,
     Domains domains,
@@ -122,6 +125,9 @@ record VersionWriter(
   Added add(Link link, int visits, boolean isGenerated, UUID claim, Precondition precondition) {
     try {
       return addOrThrow(link, visits, isGenerated, claim, precondition);
+    } catch (ExternalIdTable.TakenException e) {
+      deleteIndexRows(link); // An earlier attempt may have written them.
+      return links.readSerial(link.key()).found().<Added>map(Taken::new).orElseGet(e::outcome);
     } catch (UnconfirmedWriteException e) {
       throw e;
     } catch (UnreachableException e) {
@@ -139,6 +145,7 @@ record VersionWriter(
         directory.deleteAsync(link);
         reusable.deleteAsync(link);
         spellings.withdrawAsync(link, seen);
+        ExternalId.of(link).ifPresent(externalIds::releaseAsync);
         updateCache(link.key(), now);
         return new Taken(now.link());
       }
@@ -171,6 +178,7 @@ record VersionWriter(
 
   private boolean tryAdd(
       LinkKeyState seen, Link link, int visits, boolean isGenerated, UUID claim) {
+    ExternalId.of(link).ifPresent(id -> externalIds.claim(id, link, claim, seen.head()));
     List<CompletionStage<AsyncResultSet>> before = index(seen, link, isGenerated);
     boolean added =
         write(
@@ -226,6 +234,7 @@ record VersionWriter(
    */
   boolean tryReplace(LinkKeyState seen, Link link, Link next, int visits) {
     UUID claim = UUID.randomUUID();
+    ExternalId.onlyOf(next, link).ifPresent(id -> externalIds.claim(id, next, claim, seen.head()));
     directory.prepare(link, next);
     reusable.prepare(link, next);
     boolean replaced =
@@ -242,6 +251,7 @@ record VersionWriter(
                       countRegrouping(link, next);
                       directory.settle(link, next);
                       reusable.settle(link, next);
+                      ExternalId.onlyOf(link, next).ifPresent(externalIds::releaseAsync);
                     }));
     if (replaced) {
       int counted = visits == 0 ? seen.visits() : visits;
@@ -302,6 +312,7 @@ record VersionWriter(
     directory.deleteAsync(link);
     reusable.deleteAsync(link);
     spellings.deleteAsync(link);
+    ExternalId.of(link).ifPresent(externalIds::releaseAsync);
   }
 
   /** Runs a write and updates the counts. If it is settled later, the cache is updated then. */

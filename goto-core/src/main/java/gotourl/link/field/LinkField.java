@@ -246,6 +246,11 @@ public enum LinkField {
       ValueType.target(),
       setting(LinkSettings::expiredUrl, LinkSettings::withExpiredUrl),
       "The target after the link has expired or reached its visit limit. It takes precedence over the domain's expiredRedirect. API responses omit this field if it is null."),
+  EXTERNAL_ID(
+      "externalId",
+      ValueType.externalId(),
+      metadata(LinkMetadata::externalId, LinkMetadata::withExternalId),
+      "Your own ID for the link, which is unique within its domain. It is case-sensitive, and visitors do not see it. Creating an equal link with the same ID again returns the first one. API responses omit this field if it is null."),
   CODE_LENGTH(
       "codeLength",
       integer(1, 10),

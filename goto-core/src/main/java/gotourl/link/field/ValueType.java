@@ -1,11 +1,13 @@
 package gotourl.link.field;
 
+import gotourl.link.ExternalId;
 import gotourl.link.LinkMetadata;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.link.url.WebUrl;
 import gotourl.owner.Owner;
 import gotourl.text.Utf16;
+import gotourl.text.Whitespace;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +60,9 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
     TEMPLATE,
 
     /** An {@link Owner}. */
-    OWNER
+    OWNER,
+    /** A text without surrounding white space, which files and forms would drop. */
+    ID
   }
 
   private ValueType(Kind kind, long min, long max, List<?> choices) {
@@ -105,6 +109,10 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
 
   static ValueType owner() {
     return new ValueType(Kind.LINE, 0, Owner.MAX_LENGTH, List.of(), Format.OWNER);
+  }
+
+  static ValueType externalId() {
+    return new ValueType(Kind.LINE, 0, ExternalId.MAX_LENGTH, List.of(), Format.ID);
   }
 
   static ValueType list(long maxItems) {
@@ -154,6 +162,10 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
           Owner.parse(text).isPresent()
               ? Optional.empty()
               : Optional.of("must be user:ID or group:NAME");
+      case ID ->
+          Whitespace.trim(text).equals(text)
+              ? Optional.empty()
+              : Optional.of("must not begin or end with white space");
       case URL -> urlViolation(text);
       case TEMPLATE ->
           UrlTemplate.parse(text) instanceof UrlTemplate.Invalid(String reason)

@@ -2,6 +2,7 @@ package gotourl.http.message;
 
 import gotourl.link.Aliases;
 import gotourl.link.LinkChangeService.TargetRefused;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Reserved;
 import gotourl.link.LinkStore.Saved;
@@ -254,6 +255,8 @@ public final class StandardResponses {
       case Taken(var holder) -> taken(holder.key().code());
       case Reserved(var key) -> taken(key.code());
       case Aliases.Taken(var alias) -> taken(alias.code());
+      case LinkStore.ExternalIdTaken _ ->
+          throw new IllegalStateException("the form has no external ID");
       case Aliases.Refused(String reason) ->
           new Notice(Status.UNPROCESSABLE_CONTENT, sentence("the aliases " + reason));
       case NoFreeCode none ->

@@ -43,7 +43,10 @@ final class CheckpointLoad {
     this.numbers = numbers;
     this.segmentExists = segmentExists;
     this.allSegmentsExist = allSegmentsExist;
-    this.shards = file.map().blocks().stream().filter(block -> block.shard() >= 0).toList();
+    this.shards =
+        file.map().blocks().stream()
+            .filter(block -> block.shard() >= 0 && block.shard() < LinkKeyIndex.SHARDS)
+            .toList();
   }
 
   /** Loads the checkpoint. Returns whether any entry is {@link NumberEntry#UNRESOLVED}. */

@@ -8,6 +8,7 @@ import gotourl.link.IdempotencyKey;
 import gotourl.link.LinkStore;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.SipHash;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -80,6 +81,9 @@ record CheckpointMap(
     static final int NUMBERS = -1;
 
     static final int DELETED_ROWS = -3;
+
+    /** The first shard of the {@link ExternalIdIndex}, whose other shards follow. */
+    static final int EXTERNAL_IDS = LinkKeyIndex.SHARDS;
   }
 
   /** Returns the part of the journal that need not be replayed. */

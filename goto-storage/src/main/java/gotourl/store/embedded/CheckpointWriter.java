@@ -6,9 +6,11 @@ import gotourl.store.embedded.index.NumberIndex;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * Writes the blocks of a checkpoint while the save loop continues. The index entries are therefore
@@ -32,7 +34,8 @@ final class CheckpointWriter implements AutoCloseable {
     this.file = file;
   }
 
-  void shards(LinkKeyIndex index) throws IOException {
+  /** Writes the slots that pass a test, in blocks that are numbered from {@code firstShard}. */
+  void shards(LinkKeyIndex index, int firstShard, LongPredicate isKept) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment words = MemorySegment.NULL;
       for (int shard = 0; shard < LinkKeyIndex.SHARDS; shard++) {
@@ -44,8 +47,15 @@ final class CheckpointWriter implements AutoCloseable {
           }
           count = index.dump(shard, words);
         }
-        if (count > 0) {
-          block(shard, 0, count, words.asSlice(0, (long) count * Long.BYTES));
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+          long word = words.getAtIndex(ValueLayout.JAVA_LONG, i);
+          if (isKept.test(word)) {
+            words.setAtIndex(ValueLayout.JAVA_LONG, kept++, word);
+          }
+        }
+        if (kept > 0) {
+          block(firstShard + shard, 0, kept, words.asSlice(0, (long) kept * Long.BYTES));
         }
       }
     }

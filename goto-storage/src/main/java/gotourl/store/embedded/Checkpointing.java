@@ -145,6 +145,7 @@ final class Checkpointing implements Maintenance.Task {
     try (CheckpointWriter writer = new CheckpointWriter(disk.create(unfinished))) {
       long numbersEnd = tables.links().write(writer);
       tables.auxiliary().deletedRows().write(writer);
+      tables.secondary().externalIds().write(writer);
       if (running && !new SyncTask().run(saveLoop)) {
         return;
       }

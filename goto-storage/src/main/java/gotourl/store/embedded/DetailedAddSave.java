@@ -54,6 +54,11 @@ final class DetailedAddSave extends NewLinkSave {
   }
 
   @Override
+  Lineage lineage() {
+    return lineage;
+  }
+
+  @Override
   void add(Batch batch) {
     recordWriter.tags().frames().begin();
     if (NumberedTags.isNone(content.metadata().tags())) {

@@ -11,6 +11,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.DeletedRow;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
@@ -265,6 +266,11 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<Optional<Link>> find(ExternalId id) {
+    return CompletableFuture.completedFuture(tables.secondary().externalIds().find(id));
+  }
+
+  @Override
   public CompletionStage<OptionalLong> findHeir(long deletedCode) {
     return CompletableFuture.completedFuture(links.heir(deletedCode));
   }
@@ -452,6 +458,7 @@ public final class EmbeddedStore implements LinkStore {
     metrics.read(Metric.INDEX_BYTES, "keys", links::keyIndexBytes);
     metrics.read(Metric.INDEX_BYTES, "numbers", links::numberIndexBytes);
     metrics.read(Metric.INDEX_BYTES, "search", links.searchIndex()::bytes);
+    metrics.read(Metric.INDEX_BYTES, "external-ids", tables.secondary().externalIds()::bytes);
     metrics.read(Metric.DAMAGED_FRAMES, "start", () -> damagesAtStart);
     metrics.read(Metric.DAMAGED_FRAMES, "readers", links.damage()::frames);
     metrics.read(Metric.DAMAGED_READS, links.damage()::reads);

@@ -24,6 +24,8 @@ final class FrameFields {
   private int titleEnd;
   private int noteAt;
   private int noteEnd;
+  private int externalIdAt;
+  private int externalIdEnd;
   private int templateAt;
   private int templateEnd;
   private int otherCodesAt;
@@ -47,7 +49,7 @@ final class FrameFields {
     in.flip();
     codeEnd = 1 + Byte.toUnsignedInt(in.get());
     titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
-    templateAt = templateEnd = otherCodesAt = otherCodesEnd = 0;
+    templateAt = templateEnd = otherCodesAt = otherCodesEnd = externalIdAt = externalIdEnd = 0;
     importedVisits = 0;
     isArchived = false;
     author = LinkFrameCodec.NONE.author();
@@ -85,6 +87,9 @@ final class FrameFields {
     } else if (tag == LinkFrameCodec.NOTE) {
       noteAt = at;
       noteEnd = end;
+    } else if (tag == LinkFrameCodec.EXTERNAL_ID) {
+      externalIdAt = at;
+      externalIdEnd = end;
     } else if (tag == LinkFrameCodec.TEMPLATE) {
       templateAt = at;
       templateEnd = end;
@@ -166,6 +171,7 @@ final class FrameFields {
         || mayHaveAccents(targetAt, in.limit())
         || mayHaveAccents(1, codeEnd)
         || mayHaveAccents(noteAt, noteEnd)
+        || mayHaveAccents(externalIdAt, externalIdEnd)
         || mayHaveAccents(templateAt, templateEnd)
         || mayHaveAccents(otherCodesAt, otherCodesEnd);
   }
@@ -198,14 +204,15 @@ final class FrameFields {
   }
 
   /**
-   * Returns whether the code, target, title or note contains this lowercase ASCII text, ignoring
-   * the case of ASCII letters.
+   * Returns whether the code, target, title, note or external ID contains this lowercase ASCII
+   * text, ignoring the case of ASCII letters.
    */
   boolean contains(byte[] text) {
     return contains(targetAt, in.limit(), text)
         || contains(titleAt, titleEnd, text)
         || contains(1, codeEnd, text)
-        || contains(noteAt, noteEnd, text);
+        || contains(noteAt, noteEnd, text)
+        || contains(externalIdAt, externalIdEnd, text);
   }
 
   private boolean contains(int from, int to, byte[] text) {

@@ -4,6 +4,7 @@ import static gotourl.store.embedded.IndexBlock.ROWS;
 
 import gotourl.journal.Position;
 import gotourl.journal.RawFrameReader;
+import gotourl.link.ExternalId;
 import gotourl.link.LinkFilter;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Rules out the links that cannot contain a filter's texts, by searching the raw bytes of their
@@ -23,8 +25,8 @@ import java.util.List;
  * links, are copied next to each other and then searched in the same way. Not thread-safe.
  *
  * <p>A match in a frame header or a superseded frame is a false positive, so the caller checks the
- * link. There are no false negatives, because a link's newest frame stores its code, target, title
- * and note as plain text, and the index knows its tags.
+ * link. There are no false negatives, because a link's newest frame stores its code, target, title,
+ * note and external ID as plain text, and the index knows its tags.
  */
 final class FrameSearch {
   /**
@@ -65,6 +67,8 @@ final class FrameSearch {
         resolved.addAll(text.resolved().keySet());
       } else if (condition instanceof TargetHostFilter host) {
         texts.add(TextSieve.ofLiteral(host.text()));
+      } else if (condition instanceof ExternalId.Prefix(String parts) && Ascii.isAscii(parts)) {
+        texts.add(TextSieve.ofLiteral(parts.toLowerCase(Locale.ROOT)));
       } else if (condition instanceof LinkFilter.WithPrefix(String prefix)
           && prefix.length() > 1
           && Ascii.isAscii(prefix)) {

@@ -241,6 +241,10 @@ final class LinkFrame implements Varint.Source<RuntimeException> {
     return hasField(tag -> tag == LinkFrameCodec.MOVED_TO);
   }
 
+  boolean mayHaveExternalId() {
+    return hasField(tag -> tag == LinkFrameCodec.EXTERNAL_ID);
+  }
+
   boolean hasSeveralCodes() {
     return hasField(tag -> tag == LinkFrameCodec.PREVIOUS_CODES || tag == LinkFrameCodec.LINEAGE);
   }

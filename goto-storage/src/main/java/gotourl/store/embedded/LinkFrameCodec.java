@@ -121,6 +121,11 @@ record LinkFrameCodec(
    */
   private static final int WITHHELD_RULES = 40;
 
+  /**
+   * It must be understood, because a version that does not index it would let two links share it.
+   */
+  static final int EXTERNAL_ID = 41;
+
   /** Marks a link that an undo has moved to the trash. */
   private static final int UNDONE = 65;
 
@@ -177,6 +182,7 @@ record LinkFrameCodec(
         || tag == OWNER
         || tag == FETCHED_TITLE
         || tag == LINEAGE
+        || tag == EXTERNAL_ID
         || tag == IMPORT_BASELINE
         || tag == ARCHIVED;
   }
@@ -198,6 +204,7 @@ record LinkFrameCodec(
         && metadata.title().isEmpty()
         && metadata.fetchedTitle().isEmpty()
         && metadata.note().isEmpty()
+        && metadata.externalId().isEmpty()
         && metadata.importedVisits() == 0
         && metadata.otherCodes().isEmpty()
         && metadata.owner().isNone()
@@ -214,6 +221,7 @@ record LinkFrameCodec(
     int bytes = MAX_NUMBERS_BYTES + (metadata.aliases().isEmpty() ? 0 : ALIASES_FIELD_BYTES);
     bytes += settings.isUndone() ? 3 : 0;
     bytes += metadata.archived() ? 3 : 0;
+    bytes += metadata.externalId().isEmpty() ? 0 : 3 + maxBytes(metadata.externalId());
     bytes += settings.confirmsVisit() ? 3 : 0;
     bytes += settings.expiredUrl().map(url -> 4 + maxBytes(url)).orElse(0);
     bytes += metadata.baseline().isNone() ? 0 : 3 + metadata.baseline().size();
@@ -306,6 +314,7 @@ record LinkFrameCodec(
     writeBytes(out, PRIVATE, settings.isPrivate() ? afterEnabled(NO_BYTES) : NO_BYTES);
     metadata.fetchedTitle().ifPresent(title -> writeBytes(out, FETCHED_TITLE, title.toBytes()));
     writeBytes(out, LINEAGE, lineage.toBytes());
+    writeText(out, EXTERNAL_ID, metadata.externalId());
     writeBytes(out, UNDONE, settings.isUndone() ? new byte[] {1} : NO_BYTES);
     writeBytes(out, IMPORT_BASELINE, metadata.baseline().toBytes());
     writeBytes(out, ARCHIVED, metadata.archived() ? new byte[] {1} : NO_BYTES);
@@ -486,6 +495,7 @@ record LinkFrameCodec(
     private Optional<FetchedTitle> fetchedTitle = Optional.empty();
     private ImportBaseline baseline = ImportBaseline.NONE;
     private String note = "";
+    private String externalId = "";
     private int author = LinkContent.NO_AUTHOR;
     private int[] tags = NumberedTags.NO_NUMBERS;
     private long importedVisits;
@@ -516,7 +526,8 @@ record LinkFrameCodec(
                 owner,
                 fetchedTitle,
                 baseline,
-                isArchived);
+                isArchived,
+                externalId);
         return new LinkFrameCodec(
             hasSettings ? settings() : LinkSettings.NONE,
             otherCodes.isEmpty() ? metadata : metadata.withOtherCodes(otherCodes, aliases()),
@@ -600,6 +611,7 @@ record LinkFrameCodec(
         case IMPORT_BASELINE -> baseline = ImportBaseline.read(value);
         case LINEAGE -> lineage = Lineage.read(value);
         case NOTE -> note = text(value);
+        case EXTERNAL_ID -> externalId = text(value);
         case MAX_VISITS -> maxVisits = upTo(Integer.MAX_VALUE, Varint.read(value));
         case CONFIRM_VISIT -> confirmsVisit = value.get() == 1;
         case EXPIRED_URL -> expiredUrl = Optional.of(text(value));

@@ -2,13 +2,16 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Batch;
 import gotourl.link.AddOptions;
+import gotourl.link.ExternalId;
 import gotourl.link.ImportOrigin;
+import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
+import gotourl.link.LinkStore.ExternalIdTaken;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
@@ -22,10 +25,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +56,9 @@ final class LinkRecordWriter {
   private final ByteBuffer payload = ByteBuffer.allocate(MAX_PAYLOAD_BYTES);
 
   private final BatchLinkKeys unsaved = new BatchLinkKeys();
+
+  /** The code that the current batch has last given each external ID. */
+  private final Map<ExternalId, LinkKey> unsavedIds = new HashMap<>();
 
   /** The timestamp of the current batch, set on first use. */
   private @Nullable Instant now;
@@ -81,6 +90,7 @@ final class LinkRecordWriter {
 
   void forget() {
     unsaved.clear();
+    unsavedIds.clear();
     sequences.forget();
     credentials.forget();
     visits.forget();
@@ -139,6 +149,35 @@ final class LinkRecordWriter {
     return holder(links.hashed(key)) instanceof Held(Link link, long _)
         ? Optional.of(link)
         : Optional.empty();
+  }
+
+  /**
+   * Returns the refusal of a write if another link has its external ID, including changes earlier
+   * in the batch. A link that is not served because of damage keeps its ID.
+   *
+   * @param linkId the {@link Link#id} of the written link, or {@link Lineage#NO_NUMBER} if it is
+   *     new
+   */
+  Optional<ExternalIdTaken> conflict(Optional<ExternalId> wanted, long linkId) {
+    if (wanted.isEmpty()) {
+      return Optional.empty();
+    }
+    ExternalId id = wanted.get();
+    List<Long> saved = tables.secondary().externalIds().candidates(id);
+    LinkKey inBatch = unsavedIds.get(id);
+    if (saved.isEmpty() && inBatch == null) {
+      return Optional.empty();
+    }
+    NumberedLinks numbered = links.byNumber();
+    Stream<LinkKey> keys =
+        saved.stream()
+            .flatMap(number -> Stream.ofNullable(numbered.linkEvenInDoubt(number)))
+            .map(Link::key);
+    return Stream.concat(Stream.ofNullable(inBatch), keys)
+        .flatMap(key -> find(key).stream())
+        .filter(holder -> id.isOf(holder) && holder.id() != linkId)
+        .findFirst()
+        .map(ExternalIdTaken::new);
   }
 
   /** A link change and the link's new version (or its last version, if it was deleted). */
@@ -211,7 +250,7 @@ final class LinkRecordWriter {
     RecordCodec.encodeAdd(
         payload, batch.segment(), link.created().toEpochMilli(), link.number(), codeAndRest);
     long position = append(batch, kind);
-    unsaved.put(hash, link, position);
+    remember(hash, link, position);
     return position;
   }
 
@@ -320,8 +359,13 @@ final class LinkRecordWriter {
     payload.clear();
     JournalRecord.Put put = new JournalRecord.Put(link, previousSegment, fields);
     long position = append(batch, RecordCodec.encodePut(payload, batch.segment(), put));
-    unsaved.put(hash, link, position);
+    remember(hash, link, position);
     return position;
+  }
+
+  private void remember(long hash, Link link, long position) {
+    unsaved.put(hash, link, position);
+    ExternalId.of(link).ifPresent(id -> unsavedIds.put(id, link.key()));
   }
 
   private long append(Batch batch, int kind) {

@@ -112,7 +112,7 @@ final class LinkTable {
 
   /** Writes the indexes to a checkpoint, and returns the highest link number + 1. Thread-safe. */
   long write(CheckpointWriter writer) throws IOException {
-    writer.shards(index);
+    writer.shards(index, 0, _ -> true);
     // Recovery relies on a link's entry in the number index being at least as new as its entry in
     // the key index. So the number index is written last here, and updated first by every change.
     long end = numbers.end();

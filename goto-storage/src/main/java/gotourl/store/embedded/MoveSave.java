@@ -5,6 +5,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.CodeChangeRules.Plan;
 import gotourl.link.CodeChangeRules.Rejected;
+import gotourl.link.ExternalId;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -99,7 +100,10 @@ final class MoveSave extends StoreSave<Moved> {
     }
     switch (CodeChangeRules.decide(held.link(), to.key(), recordWriter::find)) {
       case Rejected(Moved outcome) -> decided(outcome);
-      case Plan plan -> move(batch, held, plan, holder);
+      case Plan plan ->
+          recordWriter
+              .conflict(ExternalId.of(to.key().domain(), content), held.link().id())
+              .ifPresentOrElse(this::decided, () -> move(batch, held, plan, holder));
     }
   }
 

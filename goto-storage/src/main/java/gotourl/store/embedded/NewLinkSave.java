@@ -2,9 +2,12 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Batch;
 import gotourl.link.AddOptions;
+import gotourl.link.ExternalId;
+import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Added;
+import gotourl.link.LinkStore.ExternalIdTaken;
 import gotourl.link.LinkStore.Reserved;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Taken;
@@ -13,6 +16,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 abstract class NewLinkSave extends StoreSave<Added> {
@@ -53,16 +57,31 @@ abstract class NewLinkSave extends StoreSave<Added> {
       return;
     }
     if (recordWriter.isFree(hash())) {
-      add(batch);
+      addUnlessIdIsTaken(batch);
       return;
     }
     switch (recordWriter.holder(tables().links().hashed(key))) {
       case Held(Link holder, long _) -> decided(new Taken(holder));
       case Unreadable _ when tables().links().lost().hadTarget(hash(), content.target()) ->
-          add(batch);
+          addUnlessIdIsTaken(batch);
       case Unreadable _ -> decided(new Reserved(key));
-      case Nobody _ -> add(batch);
+      case Nobody _ -> addUnlessIdIsTaken(batch);
     }
+  }
+
+  private void addUnlessIdIsTaken(Batch batch) {
+    Optional<ExternalIdTaken> conflict =
+        recordWriter.conflict(ExternalId.of(key.domain(), content), lineage().first());
+    if (conflict.isPresent()) {
+      decided(conflict.get());
+    } else {
+      add(batch);
+    }
+  }
+
+  /** Returns the lineage of a link that gets a new code. */
+  Lineage lineage() {
+    return Lineage.NONE;
   }
 
   /** Writes the link and calls {@link #added}. The short code is known to be available. */

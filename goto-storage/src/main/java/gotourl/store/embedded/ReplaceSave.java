@@ -2,9 +2,11 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Batch;
 import gotourl.link.CodeChangeRules;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.ExternalIdTaken;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Saved;
@@ -14,6 +16,7 @@ import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +82,20 @@ final class ReplaceSave extends StoreSave<Replaced> {
       case Unreadable unreadable -> decidedUnreadable(unreadable);
       case Held held when LinkRecordWriter.isStale(held.link(), version) ->
           decided(new Stale(held.link()));
-      case Held held ->
-          recordWriter
-              .replace(batch, key, held, next.apply(held.link()))
-              .ifPresentOrElse(
-                  replaced -> replace(held.link(), replaced), this::decidedTooManyTags);
+      case Held held -> replace(batch, held, next.apply(held.link()));
     }
+  }
+
+  private void replace(Batch batch, Held held, Link changed) {
+    Optional<ExternalIdTaken> conflict =
+        recordWriter.conflict(ExternalId.onlyOf(changed, held.link()), changed.id());
+    if (conflict.isPresent()) {
+      decided(conflict.get());
+      return;
+    }
+    recordWriter
+        .replace(batch, key, held, changed)
+        .ifPresentOrElse(replaced -> replace(held.link(), replaced), this::decidedTooManyTags);
   }
 
   private void replace(Link before, LinkRecordWriter.Decided replaced) {

@@ -54,7 +54,13 @@ record ReuseKeys(SipHash hash, TagTable tags) {
   private long[] byFields(long settings, LinkContent content) {
     LinkMetadata metadata = content.metadata();
     long tagged = next(settings, of(metadata.tags()));
-    long texts = of(metadata.typedTitle() + '\n' + metadata.note() + metadata.aliases());
+    long texts =
+        of(
+            metadata.typedTitle()
+                + '\n'
+                + metadata.note()
+                + metadata.aliases()
+                + metadata.externalId());
     long all = next(tagged, texts + metadata.importedVisits());
     return new long[] {settings, tagged, all, next(all, content.author())};
   }

@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.link.AddOptions;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.code.LinkKey;
@@ -8,17 +9,26 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secondary link indexes: links by idempotency key, links by target, and crawlable links. All
- * of them can be rebuilt from the journal. Only the thread that writes the {@link LinkTable}
- * modifies them.
+ * The secondary link indexes: links by idempotency key, by external ID and by target, and crawlable
+ * links. All of them can be rebuilt from the journal. Only the thread that writes the {@link
+ * LinkTable} modifies them.
  */
 final class SecondaryIndexes {
 
   private final RetryTable retries = new RetryTable();
   private final CrawlableNumbers crawlable = new CrawlableNumbers();
+  private final ExternalIdIndex externalIds;
 
   /** The index of targets, or null if link reuse is disabled. */
   private @Nullable ReuseIndex reuse;
+
+  SecondaryIndexes(LinkTable links) {
+    externalIds = new ExternalIdIndex(links);
+  }
+
+  ExternalIdIndex externalIds() {
+    return externalIds;
+  }
 
   RetryTable retries() {
     return retries;
@@ -44,6 +54,7 @@ final class SecondaryIndexes {
     if (reuse != null) {
       reuse.add(key, content, number);
     }
+    ExternalId.of(key.domain(), content).ifPresent(id -> externalIds.add(id, number));
     if (content.settings().crawlable()) {
       crawlable.put(key.domain(), number, true);
     }
@@ -55,6 +66,9 @@ final class SecondaryIndexes {
   /** Records a change. A new link has a null {@code from}, and a deleted link a null {@code to}. */
   void changed(@Nullable Link from, @Nullable Link to) {
     crawlable.changed(from, to);
+    if (from != null) {
+      externalIds.changed(from, to);
+    }
     if (reuse != null) {
       reuse.change(from, to);
     }

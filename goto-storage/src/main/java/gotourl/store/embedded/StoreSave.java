@@ -99,6 +99,7 @@ abstract class StoreSave<O> extends Save {
   protected int readBytes() {
     return switch (outcome) {
       case LinkStore.Taken(Link link) -> link.footprint();
+      case LinkStore.ExternalIdTaken(Link link) -> link.footprint();
       case LinkStore.Existing(Link link) -> link.footprint();
       case LinkStore.Stale(Link link) -> link.footprint();
       case LinkStore.Deleted(Link link, _) -> link.footprint();

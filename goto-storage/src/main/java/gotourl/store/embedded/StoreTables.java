@@ -25,7 +25,7 @@ final class StoreTables {
   private static final int MIN_CLAIM_BYTES = 8;
 
   private final AuxiliaryTables auxiliary = new AuxiliaryTables();
-  private final SecondaryIndexes secondary = new SecondaryIndexes();
+  private final SecondaryIndexes secondary;
   private final LinkTable links;
   private final SimilarCodes similar;
 
@@ -39,6 +39,7 @@ final class StoreTables {
   StoreTables(Segments segments, LinkKeyHash hash) {
     links = new LinkTable(segments, hash, auxiliary.tags());
     similar = new SimilarCodes(this);
+    secondary = new SecondaryIndexes(links);
   }
 
   LinkTable links() {
@@ -107,6 +108,7 @@ final class StoreTables {
     }
     map.auxiliary().forEach(auxiliary::apply);
     auxiliary.deletedRows().load(checkpoint);
+    secondary.externalIds().load(checkpoint);
     map.retries().forEach(secondary.retries()::put);
     map.crawlable().forEach(secondary.crawlable()::load);
     return hasUnresolved;

@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.FrameReader;
 import gotourl.journal.Segments;
+import gotourl.link.ExternalId;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.index.LinkKeyIndex;
@@ -9,6 +10,7 @@ import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -86,6 +88,7 @@ final class TableRecovery {
     }
     if (from != LinkKeyIndex.NONE && holders.ownHasFields()) {
       tagCounts.remove(from);
+      forgetExternalId(from);
     }
     tagCounts.add(frame);
     indexFields(frame, fields);
@@ -105,15 +108,26 @@ final class TableRecovery {
   }
 
   /**
-   * Indexes whether the link is crawlable. The state from a checkpoint may be outdated, but all
-   * later frames are replayed, and the last one wins.
+   * Indexes the external ID, and whether the link is crawlable. The state from a checkpoint may be
+   * outdated, but all later frames are replayed, and the last one wins.
    */
   private void indexFields(LinkFrame frame, LinkFrameCodec fields) {
 
+    ExternalId.of(frame.domain(), fields.metadata())
+        .ifPresent(id -> tables.secondary().externalIds().add(id, frame.number()));
     boolean isCrawlable = fields.settings().crawlable();
     // A newly added link has no earlier crawlable state that needs to be cleared.
     if (isCrawlable || !frame.isAdd()) {
       tables.secondary().crawlable().put(frame.domain(), frame.number(), isCrawlable);
+    }
+  }
+
+  /** Removes the external ID of a superseded frame from the index. */
+  private void forgetExternalId(long position) {
+    ExternalIdIndex ids = tables.secondary().externalIds();
+    if (!ids.isEmpty() && reader.read(position) && known.of(reader).mayHaveExternalId()) {
+      Optional.ofNullable(known.linkIfUnderstood(known.key(), links.tags()))
+          .ifPresent(link -> ids.changed(link, null));
     }
   }
 

@@ -1,6 +1,8 @@
 package gotourl.transfer.dryrun;
 
+import gotourl.crypto.Sha256;
 import gotourl.io.TemporaryFile;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
@@ -45,6 +47,9 @@ final class LinkFile implements AutoCloseable {
   private final OffsetIndex byKey = new OffsetIndex();
   private final OffsetIndex byNumber = new OffsetIndex();
 
+  /** The last entry that had each external ID. A later entry of its code may no longer have it. */
+  private final OffsetIndex byExternalId = new OffsetIndex();
+
   /** The entries of the codes that differ from their canonical spelling, by that spelling. */
   private final OffsetIndex bySpelling = new OffsetIndex();
 
@@ -64,6 +69,8 @@ final class LinkFile implements AutoCloseable {
     long number = entry.link.number();
     byKey.put(SeenCodes.hash(key), offset, at -> read(at).link.key().equals(key));
     byNumber.put(hash(number), offset, at -> read(at).link.number() == number);
+    ExternalId.of(entry.link)
+        .ifPresent(id -> byExternalId.put(hash(id), offset, at -> id.isOf(read(at).link)));
     LinkKey canonical = SeparatorRules.canonical(key);
     if (!canonical.equals(key)) {
       int[] others = {0};
@@ -82,6 +89,13 @@ final class LinkFile implements AutoCloseable {
     return find(byNumber, hash(number), link -> link.number() == number);
   }
 
+  Optional<Link> find(ExternalId id) {
+    return find(byExternalId, hash(id), id::isOf)
+        .flatMap(entry -> find(entry.link.key()))
+        .flatMap(Entry::present)
+        .filter(id::isOf);
+  }
+
   private Optional<Entry> find(OffsetIndex index, long hash, Predicate<Link> matches) {
     for (long offset : index.find(hash)) {
       Entry entry = read(offset);
@@ -98,6 +112,10 @@ final class LinkFile implements AutoCloseable {
     Set<LinkKey> keys = new HashSet<>(Set.of(canonical));
     bySpelling.find(SeenCodes.hash(canonical)).forEach(at -> keys.add(read(at).link.key()));
     return keys;
+  }
+
+  private static long hash(ExternalId id) {
+    return Sha256.prefixOf(id.domain() + " " + id.text());
   }
 
   private static long hash(long number) {
@@ -163,6 +181,7 @@ final class LinkFile implements AutoCloseable {
   public void close() {
     byKey.close();
     byNumber.close();
+    byExternalId.close();
     bySpelling.close();
     try {
       if (file != null) {

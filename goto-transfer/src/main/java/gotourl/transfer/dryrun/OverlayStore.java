@@ -10,6 +10,7 @@ import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
@@ -118,6 +119,19 @@ public final class OverlayStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<Optional<Link>> find(ExternalId id) {
+    return findReal(id).thenApply(stored -> holder(id, stored));
+  }
+
+  private CompletionStage<Optional<Link>> findReal(ExternalId id) {
+    return OverlayDomains.isAdded(id.domain()) ? completedFuture(Optional.empty()) : real.find(id);
+  }
+
+  private synchronized Optional<Link> holder(ExternalId id, Optional<Link> stored) {
+    return written.find(id).or(() -> stored.filter(link -> written.find(link.key()).isEmpty()));
+  }
+
+  @Override
   public CompletionStage<List<Link>> findSpellings(LinkKey key) {
     return OverlayDomains.isAdded(key.domain())
         ? completedFuture(withWritten(key, List.of()))
@@ -156,13 +170,18 @@ public final class OverlayStore implements LinkStore {
    * before that, so that the lookups of a cluster overlap.
    */
   private <O> CompletionStage<O> write(
-      Class<O> type, LinkKey key, Function<Optional<Link>, O> decide) {
+      Class<O> type, LinkKey key, Optional<ExternalId> id, Decision<O> decision) {
     return run(() -> {
       reads.acquireUninterruptibly();
       try {
         Optional<Link> stored = await(findReal(key));
+        Optional<Link> storedWithId = id.flatMap(each -> await(findReal(each)));
         synchronized (this) {
-          return decide.apply(written.find(key).map(Entry::present).orElse(stored));
+          return decision.decide(
+              written.find(key).map(Entry::present).orElse(stored),
+              id.flatMap(each -> holder(each, storedWithId))
+                  .filter(holder -> !holder.key().equals(key))
+                  .map(ExternalIdTaken::new));
         }
       } catch (UnreachableException e) {
         return type.cast(Unsaved.unreachable(e));
@@ -172,19 +191,25 @@ public final class OverlayStore implements LinkStore {
     });
   }
 
+  private interface Decision<O> {
+    /** Decides, given the record of the code, and the refusal if another link has the ID. */
+    O decide(Optional<Link> record, Optional<ExternalIdTaken> conflict);
+  }
+
   /** Writes to an existing link, if it has this version. */
   private <O> CompletionStage<O> change(
-      Class<O> type, LinkKey key, int version, Function<Link, O> decide) {
+      Class<O> type, LinkKey key, int version, Optional<ExternalId> id, Function<Link, O> decide) {
     return write(
         type,
         key,
-        found -> {
+        id,
+        (found, conflict) -> {
           if (found.isEmpty()) {
             return type.cast(new Missing());
           }
           Link link = found.get();
           return version == ANY_VERSION || version == link.version()
-              ? decide.apply(link)
+              ? conflict.map(type::cast).orElseGet(() -> decide.apply(link))
               : type.cast(new Stale(link));
         });
   }
@@ -194,12 +219,16 @@ public final class OverlayStore implements LinkStore {
     return write(
         Added.class,
         key,
-        holder -> {
+        ExternalId.of(key.domain(), content),
+        (holder, conflict) -> {
           if (holder.isPresent()) {
             return new Taken(holder.get());
           }
           if (unreadableReason(key).isPresent()) {
             return new Reserved(key);
+          }
+          if (conflict.isPresent()) {
+            return conflict.get();
           }
           if (!tags.tryCreate(content.metadata().tags().names())) {
             return TOO_MANY_TAGS;
@@ -224,6 +253,7 @@ public final class OverlayStore implements LinkStore {
         Replaced.class,
         key,
         version,
+        ExternalId.of(key.domain(), content),
         link ->
             tags.tryCreate(content.metadata().tags().names())
                 ? save(CodeChangeRules.next(link, content, this::current, now()))
@@ -236,6 +266,7 @@ public final class OverlayStore implements LinkStore {
         Removed.class,
         key,
         version,
+        Optional.empty(),
         link -> {
           Optional<Link> successor = link.successor().flatMap(this::current);
           CodeChangeRules.previousCodes(link, this::current).forEach(this::delete);

@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
  * Writes links as a Parquet file. Click files contain only link numbers, so queries join them with
  * this file to get the codes.
  *
- * <p>For an alias or a previous code, {@code current_link}, {@code owner}, the target and the
- * settings are those of its link. {@code visibility} is {@code public} or {@code private}.
+ * <p>For an alias or a previous code, {@code current_link}, {@code owner}, {@code external_id}, the
+ * target and the settings are those of its link. {@code visibility} is {@code public} or {@code
+ * private}.
  */
 final class ParquetLinks implements FormatWriter {
 
@@ -43,7 +44,8 @@ final class ParquetLinks implements FormatWriter {
           new ParquetColumn("extra_path", ColumnType.TEXT),
           new ParquetColumn("template", ColumnType.TEXT),
           new ParquetColumn("owner", ColumnType.TEXT),
-          new ParquetColumn("visibility", ColumnType.TEXT));
+          new ParquetColumn("visibility", ColumnType.TEXT),
+          new ParquetColumn("external_id", ColumnType.TEXT));
 
   /** The maximum number of rows in a row group, which is held in memory until it is written. */
   private static final int MAX_ROWS = 1 << 16;
@@ -75,6 +77,7 @@ final class ParquetLinks implements FormatWriter {
   private final List<String> templates = new ArrayList<>();
   private final List<String> owners = new ArrayList<>();
   private final List<String> visibilities = new ArrayList<>();
+  private final List<String> externalIds = new ArrayList<>();
   private int rows;
   private int chars;
 
@@ -127,6 +130,8 @@ final class ParquetLinks implements FormatWriter {
     templates.add(link.settings().template().map(UrlTemplate::text).orElse(""));
     owners.add(current.metadata().owner().text());
     visibilities.add(current.settings().isPrivate() || domain.isPrivate() ? "private" : "public");
+    externalIds.add(current.metadata().externalId());
+    chars += externalIds.getLast().length();
     chars += codes.getLast().length() + link.target().length() + owners.getLast().length();
     chars += titles.getLast().length() + tags.getLast().length() + templates.getLast().length();
     rows++;
@@ -139,7 +144,7 @@ final class ParquetLinks implements FormatWriter {
     drain(List.of(codes, targets, titles, tags), writer);
     writer.plain(created);
     writer.plain(currentNumbers);
-    drain(List.of(extraPaths, templates, owners, visibilities), writer);
+    drain(List.of(extraPaths, templates, owners, visibilities, externalIds), writer);
     writer.endGroup(false);
     domainNames.clear();
     rows = 0;

@@ -80,6 +80,7 @@ final class ExportLine {
           CREATED_AT,
           CHANGED_AT,
           OWNER,
+          LinkField.EXTERNAL_ID.label(),
           LinkField.IMPORTED_VISITS.label(),
           LinkField.OG_TITLE.label(),
           LinkField.OG_DESCRIPTION.label(),

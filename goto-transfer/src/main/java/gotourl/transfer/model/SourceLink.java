@@ -115,6 +115,7 @@ public record SourceLink(
     bytes += Footprint.of(title) + Footprint.of(note) + Footprint.of(tags);
     bytes += Footprint.of(origin.previousCodes()) + settings.movedTo().map(Footprint::of).orElse(0);
     bytes += Footprint.of(metadata.aliases());
+    bytes += metadata.externalId().isEmpty() ? 0 : Footprint.of(metadata.externalId());
     bytes +=
         Footprint.of(metadata.owner().text())
             + Footprint.of(ownerName)

@@ -94,9 +94,10 @@ public final class LinkCopy {
   }
 
   private void copy(EmbeddedStore source, Link sourceLink) {
-    Link link = toTarget(sourceLink);
+    Link next = toTarget(sourceLink);
     int visits = source.visits(sourceLink.number());
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Link link = next;
       switch (ClusterRetry.<Added>saveLink(
           () -> replica.copy(link, visits), LinkStore.Saved::new, unsaved -> unsaved)) {
         case LinkStore.Saved _ -> {
@@ -114,11 +115,44 @@ public final class LinkCopy {
           }
           remove(source, holder.number());
         }
+        case LinkStore.ExternalIdTaken(Link holder) ->
+            next = resolveExternalId(source, link, holder);
         case LinkStore.Reserved _, LinkStore.Unsaved _ ->
             throw new TransferException(link.key().code() + " cannot be saved");
       }
     }
-    throw new TransferException(link.key().code() + " is still in use by a deleted link");
+    throw new TransferException(next.key().code() + " is still in use by a deleted link");
+  }
+
+  /**
+   * Frees an external ID that has moved on in the source, whose earlier link is copied again for
+   * that change. Otherwise the holder keeps it.
+   *
+   * @return the link to copy next
+   */
+  private Link resolveExternalId(EmbeddedStore source, Link link, Link holder) {
+    if (holder.number() >= replica.end()) {
+      conflicts.accept(
+          "%s is copied without its external ID, which %s has in the cluster"
+              .formatted(link.key().code(), holder.key().code()));
+      return withoutExternalId(link);
+    }
+    String id = holder.metadata().externalId();
+    if (await(source.find(holder.number()))
+        .filter(now -> now.metadata().externalId().equals(id))
+        .isPresent()) {
+      return withoutExternalId(link);
+    }
+    var _ =
+        ClusterRetry.<Added>saveLink(
+            () -> replica.copy(withoutExternalId(holder), 0),
+            LinkStore.Saved::new,
+            failed -> failed);
+    return link;
+  }
+
+  private static Link withoutExternalId(Link link) {
+    return link.withContent(link.content().withMetadata(link.metadata().withExternalId("")));
   }
 
   /** Maps a link's domains and author to their numbers in the cluster. */

@@ -82,6 +82,7 @@ class RoutePermissionsTest {
       """
       GET /links                                          | read
       GET /links/{shortCode}                              | read      | read-all
+      GET /external-ids/{externalId}                      | read      | read-all
       GET /links/{shortCode}/history                      | read      | read-all
       GET /links/{shortCode}/explain                      | read      | read-all
       GET /links/{shortCode}/qr.svg                       | read      | read-all
@@ -128,6 +129,8 @@ class RoutePermissionsTest {
       POST /links                                         | create
       PATCH /links/{shortCode}                            | write     | write-all
       DELETE /links/{shortCode}                           | write     | write-all
+      PATCH /external-ids/{externalId}                    | write     | write-all
+      DELETE /external-ids/{externalId}                   | write     | write-all
       POST /links/{shortCode}/restore                     | write     | write-all
       POST /links/{shortCode}/history/{version}/restore   | write     | write-all
       POST /links/{shortCode}/broken/dismissal            | write     | write-all
@@ -366,7 +369,7 @@ class RoutePermissionsTest {
     admin.post("domains", "{'name': 'go.example'}");
     String link =
         "{'longUrl': 'https://example.org/', 'shortCode': '%1$s', 'aliases': ['%1$s-alias'],"
-            + " 'tags': ['%1$s'], 'domain': '%2$s', 'owner': 'group:%3$s'}";
+            + " 'externalId': '%1$s', 'tags': ['%1$s'], 'domain': '%2$s', 'owner': 'group:%3$s'}";
     assertThat(admin.post("links", link.formatted("own", "DEFAULT", "sales")).status())
         .isEqualTo(201);
     assertThat(admin.post("links", link.formatted("foreign", "go.example", "legal")).status())
@@ -442,7 +445,7 @@ class RoutePermissionsTest {
     } else if (row.request.isEmpty()) {
       path += "?unknown=1";
     }
-    if (row.route.equals("PATCH /links/{shortCode}")) {
+    if (row.route.matches("PATCH /(links|external-ids)/.*")) {
       return caller.patch(path, "{}").status();
     }
     try (RawClient client = caller.open(method, path)) {
@@ -480,6 +483,7 @@ class RoutePermissionsTest {
     return (row.request.isEmpty() ? row.route.split(" /", 2)[1] : row.request)
         .replaceAll("\\{shortCode}|LINK", target.code)
         .replaceAll("\\{name}|\\{domain}|DOMAIN", target.domain)
+        .replace("{externalId}", target.code.replace("-alias", ""))
         .replace("{tag}", "own")
         .replaceAll("\\{\\w+}", "1")
         .split(" ", 2);

@@ -44,6 +44,7 @@ class ApiLinkFieldsTest {
     edit(LinkField.ARCHIVED, "true");
     edit(LinkField.CONFIRM_VISIT, "true");
     edit(LinkField.EXPIRED_URL, "\"https://example.org/over\"");
+    edit(LinkField.EXTERNAL_ID, "\"cust_42\"");
     assertThat(edit(LinkField.RULES, rules).json().keySet())
         .containsExactlyElementsOf(
             Stream.concat(
@@ -64,7 +65,11 @@ class ApiLinkFieldsTest {
         Object expected = sample instanceof Instant ? sample.toString() : sample;
         assertThat(edit(field, json(expected)).json()).containsEntry(field.label(), expected);
         var cleared = edit(field, "null").json();
-        if (List.of(LinkField.ARCHIVED, LinkField.CONFIRM_VISIT, LinkField.EXPIRED_URL)
+        if (List.of(
+                LinkField.ARCHIVED,
+                LinkField.CONFIRM_VISIT,
+                LinkField.EXPIRED_URL,
+                LinkField.EXTERNAL_ID)
             .contains(field)) {
           assertThat(cleared).doesNotContainKey(field.label());
         } else {

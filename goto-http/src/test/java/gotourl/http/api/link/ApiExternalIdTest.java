@@ -1,0 +1,169 @@
+package gotourl.http.api.link;
+
+import static gotourl.http.fixture.ApiClient.LINKS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.Scope;
+import gotourl.http.fixture.ApiClient;
+import gotourl.http.fixture.ApiClient.Reply;
+import gotourl.http.fixture.TestServer;
+import gotourl.http.fixture.TestServer.Setup;
+import gotourl.support.KnownSecrets;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that an application can name its links by its own IDs. */
+public class ApiExternalIdTest {
+
+  private static final String IDS = "/-/api/v1/external-ids/";
+  private static final String TAKEN = "external-id-taken";
+
+  private final KnownSecrets secrets = new KnownSecrets();
+  private final TestServer server = new TestServer(Setup.USUAL, secrets);
+  private final ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
+
+  public ApiExternalIdTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  /** Returns a request for a link with the ID "c:1" and further fields in single quotes. */
+  private static String link(String fields) {
+    return ("{'longUrl': 'https://example.org/', 'externalId': 'c:1'" + fields + "}")
+        .replace('\'', '"');
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        ", 'shortCode': 'docs'",
+        ", 'aliases': ['manual'], 'tags': ['a'], 'title': 'T'",
+        ", 'codePrefix': 'x-'",
+        ", 'password': 'open sesame'"
+      })
+  void creatingALinkAgainReturnsIt(String fields) throws IOException {
+    Reply first = admin.post(link(fields));
+    Reply again = admin.post(link(fields));
+
+    assertThat(List.of(first.status(), again.status())).containsExactly(201, 200);
+    assertThat(again.json()).isEqualTo(first.json());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        ", 'password': 'another'",
+        ", 'password': 'open sesame', 'title': 'T'",
+        ", 'password': 'open sesame', 'shortCode': 'other'"
+      })
+  void aDifferentLinkIsRefusedEvenInADryRun(String fields) throws IOException {
+    admin.post(link(", 'shortCode': 'docs', 'password': 'open sesame'"));
+
+    Reply refused = admin.post(link(fields));
+
+    assertThat(refused.problem()).isEqualTo(TAKEN);
+    assertThat((String) refused.field("detail")).contains("/docs, which differs");
+    assertThat(
+            admin
+                .send(
+                    "POST", LINKS + "?dryRun=true", link(fields), "Content-Type: application/json")
+                .problem())
+        .isEqualTo(TAKEN);
+  }
+
+  @Test
+  void aCallerWhoCannotSeeTheLinkLearnsOnlyThatTheIdIsTaken() throws IOException {
+    admin.post(link(", 'shortCode': 'hidden'"));
+    ApiClient creator = new ApiClient(server, secrets.of(Scope.CREATE));
+    ApiClient limited =
+        new ApiClient(server, secrets.ofTags(Set.of("a"), Scope.READ, Scope.CREATE, Scope.WRITE));
+
+    for (Reply refused : List.of(creator.post(link("")), limited.post(link(", 'tags': ['a']")))) {
+      assertThat(refused.problem()).isEqualTo(TAKEN);
+      assertThat(refused.json().toString()).doesNotContain("hidden");
+    }
+    assertThat(limited.get(IDS + "c:1").json()).isEqualTo(limited.get(IDS + "c:2").json());
+    assertThat(limited.delete(IDS + "c:1").status()).isEqualTo(404);
+  }
+
+  @Test
+  void aKeyWithoutTheReadScopeCanRepeatItsOwnRequest() throws IOException {
+    ApiClient creator = new ApiClient(server, secrets.of(Scope.CREATE));
+    Reply first = creator.post(link(""));
+
+    assertThat(creator.post(link("")).json()).isEqualTo(first.json());
+  }
+
+  @Test
+  void theFirstRowWithAnIdCreatesItsLink() throws IOException {
+    Reply reply = admin.postRows(String.join("\n", link(""), link(""), link(", 'note': 'N'")));
+
+    assertThat(reply.rows()).extracting(row -> row.get("status")).containsExactly(201L, 200L, 409L);
+    assertThat(reply.rows().get(1)).containsEntry("shortUrl", reply.rows().get(0).get("shortUrl"));
+  }
+
+  @Test
+  void aLinkIsReadUpdatedAndDeletedByItsId() throws IOException {
+    String path = IDS + "order%2F7%20%C3%A9";
+    admin.post(link(", 'shortCode': 'docs'").replace("c:1", "order/7 é"));
+
+    assertThat(admin.patch(path, "{\"shortCode\": \"manual\"}").status()).isEqualTo(200);
+    assertThat(admin.get(path).field("shortCode")).isEqualTo("manual");
+    assertThat(admin.get(LINKS + "/docs").json()).doesNotContainKey("externalId");
+    assertThat(admin.delete(path).status()).isEqualTo(204);
+    assertThat(admin.get(path).field("state")).isEqualTo("binned");
+    assertThat(admin.delete(path + "?purge=true").status()).isEqualTo(204);
+    assertThat(admin.get(path).status()).isEqualTo(404);
+    assertThat(admin.get(LINKS + "/docs").status()).isEqualTo(404);
+  }
+
+  @Test
+  void anEditCannotTakeAnIdOrGiveOneToAnAlias() throws IOException {
+    admin.post(link(""));
+    admin.post(link(", 'shortCode': 'b', 'aliases': ['alias']").replace("c:1", "c:2"));
+
+    for (String path : List.of("/b", "/b?dryRun=true")) {
+      assertThat(admin.patch(LINKS + path, "{\"externalId\": \"c:1\"}").problem()).isEqualTo(TAKEN);
+    }
+    assertThat(admin.patch(LINKS + "/alias", "{\"externalId\": \"c:3\"}").problem())
+        .isEqualTo("moved");
+  }
+
+  @Test
+  void restoringAVersionKeepsTheCurrentId() throws IOException {
+    admin.post("{\"shortCode\": \"docs\", \"longUrl\": \"https://example.org/old\"}");
+    admin.patch(LINKS + "/docs", link(""));
+
+    assertThat(admin.send("POST", LINKS + "/docs/history/1/restore", "").json())
+        .containsEntry("longUrl", "https://example.org/old")
+        .containsEntry("externalId", "c:1");
+  }
+
+  @Test
+  void anIdIsNeitherAShortCodeNorShownToVisitors() throws IOException {
+    admin.post(link(", 'shortCode': 'docs'").replace("c:1", "cust42"));
+
+    assertThat(admin.get(LINKS + "/cust42").status()).isEqualTo(404);
+    assertThat(server.get("/cust42").status()).isEqualTo(404);
+    assertThat(server.get("/docs+", "Accept: text/html").body())
+        .contains("example.org")
+        .doesNotContain("cust42");
+  }
+
+  @Test
+  void valuesThatWouldNameOtherLinksAreRefused() throws IOException {
+    assertThat(admin.post(link("").replace("c:1", "c:1 ")).errors())
+        .containsExactly("externalId: must not begin or end with white space");
+    assertThat(admin.get(LINKS + "?externalIdPrefix=").errors())
+        .containsExactly("externalIdPrefix: must not be empty");
+  }
+}
