@@ -73,7 +73,7 @@ class OpenApiTest {
       "crawlable": true, "ogTitle": "D", "ogDescription": "E", "ogImage": "https://example.org/f.png",
       "password": "x", "aliases": [], "extraPath": "append", "template": "https://example.org/{1}",
       "owner": "group:Marketing", "private": false, "archived": true,
-      "confirmVisit": true, "expiredUrl": "https://example.org/over",
+      "confirmVisit": true, "expiredUrl": "https://example.org/over", "externalId": "cust_42",
       "rules": [{"longUrl": "https://example.org/", "conditions": [{"type": "query", "name": "a", "value": "b"}]}]}
       """;
 

@@ -15,6 +15,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.LinkKey;
 import gotourl.link.rule.RulesReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -99,12 +100,17 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
   }
 
   /**
-   * Each field has its own limit, but a journal frame has no room for these two at their largest.
+   * Each field has its own limit, but a journal frame has no room for these three at their largest.
    */
   private static boolean isTooLarge(LinkContent content) {
     LinkSettings settings = content.settings();
-    return settings.expiredUrl().isPresent()
-        && !RulesReader.hasRoomFor(settings.rules(), settings.expiredUrl().get());
+    if (settings.rules().isEmpty()) {
+      return false;
+    }
+    int others =
+        settings.expiredUrl().orElse("").length()
+            + content.metadata().externalId().getBytes(StandardCharsets.UTF_8).length;
+    return others > 0 && !RulesReader.hasRoomFor(settings.rules(), others);
   }
 
   /** Works like {@link #replace}, but adds and deletes aliases to match the content. */

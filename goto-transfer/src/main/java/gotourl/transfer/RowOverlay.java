@@ -109,6 +109,7 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
               || (!row.sourceKey().equals(link.key())
                   && !cells.has(LinkField.MOVED_TO)
                   && cells.shows(field, ""));
+      case EXTERNAL_ID -> showsValue || cells.rewrites(field, link.metadata().externalId());
       default -> showsValue;
     };
   }

@@ -43,10 +43,8 @@ class ExternalIdImportTest {
   void aRowWhoseIdIsTakenIsImportedWithoutIt() throws Exception {
     String file = "code,url,externalId\na,http://a/,x\nb,http://b/,x\n";
 
-    assertThat(server.load(KEEP, file))
-        .containsExactly("new []", "new []", "warning ignored-value [x]");
-    assertThat(server.load(REPLACE, file))
-        .containsExactly("same []", "same []", "warning ignored-value [x]");
+    assertThat(server.load(KEEP, file)).containsExactly("new", "new", "ignored-value [x]");
+    assertThat(server.load(REPLACE, file)).containsExactly("same", "same", "ignored-value [x]");
     assertThat(List.of(id("a"), id("b"))).containsExactly("x", "");
   }
 

@@ -104,9 +104,9 @@ public final class RulesReader {
     return faults.isEmpty() ? new Valid(new Rules(rules)) : new Invalid(List.copyOf(faults));
   }
 
-  /** Returns whether valid rules leave room for another target. */
-  public static boolean hasRoomFor(Rules rules, String target) {
-    return storedBytes(rules.rules(), rules.texts()) + target.length() <= MAX_STORED_BYTES;
+  /** Returns whether valid rules leave room for other texts of this size. */
+  public static boolean hasRoomFor(Rules rules, int bytes) {
+    return storedBytes(rules.rules(), rules.texts()) + bytes <= MAX_STORED_BYTES;
   }
 
   /** Returns an upper bound for the size of the rules' texts. Targets are stored in ASCII. */

@@ -45,7 +45,7 @@ final class CheckpointLoad {
     this.allSegmentsExist = allSegmentsExist;
     this.shards =
         file.map().blocks().stream()
-            .filter(block -> block.shard() >= 0 && block.shard() < LinkKeyIndex.SHARDS)
+            .filter(block -> block.shard() >= 0 && block.shard() < CheckpointMap.Block.EXTERNAL_IDS)
             .toList();
   }
 

@@ -8,7 +8,6 @@ import gotourl.link.IdempotencyKey;
 import gotourl.link.LinkStore;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.SipHash;
-import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -83,7 +82,7 @@ record CheckpointMap(
     static final int DELETED_ROWS = -3;
 
     /** The first shard of the {@link ExternalIdIndex}, whose other shards follow. */
-    static final int EXTERNAL_IDS = LinkKeyIndex.SHARDS;
+    static final int EXTERNAL_IDS = 1 << 16;
   }
 
   /** Returns the part of the journal that need not be replayed. */

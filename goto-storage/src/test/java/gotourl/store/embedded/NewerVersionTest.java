@@ -248,7 +248,7 @@ class NewerVersionTest {
         .containsExactly(0, 1, 2, 3);
     assertThat(understood(32, 64, tag -> LinkFrameCodec.read(new byte[] {(byte) tag, 0}, 0, 2)))
         .as("fields that must be understood")
-        .isEmpty();
+        .containsExactly(41);
   }
 
   private static List<Integer> understood(int from, int to, IntConsumer reading) {

@@ -112,6 +112,7 @@ class RecordCodecTest {
     LinkMetadata metadata =
         new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE)
             .withAliases(codes)
+            .withExternalId("x")
             .withOwner(Owner.ofGroup("😀".repeat(Owner.MAX_GROUP_LENGTH)));
     LinkContent draft = new LinkContent(target, settings, metadata, Integer.MAX_VALUE);
     Lineage lineage =

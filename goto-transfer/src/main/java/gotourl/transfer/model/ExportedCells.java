@@ -88,6 +88,12 @@ public record ExportedCells(
     return lostMillis > -1_000 && lostMillis < (shown.getEpochSecond() % 60 == 0 ? 60_000 : 1_000);
   }
 
+  /** Returns whether the field's cell can be what a spreadsheet makes of this text. */
+  public boolean rewrites(LinkField field, String text) {
+    String cell = cell(field);
+    return cell != null && isRewritten(text, cell.strip());
+  }
+
   /** Returns the link's aliases that the row's cell of aliases omits. */
   public List<String> omitted(List<String> aliases) {
     String cell = cell(LinkField.ALIASES);

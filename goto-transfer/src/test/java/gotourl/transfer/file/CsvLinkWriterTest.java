@@ -88,10 +88,10 @@ class CsvLinkWriterTest {
             "\uFEFFshortCode,shortUrl,longUrl,domain,title,note,tags,enabled,validSince,validUntil,"
                 + "forwardQuery,redirectStatus,cacheSeconds,crawlable,maxVisits,rules,hasPassword,version,"
                 + "createdAt,changedAt,state,visitsCounted,importedVisits,movedTo,formerCodes,"
-                + "ogTitle,ogDescription,ogImage,extraPath,template,aliases,owner,private,clicks,archived,confirmVisit,expiredUrl\r\n"
+                + "ogTitle,ogDescription,ogImage,extraPath,template,aliases,owner,private,clicks,archived,confirmVisit,expiredUrl,externalId\r\n"
                 + "abc,http://other.example/abc,https://example.com/,other.example,\"A, title\",,"
                 + "\"2024,news\",true,,2030-01-01T00:00:00.000Z,false,301,0,false,5,,false,2,"
-                + "2024-02-01T12:00:00.123Z,2024-06-01T00:00:00.000Z,active,3,7,,,,,,none,,,,false,12,false,false,\r\n");
+                + "2024-02-01T12:00:00.123Z,2024-06-01T00:00:00.000Z,active,3,7,,,,,,none,,,,false,12,false,false,,\r\n");
   }
 
   /** The dashboard's csv.test.js reads the same cases. */
@@ -216,7 +216,7 @@ class CsvLinkWriterTest {
     String file =
         export(link(LinkStore.VISITS_UNKNOWN, key(MAIN, "a"), settings, LinkMetadata.EMPTY));
 
-    assertThat(file).contains(",used-up,,0,,,,,,none,,,,false,12,false,false,\r\n");
+    assertThat(file).contains(",used-up,,0,,,,,,none,,,,false,12,false,false,,\r\n");
     assertThat(RowText.of(read(file)).getFirst()).contains("max=5", "charged=5");
   }
 

@@ -144,7 +144,7 @@ class ImportRestrictionsTest {
     edit(PLANS, "'private': true");
     String edited =
         download("export?form=csv")
-            .replace(",true,0,false,false,\r\n", ",false,0,false,false,\r\n");
+            .replace(",true,0,false,false,,\r\n", ",false,0,false,false,,\r\n");
 
     assertThat(importWarnings(edited, REPLACE)).containsExactly("more-public [plans, private]");
     assertThat(server.get("/plans").status()).isEqualTo(302);
