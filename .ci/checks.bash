@@ -27,7 +27,7 @@ reader_tests() {
 
 install_npm_packages() {
   cd dashboard || exit
-  npm ci --silent
+  npm ci --loglevel=error
 }
 
 lint_dashboard() {

@@ -49,7 +49,7 @@ jobs:
     timeout-minutes: 45
     # .ci/run installs Debian packages as root. It also mounts file systems and creates namespaces.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v7

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { ROOT } from './support/cluster.js';
 import { CLIENT, PASSWORD, signOnTests, USERS } from './support/single-sign-on.js';
 
-const VERSION = '26.7.3';
+const VERSION = '26.8.4';
 const HOME = join(ROOT, `target/keycloak/keycloak-${VERSION}`);
 
 const realm = (/** @type {import('./support/single-sign-on.js').ClientUris} */ uris) => ({
