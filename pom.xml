@@ -39,14 +39,14 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <icu4j.version>79.1</icu4j.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <fastcsv.version>4.1.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <tomlj.version>2.2.0</tomlj.version>
-    <swagger-ui.version>5.35.1</swagger-ui.version>
-    <lit-html.version>3.3.1</lit-html.version>
-    <record-builder.version>47</record-builder.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
+    <lit-html.version>3.3.2</lit-html.version>
+    <record-builder.version>53</record-builder.version>
     <uplot.version>1.6.30</uplot.version>
     <prometheus.version>1.10.0</prometheus.version>
     <maxmind.version>4.2.0</maxmind.version>
@@ -55,18 +55,18 @@
     <slf4j.version>2.0.20</slf4j.version>
     <cassandra-driver.version>4.19.3</cassandra-driver.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <httpclient.version>5.6.5</httpclient.version>
+    <httpclient.version>5.7</httpclient.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <nimbus-oidc.version>11.39</nimbus-oidc.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <jagged.version>1.0.0</jagged.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <zxing.version>3.5.4</zxing.version>
+    <archunit.version>1.5.1</archunit.version>
+    <zxing.version>3.6.0</zxing.version>
 
     <root.directory>${maven.multiModuleProjectDirectory}</root.directory>
     <!-- All modules build into this directory. The launch script and the linter use directories of their own. -->
@@ -173,33 +173,33 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- Only target/goto.jar is shipped. -->
             <archive>
@@ -222,6 +222,26 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Goto requires Maven 3.10 or later, but this is ${maven.version}. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
@@ -239,7 +259,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <!-- Omits local variable names, which would take up a tenth of the class files. -->
@@ -259,7 +279,7 @@
         <!-- ./mvnw spotless:apply formats the sources. It runs inside Maven's own JVM, which must be 21 or later. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -276,7 +296,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@{tests.agent} -Xmx1g -XX:+UseSerialGC ${tests.jit} ${tests.access} -Dio.netty.leakDetection.level=${tests.leaks} ${tests.options}</argLine>
           <environmentVariables>
@@ -319,7 +339,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.2.0</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <goals>
@@ -342,6 +362,7 @@
         <jdk>[25,26)</jdk>
       </activation>
       <properties>
+        <plexus-compiler.version>2.17.1</plexus-compiler.version>
         <tests.compiler>eclipse</tests.compiler>
         <maven.compiler.showWarnings>false</maven.compiler.showWarnings>
       </properties>
@@ -350,15 +371,21 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <dependencies>
+              <!-- The Eclipse adapter needs the API of its own version. -->
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-api</artifactId>
+                <version>${plexus-compiler.version}</version>
+              </dependency>
               <dependency>
                 <groupId>org.codehaus.plexus</groupId>
                 <artifactId>plexus-compiler-eclipse</artifactId>
-                <version>2.15.0</version>
+                <version>${plexus-compiler.version}</version>
               </dependency>
               <dependency>
                 <groupId>org.eclipse.jdt</groupId>
                 <artifactId>ecj</artifactId>
-                <version>3.44.0</version>
+                <version>3.47.0</version>
               </dependency>
             </dependencies>
           </plugin>

@@ -54,27 +54,27 @@
         <dependency>
           <groupId>org.rocksdb</groupId>
           <artifactId>rocksdbjni</artifactId>
-          <version>11.8.1</version>
+          <version>11.14.0</version>
         </dependency>
         <dependency>
           <groupId>org.xerial</groupId>
           <artifactId>sqlite-jdbc</artifactId>
-          <version>3.54.1.0</version>
+          <version>3.55.0.0</version>
         </dependency>
         <dependency>
           <groupId>com.h2database</groupId>
           <artifactId>h2-mvstore</artifactId>
-          <version>2.4.240</version>
+          <version>2.6.260</version>
         </dependency>
         <dependency>
           <groupId>org.lmdbjava</groupId>
           <artifactId>lmdbjava</artifactId>
-          <version>0.9.3</version>
+          <version>0.10.0</version>
         </dependency>
         <dependency>
           <groupId>org.duckdb</groupId>
           <artifactId>duckdb_jdbc</artifactId>
-          <version>2.0.0.1</version>
+          <version>2.0.1.0</version>
         </dependency>
       </dependencies>
       <build>

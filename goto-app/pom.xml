@@ -190,12 +190,27 @@
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
+                    <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                     <!-- Drops Cassandra's protocol documents. -->
                     <exclude>*_protocol_v*.spec</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- The jar for x86-64 has the same licenses. -->
+                  <artifact>io.netty:netty-tcnative-boringssl-static:jar:linux-aarch_64</artifact>
+                  <excludes>
+                    <exclude>META-INF/license/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- Jackson core has the same licenses. -->
+                  <artifact>software.amazon.awssdk:third-party-jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/FastDoubleParser-*LICENSE</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -469,7 +484,7 @@
         <dependency>
           <groupId>org.duckdb</groupId>
           <artifactId>duckdb_jdbc</artifactId>
-          <version>2.0.0.1</version>
+          <version>2.0.1.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -482,7 +497,7 @@
         <dependency>
           <groupId>org.apache.hadoop</groupId>
           <artifactId>hadoop-client-api</artifactId>
-          <version>3.4.1</version>
+          <version>3.5.0</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -522,7 +537,7 @@
         <dependency>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-command-line</artifactId>
-          <version>1.30.2</version>
+          <version>1.31.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>

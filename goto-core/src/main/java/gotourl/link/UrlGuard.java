@@ -107,7 +107,7 @@ public final class UrlGuard {
           .severalPlaces()
           .ifPresent(text -> all.add(new Warning("several-places", text)));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /**

@@ -56,6 +56,7 @@ final class ConnectionPool implements AutoCloseable {
             PoolConcurrencyPolicy.STRICT,
             PoolReusePolicy.LIFO,
             TimeValue.NEG_ONE_MILLISECOND,
+            /* connPoolListener= */ null,
             _ -> new OutboundConnection(peer));
     pool.setMaxTotal(MAX_CONNECTIONS);
     pool.setDefaultMaxPerRoute(MAX_CONNECTIONS);

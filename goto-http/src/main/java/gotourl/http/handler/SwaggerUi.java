@@ -17,7 +17,7 @@ final class SwaggerUi {
   static final String PATH = "-/api/";
 
   /** The path of the files in the Swagger UI jar. The version must match pom.xml. */
-  private static final String SWAGGER_UI = "/META-INF/resources/webjars/swagger-ui/5.35.1/";
+  private static final String SWAGGER_UI = "/META-INF/resources/webjars/swagger-ui/5.36.0/";
 
   /**
    * The Content Security Policy of the other pages, extended to allow requests to this server and

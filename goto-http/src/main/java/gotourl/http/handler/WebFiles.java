@@ -32,7 +32,7 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
   private static final String LIBRARIES = "lib/";
 
   private static final String WEBJARS = "/META-INF/resources/webjars/";
-  private static final String LIT = WEBJARS + "lit-html/3.3.1/";
+  private static final String LIT = WEBJARS + "lit-html/3.3.2/";
   private static final String UPLOT = WEBJARS + "uplot/1.6.30/dist/";
 
   /** The style sheets that index.html loads. */
