@@ -98,7 +98,7 @@ record DirectoryStorage(Path root) implements ObjectStorage {
     } catch (NoSuchFileException nothingWritten) {
       return Map.of();
     }
-    return sizes;
+    return Map.copyOf(sizes);
   }
 
   @Override

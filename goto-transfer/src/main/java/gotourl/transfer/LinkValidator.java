@@ -445,7 +445,7 @@ final class LinkValidator {
         throw refused(link, "a previous code in another domain is too long");
       }
     }
-    return codes;
+    return List.copyOf(codes);
   }
 
   /**

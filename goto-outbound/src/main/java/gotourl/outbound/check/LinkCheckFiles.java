@@ -170,7 +170,7 @@ public final class LinkCheckFiles implements LinkCheckStore {
     if (parsed.size() < lines.size()) {
       LOG.log(Level.WARNING, file + " is damaged, so some links will be checked again");
     }
-    return parsed;
+    return List.copyOf(parsed);
   }
 
   private void write(String name, String text) {

@@ -35,6 +35,7 @@ import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -249,7 +250,7 @@ final class OidcClient {
 
   private static Map<String, Object> errorOf(HTTPResponse response) {
     try {
-      return response.getBodyAsJSONObject();
+      return Collections.unmodifiableMap(response.getBodyAsJSONObject());
     } catch (ParseException notJson) {
       return Map.of();
     }

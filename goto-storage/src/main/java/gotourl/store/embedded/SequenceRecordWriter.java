@@ -129,7 +129,7 @@ final class SequenceRecordWriter {
       changes.add(claim(batch, sequence, next));
     }
     changes.add(LinkChange.Forked.FORKED);
-    return changes;
+    return List.copyOf(changes);
   }
 
   LinkChange claim(Batch batch, int sequence, long next) {

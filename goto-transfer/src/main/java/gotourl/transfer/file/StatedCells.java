@@ -9,6 +9,7 @@ import gotourl.transfer.model.StatedFields;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -111,7 +112,7 @@ final class StatedCells {
         return Map.of();
       }
     }
-    return indexes;
+    return Collections.unmodifiableMap(indexes);
   }
 
   /** Returns the row's cells in those columns. Other cells may have added to its target. */

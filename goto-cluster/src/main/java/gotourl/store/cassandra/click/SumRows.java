@@ -238,7 +238,7 @@ final class SumRows {
             all.stream().gather(Gatherers.windowFixed(MONTHS_PER_QUERY)).toList(),
             some -> readMonths.bind(group, some),
             (_, rows) -> rows.forEach(row -> found.add(row.getInt("month"))));
-    return found;
+    return List.copyOf(found);
   }
 
   /** Lazily reads the whole table, which involves every node. */
