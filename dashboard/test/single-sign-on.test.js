@@ -33,6 +33,8 @@ function claimsOf(/** @type {string} */ sub) {
 
 await signOnTests('', async (port, uris) => {
   const provider = new Provider(`http://127.0.0.1:${port}`, {
+    // By default, the library refuses to send a back-channel logout to a loopback address.
+    fetch: (url, options) => fetch(url, Object.assign({}, options, { dispatcher: undefined })),
     clients: [
       {
         client_id: CLIENT.id,

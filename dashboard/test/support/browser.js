@@ -155,7 +155,13 @@ async function preparePage(/** @type {Page} */ page) {
  * @param {string} [message]
  */
 export async function eventually(read, expected, message) {
-  assert.deepEqual(await poll(read, (value) => isDeepStrictEqual(value, expected)), expected, message);
+  const actual = await poll(read, (value) => isDeepStrictEqual(value, expected));
+  // Node rejects an undefined message.
+  if (message === undefined) {
+    assert.deepEqual(actual, expected);
+  } else {
+    assert.deepEqual(actual, expected, message);
+  }
 }
 
 /** Waits until a text matches. */
