@@ -1,5 +1,6 @@
 package gotourl.cli;
 
+import static gotourl.support.ExternalIdContract.withId;
 import static gotourl.support.Keys.key;
 import static gotourl.support.SampleDomains.changeFallbacks;
 import static gotourl.support.Shortening.shortenUrl;
@@ -18,6 +19,7 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -254,6 +256,27 @@ class ClusterMigrationTest {
     Done up = migrate();
     assertThat(up.out()).contains("0 skipped");
     assertThat(export("goto", "-store", address())).isEqualTo(export("goto", "-file", path("d")));
+  }
+
+  @Test
+  void externalIdsThatTwoLinksHaveSwappedArriveWithTheSecondImport() throws Exception {
+    try (EmbeddedStore store = directory("d")) {
+      saved(store.add(key("a"), withId("x")));
+      saved(store.add(key("b"), withId("y")));
+    }
+    migrate();
+    try (EmbeddedStore store = directory("d")) {
+      saved(store.replace(key("a"), 1, withId("")));
+      saved(store.replace(key("b"), 1, withId("x")));
+      saved(store.replace(key("a"), 2, withId("y")));
+    }
+
+    assertThat(migrate().out()).contains("0 skipped");
+
+    try (CassandraStore shared = shared()) {
+      assertThat(done(shared.find(new ExternalId(0, "x"))).map(Link::key)).contains(key("b"));
+      assertThat(done(shared.find(new ExternalId(0, "y"))).map(Link::key)).contains(key("a"));
+    }
   }
 
   /** Makes one change of each kind, including reusing a code for another link. */

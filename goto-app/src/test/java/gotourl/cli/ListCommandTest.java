@@ -35,6 +35,20 @@ class ListCommandTest {
   }
 
   @Test
+  void commandsFindALinkByItsExternalId(@TempDir Path directory) throws Exception {
+    try (CliTestServer server = new CliTestServer(directory)) {
+      server.run("add", "https://example.org/", "-code=a", "-external-id=cust_42:a/b");
+      server.run("add", "https://example.org/", "-code=b", "-external-id=cust_421");
+
+      assertThat(server.run("list", "-external-id-prefix=cust_42").line()).startsWith("a  ");
+
+      server.run("edit", "id:cust_42:a/b", "-code=c");
+      server.run("rm", "id:cust_421");
+      assertThat(server.run("list").line()).startsWith("c  ");
+    }
+  }
+
+  @Test
   void onlyATableOnATerminalHasADefaultLimit(@TempDir Path directory) throws Exception {
     Path file =
         Files.write(

@@ -116,7 +116,7 @@ class OpenApiTest {
     String docs = LINKS + "/docs";
     all.post("{\"longUrl\":\"https://example.org/\"," + TERMS);
     all.post("{\"longUrl\":\"https://example.org/\",\"shortCode\":\"terms\"}");
-    all.patch(LINKS + "/terms", "{" + TERMS);
+    all.patch(LINKS + "/terms", "{" + TERMS.replace("cust_42", "cust_43"));
     all.patch(LINKS + "/terms", "{\"shortCode\":\"terms\",\"redirectOldCode\":true}");
     all.send(
         "POST",
@@ -191,6 +191,7 @@ class OpenApiTest {
     all.postRows(BODY + "\n{\"x\":1}");
     useChanges(all, reader, stranger, new ApiClient(server, secrets.of(Scope.CREATE), file));
     useDomains(all, reader, stranger);
+    useExternalIds(all, reader, writer, stranger);
     all.send("POST", LINKS + "?reuse=true", BODY, "Content-Type: application/json");
     String once = all.post(BODY, "Idempotency-Key: once").header("Location");
     all.delete(once + "?release=true");
@@ -257,6 +258,39 @@ class OpenApiTest {
     all.delete(docs + "?release=true");
     all.delete(LINKS + "/terms?purge=true");
     assertThat(file.unseen()).isEmpty();
+  }
+
+  private void useExternalIds(ApiClient all, ApiClient reader, ApiClient writer, ApiClient stranger)
+      throws IOException {
+    String path = "/-/api/v1/external-ids/own";
+    all.post("{\"longUrl\":\"https://example.org/\",\"externalId\":\"own\"}");
+    all.get(LINKS + "?externalIdPrefix=own");
+    for (ApiClient client : List.of(all, reader, writer, stranger)) {
+      client.get(path);
+      client.patch(path, BODY);
+      for (String method : List.of("GET", "PATCH", "DELETE")) {
+        client.send(method, path + "?x=1", "");
+        client.send(method, path + "-unknown", "");
+      }
+    }
+    all.get(path, "If-None-Match: *");
+    all.get(path, "If-Match: \"9\"");
+    all.patch(path, BODY, "If-Match: \"9\"");
+    all.delete(path, "If-Match: \"9\"");
+    all.patch(path, "{\"externalId\":\"cust_42\"}");
+    all.patch(path, "{\"longUrl\":\"javascript:\"}");
+    all.patch(path + "?dryRun=true", "{\"shortCode\":\"TERMS\"}");
+    all.patch(path, "{\"x\":1}");
+    all.send("PATCH", path, BODY, "Content-Type: text/plain");
+    all.send("PATCH", path, " ".repeat(70_000));
+    for (String method : List.of("GET", "PATCH", "DELETE")) {
+      all.send(method, path, BODY, "Expect: x");
+    }
+    server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(1)));
+    all.patch(path, "{\"title\":\"A\"}");
+    all.delete(path);
+    server.store().refuseWith(null);
+    all.delete(path);
   }
 
   private void useDocuments(ApiClient all, ApiClient reader, ApiClient stranger)

@@ -25,6 +25,7 @@ import gotourl.store.cassandra.session.StatementLog;
 import gotourl.store.cassandra.session.TestSessions;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.Eventually;
+import gotourl.support.ExternalIdContract;
 import gotourl.support.Listings;
 import gotourl.support.TagCounts;
 import java.time.Duration;
@@ -138,6 +139,20 @@ class DataUpgradeTest {
             .containsExactly(links.stream().filter(filter.and(WITH_TAG)::passes).count());
       }
     }
+  }
+
+  @Test
+  void externalIdsAreRefusedWhileAnEarlierServerMayRun() throws Exception {
+    unmark("keeps_examples");
+    LinkContent content = ExternalIdContract.withId("x");
+
+    assertThat(join(store.add(key("a"), content)))
+        .isInstanceOfSatisfying(
+            LinkStore.Unsaved.class,
+            refusal -> assertThat(refusal.cause()).isEqualTo(LinkStore.Unsaved.Cause.UPGRADING));
+
+    upgrade();
+    assertThat(join(store.add(key("a"), content))).isInstanceOf(Saved.class);
   }
 
   @Test
