@@ -44,6 +44,7 @@ public final class Main {
           new StatsCommand(),
           new EditCommand(),
           new ReplaceCommand(),
+          new ApplyCommand(),
           new RemoveCommand(),
           new HistoryCommand(),
           new RestoreCommand(),

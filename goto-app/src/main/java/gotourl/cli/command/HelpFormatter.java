@@ -20,7 +20,7 @@ final class HelpFormatter {
       List.of(
           Map.entry(
               "Links",
-              "add get list stats reset-clicks edit replace dismiss rm history restore qr tags utm shares login logout"),
+              "add get list stats reset-clicks edit replace apply dismiss rm history restore qr tags utm shares login logout"),
           Map.entry("Server", "serve signin users secrets domains webhooks audit jobs cluster"),
           Map.entry("Data", "import compare export backup verify purge dump"),
           Map.entry("Other", "completion"));
@@ -42,8 +42,7 @@ final class HelpFormatter {
   static String program(List<Command> commands) {
     HelpFormatter help = new HelpFormatter();
     help.lines.add("Usage: goto [COMMAND] [OPTION...]");
-    help.lines.add("Goto is a link shortener. Without a command, it runs the server. Example:");
-    help.lines.add("  goto add https://example.org/a/long/path -code docs");
+    help.lines.add("Goto is a link shortener. Example: goto add https://example.org/ -code docs");
     for (Map.Entry<String, String> section : SECTIONS) {
       help.heading(section.getKey());
       for (String name : section.getValue().split(" ", -1)) {

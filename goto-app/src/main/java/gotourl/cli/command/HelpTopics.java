@@ -9,6 +9,7 @@ final class HelpTopics {
   private static final List<String> EXAMPLES =
       List.of(
           "add https://example.org/a/long/path -code docs",
+          "apply links.yaml -tag git -dry-run",
           "audit -since 7d",
           "backup /mnt/backup/goto",
           "cluster init -store cassandra://db1,db2,db3/goto",

@@ -1,0 +1,134 @@
+package gotourl.cli.apply;
+
+import static gotourl.cli.apply.PlannedChange.only;
+import static gotourl.link.field.LinkField.HAS_PASSWORD;
+import static gotourl.link.field.LinkField.PASSWORD;
+import static gotourl.link.field.LinkField.SHORT_CODE;
+
+import gotourl.cli.apply.PlannedChange.Create;
+import gotourl.cli.apply.PlannedChange.Release;
+import gotourl.cli.apply.PlannedChange.Trash;
+import gotourl.cli.apply.PlannedChange.Update;
+import gotourl.cli.apply.TaggedLinks.Stored;
+import gotourl.cli.client.ApiClient;
+import gotourl.console.CommandException;
+import gotourl.link.TagName;
+import gotourl.link.field.LinkField;
+import gotourl.text.Plural;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The changes that make the links with a tag equal to a file. The server has validated them. */
+public final class ApplyPlan {
+  /** A change as it is printed. */
+  public record Item(
+      String action, String link, Map<String, @Nullable Object> code, List<Value> values) {}
+
+  /** The old and new JSON values of a field, with passwords hidden. */
+  public record Value(String field, @Nullable Object before, @Nullable Object after) {}
+
+  private static final String HIDDEN = "(hidden)";
+
+  private final PlanRequests requests;
+  private final boolean isFileEmpty;
+
+  private ApplyPlan(PlanRequests requests, boolean isFileEmpty) {
+    this.requests = requests;
+    this.isFileEmpty = isFileEmpty;
+  }
+
+  /** Returns the names of the fields that a file can have. */
+  public static List<String> fieldNames() {
+    return LinkListFile.FIELDS.stream().map(LinkField::label).toList();
+  }
+
+  /** Compares the file with the server, and changes nothing. Throws if the file has any error. */
+  public static ApplyPlan of(ApiClient api, Path file, TagName tag, Consumer<String> warnings)
+      throws CommandException {
+    LineErrors errors = new LineErrors();
+    List<LinkListFile.Entry> entries = LinkListFile.read(file, errors);
+    TaggedLinks server = TaggedLinks.read(api, tag);
+    PlanRequests requests =
+        new PlanRequests(api, server, ApplyPlanner.plan(entries, server, errors, warnings));
+    requests.validate(errors, warnings);
+    errors.throwIfAny("nothing was changed");
+    return new ApplyPlan(requests, entries.isEmpty());
+  }
+
+  /** Returns why the plan looks like an accident, such as a truncated or wrong file. */
+  public Optional<String> massRemoval() {
+    long links = requests.server().all().stream().filter(link -> !link.isInTrash()).count();
+    int removed = only(Trash.class, requests.changes()).size();
+    if (isFileEmpty) {
+      return Optional.of("the file has no links");
+    }
+    return 2L * removed > links
+        ? Optional.of(
+            "the file would move %d of %s to the trash"
+                .formatted(removed, Plural.of(links, "link")))
+        : Optional.empty();
+  }
+
+  public void save() throws CommandException {
+    requests.save();
+  }
+
+  public List<Item> items() {
+    return requests.changes().stream().flatMap(ApplyPlan::items).toList();
+  }
+
+  private static Stream<Item> items(PlannedChange change) {
+    return switch (change) {
+      case Create(WantedLink wanted, var fields) ->
+          Stream.of(item("create", wanted.code(), values(null, fields)));
+      case Release(FullCode code, Stored link) ->
+          Stream.of(
+              item("release", code, List.of(new Value("movedTo", link.code().toString(), null))));
+      case Trash(Stored link) -> Stream.of(item("trash", link.code(), List.of()));
+      case Update update -> {
+        Stored link = update.link();
+        Map<LinkField, @Nullable Object> fields = new LinkedHashMap<>();
+        if (update.renames()) {
+          fields.put(SHORT_CODE, update.wanted().code().code());
+        }
+        fields.putAll(update.fields());
+        yield Stream.concat(
+            Stream.of(
+                    item(
+                        link.isInTrash() ? "restore" : "update", link.code(), values(link, fields)))
+                .filter(_ -> link.isInTrash() || !fields.isEmpty()),
+            update.enabled().stream().map(alias -> item("restore", alias.code(), List.of())));
+      }
+    };
+  }
+
+  private static Item item(String action, FullCode code, List<Value> values) {
+    return new Item(action, code.toString(), code.row(), values);
+  }
+
+  private static List<Value> values(
+      @Nullable Stored link, Map<LinkField, @Nullable Object> fields) {
+    List<Value> values = new ArrayList<>();
+    fields.forEach((field, value) -> {
+      if (field == PASSWORD) {
+        boolean hadOne = link != null && Boolean.TRUE.equals(link.get(HAS_PASSWORD));
+        values.add(new Value(field.label(), hadOne ? HIDDEN : null, value == null ? null : HIDDEN));
+      } else {
+        Object before = link == null ? null : orDefault(field, link.get(field));
+        values.add(new Value(field.label(), before, orDefault(field, value)));
+      }
+    });
+    return values;
+  }
+
+  private static @Nullable Object orDefault(LinkField field, @Nullable Object value) {
+    return value == null ? field.defaultValue() : value;
+  }
+}
