@@ -83,3 +83,22 @@ browserTest('a new private domain hides referrers and short links', async ({ pag
   const domain = await server.call('GET', 'domains/go.example');
   assert.deepEqual([domain.noReferrer, domain.noIndex], [true, true]);
 });
+
+browserTest('a domain trashes expired links after its own period, or never', async ({ page, server }) => {
+  const dialog = page.getByRole('dialog');
+  for (const [label, days] of /** @type {const} */ ([
+    ['After a number of days', 7],
+    ['Never', 0],
+    ['Server default', null],
+  ])) {
+    await page.goto('/-/#/settings?part=domains&domain=DEFAULT');
+    await dialog.getByLabel('Move expired links to the trash').selectOption({ label });
+    if (days) {
+      await dialog.getByLabel('Days until expired links are trashed').fill(String(days));
+    }
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await dialog.waitFor({ state: 'hidden' });
+
+    assert.equal((await server.call('GET', 'domains/DEFAULT')).expiredDays, days);
+  }
+});

@@ -3,7 +3,7 @@
 /** Ignores what a form alters without the user's input: empty values, white space, line endings and list order. */
 function comparable(/** @type {unknown} */ value) {
   const text = typeof value === 'string' ? value.trim().replace(/\r\n?/g, '\n') : value;
-  return JSON.stringify(Array.isArray(text) ? text.toSorted() : text || null);
+  return JSON.stringify(Array.isArray(text) ? text.toSorted() : text === 0 ? 0 : text || null);
 }
 
 /**

@@ -32,7 +32,7 @@ const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 const FILES = ['brandLogo', 'appleAppSiteAssociation', 'assetLinks'];
 
 /** The settings of a domain have the labels of its form. */
-const LABELS = { ...t.settings.domainForm, extraPaths: '', ...t.audit.fields };
+const LABELS = { ...t.settings.domainForm, extraPaths: '', cleanups: '', ...t.audit.fields };
 
 let filters = new URLSearchParams();
 
@@ -221,12 +221,13 @@ function valueText(/** @type {string} */ field, /** @type {unknown} */ value) {
     scopes: t.settings.scopes,
     domains: { DEFAULT: domainName('DEFAULT') },
     defaultExtraPath: t.settings.domainForm.extraPaths,
+    expiredDays: { 0: t.settings.domainForm.cleanups.never },
     format: t.webhooks.formats,
     mode: Object.fromEntries(Object.entries(t.replace.modes).map(([mode, { name }]) => [mode, name])),
     browser: products,
     system: products,
   };
-  return textOf(labels[field] ?? {}, value) ?? display(value);
+  return textOf(labels[field] ?? {}, String(value)) ?? display(value);
 }
 
 function difference(/** @type {Change} */ { field, from, to }, /** @type {boolean} */ isSetting) {

@@ -1,6 +1,6 @@
 // The forms that add and edit a domain.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
 import { allDomains, DEFAULT_DOMAIN, defaultHost, findDomain, hostName, isPrivateDomain } from '../api/domains.js';
 import { t } from '../texts.js';
@@ -99,6 +99,24 @@ export async function changeDomain(domain, { title, fields, read }) {
   }
 }
 
+/** Renders the choice of when expired links are trashed, and the number of days if it needs one. */
+function expiredLinksField(/** @type {Form} */ form, /** @type {Domain} */ { expiredDays }) {
+  const saved = expiredDays ? 'days' : expiredDays === 0 ? 'never' : 'server';
+  const hasDays = (form.data.get('cleanup') ?? saved) === 'days';
+  return html`<div class="field">
+      <label for="cleanup">${texts.cleanup}</label>
+      <select id="cleanup" name="cleanup">
+        ${Object.entries(texts.cleanups).map(([mode, label]) => html`<option value=${mode} ?selected=${mode === saved}>${label}</option>`)}
+      </select>
+    </div>
+    ${hasDays ? form.input('expiredDays', texts.expiredDays, { type: 'number', hint: texts.expiredDaysHint, value: String(expiredDays || ''), isRequired: true }) : nothing}`;
+}
+
+function expiredDaysOf(/** @type {FormData} */ data) {
+  const mode = data.get('cleanup');
+  return mode === 'days' ? Number(textOf(data, 'expiredDays')) : mode === 'never' ? 0 : null;
+}
+
 export function editDomain(/** @type {Domain} */ domain) {
   const switches = SWITCHES.filter((field) => field !== 'useDefaultLinks' || domain.name !== DEFAULT_DOMAIN);
   return changeDomain(domain, {
@@ -106,6 +124,7 @@ export function editDomain(/** @type {Domain} */ domain) {
     fields: (form) => html`
       ${FALLBACKS.map((field) => form.input(field, texts[field], { placeholder: EXAMPLES[field], value: domain[field], keyboard: 'url' }))}
       ${checkbox('expiredStatus', texts.expiredStatus, { isChecked: domain.expiredStatus === 410 })}
+      ${expiredLinksField(form, domain)}
       ${checkbox('private', texts.private, { hint: texts.privateHint, isChecked: !!domain.private })}
       ${switches.map((field) => checkbox(field, field === 'useDefaultLinks' ? texts[field](defaultHost()) : texts[field], { isChecked: !!domain[field] }))}
       ${checkbox('showsPreview', texts.showsPreview, { isChecked: !!domain.previewOutside })}
@@ -126,6 +145,7 @@ export function editDomain(/** @type {Domain} */ domain) {
       ...textsOf(data, [...FALLBACKS, ...FILES, 'defaultExtraPath']),
       ...Object.fromEntries(['private', ...switches].map((field) => [field, data.has(field)])),
       expiredStatus: data.has('expiredStatus') ? 410 : 404,
+      expiredDays: expiredDaysOf(data),
       previewOutside: data.has('showsPreview')
         ? (textOf(data, 'previewOutside').match(/[^\s,]+/g) ?? []).map(hostIn)
         : null,

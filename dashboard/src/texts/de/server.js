@@ -98,7 +98,8 @@ export const server = {
     'history-days': 'Tage, für die frühere Versionen eines Links aufbewahrt werden.',
     'history-versions': 'Anzahl früherer Versionen, die pro Link aufbewahrt werden.',
     'bin-days': 'Tage, die ein gelöschter Link im Papierkorb bleibt. 0 bedeutet unbegrenzt.',
-    'expired-days': 'Tage, nach denen ein abgelaufener Link in den Papierkorb verschoben wird. 0 bedeutet nie.',
+    'expired-days':
+      'Tage, nach denen ein abgelaufener Link in den Papierkorb verschoben wird. 0 bedeutet nie. Links mit einem Ziel nach Ablauf bleiben erhalten. Eine Domain kann einen eigenen Wert festlegen.',
     'audit-days': 'Tage, für die das Audit-Log ein Ereignis aufbewahrt. 0 bedeutet unbegrenzt.',
     'key-length': 'Anfängliche Länge erzeugter Kurzcodes.',
     'code-alphabet': 'Zeichen generierter Kurzcodes. Mit „unambiguous“ entfallen I, l, 1, O und 0.',

@@ -332,6 +332,11 @@ export const settings = {
       privateHint: 'Nur angemeldete Besucher können die Links dieser Domain öffnen.',
       noReferrer: 'Referrer vor Zielen verbergen',
       noIndex: 'Kurzlinks aus Suchergebnissen ausschließen',
+      cleanup: 'Abgelaufene Links in den Papierkorb verschieben',
+      cleanups: { server: 'Standard des Servers', never: 'Nie', days: 'Nach einer Anzahl von Tagen' },
+      expiredDays: 'Tage bis zum Verschieben abgelaufener Links',
+      expiredDaysHint:
+        'Die Frist beginnt mit dem Ablauf oder einer späteren Änderung. Links mit einem Ziel nach Ablauf bleiben erhalten.',
       defaultExtraPath: 'Pfadweiterleitung für neue Links',
       extraPaths: { '': 'Aus', append: 'Pfad anhängen', ignore: 'Pfad ignorieren' },
       branding: 'Markenauftritt',

@@ -323,6 +323,11 @@ export const settings = {
       privateHint: 'Only signed-in visitors can open the links of this domain.',
       noReferrer: 'Hide the referrer from destinations',
       noIndex: 'Hide short links from search results',
+      cleanup: 'Move expired links to the trash',
+      cleanups: { server: 'Server default', never: 'Never', days: 'After a number of days' },
+      expiredDays: 'Days until expired links are trashed',
+      expiredDaysHint:
+        'Counted from the expiry or the last edit, whichever is later. Links with a destination after expiry are kept.',
       defaultExtraPath: 'Path forwarding for new links',
       extraPaths: { '': 'Off', append: 'Append the path', ignore: 'Ignore the path' },
       branding: 'Branding',

@@ -91,7 +91,8 @@ export const server = {
     'history-days': 'Días que se conservan las versiones anteriores de un enlace tras su último cambio.',
     'history-versions': 'Número de versiones anteriores que se conservan por enlace.',
     'bin-days': 'Días que un enlace eliminado permanece en la papelera. 0 significa para siempre.',
-    'expired-days': 'Días tras los que un enlace caducado se mueve a la papelera. 0 significa nunca.',
+    'expired-days':
+      'Días tras los que un enlace caducado se mueve a la papelera. 0 significa nunca. Los enlaces con un destino tras la caducidad se conservan. Cada dominio puede definir su propio valor.',
     'key-length': 'Longitud inicial de los códigos cortos generados.',
     'code-alphabet': 'Caracteres de los códigos cortos generados. «unambiguous» excluye I, l, 1, O y 0.',
     sequential: 'Generar códigos cortos consecutivos, que son fáciles de adivinar.',

@@ -313,6 +313,11 @@ export const settings = {
       privateHint: 'Solo los visitantes que hayan iniciado sesión pueden abrir los enlaces de este dominio.',
       noReferrer: 'Ocultar el referente a los destinos',
       noIndex: 'Ocultar los enlaces cortos en los buscadores',
+      cleanup: 'Mover los enlaces caducados a la papelera',
+      cleanups: { server: 'Valor predeterminado del servidor', never: 'Nunca', days: 'Tras un número de días' },
+      expiredDays: 'Días hasta mover los enlaces caducados',
+      expiredDaysHint:
+        'Se cuentan desde la caducidad o desde la última edición, si es posterior. Los enlaces con un destino tras la caducidad se conservan.',
       defaultExtraPath: 'Reenvío de ruta en enlaces nuevos',
       extraPaths: { '': 'Desactivado', append: 'Añadir la ruta', ignore: 'Ignorar la ruta' },
       branding: 'Marca',

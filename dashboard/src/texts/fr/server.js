@@ -99,7 +99,8 @@ export const server = {
     'history-days': 'Durée de conservation des anciennes versions d’un lien, en jours.',
     'history-versions': 'Nombre d’anciennes versions conservées par lien.',
     'bin-days': 'Nombre de jours qu’un lien supprimé passe dans la corbeille. 0 signifie sans limite.',
-    'expired-days': 'Nombre de jours avant qu’un lien expiré soit placé dans la corbeille. 0 signifie jamais.',
+    'expired-days':
+      'Nombre de jours avant qu’un lien expiré soit placé dans la corbeille. 0 signifie jamais. Les liens ayant une destination après expiration sont conservés. Un domaine peut définir sa propre valeur.',
     'key-length': 'Longueur initiale des codes courts générés.',
     'code-alphabet': 'Caractères des codes courts générés. « unambiguous » exclut I, l, 1, O et 0.',
     sequential: 'Génère des codes courts séquentiels, faciles à deviner.',

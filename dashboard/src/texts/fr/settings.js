@@ -315,6 +315,11 @@ export const settings = {
       privateHint: 'Seuls les visiteurs connectés peuvent ouvrir les liens de ce domaine.',
       noReferrer: 'Masquer le référent aux destinations',
       noIndex: 'Exclure les liens courts des résultats de recherche',
+      cleanup: 'Placer les liens expirés dans la corbeille',
+      cleanups: { server: 'Valeur par défaut du serveur', never: 'Jamais', days: 'Après un nombre de jours' },
+      expiredDays: 'Jours avant la mise à la corbeille des liens expirés',
+      expiredDaysHint:
+        'Le délai court à partir de l’expiration ou d’une modification ultérieure. Les liens ayant une destination après expiration sont conservés.',
       defaultExtraPath: 'Transmission du chemin des nouveaux liens',
       extraPaths: { '': 'Désactivée', append: 'Ajouter le chemin', ignore: 'Ignorer le chemin' },
       branding: 'Marque',

@@ -72,7 +72,8 @@ export const server = {
     'history-days': '链接最后一次更改后，历史版本的保留天数。',
     'history-versions': '每个链接保留的历史版本数。',
     'bin-days': '已删除的链接在回收站中的保留天数。0 表示永久保留。',
-    'expired-days': '链接过期且无更改多少天后移至回收站。0 表示从不。',
+    'expired-days':
+      '链接过期且无更改多少天后移至回收站。0 表示从不。设置了过期后目标网址的链接会保留。每个域名可以单独设置。',
     'key-length': '自动生成的短码的初始长度。',
     'code-alphabet': '自动生成的短码使用的字符。unambiguous 会排除 I、l、1、O 和 0。',
     sequential: '是否按顺序生成短码。此类短码较短，但容易被猜到。',

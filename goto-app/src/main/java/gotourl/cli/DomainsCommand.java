@@ -69,6 +69,7 @@ final class DomainsCommand extends RemoteCommandGroup {
           case FILE, IMAGE -> "FILE";
           case TEXT -> "TEXT";
           case HOSTS -> "HOSTS";
+          case DAYS -> "DAYS";
         };
     String summary = field.description().split("\\. |, as a string", 2)[0];
     return new CommandOption(
@@ -113,7 +114,7 @@ final class DomainsCommand extends RemoteCommandGroup {
           case FLAG, FILE, IMAGE -> flags.add(flag);
           case TEXT -> flags.add(flag + " " + Shell.quoted(value.toString()));
           case HOSTS -> flags.add(flag + " " + hosts((List<?>) value));
-          case TARGET, TEMPLATE -> flags.add(flag + " " + value);
+          case TARGET, TEMPLATE, DAYS -> flags.add(flag + " " + value);
           case GONE_STATUS -> {
             if (value.toString().equals(GONE)) {
               flags.add(flag + " " + GONE);
@@ -187,6 +188,7 @@ final class DomainsCommand extends RemoteCommandGroup {
       case FLAG -> input.isOn(option);
       case TARGET, TEMPLATE, TEXT -> text.isEmpty() ? null : text;
       case HOSTS -> text.isEmpty() ? null : PreviewHosts.toList(text);
+      case DAYS -> text.isEmpty() ? null : days(field, text);
       case IMAGE -> text.isEmpty() ? null : readLogo(CommandInput.path(text));
       case FILE -> text.isEmpty() ? null : read(CommandInput.path(text));
       case GONE_STATUS -> {
@@ -197,6 +199,14 @@ final class DomainsCommand extends RemoteCommandGroup {
         yield Integer.parseInt(text);
       }
     };
+  }
+
+  private static Integer days(DomainOption field, String text) throws CommandException {
+    try {
+      return Integer.valueOf(field.normalize(text));
+    } catch (InvalidOptionException e) {
+      throw CommandException.usageError("-" + option(field).name() + " " + e.reason());
+    }
   }
 
   private static String readLogo(Path file) throws CommandException {

@@ -403,7 +403,7 @@ public enum Setting {
       "DAYS",
       "0",
       "move a link to the trash this many days after its expiry and its last change, up "
-          + "to 36500. 0 means never",
+          + "to 36500, unless it has an expiredUrl. 0 means never. A domain can override this",
       SERVE),
   AUDIT_DAYS(
       "DAYS",

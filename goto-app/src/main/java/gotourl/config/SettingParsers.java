@@ -6,6 +6,7 @@ import gotourl.http.limit.ClientRateLimiter.Rate;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.code.CodeAlphabet;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
@@ -36,7 +37,7 @@ final class SettingParsers {
   private static final int MAX_KEY_LENGTH = 10;
 
   /** A hundred years, in days. */
-  private static final int MAX_DAYS = 36_500;
+  private static final int MAX_DAYS = DomainOption.MAX_DAYS;
 
   /**
    * The maximum number of earlier versions per link. It is limited because each version may have to

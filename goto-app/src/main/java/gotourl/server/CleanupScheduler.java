@@ -32,7 +32,6 @@ final class CleanupScheduler implements AutoCloseable {
   static final Duration INITIAL_DELAY = Duration.ofMinutes(5);
 
   private final TrashCleanup cleanUp;
-  private final boolean cleansTrash;
   private final @Nullable AuditLog audit;
   private final InstantSource clock;
   private final BooleanSupplier tryAcquireTurn;
@@ -51,7 +50,6 @@ final class CleanupScheduler implements AutoCloseable {
       InstantSource clock,
       BooleanSupplier tryAcquireTurn) {
     this.cleanUp = new TrashCleanup(store, writes, options, clock, closing::sleep);
-    this.cleansTrash = options.isOn();
     this.audit = audit;
     this.clock = clock;
     this.tryAcquireTurn = tryAcquireTurn;
@@ -89,9 +87,6 @@ final class CleanupScheduler implements AutoCloseable {
         return;
       }
       cleanAuditLog();
-      if (!cleansTrash) {
-        return;
-      }
       TrashCleanup.Round round = cleanUp.round();
       if (round.purged() + round.trashed() > 0) {
         LOG.log(

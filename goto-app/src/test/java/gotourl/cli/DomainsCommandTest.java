@@ -60,6 +60,15 @@ class DomainsCommandTest {
   }
 
   @Test
+  void expiredDaysAreSetAndRemoved() {
+    edit("DEFAULT", "-expired-days=0").line();
+    assertThat(domains().out()).containsExactly("DEFAULT  -expired-days 0");
+
+    edit("DEFAULT", "-expired-days=").line();
+    assertThat(domains().out()).containsExactly("DEFAULT");
+  }
+
+  @Test
   void aBrandIsSetFromFlagsAndAFile() throws Exception {
     Path logo =
         Files.writeString(directory.resolve("logo"), "<svg xmlns='http://www.w3.org/2000/svg'/>");

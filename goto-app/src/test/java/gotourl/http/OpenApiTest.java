@@ -721,7 +721,7 @@ class OpenApiTest {
          "expiredRedirect": "https://example.org/e", "expiredStatus": 410,
          "ignoreSeparators": true, "private": true, "useDefaultLinks": true, "noReferrer": true, "noIndex": true,
          "brandName": "Club", "brandLogo": "data:image/png;base64,iVBORw0KGgo=", "brandColor": "#123456",
-         "brandText": "Welcome", "previewOutside": ["example.org"], "defaultExtraPath": "append",
+         "brandText": "Welcome", "previewOutside": ["example.org"], "defaultExtraPath": "append", "expiredDays": 7,
          "appleAppSiteAssociation": "{}", "assetLinks": "[]"}
         """;
     String body = "{\"name\": \"d.example\", \"caseSensitive\": false, " + fallbacks;

@@ -6,10 +6,13 @@ import gotourl.link.LinkFilter.Overdue;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.domain.NamedDomain;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,8 @@ public final class TrashCleanup {
    * The retention periods. Zero turns the corresponding step off.
    *
    * @param trashed how long a link stays in the trash
-   * @param expired how long after its expiry and its last change a link is moved to the trash
+   * @param expired how long after its expiry and its last change a link is moved to the trash,
+   *     unless its domain has a period of its own
    */
   public record Options(Duration trashed, Duration expired) {
 
@@ -36,10 +40,6 @@ public final class TrashCleanup {
         throw new IllegalArgumentException(
             "retention periods must not be negative: " + trashed + ", " + expired);
       }
-    }
-
-    public boolean isOn() {
-      return trashed.isPositive() || expired.isPositive();
     }
   }
 
@@ -86,8 +86,12 @@ public final class TrashCleanup {
   /** Makes one cleanup pass over all links, and blocks until the pass has finished. */
   public Round round() throws InterruptedException {
     Instant now = clock.instant();
-    LinkFilter due =
-        LinkFilter.of(new Overdue(before(now, options.trashed()), before(now, options.expired())));
+    Overdue overdue = overdue(now);
+    if (overdue.trashedBefore().equals(Instant.MIN)
+        && overdue.latestExpiredBefore().equals(Instant.MIN)) {
+      return new Round(0, 0, true);
+    }
+    LinkFilter due = LinkFilter.of(overdue);
     Optional<Cursor> next = Optional.of(Cursor.start(Order.OLDEST));
     long purged = 0;
     long trashed = 0;
@@ -96,7 +100,9 @@ public final class TrashCleanup {
       if (page.isEmpty()) {
         return new Round(purged, trashed, false);
       }
-      List<Object> outcomes = BatchRunner.map(page.get().links(), this::cleanUp);
+      // A round can take long, and a domain's period may have been extended since it began.
+      List<Link> links = page.get().links().stream().filter(overdue(now)::isMetBy).toList();
+      List<Object> outcomes = BatchRunner.map(links, this::cleanUp);
       purged += outcomes.stream().filter(LinkStore.Deleted.class::isInstance).count();
       trashed += outcomes.stream().filter(LinkStore.Saved.class::isInstance).count();
       next = page.get().next();
@@ -114,6 +120,21 @@ public final class TrashCleanup {
     if (page != null) {
       page.cancel(false);
     }
+  }
+
+  private Overdue overdue(Instant now) {
+    Instant trashedBefore = before(now, options.trashed());
+    if (!store.domains().isKnown()) {
+      return new Overdue(trashedBefore, Instant.MIN); // Any domain may keep its expired links.
+    }
+    Map<Integer, Instant> byDomain = new HashMap<>();
+    for (NamedDomain domain : store.domains().current().all()) {
+      domain
+          .options()
+          .expiredRetention()
+          .ifPresent(time -> byDomain.put(domain.number(), before(now, time)));
+    }
+    return new Overdue(trashedBefore, before(now, options.expired()), byDomain);
   }
 
   private static Instant before(Instant now, Duration time) {

@@ -1,11 +1,13 @@
 package gotourl.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TrashCleanup.Options;
 import gotourl.link.TrashCleanup.Round;
+import gotourl.link.domain.DomainOption;
 import gotourl.support.Keys;
 import gotourl.support.MemoryStore;
 import java.lang.reflect.Proxy;
@@ -15,12 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrashCleanupTest {
 
   private static final Instant START = Instant.parse("2026-11-26T08:00:00Z");
   private static final Duration MONTH = Duration.ofDays(30);
+  private static final LinkSettings ENDED = LinkSettings.NONE.withValidUntil(Optional.of(START));
 
   private Instant now = START;
   private final MemoryStore store = new MemoryStore(false, () -> now);
@@ -70,10 +76,9 @@ class TrashCleanupTest {
   /** A user who restores an expired link gets the full grace period to change its expiry date. */
   @Test
   void editingAnExpiredLinkRestartsItsGracePeriod() throws Exception {
-    LinkSettings ended = LinkSettings.NONE.withValidUntil(Optional.of(START));
-    add("docs", ended.withTrashed(true));
+    add("docs", ENDED.withTrashed(true));
     now = START.plus(MONTH);
-    replace("docs", ended);
+    replace("docs", ENDED);
     now = now.plus(MONTH);
     assertThat(round(MONTH, MONTH)).isEqualTo(new Round(0, 0, true));
     now = now.plusMillis(1);
@@ -96,10 +101,44 @@ class TrashCleanupTest {
     add("binned", LinkSettings.NONE.withTrashed(true));
     add("ended", LinkSettings.NONE.withValidUntil(Optional.of(START)));
     now = START.plus(Duration.ofDays(36_500));
-    assertThat(new Options(Duration.ZERO, Duration.ZERO).isOn()).isFalse();
     assertThat(round(Duration.ZERO, Duration.ZERO)).isEqualTo(new Round(0, 0, true));
     assertThat(round(Duration.ZERO, MONTH)).isEqualTo(new Round(0, 1, true));
     assertThat(store.size()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({", 30, 1", ", 0, 0", "0, 30, 0", "7, 0, 1", "7, 90, 1", "90, 30, 0"})
+  void aDomainsPeriodReplacesTheServers(@Nullable String ofDomain, int ofServer, int trashed)
+      throws Exception {
+    add("ended", ENDED);
+    now = START.plus(MONTH).plusMillis(1);
+    TrashCleanup cleanUp = cleanUp(Duration.ZERO, Duration.ofDays(ofServer));
+    setExpiredDays(ofDomain);
+
+    assertThat(cleanUp.round()).isEqualTo(new Round(0, trashed, true));
+  }
+
+  @Test
+  void extendingADomainsPeriodAffectsARunningRound() throws Exception {
+    for (int i = 0; i <= TrashCleanup.PAGE_LINKS; i++) {
+      add("k" + i, ENDED);
+    }
+    now = START.plus(MONTH).plusMillis(1);
+    TrashCleanup cleanUp =
+        new TrashCleanup(
+            store, store, new Options(MONTH, MONTH), () -> now, _ -> setExpiredDays("0"));
+
+    assertThat(cleanUp.round()).isEqualTo(new Round(0, TrashCleanup.PAGE_LINKS, true));
+  }
+
+  @Test
+  void nothingIsSearchedWhileNoPeriodIsSet() throws Exception {
+    setExpiredDays("0");
+    LinkStore unlisted = before("list", () -> fail("the store was searched"));
+    Options off = new Options(Duration.ZERO, Duration.ZERO);
+
+    assertThat(new TrashCleanup(unlisted, store, off, () -> now, rests::add).round())
+        .isEqualTo(new Round(0, 0, true));
   }
 
   @Test
@@ -131,7 +170,7 @@ class TrashCleanupTest {
     TrashCleanup cleanUp =
         new TrashCleanup(
             store,
-            beforeRemoval(() -> replace("docs", LinkSettings.NONE)),
+            before("remove", () -> replace("docs", LinkSettings.NONE)),
             new Options(MONTH, Duration.ZERO),
             () -> now,
             rests::add);
@@ -149,17 +188,21 @@ class TrashCleanupTest {
     assertThat(store.size()).isEqualTo(1);
   }
 
-  private LinkStore beforeRemoval(Runnable what) {
+  private LinkStore before(String methodName, Runnable what) {
     return (LinkStore)
         Proxy.newProxyInstance(
             TrashCleanupTest.class.getClassLoader(),
             new Class<?>[] {LinkStore.class},
             (_, method, arguments) -> {
-              if (method.getName().equals("remove")) {
+              if (method.getName().equals(methodName)) {
                 what.run();
               }
               return method.invoke(store, arguments);
             });
+  }
+
+  private void setExpiredDays(@Nullable String days) {
+    now(store.domains().update(0, domain -> DomainOption.EXPIRED_DAYS.set(domain, days)));
   }
 
   private Round round(Duration binned, Duration expired) throws InterruptedException {

@@ -823,6 +823,9 @@ public abstract class LinkStoreContract {
     assertThat(passing(new Overdue(later, later))).containsExactly(binned, over);
     assertThat(passing(new Overdue(later, Instant.MIN))).containsExactly(binned);
     assertThat(passing(new Overdue(made, made))).isEmpty();
+    assertThat(passing(new Overdue(made, Instant.MIN, Map.of(0, later)))).containsExactly(over);
+    assertThat(passing(new Overdue(made, Instant.MIN, Map.of(1, later)))).isEmpty();
+    assertThat(passing(new Overdue(later, later, Map.of(0, Instant.MIN)))).containsExactly(binned);
   }
 
   @Test

@@ -44,7 +44,8 @@ public final class SampleDomains {
               DomainOption.BRAND_COLOR, "#e1141c",
               DomainOption.BRAND_TEXT, "Questions? Call <115>.",
               DomainOption.PREVIEW_OUTSIDE, "none",
-              DomainOption.DEFAULT_EXTRA_PATH, "append"));
+              DomainOption.DEFAULT_EXTRA_PATH, "append",
+              DomainOption.EXPIRED_DAYS, "36500"));
 
   private SampleDomains() {}
 

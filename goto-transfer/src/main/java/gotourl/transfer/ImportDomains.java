@@ -30,6 +30,7 @@ import gotourl.transfer.model.SourceDomain;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.model.SourceLink.SourceName;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -302,9 +303,7 @@ final class ImportDomains {
   private DomainOptions takeDefault(Fallbacks fallbacks, DomainOptions options)
       throws InvalidRowException {
     NamedDomain now = store.domains().current().ofDefault();
-    NamedDomain imported =
-        now.withFallbacks(fallbacks)
-            .withOptions(options.withPrivate(options.isPrivate() && isDefaultUnused()));
+    NamedDomain imported = sparingExistingLinks(now.withFallbacks(fallbacks).withOptions(options));
     if (now.isConfigured() || !imported.isConfigured()) {
       return now.options();
     }
@@ -324,9 +323,17 @@ final class ImportDomains {
   }
 
   /**
-   * Returns whether the default domain may become private. An import must not hide the links that
-   * are already there, so it otherwise makes each of its own links private.
+   * Removes the options that would hide or delete links which the default domain already has. The
+   * import then makes each of its own links private instead.
    */
+  private NamedDomain sparingExistingLinks(NamedDomain domain) throws InvalidRowException {
+    NamedDomain harmless = DomainOption.PRIVATE.set(domain, false);
+    if (domain.options().expiredRetention().filter(Duration::isPositive).isPresent()) {
+      harmless = DomainOption.EXPIRED_DAYS.set(harmless, null);
+    }
+    return harmless.equals(domain) || isDefaultUnused() ? domain : harmless;
+  }
+
   private boolean isDefaultUnused() throws InvalidRowException {
     if (choice instanceof DomainChoice.Named) {
       return false;
@@ -367,7 +374,7 @@ final class ImportDomains {
         }
         yield text;
       }
-      case TEXT, IMAGE, HOSTS -> {
+      case TEXT, IMAGE, HOSTS, DAYS -> {
         try {
           yield option.normalize(text);
         } catch (InvalidOptionException e) {

@@ -11,6 +11,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.code.DomainKey;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -26,9 +27,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how imports treat owners and private links. */
@@ -213,5 +216,19 @@ class OwnerImportTest {
     run(file.toString(UTF_8), REPLACE);
 
     assertThat(link().settings().isPrivate()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, false, 7", "7, true,", "0, true, 0"})
+  void anImportedPeriodNeverDeletesExistingLinks(int days, boolean hasLinks, @Nullable String kept)
+      throws IOException {
+    if (hasLinks) {
+      store.add(key("other"), "http://other/");
+    }
+
+    run("{\"type\":\"domain\",\"name\":\"DEFAULT\",\"expiredDays\":" + days + "}\n", REPLACE);
+
+    assertThat(DomainOption.EXPIRED_DAYS.get(store.domains().current().ofDefault()))
+        .isEqualTo(kept);
   }
 }

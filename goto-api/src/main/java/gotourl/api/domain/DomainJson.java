@@ -138,6 +138,7 @@ final class DomainJson {
           case TARGET, TEMPLATE, FILE, IMAGE -> TEXT.with("maxLength", option.kind().maxBytes());
           case TEXT -> TEXT;
           case HOSTS -> TEXT.list();
+          case DAYS -> INT32.with("minimum", 0).with("maximum", DomainOption.MAX_DAYS);
         };
     return type.orNull().describe(option.description()).writtenBy(JsonTree::write);
   }
@@ -149,6 +150,9 @@ final class DomainJson {
     }
     if (option.kind() == DomainOption.Kind.HOSTS && value instanceof String hosts) {
       return PreviewHosts.toList(hosts);
+    }
+    if (option.kind() == DomainOption.Kind.DAYS && value instanceof String days) {
+      return Integer.valueOf(days);
     }
     return value == null && option == UNKNOWN_REDIRECT ? UNKNOWN_TEMPLATE.get(domain) : value;
   }
@@ -179,6 +183,7 @@ final class DomainJson {
       case TEMPLATE -> template(TEXT.parse(json), access).text();
       case FILE -> content(option.file(), json);
       case TEXT, IMAGE, HOSTS -> text(option, json);
+      case DAYS -> text(option, INTEGER.parse(json).toString());
     };
   }
 

@@ -11,6 +11,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -54,8 +55,12 @@ final class CassandraDomains implements Domains {
   private static final Unsaved DOUBLE_REMOVAL =
       new Unsaved(Unsaved.Cause.DOUBLE_REMOVAL, CassandraSession.RETRY_AFTER);
 
+  private static final Unsaved UPGRADING =
+      new Unsaved(Unsaved.Cause.UPGRADING, Duration.ofMinutes(2));
+
   private final ClusterExecutor calls;
   private final BooleanSupplier foldsCase;
+  private final BooleanSupplier isUpgraded;
   private final CachedTable<State> table;
   private final PreparedQuery set;
   private final PreparedQuery delete;
@@ -93,7 +98,16 @@ final class CassandraDomains implements Domains {
     }
   }
 
-  CassandraDomains(CassandraSession session, ClusterExecutor calls, BooleanSupplier foldsCase) {
+  /**
+   * Creates the domains. {@code isUpgraded} tells whether no server of 0.8.0 is left, and may
+   * block.
+   */
+  CassandraDomains(
+      CassandraSession session,
+      ClusterExecutor calls,
+      BooleanSupplier foldsCase,
+      BooleanSupplier isUpgraded) {
+    this.isUpgraded = isUpgraded;
     this.calls = calls;
     this.foldsCase = foldsCase;
     table = new CachedTable<>(session, "domains", DomainColumns.NAMES, this::read);
@@ -215,7 +229,8 @@ final class CassandraDomains implements Domains {
             table.change(seen -> {
               NamedDomain domain =
                   new NamedDomain(new DomainKey(seen.nextId(), folds), name, fallbacks, options);
-              return store(seen, DomainRules.create(seen.state().domains, domain), 1);
+              CreateOutcome outcome = DomainRules.create(seen.state().domains, domain);
+              return store(seen, needsUpgrade(outcome) ? UPGRADING : outcome, 1);
             }),
         unsaved -> unsaved);
   }
@@ -230,8 +245,10 @@ final class CassandraDomains implements Domains {
     UnaryOperator<NamedDomain> watched = DomainRules.watchIndexing(change, needsIndexing);
     boolean wasPrivate = current().isPrivate(number);
     Changed changed =
-        table.change(
-            seen -> store(seen, DomainRules.change(seen.state().domains, number, watched), 0));
+        table.change(seen -> {
+          Changed outcome = DomainRules.change(seen.state().domains, number, watched);
+          return store(seen, needsUpgrade(outcome) ? UPGRADING : outcome, 0);
+        });
     if (changed instanceof Saved(NamedDomain domain)
         && (needsIndexing.get() || domain.isPrivate() != wasPrivate)) {
       try {
@@ -246,6 +263,13 @@ final class CassandraDomains implements Domains {
       }
     }
     return changed;
+  }
+
+  /** A server of 0.8.0 would clean up by its own setting, and trash links that the domain keeps. */
+  private boolean needsUpgrade(Object outcome) {
+    return outcome instanceof Saved(NamedDomain domain)
+        && DomainOption.EXPIRED_DAYS.isSet(domain)
+        && !isUpgraded.getAsBoolean();
   }
 
   private <O> Change<State, O> store(Snapshot<State> seen, O outcome, int ids) {

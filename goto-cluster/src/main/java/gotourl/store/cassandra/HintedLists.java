@@ -78,7 +78,7 @@ final class HintedLists {
         reader,
         Map.of(
             LinkHints.TRASHED, overdue.trashedBefore(),
-            LinkHints.EXPIRED, overdue.expiredBefore()));
+            LinkHints.EXPIRED, overdue.latestExpiredBefore()));
   }
 
   private static Page fill(HintScan scan, ListRequest request, PendingPage pending) {

@@ -105,7 +105,12 @@ public enum DomainOption {
       "noIndex",
       Kind.FLAG,
       option(DomainOptions::noIndex, DomainOptions::withNoIndex),
-      "Whether redirects have X-Robots-Tag: noindex, so that search engines do not list the short URLs. Null means false.");
+      "Whether redirects have X-Robots-Tag: noindex, so that search engines do not list the short URLs. Null means false."),
+  EXPIRED_DAYS(
+      "expiredDays",
+      Kind.DAYS,
+      "The days from a link's expiry and last change until it is moved to the trash, or 0 for never. A link with an expiredUrl is kept. If null, the server's -expired-days applies.",
+      OptionTexts::days);
 
   /** The kinds of values. A value is a {@code Boolean}, or a {@code String} that may be unset. */
   public enum Kind {
@@ -124,7 +129,11 @@ public enum DomainOption {
     /** The data URL of a {@link LogoImage}. */
     IMAGE(LogoImage.MAX_URL_CHARS),
     /** The text form of {@link PreviewHosts}, which the API shows as an array. */
-    HOSTS(PreviewHosts.MAX_CHARS);
+    HOSTS(PreviewHosts.MAX_CHARS),
+    /**
+     * The digits of a number up to {@link #MAX_DAYS}, which the API and exports show as a number.
+     */
+    DAYS(Integer.toString(MAX_DAYS).length());
 
     private final int maxBytes;
 
@@ -147,6 +156,9 @@ public enum DomainOption {
   private interface Normalizer {
     String apply(String text) throws InvalidOptionException;
   }
+
+  /** The longest retention period, which is a century. */
+  public static final int MAX_DAYS = 36_500;
 
   public static final List<DomainOption> ALL = List.of(values());
 

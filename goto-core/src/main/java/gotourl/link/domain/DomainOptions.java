@@ -2,6 +2,7 @@ package gotourl.link.domain;
 
 import gotourl.link.url.UrlTemplate;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,6 +62,11 @@ public record DomainOptions(
     Map<DomainOption, String> others = new HashMap<>(texts);
     others.compute(option, (_, _) -> value.orElse(null));
     return withTexts(others);
+  }
+
+  /** Returns how long expired links are kept, if the domain sets that. Zero means forever. */
+  public Optional<Duration> expiredRetention() {
+    return text(DomainOption.EXPIRED_DAYS).map(days -> Duration.ofDays(Integer.parseInt(days)));
   }
 
   /** Returns whether any part of a brand is set. */

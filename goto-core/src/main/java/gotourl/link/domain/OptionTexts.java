@@ -38,4 +38,12 @@ final class OptionTexts {
     }
     return text;
   }
+
+  static String days(String text) throws InvalidOptionException {
+    if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > DomainOption.MAX_DAYS) {
+      throw new InvalidOptionException(
+          "must be a number from 0 to " + DomainOption.MAX_DAYS + ", not \"" + text + "\"");
+    }
+    return Integer.valueOf(text).toString();
+  }
 }

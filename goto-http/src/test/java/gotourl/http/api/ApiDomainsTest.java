@@ -115,7 +115,18 @@ public class ApiDomainsTest {
     fields.put("defaultExtraPath", null);
     fields.put("noReferrer", false);
     fields.put("noIndex", false);
+    fields.put("expiredDays", null);
     return fields;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 200, 0", "36500, 200, 36500", "null, 200,", "-1, 422, 7", "36501, 422, 7"})
+  void expiredDaysAreANumberOrNull(String given, int status, @Nullable Long kept)
+      throws IOException {
+    String one = make("{\"name\": \"d.example\", \"expiredDays\": 7}").header("Location");
+
+    assertThat(admin.patch(one, "{\"expiredDays\": " + given + "}").status()).isEqualTo(status);
+    assertThat(admin.get(one).json()).containsEntry("expiredDays", kept);
   }
 
   @Test

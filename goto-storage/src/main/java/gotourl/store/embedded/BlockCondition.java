@@ -67,12 +67,19 @@ interface BlockCondition {
           case LinkFilter.WithNumber(LongPredicate numbers) ->
               (block, rows, _) -> retain(rows, row -> numbers.test(block.number(row)));
           case LinkFilter.Anonymous(boolean value) -> value ? isAnonymous() : isAnonymous().not();
-          case LinkFilter.Overdue _ ->
-              is(IS_TRASHED, true).or(hasAny(VALID_UNTIL_MILLIS)).and(unknown());
+          case LinkFilter.Overdue overdue -> isOverdue(overdue);
           case LinkFilter.Not(LinkFilter.Condition negated) ->
               of(negated, source).map(BlockCondition::not).orElse(null);
           default -> null;
         });
+  }
+
+  /** Reads only trashed links, and those that can expire in a domain that cleans them up. */
+  private static BlockCondition isOverdue(LinkFilter.Overdue overdue) {
+    LongPredicate cleansUp = domain -> overdue.expiredBefore((int) domain).isAfter(Instant.MIN);
+    return is(IS_TRASHED, true)
+        .or(hasAny(VALID_UNTIL_MILLIS).and(has(DOMAIN, cleansUp)))
+        .and(unknown());
   }
 
   /** Matches links that have at least {@code count} of these tags. */

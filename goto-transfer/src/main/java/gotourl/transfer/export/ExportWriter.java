@@ -269,6 +269,7 @@ public final class ExportWriter {
               switch (option.kind()) {
                 case FLAG -> json.writeBooleanProperty(name, true);
                 case GONE_STATUS -> json.writeNumberProperty(name, GONE);
+                case DAYS -> json.writeNumberProperty(name, Integer.parseInt((String) value));
                 case TARGET, TEMPLATE, FILE, TEXT, IMAGE, HOSTS -> text(name, (String) value);
               }
             }

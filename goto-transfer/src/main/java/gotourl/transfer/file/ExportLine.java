@@ -331,6 +331,7 @@ final class ExportLine {
         switch (option.kind()) {
           case FLAG -> values.flag(member);
           case GONE_STATUS -> values.number(member, JsonValues.MAX_INT) == GONE;
+          case DAYS -> Long.toString(values.number(member, DomainOption.MAX_DAYS));
           case TARGET, TEMPLATE, FILE, TEXT, IMAGE, HOSTS -> values.text(member);
         };
     if (domainOptions == null) {
