@@ -8,6 +8,7 @@ import gotourl.link.code.SipHash;
 import gotourl.store.clicks.ClickDisks;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.clicks.details.ClickDetails;
+import gotourl.store.embedded.index.ReleasedNumbers;
 import gotourl.visitor.DailyVisitors;
 import gotourl.visitor.VisitorFactory;
 import java.io.IOException;
@@ -20,7 +21,10 @@ final class ClickSetup {
   private ClickSetup() {}
 
   static EmbeddedClicks start(
-      Configuration configuration, VisitorFactory visitors, TrustedClock trusted)
+      Configuration configuration,
+      VisitorFactory visitors,
+      TrustedClock trusted,
+      ReleasedNumbers released)
       throws CommandException {
     Path directory = configuration.store().directory();
     InstantSource clock = InstantSource.system();
@@ -44,7 +48,8 @@ final class ClickSetup {
               configuration.clicks().fullDays(),
               details::of,
               clock,
-              trusted::instantOr);
+              trusted::instantOr,
+              released);
       store.start(daily::endDay);
       return store;
     } catch (IOException e) {

@@ -159,7 +159,8 @@ record EmbeddedEngine(
   @Override
   public ServerClicks clicks(Configuration configuration, VisitorFactory visitors)
       throws CommandException {
-    EmbeddedClicks clicks = ClickSetup.start(configuration, visitors, trustedClock);
+    EmbeddedClicks clicks =
+        ClickSetup.start(configuration, visitors, trustedClock, links.releasedNumbers());
     links.skipNumbersBefore(clicks.linksEnd());
     links.maintenance().purgeClicksIn(clicks);
     return clicks;

@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import static gotourl.store.clicks.TotalsPages.PAGE_LINKS;
 import static java.util.Comparator.comparingLong;
 
 import gotourl.click.ClickStore.Count;
@@ -7,27 +8,22 @@ import gotourl.click.ClickStore.Rank;
 import gotourl.click.Orphan;
 import gotourl.concurrent.TimeSlices;
 import gotourl.store.embedded.index.NumberIndex;
+import gotourl.store.embedded.index.ReleasedNumbers;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SegmentAllocator;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The total clicks of each link, indexed by link number. They take 8 bytes per link off the heap,
- * in pages that are allocated on first use. Thread-safe.
+ * in {@link TotalsPages}. A {@linkplain ReleasedNumbers released} link counts only towards the sum
+ * of all links. Thread-safe.
  *
  * <pre>
  * entry   clicks u32 | bot clicks u32
@@ -35,14 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClickTotals {
 
-  private static final int PAGE_SHIFT = 12;
-  private static final int PAGE_LINKS = 1 << PAGE_SHIFT;
-  private static final long PAGE_BYTES = (long) PAGE_LINKS * Long.BYTES;
-
-  /** Limits {@link #lowPages} to 1 MB, which covers the first billion link numbers. */
-  private static final int MAX_LOW_PAGES = 1 << 18;
-
-  private static final VarHandle ENTRY = ValueLayout.JAVA_LONG.varHandle();
   private static final long BOTS_MASK = 0xffff_ffffL;
 
   /**
@@ -55,32 +43,37 @@ final class ClickTotals {
   private static final Comparator<Rank> ORDER =
       comparingLong(Rank::clicks).thenComparingLong(Rank::link);
 
-  private final SegmentAllocator memory;
-
-  /** All pages by index. Imported links keep their numbers, so the gaps can be huge. */
-  private final NavigableMap<Integer, MemorySegment> pages = new ConcurrentSkipListMap<>();
-
-  /** A faster index of the pages below {@link #MAX_LOW_PAGES}. It is copied on write. */
-  private volatile @Nullable MemorySegment[] lowPages = new MemorySegment[16];
+  private final TotalsPages pages;
+  private final ReleasedNumbers released;
 
   /** The counts that overflowed from the entries of links with billions of clicks. */
   private final Map<Long, Count> large = new ConcurrentHashMap<>();
 
-  private final LongAdder all = new LongAdder();
-  private final LongAdder bots = new LongAdder();
+  private long all;
+  private long bots;
+  private int shrunkRevision;
+
+  /** Exceeds the number of every released link that has clicks. */
+  private volatile long releasedEnd;
 
   /** This write-only field keeps the JIT compiler from removing the reads in {@link #addEach}. */
   @SuppressWarnings("UnusedVariable")
   private long prefetched;
 
   /** Creates totals whose pages are freed by the garbage collector. */
-  ClickTotals() {
-    this(garbageCollectedMemory());
+  ClickTotals(ReleasedNumbers released) {
+    this(garbageCollectedMemory(), released);
   }
 
   /** Creates totals whose pages come from {@code memory}, which must return them zeroed. */
   ClickTotals(SegmentAllocator memory) {
-    this.memory = memory;
+    this(memory, ReleasedNumbers.NONE);
+  }
+
+  private ClickTotals(SegmentAllocator memory, ReleasedNumbers released) {
+    this.pages = new TotalsPages(memory, released);
+    this.released = released;
+    this.shrunkRevision = released.revision();
   }
 
   /**
@@ -101,18 +94,18 @@ final class ClickTotals {
    * @param clicks fewer than 2^30
    * @param byBots how many of the clicks came from bots, with the same sign
    */
-  void add(long link, int clicks, int byBots) {
-    all.add(clicks);
-    bots.add(byBots);
+  synchronized void add(long link, int clicks, int byBots) {
+    all += clicks;
+    bots += byBots;
     addToEntry(link, clicks, byBots);
   }
 
   /** Adds one click to each of the first {@code count} links. */
-  void addEach(long[] links, boolean[] areBots, int count) {
-    // Plain reads wait for memory in parallel, whereas each atomic addition would wait on its own.
+  synchronized void addEach(long[] links, boolean[] areBots, int count) {
+    // These reads wait for memory in parallel, whereas each addition would wait on its own.
     long read = 0;
     for (int i = 0; i < count; i++) {
-      read ^= page(links[i]).get(ValueLayout.JAVA_LONG, offset(links[i]));
+      read ^= pages.getAsWriter(links[i]);
     }
     prefetched = read;
     int byBots = 0;
@@ -121,22 +114,44 @@ final class ClickTotals {
       addToEntry(links[i], 1, bot);
       byBots += bot;
     }
-    all.add(count);
-    bots.add(byBots);
+    all += count;
+    bots += byBots;
   }
 
   private void addToEntry(long link, int clicks, int byBots) {
-    long added = ((long) clicks << Integer.SIZE) + byBots;
-    MemorySegment page = page(link);
-    long before = (long) ENTRY.getAndAdd(page, offset(link), added);
-    if (((before + added) & OVERFLOW_BITS) != 0) {
-      move(link, page);
+    long entry = pages.getAsWriter(link) + ((long) clicks << Integer.SIZE) + byBots;
+    boolean overflows = (entry & OVERFLOW_BITS) != 0;
+    if (!pages.trySet(link, overflows ? 0 : entry)) {
+      releaseBefore(link + 1);
+    } else if (overflows) {
+      large.merge(link, decoded(entry), Count::plus);
     }
   }
 
-  private synchronized void move(long link, MemorySegment page) {
-    long entry = (long) ENTRY.getAndSet(page, offset(link), 0L);
-    large.merge(link, decoded(entry), Count::plus);
+  /** Frees the entries of newly released links. Only one thread may call this. */
+  void shrink() {
+    int revision = released.revision();
+    if (revision == shrunkRevision) {
+      return;
+    }
+    shrunkRevision = revision;
+    for (long first : pages.firsts()) {
+      if (released.isThinned(first)) {
+        shrink(first);
+      }
+    }
+    large.keySet().removeIf(released::isReleased);
+  }
+
+  private synchronized void shrink(long first) {
+    releaseBefore(first + PAGE_LINKS);
+    pages.shrink(first);
+  }
+
+  private void releaseBefore(long end) {
+    if (end > releasedEnd) {
+      releasedEnd = end;
+    }
   }
 
   private static Count decoded(long entry) {
@@ -151,41 +166,6 @@ final class ClickTotals {
     }
   }
 
-  private static long offset(long link) {
-    return (link & (PAGE_LINKS - 1)) * Long.BYTES;
-  }
-
-  private static int pageIndex(long link) {
-    return Math.toIntExact(link >>> PAGE_SHIFT);
-  }
-
-  private @Nullable MemorySegment findPage(int at) {
-    @Nullable MemorySegment[] low = lowPages;
-    return at < low.length ? low[at] : pages.get(at);
-  }
-
-  private MemorySegment page(long link) {
-    int at = pageIndex(link);
-    MemorySegment page = findPage(at);
-    return page == null ? newPage(at) : page;
-  }
-
-  private synchronized MemorySegment newPage(int at) {
-    MemorySegment known = findPage(at);
-    if (known != null) {
-      return known;
-    }
-    MemorySegment page = memory.allocate(PAGE_BYTES, Long.BYTES);
-    pages.put(at, page);
-    if (at < MAX_LOW_PAGES) {
-      @Nullable MemorySegment[] more =
-          Arrays.copyOf(lowPages, Math.max(lowPages.length, Integer.highestOneBit(at) * 2));
-      more[at] = page;
-      lowPages = more;
-    }
-    return page;
-  }
-
   interface CountConsumer {
     void drain(long link, int clicks, int bots);
   }
@@ -197,8 +177,7 @@ final class ClickTotals {
    */
   long drain(long from, int max, CountConsumer consumer) {
     int left = max;
-    for (int at : pages.tailMap(pageIndex(from)).keySet()) {
-      long first = (long) at << PAGE_SHIFT;
+    for (long first : pages.firsts().tailSet(TotalsPages.firstOf(from))) {
       for (long link = Math.max(from, first); link < first + PAGE_LINKS; link++) {
         Count count = count(link);
         int taken = (int) Math.min(left, count.total());
@@ -216,9 +195,9 @@ final class ClickTotals {
     return -1;
   }
 
+  /** Returns the clicks of a link, unless it has been released. */
   Count count(long link) {
-    MemorySegment page = findPage(pageIndex(link));
-    return page == null ? Count.NONE : count(link, (long) ENTRY.getVolatile(page, offset(link)));
+    return count(link, pages.get(link));
   }
 
   private Count count(long link, long entry) {
@@ -226,21 +205,20 @@ final class ClickTotals {
     return large.isEmpty() ? small : small.plus(large.getOrDefault(link, Count.NONE));
   }
 
-  Count count() {
-    return new Count(all.sum(), bots.sum());
+  synchronized Count count() {
+    return new Count(all, bots);
   }
 
   /** Returns a number that is greater than the number of every link that has clicks. */
   long end() {
-    for (int at : pages.descendingKeySet()) {
-      long first = (long) at << PAGE_SHIFT;
+    for (long first : pages.firsts().descendingSet()) {
       for (long link = first + PAGE_LINKS - 1; link >= first; link--) {
         if (count(link).total() > 0) {
-          return link + 1;
+          return Math.max(link + 1, releasedEnd);
         }
       }
     }
-    return 0;
+    return releasedEnd;
   }
 
   /** Implements {@link gotourl.click.ClickStore#ranking} with one pass over the clicked links. */
@@ -248,23 +226,22 @@ final class ClickTotals {
     PriorityQueue<Rank> best = new PriorityQueue<>(limit + 1, ORDER);
     // Ties go to the higher number. Starting there, a link with equal clicks never displaces
     // another.
-    pages
-        .descendingMap()
-        .forEach((at, page) -> {
-          TimeSlices.yieldIfDue();
-          rank((long) at << PAGE_SHIFT, page, after, limit, best);
-        });
+    long[] page = new long[PAGE_LINKS];
+    for (long first : pages.firsts().descendingSet()) {
+      TimeSlices.yieldIfDue();
+      pages.read(first, page);
+      rank(first, page, after, limit, best);
+    }
     List<Rank> ranked = new ArrayList<>(best);
     ranked.sort(ORDER.reversed());
     return ranked;
   }
 
-  private void rank(
-      long first, MemorySegment page, Rank after, int limit, PriorityQueue<Rank> best) {
+  private void rank(long first, long[] page, Rank after, int limit, PriorityQueue<Rank> best) {
     boolean hasLarge = !large.isEmpty();
     long least = best.size() < limit ? 1 : best.element().clicks() + 1;
     for (int i = PAGE_LINKS - 1; i >= 0; i--) {
-      long entry = page.getAtIndex(ValueLayout.JAVA_LONG, i);
+      long entry = page[i];
       long people = (entry >>> Integer.SIZE) - (entry & BOTS_MASK);
       if (hasLarge) {
         people = count(first + i, entry).people();

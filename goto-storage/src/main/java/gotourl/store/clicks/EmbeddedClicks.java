@@ -19,6 +19,7 @@ import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.TimeSlices;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
+import gotourl.store.embedded.index.ReleasedNumbers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.System.Logger;
@@ -54,6 +55,7 @@ public final class EmbeddedClicks implements ServerClicks {
 
   private final ClickRings rings;
   private final ClickTotals totals;
+  private final ReleasedNumbers released;
   private final ClickFiles files;
   private final ClickJournal journal;
   private final ClickIntake intake;
@@ -67,6 +69,7 @@ public final class EmbeddedClicks implements ServerClicks {
   private EmbeddedClicks(
       ClickRings rings,
       ClickTotals totals,
+      ReleasedNumbers released,
       ClickFiles files,
       ClickJournal journal,
       ClickIntake intake,
@@ -77,6 +80,7 @@ public final class EmbeddedClicks implements ServerClicks {
     this.isReadOnly = isReadOnly;
     this.rings = rings;
     this.totals = totals;
+    this.released = released;
     this.files = files;
     this.journal = journal;
     this.intake = intake;
@@ -88,7 +92,7 @@ public final class EmbeddedClicks implements ServerClicks {
   public static EmbeddedClicks open(
       ClickDisks disks, int fullDays, Function<RecordedClick, Click> details, InstantSource clock)
       throws IOException {
-    return open(disks, fullDays, details, clock, _ -> clock.instant());
+    return open(disks, fullDays, details, clock, _ -> clock.instant(), ReleasedNumbers.NONE);
   }
 
   /**
@@ -99,18 +103,20 @@ public final class EmbeddedClicks implements ServerClicks {
    * @param details converts a recorded click to the stored form; called from one thread
    * @param trusted returns the time by which details expire, given the time of the latest click
    *     that was stored before this call
+   * @param released the deleted links whose totals need not stay in memory
    */
   public static EmbeddedClicks open(
       ClickDisks disks,
       int fullDays,
       Function<RecordedClick, Click> details,
       InstantSource clock,
-      UnaryOperator<Instant> trusted)
+      UnaryOperator<Instant> trusted,
+      ReleasedNumbers released)
       throws IOException {
     try (JournalContent content = JournalContent.open(disks.journal())) {
       Consumer<String> problems = line -> LOG.log(Level.ERROR, line);
       EmbeddedClicks clicks =
-          recover(disks, content, fullDays, details, clock, trusted, problems, false);
+          recover(disks, content, fullDays, details, clock, trusted, released, problems, false);
       content.setDamagedAside();
       return clicks;
     }
@@ -134,6 +140,7 @@ public final class EmbeddedClicks implements ServerClicks {
           entry -> Click.withoutDetails(entry.link(), Instant.ofEpochMilli(entry.millis())),
           InstantSource.system(),
           _ -> Instant.EPOCH,
+          ReleasedNumbers.NONE,
           problems,
           true);
     }
@@ -146,10 +153,11 @@ public final class EmbeddedClicks implements ServerClicks {
       Function<RecordedClick, Click> details,
       InstantSource clock,
       UnaryOperator<Instant> trusted,
+      ReleasedNumbers released,
       Consumer<String> problems,
       boolean isReadOnly)
       throws IOException {
-    ClickTotals totals = new ClickTotals();
+    ClickTotals totals = new ClickTotals(released);
     ClickFiles files = ClickFiles.open(disks.files(), problems);
     files.totals((link, clicks, bots) -> add(totals, link, clicks, bots));
     ClickRings rings = new ClickRings();
@@ -170,7 +178,7 @@ public final class EmbeddedClicks implements ServerClicks {
         new ClickFileMaintainer(
             intake, files, journal, fullDays, clock, expiry, damage -> drop(damage, files, totals));
     return new EmbeddedClicks(
-        rings, totals, files, journal, intake, maintainer, flushing, isReadOnly);
+        rings, totals, released, files, journal, intake, maintainer, flushing, isReadOnly);
   }
 
   private static void add(ClickTotals totals, long link, int clicks, int bots) {
@@ -212,6 +220,7 @@ public final class EmbeddedClicks implements ServerClicks {
     TimeSlices.enterBackground();
     while (!closing) {
       runHousekeeping(housekeeping);
+      runHousekeeping(totals::shrink);
       boolean succeeded = maintainer.workOnce();
       LockSupport.parkNanos(succeeded ? FILES_NANOS : RETRY_NANOS);
     }
@@ -319,10 +328,17 @@ public final class EmbeddedClicks implements ServerClicks {
     };
   }
 
-  /** Reads the count from memory, without I/O. */
+  /** Reads the count from memory, without I/O, unless the link has been released. */
   @Override
   public Count count(long link) {
-    return Orphan.isOrphan(link) ? Count.NONE : totals.count(link);
+    Count count = Orphan.isOrphan(link) ? Count.NONE : totals.count(link);
+    // This is checked last, because the link may be released during the read.
+    return released.isReleased(link)
+        ? runQuery(snapshot ->
+            new Count(
+                LinkScan.total(link, Audience.ALL, snapshot),
+                LinkScan.total(link, Audience.BOTS, snapshot)))
+        : count;
   }
 
   @Override
@@ -412,7 +428,7 @@ public final class EmbeddedClicks implements ServerClicks {
   /** Returns whether none of these links has clicks, which is true for most purges. */
   private boolean hasNone(LinkNumbers links) {
     for (int i = 0; i < links.size(); i++) {
-      if (Orphan.isOrphan(links.get(i)) || totals.count(links.get(i)).total() > 0) {
+      if (Orphan.isOrphan(links.get(i)) || count(links.get(i)).total() > 0) {
         return false;
       }
     }

@@ -60,6 +60,19 @@ final class LinkScan {
     return times;
   }
 
+  /** Counts all clicks of a link by this audience. */
+  static long total(long link, Audience audience, ClickSnapshot snapshot) {
+    ClickFilter filter = ClickFilter.of(LinkNumbers.of(link)).by(audience);
+    long[] total = {0};
+    for (ClickBlock block : snapshot.blocks(filter.links())) {
+      if (block.rows() > 0) {
+        Periods whole = new Periods(new long[] {block.earliest(), block.end()});
+        ClickScan.scan(block, filter, whole, (_, _, count, _) -> total[0] += count);
+      }
+    }
+    return total[0];
+  }
+
   /** Returns each link's number of clicks per period. */
   static int[][] clicks(long[] links, Periods periods, Audience audience, ClickSnapshot snapshot) {
     LinkNumbers distinct = LinkNumbers.of(links);

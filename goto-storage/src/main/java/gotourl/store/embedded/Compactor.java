@@ -174,7 +174,9 @@ final class Compactor {
 
   private boolean choose() throws IOException {
     List<SealedSegment> all = sealed.list();
-    if (!purges.isEmpty()) {
+    if (purges.isEmpty()) {
+      purges.forgetCompleted();
+    } else {
       SealedSegment next = purges.next(all);
       if (next != null) {
         return begin(Reason.PURGE, List.of(next));

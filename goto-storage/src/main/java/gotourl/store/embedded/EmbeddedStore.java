@@ -29,6 +29,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.metrics.Histogram;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
+import gotourl.store.embedded.index.ReleasedNumbers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -162,6 +163,10 @@ public final class EmbeddedStore implements LinkStore {
   /** Returns the tables, for tests that check their state. */
   public StoreTables tables() {
     return tables;
+  }
+
+  public ReleasedNumbers releasedNumbers() {
+    return links.releasedNumbers();
   }
 
   public StoreMaintenance maintenance() {

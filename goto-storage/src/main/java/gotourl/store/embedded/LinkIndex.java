@@ -4,9 +4,15 @@ import static gotourl.store.embedded.IndexBlock.ROWS;
 
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.index.WordHeap;
+import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +41,8 @@ final class LinkIndex {
   /**
    * A cached block that covers {@code count} numbers. If it has no links, {@code oldestMillis} is
    * greater than {@code newestMillis}.
+   *
+   * @param isSqueezed whether the words are compressed by {@link ZeroWords}
    */
   record Entry(
       long first,
@@ -43,7 +51,14 @@ final class LinkIndex {
       long oldestMillis,
       long newestMillis,
       long address,
-      int words) {
+      int words,
+      boolean isSqueezed) {
+
+    private Entry at(long other) {
+      return new Entry(
+          first, count, revision, oldestMillis, newestMillis, other, words, isSqueezed);
+    }
+
     long last() {
       return first + count - 1;
     }
@@ -53,12 +68,17 @@ final class LinkIndex {
   private final Supplier<BlockIndexer> indexers;
   private final BlockRevisions revisions = new BlockRevisions();
   private final Map<Long, @Nullable Entry[]> groups = new HashMap<>();
-  private final WordHeap heap = new WordHeap();
+  private volatile WordHeap heap = new WordHeap();
   private final Reader outdatedBlocks = new Reader();
   private @Nullable BlockIndexer indexer;
 
   /** The link number at which {@link #warmUp} continues. */
   private long warmEnd;
+
+  /** The groups that {@link #shrink} has yet to visit, and the revision of the numbers then. */
+  private final Deque<Long> unshrunk = new ArrayDeque<>();
+
+  private int shrunkRevision;
 
   LinkIndex(NumberIndex numbers, Supplier<BlockIndexer> indexers) {
     this.numbers = numbers;
@@ -78,6 +98,7 @@ final class LinkIndex {
   /** Reads blocks into a buffer of its own. Not thread-safe. */
   final class Reader {
     private long[] buffer = {};
+    private long[] expanded = {};
 
     /** Returns the current block that starts at this number. It is valid until the next call. */
     IndexBlock read(long first) {
@@ -91,7 +112,10 @@ final class LinkIndex {
         buffer = new long[2 * entry.words];
       }
       heap.read(entry.address, entry.words, buffer);
-      return new IndexBlock(entry.first, buffer);
+      if (entry.isSqueezed) {
+        expanded = ZeroWords.expand(buffer, expanded);
+      }
+      return new IndexBlock(entry.first, entry.isSqueezed ? expanded : buffer);
     }
   }
 
@@ -121,6 +145,64 @@ final class LinkIndex {
         warmEnd = visit(warmEnd, end, _ -> {});
       }
     }
+  }
+
+  /** Frees some of the memory of released link numbers. Only one thread may call this. */
+  void shrink() {
+    if (unshrunk.isEmpty() && shrunkRevision != numbers.revision()) {
+      shrunkRevision = numbers.revision();
+      unshrunk.addAll(thinnedGroups());
+    }
+    for (int i = 0; i < WARM_UP_BLOCKS / GROUP && !unshrunk.isEmpty(); i++) {
+      long group = unshrunk.pop();
+      for (int slot = 0; slot < GROUP; slot++) {
+        shrink((group * GROUP + slot) * ROWS);
+      }
+      if (unshrunk.isEmpty()) {
+        compact();
+      }
+    }
+  }
+
+  private synchronized List<Long> thinnedGroups() {
+    return groups.keySet().stream()
+        .filter(group -> numbers.isThinned(group * GROUP * ROWS))
+        .toList();
+  }
+
+  private synchronized void shrink(long first) {
+    Entry entry = group(first)[slot(first)];
+    if (entry != null && numbers.skipUnallocated(first) != first) {
+      heap.free(entry.address, entry.words);
+      group(first)[slot(first)] = null;
+    } else if (entry != null && !entry.isSqueezed) {
+      var _ = current(first);
+    }
+  }
+
+  /** Drops the empty groups, and moves the blocks to a new heap if the old one is mostly free. */
+  private synchronized void compact() {
+    groups.values().removeIf(group -> Arrays.stream(group).allMatch(Objects::isNull));
+    if (!heap.isMostlyFree()) {
+      return;
+    }
+    WordHeap old = heap;
+    WordHeap smaller = new WordHeap();
+    Map<Long, @Nullable Entry[]> moved = new HashMap<>();
+    groups.forEach((number, group) -> {
+      @Nullable Entry[] copy = new Entry[GROUP];
+      for (Entry entry : group) {
+        if (entry != null) {
+          long[] words = new long[entry.words];
+          old.read(entry.address, entry.words, words);
+          copy[slot(entry.first)] = entry.at(smaller.add(words));
+        }
+      }
+      moved.put(number, copy);
+    });
+    groups.putAll(moved); // Nothing has changed if memory has run out before this line.
+    heap = smaller;
+    old.release();
   }
 
   private @Nullable Entry cached(long first) {
@@ -155,7 +237,14 @@ final class LinkIndex {
           });
       if (rows.isEmpty()) {
         return new Entry(
-            first, count, revision, old.oldestMillis, old.newestMillis, old.address, old.words);
+            first,
+            count,
+            revision,
+            old.oldestMillis,
+            old.newestMillis,
+            old.address,
+            old.words,
+            old.isSqueezed);
       }
     }
     if (indexer == null) {
@@ -163,7 +252,9 @@ final class LinkIndex {
     }
     IndexBlock.Packed block =
         indexer.index(first, rows, old == null ? null : outdatedBlocks.copy(old));
-    long address = heap.add(block.words());
+    Optional<long[]> squeezed = ZeroWords.squeeze(block.words());
+    long[] words = squeezed.orElse(block.words());
+    long address = heap.add(words);
     if (old != null) {
       heap.free(old.address, old.words);
     }
@@ -174,7 +265,8 @@ final class LinkIndex {
         block.oldestMillis(),
         block.newestMillis(),
         address,
-        block.words().length);
+        words.length,
+        squeezed.isPresent());
   }
 
   private int count(long first) {

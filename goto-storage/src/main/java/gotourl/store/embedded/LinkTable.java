@@ -13,6 +13,7 @@ import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
+import gotourl.store.embedded.index.ReleasedNumbers;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
@@ -308,6 +309,15 @@ final class LinkTable {
       numbers.put(number, NumberEntry.NONE);
       purging.remove(number);
     }
+  }
+
+  /** Frees the memory of the links that were passed to {@link #forget}. */
+  void shrink() {
+    numbers.shrink();
+  }
+
+  ReleasedNumbers releasedNumbers() {
+    return numbers;
   }
 
   long entry(long number) {

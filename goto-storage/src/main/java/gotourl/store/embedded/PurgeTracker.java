@@ -28,7 +28,9 @@ final class PurgeTracker {
    * The purges that are being completed. Later ones wait for the next pass, because each would
    * restart the search at the newest segment, and the oldest segments might never be reached.
    */
-  private final Set<Long> pass = new HashSet<>();
+  private Set<Long> pass = new HashSet<>();
+
+  private boolean hasPassed;
 
   /** Purges that cannot be completed until the journal is repaired. */
   private record Blocked(Set<Long> purges, String reason) {}
@@ -46,6 +48,16 @@ final class PurgeTracker {
     return table.purging().isEmpty();
   }
 
+  /** Frees what is left of the last pass. Call it only while no purge is pending. */
+  void forgetCompleted() {
+    if (hasPassed) {
+      hasPassed = false;
+      pass = new HashSet<>();
+      blocked = null;
+      usage.forgetPurges();
+    }
+  }
+
   /** Returns the reason if all pending purges are waiting for a repair. Thread-safe. */
   Optional<String> obstacle() {
     return Optional.ofNullable(blocked)
@@ -55,6 +67,7 @@ final class PurgeTracker {
 
   /** Returns the next segment to compact, or null if no segment can or needs to be compacted. */
   @Nullable SealedSegment next(List<SealedSegment> all) throws IOException {
+    hasPassed = true;
     pass.retainAll(table.purging());
     if (pass.isEmpty()) {
       pass.addAll(table.purging());

@@ -117,6 +117,9 @@ final class Relocation {
       for (int i = 0; i < forgotten; i++) {
         table.forget(tombstones[i], tombstonesAt[i]);
       }
+      if (forgotten > 0) {
+        table.shrink();
+      }
     }
   }
 }

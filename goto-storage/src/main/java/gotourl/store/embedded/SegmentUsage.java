@@ -115,6 +115,24 @@ final class SegmentUsage {
     return known != null && known.purgesSeen.containsAll(purging);
   }
 
+  /** Frees the numbers of the purges that the segments have seen, once all are complete. */
+  void forgetPurges() {
+    for (int i = 0; i < measures.length; i++) {
+      Measurement known = measures[i];
+      if (known != null && !known.purgesSeen.isEmpty()) {
+        measures[i] =
+            new Measurement(
+                known.salt,
+                known.isExcluded,
+                known.found,
+                known.supersededThen,
+                known.supersededTotalThen,
+                known.atMillis,
+                Set.of());
+      }
+    }
+  }
+
   /** Returns the number of segments that hold retained earlier versions. */
   int withHistory(List<SealedSegment> all) {
     int count = 0;

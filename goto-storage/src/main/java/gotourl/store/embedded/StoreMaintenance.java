@@ -50,6 +50,7 @@ public final class StoreMaintenance {
                 clickPurge,
                 compaction,
                 checkpointing,
+                links.searchIndex()::shrink,
                 this::fillCaches,
                 timeline));
   }

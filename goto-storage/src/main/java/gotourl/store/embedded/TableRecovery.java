@@ -267,6 +267,7 @@ final class TableRecovery {
         }
       }
     }
+    numbers.shrink();
     tagCounts.finish(numbers);
     links
         .newer()

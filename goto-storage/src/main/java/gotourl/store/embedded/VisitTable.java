@@ -72,6 +72,9 @@ final class VisitTable {
   /** The number of slots ever used, including those of removed links. */
   private int used;
 
+  /** The number of links removed since the last rebuild. */
+  private int removed;
+
   /** Links with lower numbers may have visits that were lost to damage. */
   private volatile long doubtEnd;
 
@@ -166,6 +169,7 @@ final class VisitTable {
       }
     }
     used = live;
+    removed = 0;
     slots = next;
   }
 
@@ -191,6 +195,9 @@ final class VisitTable {
     int at = now.find(number);
     if (at != NOT_FOUND) {
       now.counts.setRelease(at, GONE);
+      if (++removed > now.capacity() / 8 && now.capacity() > MIN_CAPACITY) {
+        rebuild();
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Rank;
 import gotourl.link.ImportOrigin;
+import gotourl.store.embedded.index.NumberIndex;
 import gotourl.support.DirectMemory;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -16,7 +17,10 @@ class ClickTotalsTest {
 
   private static final int BILLION = 1_000_000_000;
 
-  private final ClickTotals totals = new ClickTotals();
+  private static final long LATER = 1L << 20;
+
+  private final NumberIndex numbers = new NumberIndex();
+  private final ClickTotals totals = new ClickTotals(numbers);
 
   @Test
   void billionsOfClicksCanBeAddedAndSubtracted() {
@@ -101,5 +105,32 @@ class ClickTotalsTest {
     totals.add(200_000, 1, 0);
     totals.add(200_000, -1, 0);
     assertThat(totals.end()).isEqualTo(70_001);
+  }
+
+  @Test
+  void aReleasedLinkCountsOnlyTowardsTheSum() {
+    for (long link : new long[] {5, 6, 7, 10_000}) {
+      numbers.put(link, 1);
+    }
+    totals.add(5, 2, 1);
+    totals.add(6, 3, 0);
+    totals.add(10_000, 4, 0);
+    numbers.put(LATER, 1);
+    numbers.put(6, 0);
+    numbers.put(10_000, 0);
+    numbers.shrink();
+
+    totals.shrink();
+    totals.add(7, 9, 0);
+    totals.add(6, -1, 0);
+
+    assertThat(totals.count(5)).isEqualTo(new Count(2, 1));
+    assertThat(totals.count(6)).isEqualTo(Count.NONE);
+    assertThat(totals.ranking(Rank.FIRST, 10)).containsExactly(new Rank(9, 7), new Rank(1, 5));
+    assertThat(totals.count()).isEqualTo(new Count(17, 1));
+    assertThat(totals.end()).isGreaterThan(10_000);
+
+    totals.add(LATER, 1, 0); // This reuses a page.
+    assertThat(totals.ranking(Rank.FIRST, 10)).map(Rank::link).containsExactly(7L, LATER, 5L);
   }
 }

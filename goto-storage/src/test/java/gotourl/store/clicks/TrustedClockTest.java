@@ -8,6 +8,7 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.journal.Journal;
 import gotourl.journal.TrustedClock;
+import gotourl.store.embedded.index.ReleasedNumbers;
 import gotourl.support.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -196,6 +197,7 @@ class TrustedClockTest {
           throw new AssertionError("no clicks are recorded here");
         },
         () -> now,
-        newCheck()::instantOr);
+        newCheck()::instantOr,
+        ReleasedNumbers.NONE);
   }
 }

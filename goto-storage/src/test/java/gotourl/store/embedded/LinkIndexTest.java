@@ -26,6 +26,7 @@ import gotourl.support.SimDisk;
 import gotourl.support.TagCounts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -104,6 +105,35 @@ class LinkIndexTest {
       save(store.replace(key(code), LinkStore.ANY_VERSION, content()));
       LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
     }
+  }
+
+  @Test
+  void theMemoryOfPurgedLinksIsReleasedAndTheOthersStayIndexed() throws Exception {
+    List<Long> numbers = new ArrayList<>();
+    for (String code : List.of("purged", "kept", "alone", "last")) {
+      numbers.add(store.nextNumber());
+      save(store.add(key(code), content()));
+      if (!code.equals("purged")) {
+        save(store.claim(LinkStore.NUMBERS, store.nextNumber() + (1 << 19), 1));
+      }
+    }
+    LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
+    save(store.purge(key("purged"), LinkStore.ANY_VERSION));
+    save(store.purge(key("alone"), LinkStore.ANY_VERSION));
+
+    for (int round = 0; round < 50; round++) {
+      store.maintenance().maintainOnce();
+    }
+
+    assertThat(numbers)
+        .map(store.releasedNumbers()::isReleased)
+        .containsExactly(true, false, true, false);
+    LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
+    store.close();
+    store = open();
+    assertThat(SimStore.links(store))
+        .map(link -> link.key().code())
+        .containsExactly("last", "kept");
   }
 
   @Test

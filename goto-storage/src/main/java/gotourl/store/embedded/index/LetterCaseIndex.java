@@ -131,6 +131,10 @@ public final class LetterCaseIndex {
       if (slot >= 0) {
         shard.set(slot, REMOVED);
         shard.live--;
+        if (shard.live < shard.capacity / 4 && shard.pages.length > 1) {
+          var _ = rebuild(shardOf(hash));
+          pages.discardReleased();
+        }
       }
     } finally {
       Reference.reachabilityFence(this);

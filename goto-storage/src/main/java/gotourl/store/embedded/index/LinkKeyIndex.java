@@ -173,8 +173,8 @@ public final class LinkKeyIndex {
         return false;
       }
       size.setRelease(size.getPlain() - 1);
-      if (shard.isSparse()) {
-        rebuild(at, 0);
+      if (shard.isSparse() && rebuild(at, 0).capacity() < shard.capacity()) {
+        pages.discardReleased();
       }
       return true;
     } finally {

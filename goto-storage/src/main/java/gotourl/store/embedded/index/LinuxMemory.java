@@ -18,6 +18,7 @@ final class LinuxMemory implements SystemMemory {
   // Linux mmap constants, which are the same on x86-64 and 64-bit ARM.
   private static final int PROT_READ_WRITE = 0x1 | 0x2;
   private static final int MAP_PRIVATE_ANONYMOUS = 0x02 | 0x20;
+  private static final int MADV_DONTNEED = 4;
   private static final long MAP_FAILED = -1;
 
   private final List<Mapping> mappings = new ArrayList<>();
@@ -50,6 +51,20 @@ final class LinuxMemory implements SystemMemory {
   public synchronized void release() {
     mappings.forEach(mapping -> call(Unmap.MUNMAP, mapping.address, mapping.bytes));
     mappings.clear();
+  }
+
+  /** Returns the whole pages of a zeroed range to the system. If that fails, they stay in RAM. */
+  static void discard(long address, long bytes) {
+    try {
+      long page = (int) Discard.GETPAGESIZE.invokeExact();
+      long from = Math.ceilDiv(address, page) * page;
+      long until = (address + bytes) / page * page;
+      if (from < until) {
+        int _ = (int) Discard.MADVISE.invokeExact(from, until - from, MADV_DONTNEED);
+      }
+    } catch (Throwable e) {
+      throw new AssertionError(e);
+    }
   }
 
   private static long map(MethodHandle mmap, long bytes) {
@@ -89,5 +104,13 @@ final class LinuxMemory implements SystemMemory {
   private static final class Unmap {
     static final MethodHandle MUNMAP =
         Calls.of("munmap", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG));
+  }
+
+  /** Holds the handles of {@link #discard}, which are also linked on first use. */
+  private static final class Discard {
+    static final MethodHandle GETPAGESIZE =
+        Calls.of("getpagesize", FunctionDescriptor.of(JAVA_INT));
+    static final MethodHandle MADVISE =
+        Calls.of("madvise", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
   }
 }

@@ -73,11 +73,15 @@ final class OffHeap {
     MemorySegment.copy(EVERYTHING, ValueLayout.JAVA_LONG, address, into, 0, count);
   }
 
-  static void write(long[] words, long address) {
-    MemorySegment.copy(words, 0, EVERYTHING, ValueLayout.JAVA_LONG, address, words.length);
+  static void write(long[] words, int count, long address) {
+    MemorySegment.copy(words, 0, EVERYTHING, ValueLayout.JAVA_LONG, address, count);
   }
 
   static void clear(long address, long bytes) {
-    EVERYTHING.asSlice(address, bytes).fill((byte) 0);
+    slice(address, bytes).fill((byte) 0);
+  }
+
+  static MemorySegment slice(long address, long bytes) {
+    return EVERYTHING.asSlice(address, bytes);
   }
 }

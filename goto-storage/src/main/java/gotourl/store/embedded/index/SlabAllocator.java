@@ -16,12 +16,13 @@ final class SlabAllocator {
   private static final Cleaner CLEANER = Cleaner.create();
 
   private final SystemMemory memory;
+  private final Cleaner.Cleanable cleanable;
   private final AtomicLong bytes = new AtomicLong();
 
   /** Creates an allocator whose slabs are freed when {@code owner} is garbage collected. */
   SlabAllocator(Object owner, SystemMemory memory) {
     this.memory = memory;
-    CLEANER.register(owner, memory::release);
+    cleanable = CLEANER.register(owner, memory::release);
   }
 
   /** Returns the address of a new slab. Not thread-safe. */
@@ -29,6 +30,16 @@ final class SlabAllocator {
     long address = memory.allocate(SLAB_BYTES);
     bytes.addAndGet(SLAB_BYTES);
     return address;
+  }
+
+  /** Leaves unused memory out of {@link #bytes}, or counts it again if the amount is negative. */
+  void countIdle(long idleBytes) {
+    bytes.addAndGet(-idleBytes);
+  }
+
+  /** Frees all slabs at once. The owner must know that no reader is left. */
+  void release() {
+    cleanable.clean();
   }
 
   long bytes() {

@@ -28,6 +28,9 @@ final class SlotPages {
 
   private int freeCount;
 
+  /** The number of pages at the bottom of the stack that have been discarded. */
+  private int discarded;
+
   SlotPages(SlabAllocator slabs) {
     this.slabs = slabs;
   }
@@ -53,6 +56,10 @@ final class SlotPages {
 
   private long allocate() {
     if (freeCount > 0) {
+      if (discarded == freeCount) {
+        discarded--;
+        slabs.countIdle(-PAGE_BYTES);
+      }
       return free[--freeCount];
     }
     if (nextFresh == endFresh) {
@@ -70,5 +77,13 @@ final class SlotPages {
     }
     System.arraycopy(pages, 0, free, freeCount, pages.length);
     freeCount += pages.length;
+  }
+
+  /** Returns the released pages to the operating system, after a shard has shrunk. */
+  synchronized void discardReleased() {
+    for (; discarded < freeCount; discarded++) {
+      FreePages.discard(free[discarded], PAGE_BYTES);
+      slabs.countIdle(PAGE_BYTES);
+    }
   }
 }

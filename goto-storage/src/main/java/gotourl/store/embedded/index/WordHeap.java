@@ -21,6 +21,7 @@ public final class WordHeap {
 
   private long next;
   private long slabEnd;
+  private long usedWords;
 
   /** Copies an array of at most {@link #MAX_WORDS} words, and returns the address of the copy. */
   public long add(long[] words) {
@@ -29,7 +30,8 @@ public final class WordHeap {
     }
     try {
       long address = allocate(words.length);
-      OffHeap.write(words, address);
+      OffHeap.write(words, words.length, address);
+      usedWords += capacity(words.length);
       return address;
     } finally {
       Reference.reachabilityFence(this);
@@ -64,6 +66,17 @@ public final class WordHeap {
   public void free(long address, int words) {
     OffHeap.set(address, free[sizeClass(words)]);
     free[sizeClass(words)] = address;
+    usedWords -= capacity(words);
+  }
+
+  /** Returns whether moving the arrays to a new heap would free more than half of the memory. */
+  public boolean isMostlyFree() {
+    return bytes() > 2 * usedWords * Long.BYTES + SlabAllocator.SLAB_BYTES;
+  }
+
+  /** Frees all memory at once. No address may be used afterwards. */
+  public void release() {
+    slabs.release();
   }
 
   /** Returns the amount of memory allocated from the operating system. Thread-safe. */

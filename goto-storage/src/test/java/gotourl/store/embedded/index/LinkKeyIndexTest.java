@@ -138,19 +138,20 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void pagesOfAShrunkenShardAreReusedByAnother() {
+  void pagesOfAShrunkenShardAreReturnedAndThenReusedByAnother() {
     for (int i = 0; i < 100_000; i++) {
       index.add(hashIn(1, i), i + 1);
     }
+    long bytes = index.bytes();
     for (int i = 0; i < 100_000; i++) {
       assertThat(index.remove(hashIn(1, i), i + 1)).isTrue();
     }
-    long bytes = index.bytes();
+    assertThat(index.bytes()).isLessThan(bytes - 100_000L * Long.BYTES);
     assertThat(index.maxWords(1)).isLessThanOrEqualTo(2 * SlotPages.SLOTS);
     for (int i = 0; i < 100_000; i++) {
       index.add(hashIn(2, i), i + 1);
     }
-    assertThat(index.bytes()).isEqualTo(bytes);
+    assertThat(index.bytes()).isLessThanOrEqualTo(bytes);
   }
 
   @Test

@@ -9,7 +9,11 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NumberIndexTest {
 
@@ -110,6 +114,61 @@ class NumberIndexTest {
         index.put(number, number + 1);
       }
       assertThat(seen.get()).isEqualTo(count);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {50, 1000})
+  void scatteredEntriesDoNotKeepTheMemoryOfRemovedOnes(int every) {
+    long count = 8 * CHUNK;
+    LongStream.range(0, count).forEach(number -> index.put(number, number + 1));
+    LongStream.range(0, count).filter(n -> n % every != 0).forEach(number -> index.put(number, 0));
+
+    index.shrink();
+
+    assertThat(index.bytes()).isEqualTo(2L * SlabAllocator.SLAB_BYTES);
+    assertThat(LongStream.range(0, count).filter(n -> index.get(n) != (n % every == 0 ? n + 1 : 0)))
+        .isEmpty();
+  }
+
+  @Test
+  void onlyTheUnusedNumbersOfEarlierThinnedChunksAreReleased() {
+    index.put(70, 1);
+    LongStream.range(CHUNK, 2 * CHUNK - 1).forEach(number -> index.put(number, 1));
+    index.put(3 * CHUNK + 1, 1);
+
+    assertThat(
+            LongStream.of(70, 71, 2 * CHUNK - 1, 2 * CHUNK, 3 * CHUNK, 4 * CHUNK, -1)
+                .filter(index::isReleased))
+        .containsExactly(71L, 2 * CHUNK);
+    assertThat(index.remaining(64, 64).orElseThrow().stream()).containsExactly(6);
+    assertThat(index.remaining(CHUNK, 64)).isEmpty();
+  }
+
+  @Test
+  void aConcurrentReaderNeverSeesReusedMemory() throws Exception {
+    index.put(7, 7);
+    index.put(CHUNK, 1);
+    AtomicBoolean isDone = new AtomicBoolean();
+    try (ExecutorService reader = Executors.newSingleThreadExecutor()) {
+      Future<Long> seen =
+          reader.submit(() -> {
+            long entry = 7;
+            while (entry == 7 && !isDone.get()) {
+              entry = index.get(7);
+            }
+            return entry;
+          });
+      try {
+        for (int i = 0; i < 200; i++) {
+          index.put(8, 8); // The sparse array has no room for this entry.
+          index.put(8, 0);
+          index.shrink();
+        }
+      } finally {
+        isDone.set(true);
+      }
+      assertThat(seen.get()).isEqualTo(7);
     }
   }
 }
