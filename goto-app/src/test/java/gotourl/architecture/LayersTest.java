@@ -124,7 +124,7 @@ class LayersTest {
     String storeInterfaces = "LinkStore|PendingPage|DomainRules";
     String redirects = "CodeResolver";
     String creation =
-        "Shortener|CodeAllocator|NumberAllocator|SeparatorRules|UrlGuard|CallerAccess|BulkCreation|ImportWriter";
+        "Shortener|CodeAllocator|NumberAllocator|SeparatorRules|UrlGuard|RepeatedCreation|CallerAccess|BulkCreation|ImportWriter";
     noClasses()
         .that()
         .resideInAnyPackage(

@@ -298,8 +298,11 @@ final class LinkPartition {
    * @param visits the new visit count, or 0 to leave it unchanged
    */
   boolean replace(LinkKeyState seen, Link before, Link next, int visits, UUID claim) {
-    BatchStatementBuilder batch =
-        batch(head(seen, next.key(), visits, claim)).addStatement(insert(seen, next, claim, 0));
+    BoundStatement row = insert(seen, next, claim, 0);
+    if (next.version() == before.version() && next.metadata().externalId().isEmpty()) {
+      row = row.setToNull("external_id"); // An insert leaves the columns alone that it omits.
+    }
+    BatchStatementBuilder batch = batch(head(seen, next.key(), visits, claim)).addStatement(row);
     if (next.version() > before.version()) {
       batch.addStatement(
           historyVersions == 0 || history.isZero()
