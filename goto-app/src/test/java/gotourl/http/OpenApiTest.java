@@ -108,7 +108,7 @@ class OpenApiTest {
   void everyRouteStatusAndFieldMatchesTheSpecification() throws IOException {
     ApiDescription file = new ApiDescription(server);
     assertThat(file.unseen())
-        .contains("listLinks 503", "makeLink codePrefix", "parameter search", "answer errors");
+        .contains("listLinks 503", "createLink codePrefix", "parameter search", "answer errors");
     ApiClient all = new ApiClient(server, secrets.of(Scope.ADMIN), file);
     ApiClient reader = new ApiClient(server, secrets.of(Scope.READ), file);
     ApiClient writer = new ApiClient(server, secrets.of(Scope.WRITE), file);

@@ -52,7 +52,7 @@ class ClusterGrowthTest {
       Map.of(
           "importLinks",
           "is a job",
-          "startReplacement",
+          "createReplacement",
           "is a job",
           "undoJob",
           "is a job",
@@ -60,11 +60,11 @@ class ClusterGrowthTest {
           "is a job",
           "runClicksJob",
           "is a job",
-          "startBackup",
+          "createBackup",
           "is a job",
           "exportLinks",
           "streams all links",
-          "jobReport",
+          "getJobReport",
           "streams a line for each row of a job");
 
   /** The operations of which only a refusal is measured. All others must succeed for a caller. */
@@ -72,22 +72,22 @@ class ClusterGrowthTest {
       Set.of(
           // These need outbound requests.
           "dismissBrokenMark",
-          "showIcon",
+          "getIcon",
           "testWebhook",
-          "showDelivery",
+          "getDelivery",
           "redeliver",
           // These need an image, and read the same link as a QR code without a logo.
-          "qrSvgWithLogo",
-          "qrPngWithLogo",
+          "getQrSvgWithLogo",
+          "getQrPngWithLogo",
           // These concern the credentials of one user.
-          "revokeUserKey",
-          "changePassword",
+          "deleteUserKey",
+          "updatePassword",
           "connectIdentity",
           "beginPasskey",
-          "addPasskey",
-          "renamePasskey",
-          "removePasskey",
-          "removeUserPasskey",
+          "createPasskey",
+          "updatePasskey",
+          "deletePasskey",
+          "deleteUserPasskey",
           "beginTwoFactor",
           "beginRequiredTwoFactor",
           "enableTwoFactor",
@@ -371,7 +371,7 @@ class ClusterGrowthTest {
       Reply reply =
           server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
       results.put(request.name(caller), new Result(request, reply.status(), costs.take()));
-      if (caller != Caller.SHARE && !request.operation.id().equals("endSession")) {
+      if (caller != Caller.SHARE && !request.operation.id().equals("deleteCurrentSession")) {
         assertThat(reply.status()).as(request.name(caller)).isNotEqualTo(401);
       }
       for (String field : List.of("id", "number")) {

@@ -170,7 +170,7 @@ public final class AccessApi {
           .needs(ADMIN)
           .returns(200, "SecretList")
           .handler((api, _) -> api.secrets.list());
-      route("POST", "/secrets", "makeSecret", "Create an API key")
+      route("POST", "/secrets", "createSecret", "Create an API key")
           .describe(
               """
               Only this response contains the value of the key. A key that is limited to domains \
@@ -190,7 +190,7 @@ public final class AccessApi {
               Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.KEY_CREATED, AuditSubject.KEY)
           .handler((api, call) -> api.secrets.create(call));
-      route("DELETE", "/secrets/{number...}", "revokeSecret", "Revoke an API key")
+      route("DELETE", "/secrets/{number...}", "deleteSecret", "Revoke an API key")
           .needs(ADMIN)
           .returns(204)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
@@ -229,11 +229,11 @@ public final class AccessApi {
           .problems(Problem.TOO_MANY_USERS, Problem.REFUSED)
           .audit(AuditAction.USER_CREATED, AuditSubject.USER)
           .handler((api, call) -> api.users.createProxyUser(call));
-      route("GET", USER, "showUser", "Get a user")
+      route("GET", USER, "getUser", "Get a user")
           .needs(ADMIN)
           .returns(200, "User")
           .handler((api, call) -> api.users.show(call.variable("number")));
-      userChange("PATCH", USER, "editUser", "Update, disable or enable a user")
+      userChange("PATCH", USER, "updateUser", "Update, disable or enable a user")
           .describe(
               """
               A new role or limit on domains applies to the user's sessions and personal API keys \
@@ -250,7 +250,10 @@ public final class AccessApi {
           .audit(AuditAction.USER_DELETED, AuditSubject.USER)
           .handler((api, call) -> api.users.delete(call.variable("number")));
       userChange(
-              "POST", USER + "/invitation", "inviteUser", "Create a link to set a user's password")
+              "POST",
+              USER + "/invitation",
+              "createInvitation",
+              "Create a link to set a user's password")
           .describe(
               """
               This replaces any earlier link. The link works once, and expires after 7 days, or \
@@ -262,7 +265,7 @@ public final class AccessApi {
           .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS, Problem.REFUSED)
           .audit(AuditAction.USER_LINK_CREATED, AuditSubject.USER)
           .handler((api, call) -> users(api, call).invite(call, call.variable("number")));
-      userChange("DELETE", USER + "/keys/{id}", "revokeUserKey", "Revoke a user's API key")
+      userChange("DELETE", USER + "/keys/{id}", "deleteUserKey", "Revoke a user's API key")
           .returns(204)
           .audit(AuditAction.KEY_REVOKED, AuditSubject.USER)
           .handler(
@@ -283,10 +286,10 @@ public final class AccessApi {
 
     private void account() {
       section = Section.ACCOUNT;
-      accountRoute("GET", "/account", "showAccount", "Get your own user")
+      accountRoute("GET", "/account", "getAccount", "Get your own user")
           .returns(200, "User")
           .handler((api, call) -> api.account.show(call.credential()));
-      confirmedRoute("/account/password", "changePassword", "Change your password")
+      confirmedRoute("/account/password", "updatePassword", "Change your password")
           .describe(
               AS_PERSON
                   + " This ends all sessions of the user and starts a new one. API keys stay valid.")
@@ -308,7 +311,7 @@ public final class AccessApi {
           .audit(AuditAction.KEY_CREATED, AuditSubject.ACCOUNT)
           .handler((api, call) ->
               api.account.onlyWhile(call.caller()::hasAccess).createKey(call, call.credential()));
-      accountRoute("DELETE", "/account/keys/{id}", "revokePersonalKey", "Revoke a personal API key")
+      accountRoute("DELETE", "/account/keys/{id}", "deletePersonalKey", "Revoke a personal API key")
           .returns(204)
           .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.KEY_REVOKED, AuditSubject.ACCOUNT)
@@ -330,14 +333,14 @@ public final class AccessApi {
           .problems(Problem.TOO_MANY_PASSKEYS)
           .auditExempt("this only issues a challenge")
           .handler((api, call) -> api.passkeys.creationOptions(call, call.credential()));
-      accountRoute("POST", "/account/passkeys", "addPasskey", "Add a passkey")
+      accountRoute("POST", "/account/passkeys", "createPasskey", "Add a passkey")
           .body(Content.json("NewPasskey"))
           .returns(201, "Passkey")
           .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_USERS)
           .problems(Problem.SSO_ONLY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
           .handler((api, call) -> api.passkeys.add(call, call.credential()));
-      accountRoute("PATCH", "/account/passkeys/{id}", "renamePasskey", "Rename a passkey")
+      accountRoute("PATCH", "/account/passkeys/{id}", "updatePasskey", "Rename a passkey")
           .body(Content.mergePatch("PasskeyChange"))
           .returns(200, "Passkey")
           .problems(Problem.NOT_FOUND, Problem.REFUSED, Problem.TOO_MANY_USERS)
@@ -345,13 +348,13 @@ public final class AccessApi {
           .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
           .handler(
               (api, call) -> api.passkeys.rename(call, call.credential(), call.variable("id")));
-      accountRoute("DELETE", "/account/passkeys/{id}", "removePasskey", "Remove a passkey")
+      accountRoute("DELETE", "/account/passkeys/{id}", "deletePasskey", "Remove a passkey")
           .returns(204)
           .problems(Problem.LAST_FACTOR)
           .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
           .handler((api, call) -> api.passkeys.removeOwn(call.credential(), call.variable("id")));
-      userChange("DELETE", USER + "/passkeys/{id}", "removeUserPasskey", "Remove a user's passkey")
+      userChange("DELETE", USER + "/passkeys/{id}", "deleteUserPasskey", "Remove a user's passkey")
           .returns(204)
           .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
           .handler(
@@ -454,7 +457,7 @@ public final class AccessApi {
 
     private void sessions() {
       section = Section.SESSIONS;
-      route("GET", "/session", "showSession", "Get the identity and permissions of the caller")
+      route("GET", "/session", "getSession", "Get the identity and permissions of the caller")
           .pathGuard((_, call) -> AccessDenied.requireNoParameters(call))
           .returns(200, "Session")
           .handler((api, call) -> api.session.show(call));
@@ -465,7 +468,7 @@ public final class AccessApi {
       route(
               "POST",
               "/session",
-              "beginSession",
+              "createSession",
               "Sign in with a password, a passkey, an API key or a one-time link")
           .describe(
               """
@@ -487,7 +490,7 @@ public final class AccessApi {
               Problem.OUTCOME_UNKNOWN)
           .auditSignIn()
           .handler((api, call) -> api.session.begin(call));
-      route("DELETE", "/session", "endSession", "Sign out")
+      route("DELETE", "/session", "deleteCurrentSession", "Sign out")
           .describe(
               """
               To also sign out at the identity provider, post to /-/sign-out instead. Only this \
@@ -503,12 +506,12 @@ public final class AccessApi {
           .query(SessionsResource.ALL)
           .returns(200, "SessionList")
           .handler((api, call) -> api.sessions.list(call));
-      route("DELETE", "/sessions/{id}", "revokeSession", "End a browser session")
+      route("DELETE", "/sessions/{id}", "deleteSession", "End a browser session")
           .returns(204)
           .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.SESSION_REVOKED, AuditSubject.SESSION)
           .handler((api, call) -> api.sessions.end(call));
-      userChange("DELETE", USER + "/sessions", "revokeUserSessions", "End all sessions of a user")
+      userChange("DELETE", USER + "/sessions", "deleteUserSessions", "End all sessions of a user")
           .describe("The user's API keys keep working, and the user can sign in again.")
           .returns(204)
           .audit(AuditAction.USER_SIGNED_OUT, AuditSubject.USER)
@@ -529,7 +532,7 @@ public final class AccessApi {
                 case PROXY -> api.visitTokens.createForProxyUser(call, call.credential());
                 case SECRET -> throw VisitTokensResource.needsSession();
               });
-      route("POST", "/sign-in-links", "makeSignin", "Create a one-time sign-in link")
+      route("POST", "/sign-in-links", "createSignInLink", "Create a one-time sign-in link")
           .describe("The request must be authenticated with an API key, not with a session.")
           .needs(ADMIN)
           .returns(201, "SignInLink")

@@ -85,7 +85,7 @@ public final class ClickApi {
       section = Section.CLICKS;
       List<Content> pageOrFile = new ArrayList<>(List.of(Content.json("ClickPage")));
       Stream.of(ClickFile.values()).forEach(file -> pageOrFile.add(Content.file(file.type())));
-      route("GET", "/stats", "showStatistics", "Get click statistics")
+      route("GET", "/stats", "getStatistics", "Get click statistics")
           .describe(
               """
               Returns totals, a time series and the breakdowns in "by". Without a selection, it \
@@ -118,7 +118,7 @@ public final class ClickApi {
           .problems(Problem.BUSY, Problem.NOT_SUPPORTED)
           .streams(Streaming.EVENTS, (api, call, stream) -> api.clicks.follow(call, stream))
           .handler((api, call) -> api.clicks.liveHead(call));
-      route("GET", "/stats/imported", "showImportedVisits", "Get the sum of imported visit counts")
+      route("GET", "/stats/imported", "getImportedVisits", "Get the sum of imported visit counts")
           .describe(
               "Adds up the importedVisits of the selected links, including those in the trash.")
           .needs(READ)
@@ -126,7 +126,7 @@ public final class ClickApi {
           .returns(200, "ImportedVisits")
           .problems(Problem.BUSY)
           .handler((api, call) -> api.clicks.importedVisits(call));
-      route("GET", "/stats/destinations", "showDestinations", "Get the targets of a link's clicks")
+      route("GET", "/stats/destinations", "getDestinations", "Get the targets of a link's clicks")
           .describe("Explains the breakdown by rule of the link in \"code\", which is required.")
           .needs(READ)
           .query(ClickParameter.OF_DESTINATIONS)
@@ -229,7 +229,7 @@ public final class ClickApi {
               "domains",
               "hasPassword")
           .handler((api, call) -> api.shares.create(call));
-      route("DELETE", "/shares/{id}", "revokeShare", "Revoke a share")
+      route("DELETE", "/shares/{id}", "deleteShare", "Revoke a share")
           .describe("This also needs the read scope.")
           .needs(WRITE)
           .guard(CAN_READ)
@@ -237,7 +237,7 @@ public final class ClickApi {
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.SHARE_REVOKED, "id")
           .handler((api, call) -> api.shares.revoke(call));
-      route("GET", "/shared-stats", "showSharedStatistics", "Get the statistics of a share")
+      route("GET", "/shared-stats", "getSharedStatistics", "Get the statistics of a share")
           .describe(
               """
               Returns totals like "stats", but without filters, and never reveals targets. "from" \

@@ -38,7 +38,7 @@ public final class DomainApi {
           .needs(READ)
           .returns(200, "DomainList")
           .handler((api, call) -> api.domains.list(call));
-      route("POST", "/domains", "makeDomain", "Add a domain")
+      route("POST", "/domains", "createDomain", "Add a domain")
           .needs(ADMIN)
           .body(Content.json("NewDomain"))
           .returns(201, "Domain", LOCATION, WARNING)
@@ -50,18 +50,18 @@ public final class DomainApi {
               Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.DOMAIN_CREATED, AuditSubject.DOMAIN)
           .handler((api, call) -> api.domains.create(call));
-      route("GET", "/domains/{name...}", "showDomain", "Get a domain")
+      route("GET", "/domains/{name...}", "getDomain", "Get a domain")
           .needs(READ)
           .returns(200, "Domain")
           .handler((api, call) -> api.domains.show(call));
-      route("PATCH", "/domains/{name...}", "editDomain", "Update a domain")
+      route("PATCH", "/domains/{name...}", "updateDomain", "Update a domain")
           .needs(ADMIN)
           .body(Content.mergePatch("DomainChange"))
           .returns(200, "Domain", WARNING)
           .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.DOMAIN_UPDATED, AuditSubject.DOMAIN)
           .handler((api, call) -> api.domains.change(call));
-      route("DELETE", "/domains/{name...}", "removeDomain", "Delete a domain that has no links")
+      route("DELETE", "/domains/{name...}", "deleteDomain", "Delete a domain that has no links")
           .needs(ADMIN)
           .returns(204, WARNING)
           .problems(

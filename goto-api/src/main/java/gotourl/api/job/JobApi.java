@@ -125,7 +125,7 @@ public final class JobApi {
           .needs(READ)
           .returns(200, "JobList")
           .handler((api, call) -> api.jobs.list(call));
-      route("GET", "/jobs/{id}", "showJob", "Get the progress or result of a job")
+      route("GET", "/jobs/{id}", "getJob", "Get the progress or result of a job")
           .describe(OWN_EXPORTS)
           .needs(READ)
           .pathGuard((api, call) -> api.jobs.requireJob(call))
@@ -140,7 +140,7 @@ public final class JobApi {
           .returns(202, "Job")
           .problems(Problem.FORBIDDEN)
           .handler((api, call) -> api.jobs.cancel(call));
-      route("GET", "/jobs/{id}/report", "jobReport", "Get the report of a job")
+      route("GET", "/jobs/{id}/report", "getJobReport", "Get the report of a job")
           .describe(OWN_EXPORTS)
           .needs(READ)
           .returns(200, List.of(Content.rows("JobRow")))
@@ -161,7 +161,7 @@ public final class JobApi {
     }
 
     private void replacements() {
-      replacement("/replacements", "startReplacement", "Find and replace in targets")
+      replacement("/replacements", "createReplacement", "Find and replace in targets")
           .describe(
               """
               Starts a job that changes the matching links, and stops if the caller loses access. \
@@ -194,7 +194,7 @@ public final class JobApi {
 
     private void backup() {
       section = Section.SERVER;
-      route("POST", "/backup", "startBackup", "Start a backup")
+      route("POST", "/backup", "createBackup", "Start a backup")
           .describe("Updates the backup in the directory set by -backup-dir.")
           .needs(ADMIN)
           .returns(202, "Job", LOCATION)

@@ -195,7 +195,7 @@ public final class LinkApi {
           .returns(200, "LinkPage")
           .problems(Problem.BUSY)
           .handler((api, call) -> api.links.list(call));
-      route("POST", "/links", "makeLink", "Create a link")
+      route("POST", "/links", "createLink", "Create a link")
           .describe("To create many links, send NDJSON. " + BULK)
           .needs(CREATE)
           .query(CreationQuery.REUSE)
@@ -215,7 +215,7 @@ public final class LinkApi {
           .streamsIf((contentType, _) -> ContentTypes.isOf(contentType, ContentTypes.NDJSON))
           .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.run(call, stream))
           .handler((api, call) -> api.links.create(call));
-      route("GET", LINK, "showLink", "Get a link")
+      route("GET", LINK, "getLink", "Get a link")
           .describe(
               """
               The ETag is the link's version, and weak ETags never match. State, visits, clicks \
@@ -231,7 +231,7 @@ public final class LinkApi {
           .returns(304, ETAG)
           .problems(Problem.OUTDATED)
           .handler((api, call) -> api.link.show(call));
-      linkChange("PATCH", LINK, "editLink", "Update a link")
+      linkChange("PATCH", LINK, "updateLink", "Update a link")
           .describe(
               """
               The body is a JSON Merge Patch (RFC 7396). An edit that changes nothing creates no \
@@ -253,7 +253,7 @@ public final class LinkApi {
       linkChange(
               "DELETE",
               LINK,
-              "removeLink",
+              "deleteLink",
               "Move a link to the trash, or delete it permanently",
               RemoveParameter.values())
           .describe(
@@ -264,12 +264,12 @@ public final class LinkApi {
               means that the link has reached its limit of deleted codes, and has given up the oldest.\
               """)
           .handler((api, call) -> api.link.remove(call));
-      linkChange("POST", LINK + "/restore", "unbinLink", "Restore a link from the trash")
+      linkChange("POST", LINK + "/restore", "restoreLink", "Restore a link from the trash")
           .describe("This has no effect if the link is not in the trash.")
           .returns(200, "Link", ETAG, WARNING)
           .problems(Problem.REFUSED, Problem.CODE_TAKEN)
           .handler((api, call) -> api.link.restoreFromTrash(call));
-      route("POST", "/changes", "changeLinks", "Update or delete many links")
+      route("POST", "/changes", "updateLinks", "Update or delete many links")
           .describe(
               """
               Each row has a shortCode, an optional domain, and either the fields to change or \
@@ -331,13 +331,17 @@ public final class LinkApi {
     }
 
     private void linkDetails() {
-      route("GET", LINK + "/history", "linkHistory", "List the versions of a link")
+      route("GET", LINK + "/history", "listLinkVersions", "List the versions of a link")
           .describe("This includes the versions from before a change of the short code or domain.")
           .needs(READ)
           .returns(200, "LinkHistory")
           .problems(Problem.BUSY)
           .handler((api, call) -> api.versions.list(call));
-      linkChange("POST", LINK + "/history/{version}/restore", "restoreLink", "Restore a version")
+      linkChange(
+              "POST",
+              LINK + "/history/{version}/restore",
+              "restoreLinkVersion",
+              "Restore a version")
           .describe(
               """
               Saves the old content as a new version. A private link stays private, and a link \
@@ -356,7 +360,8 @@ public final class LinkApi {
               """)
           .returns(200, "Link", ETAG)
           .handler((api, call) -> api.link.setDismissed(call, true));
-      linkChange("DELETE", LINK + "/broken/dismissal", "undoDismissal", "Show a broken mark again")
+      linkChange(
+              "DELETE", LINK + "/broken/dismissal", "restoreBrokenMark", "Show a broken mark again")
           .returns(200, "Link", ETAG)
           .handler((api, call) -> api.link.setDismissed(call, false));
       route("GET", LINK + "/explain", "explainLink", "Simulate a visit to a link")
@@ -392,12 +397,12 @@ public final class LinkApi {
           .query(LookupResource.PARAMETERS)
           .returns(200, "Lookup")
           .handler((api, call) -> api.lookup.find(call));
-      qrCode("/qr.svg", "qrSvg", "Get the QR code of a link as SVG", ImageFormat.SVG);
-      qrCode("/qr.png", "qrPng", "Get the QR code of a link as PNG", ImageFormat.PNG);
+      qrCode("/qr.svg", "getQrSvg", "Get the QR code of a link as SVG", ImageFormat.SVG);
+      qrCode("/qr.png", "getQrPng", "Get the QR code of a link as PNG", ImageFormat.PNG);
       qrCodeWithLogo(
-          "/qr.svg", "qrSvgWithLogo", "Draw a QR code with a logo as SVG", ImageFormat.SVG);
+          "/qr.svg", "getQrSvgWithLogo", "Draw a QR code with a logo as SVG", ImageFormat.SVG);
       qrCodeWithLogo(
-          "/qr.png", "qrPngWithLogo", "Draw a QR code with a logo as PNG", ImageFormat.PNG);
+          "/qr.png", "getQrPngWithLogo", "Draw a QR code with a logo as PNG", ImageFormat.PNG);
       route("GET", "/qr.svg", "previewQrSvg", "Preview the QR code of a link before creating it")
           .describe("The response does not depend on whether the short code is already in use.")
           .needs(CREATE)
@@ -407,7 +412,7 @@ public final class LinkApi {
           .returns(304, ETAG)
           .problems(Problem.REFUSED)
           .handler((api, call) -> api.qrCodes.preview(call));
-      route("POST", "/qr.zip", "qrZip", "Download the QR codes of many links as a ZIP file")
+      route("POST", "/qr.zip", "getQrZip", "Download the QR codes of many links as a ZIP file")
           .describe(
               """
               Each image is named after its short code, and is in a folder for its host if the \
@@ -421,7 +426,7 @@ public final class LinkApi {
           .returns(200, List.of(Content.file(QrArchive.CONTENT_TYPE)), CONTENT_DISPOSITION)
           .problems(Problem.REFUSED, Problem.TOO_LARGE)
           .streams(Streaming.FILE, (api, call, stream) -> api.qrArchives.write(call, stream));
-      route("POST", "/links.csv", "linksCsv", "Download selected links as CSV")
+      route("POST", "/links.csv", "getLinksCsv", "Download selected links as CSV")
           .describe(
               """
               The file has the same columns as the CSV export of all links, and the rows of the \
@@ -478,7 +483,7 @@ public final class LinkApi {
     }
 
     private void icons() {
-      route("GET", "/icons/{host}", "showIcon", "Get the icon of a site")
+      route("GET", "/icons/{host}", "getIcon", "Get the icon of a site")
           .describe(
               """
               The response is 404 unless the server runs with -outbound, the site has an icon, and \
@@ -533,7 +538,7 @@ public final class LinkApi {
           .returns(200, "TagPage")
           .problems(Problem.BUSY)
           .handler((api, call) -> api.tags.list(call));
-      route("PATCH", "/tags/{tag...}", "renameTag", "Rename a tag")
+      route("PATCH", "/tags/{tag...}", "updateTag", "Rename a tag")
           .describe(
               "This does not create new versions of the tagged links. It is refused while a valid API key is limited to only one of the two names.")
           .needs(WRITE)

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The OpenAPI description of one route.
  *
- * @param id the name of the method in generated clients, which must never change
+ * @param id the name of the method in generated clients, so changing it breaks them. It starts with
+ *     create, get, list, update, delete or restore, unless the operation is another action.
  * @param scope the required scope, or {@code null} if there is none
  * @param parameters those outside the path. Generated clients take them as positional arguments, so
  *     new ones must be appended.

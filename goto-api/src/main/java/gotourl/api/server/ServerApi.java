@@ -24,7 +24,7 @@ public final class ServerApi {
 
     public Routes() {
       section = Section.SERVER;
-      route("GET", "/server", "showServer", "Get the health and settings of the server")
+      route("GET", "/server", "getServer", "Get the health and settings of the server")
           .needs(ADMIN)
           .returns(200, "Server")
           .handler((api, _) -> api.server.show());

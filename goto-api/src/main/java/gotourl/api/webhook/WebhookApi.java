@@ -72,10 +72,10 @@ public final class WebhookApi {
           .problems(Problem.TOO_MANY_WEBHOOKS, Problem.NO_ROOM, Problem.REFUSED)
           .audit(AuditAction.WEBHOOK_CREATED, AuditSubject.WEBHOOK)
           .handler((api, call) -> api.resource().create(call));
-      adminRoute("GET", WEBHOOK, "showWebhook", "Get a webhook")
+      adminRoute("GET", WEBHOOK, "getWebhook", "Get a webhook")
           .returns(200, "Webhook")
           .handler((api, call) -> api.resource().show(call.variable("id")));
-      change("PATCH", WEBHOOK, "editWebhook", "Update, disable or enable a webhook")
+      change("PATCH", WEBHOOK, "updateWebhook", "Update, disable or enable a webhook")
           .describe(
               """
               A list replaces the previous one, and null restores a field's default. A paused \
@@ -119,7 +119,7 @@ public final class WebhookApi {
               """)
           .returns(200, "DeliveryList")
           .handler((api, call) -> api.resource().listDeliveries(call.variable("id")));
-      adminRoute("GET", DELIVERY, "showDelivery", "Get a delivery with its request body")
+      adminRoute("GET", DELIVERY, "getDelivery", "Get a delivery with its request body")
           .returns(200, "DeliveryDetails")
           .handler((api, call) ->
               api.resource().showDelivery(call.variable("id"), call.variable("delivery")));

@@ -59,12 +59,12 @@ class GeneratedClientTest {
   }
 
   private static Link create(String code, String target, String... tags) throws ApiException {
-    return links.makeLink(
+    return links.createLink(
         new NewLink().shortCode(code).longUrl(target).tags(List.of(tags)), null, null, null);
   }
 
   private static Link show(String code) throws ApiException {
-    return links.showLink(code, null, null, null, null, null);
+    return links.getLink(code, null, null, null, null, null);
   }
 
   private static void assertFails(int status, ThrowingCallable call) {
@@ -116,17 +116,17 @@ class GeneratedClientTest {
   @Test
   void updatesALinkOnlyIfItsEtagMatches() throws ApiException {
     ApiResponse<Link> created =
-        links.makeLinkWithHttpInfo(
+        links.createLinkWithHttpInfo(
             new NewLink().shortCode("etag").longUrl(TARGET), null, null, null);
     String etag = created.getHeaders().get("ETag").getFirst();
     assertThat(created.getHeaders().get("Location")).containsExactly("/-/api/v1/links/etag");
 
     assertThat(
-            links.editLink("etag", new LinkChange().title("First"), null, etag, null).getVersion())
+            links.updateLink("etag", new LinkChange().title("First"), null, etag, null).getVersion())
         .isEqualTo(2);
 
     assertFails(
-        412, () -> links.editLink("etag", new LinkChange().title("Second"), null, etag, null));
+        412, () -> links.updateLink("etag", new LinkChange().title("Second"), null, etag, null));
     assertThat(show("etag").getTitle()).isEqualTo("First");
   }
 
@@ -136,7 +136,7 @@ class GeneratedClientTest {
     create("bulk2", TARGET);
 
     List<RowResult> results =
-        links.changeLinks(
+        links.updateLinks(
             List.of(
                 new LinkRow().shortCode("bulk1").title("Changed"),
                 new LinkRow().shortCode("missing").title("Changed"),
@@ -186,7 +186,7 @@ class GeneratedClientTest {
     TagsApi tags = new TagsApi(admin);
     create("tagged", TARGET, "spring sale");
 
-    assertThat(tags.renameTag("spring sale", new TagChange().name("sale")).getLinks()).isEqualTo(1);
+    assertThat(tags.updateTag("spring sale", new TagChange().name("sale")).getLinks()).isEqualTo(1);
     assertThat(tags.listTags(null, null, "sale", null).getTags())
         .extracting(Tag::getName)
         .containsExactly("sale");
@@ -198,30 +198,30 @@ class GeneratedClientTest {
   @Test
   void managesDomains() throws ApiException {
     DomainsApi domains = new DomainsApi(admin);
-    domains.makeDomain(new NewDomain().name("go.example"));
+    domains.createDomain(new NewDomain().name("go.example"));
 
-    domains.editDomain("go.example", new DomainChange().unknownRedirect(TARGET + "a|b"));
+    domains.updateDomain("go.example", new DomainChange().unknownRedirect(TARGET + "a|b"));
     assertThat(domains.listDomains().getDomains())
         .extracting(Domain::getUnknownRedirect)
         .contains(TARGET + "a|b");
 
-    domains.removeDomain("go.example");
-    assertFails(404, () -> domains.showDomain("go.example"));
+    domains.deleteDomain("go.example");
+    assertFails(404, () -> domains.getDomain("go.example"));
   }
 
   @Test
   void managesApiKeys() throws ApiException {
     ApiKeysApi keys = new ApiKeysApi(admin);
     MadeSecret key =
-        keys.makeSecret(new NewSecret().name("reader").addScopesItem(NewSecret.ScopesEnum.READ));
+        keys.createSecret(new NewSecret().name("reader").addScopesItem(NewSecret.ScopesEnum.READ));
     LinksApi reader = new LinksApi(client(key.getSecret()));
     NewLink link = new NewLink().longUrl(TARGET);
 
     assertThat(keys.listSecrets().getSecrets()).extracting(Secret::getName).contains("reader");
-    assertFails(403, () -> reader.makeLink(link, null, null, null));
+    assertFails(403, () -> reader.createLink(link, null, null, null));
 
-    keys.revokeSecret(Math.toIntExact(key.getNumber()));
-    assertFails(401, () -> reader.makeLink(link, null, null, null));
+    keys.deleteSecret(Math.toIntExact(key.getNumber()));
+    assertFails(401, () -> reader.createLink(link, null, null, null));
   }
 
   @Test
@@ -234,6 +234,6 @@ class GeneratedClientTest {
 
     JobsApi jobs = new JobsApi(admin);
     Job listed = jobs.listJobs().getJobs().getFirst();
-    assertThat(jobs.showJob(listed.getId().toString()).getKind()).isEqualTo(Job.KindEnum.EXPORT);
+    assertThat(jobs.getJob(listed.getId().toString()).getKind()).isEqualTo(Job.KindEnum.EXPORT);
   }
 }
