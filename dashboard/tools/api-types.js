@@ -67,6 +67,7 @@ const ENUMS = [
  * @property {string} [$ref]
  * @property {string | string[]} [type]
  * @property {unknown[]} [enum]
+ * @property {Schema[]} [oneOf]
  * @property {Schema} [items]
  * @property {Record<string, Schema>} [properties]
  * @property {string[]} [required]
@@ -101,11 +102,14 @@ const union = (/** @type {string[]} */ types) => [...new Set(types)].join(' | ')
 
 /** @returns {string} the TypeScript type of a schema */
 function typeOf(/** @type {Schema} */ schema, neverNull = /** @type {string[]} */ ([])) {
-  if (['allOf', 'anyOf', 'oneOf', 'const'].some((keyword) => keyword in schema)) {
+  if (['allOf', 'anyOf', 'const'].some((keyword) => keyword in schema)) {
     throw new Error(`This schema is not supported: ${JSON.stringify(schema)}`);
   }
   if (schema.$ref) {
     return schema.$ref.replace('#/components/schemas/', '');
+  }
+  if (schema.oneOf) {
+    return union(schema.oneOf.map((each) => typeOf(each)));
   }
   if (schema.enum) {
     return union(schema.enum.map((value) => JSON.stringify(value)));

@@ -1,5 +1,6 @@
 package gotourl.support;
 
+import gotourl.json.JsonTree;
 import java.net.URI;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
@@ -81,7 +82,12 @@ public record JsonSchema(Map<String, @Nullable Object> root) {
               }
               yield true;
             }
-            case "description", "default", "readOnly", "writeOnly" -> true;
+            case "oneOf" ->
+                JsonTree.objects(told).stream()
+                        .filter(each -> faults(each, value).isEmpty())
+                        .count()
+                    == 1;
+            case "discriminator", "description", "default", "readOnly", "writeOnly" -> true;
             case String other -> throw new AssertionError("a keyword that is not known: " + other);
           };
       if (!holds) {

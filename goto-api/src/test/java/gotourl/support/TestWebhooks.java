@@ -2,6 +2,7 @@ package gotourl.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.click.Click;
 import gotourl.journal.FileDisk;
 import gotourl.link.LinkStore;
 import gotourl.link.url.BaseUrl;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** The webhooks of a test server. Their requests are recorded instead of being sent. */
 public final class TestWebhooks implements WebhookSender {
@@ -33,6 +35,9 @@ public final class TestWebhooks implements WebhookSender {
   public final List<Request> requests = new CopyOnWriteArrayList<>();
 
   public volatile Result result = new Responded(200, "ok", Duration.ZERO);
+
+  /** Takes the clicks for {@code link.clicked} events, once there is a webhook. */
+  public volatile Consumer<List<Click>> clickObserver = _ -> {};
 
   /** If true, every method of the webhook store that declares {@code IOException} throws one. */
   public volatile boolean isStoreBroken;

@@ -241,7 +241,7 @@ public final class JsonObject<T> extends JsonType<T> {
     List<String> required =
         fields.stream().filter(JsonField::isRequired).map(JsonField::name).toList();
     Map<String, Object> properties = new LinkedHashMap<>();
-    fields.forEach(field -> properties.put(field.name(), field.type().schema()));
+    fields.forEach(field -> properties.put(field.name(), schemaOf(field)));
     Map<String, Object> schema = new LinkedHashMap<>(Map.of("type", "object"));
     if (!description.isEmpty()) {
       schema.put("description", description);
@@ -254,6 +254,18 @@ public final class JsonObject<T> extends JsonType<T> {
     }
     schema.put("properties", properties);
     return schema;
+  }
+
+  /**
+   * Makes an optional array of a request nullable. A generated Java client would otherwise send an
+   * empty array where its caller has set nothing.
+   */
+  private Map<String, Object> schemaOf(JsonField<?> field) {
+    boolean isOptionalInput = !field.isRequired() && inputs.containsKey(field.name());
+    Map<String, Object> schema = field.type().schema();
+    return isOptionalInput && "array".equals(schema.get("type"))
+        ? field.type().orNull().schema()
+        : schema;
   }
 
   @Override

@@ -11,7 +11,6 @@ import gotourl.link.code.CodeReference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
-import gotourl.link.field.ValueType;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,12 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param fields the link's fields as in the API, except for its rules and clicks
  */
 record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
-  private static final List<LinkField> SHOWN =
-      LinkField.ALL.stream()
-          .filter(
-              field -> !field.access().isWriteOnly() && field.type().kind() != ValueType.Kind.JSON)
-          .toList();
-
   /** The fields that differ between any two versions, or that change without a new version. */
   private static final Set<String> INCIDENTAL =
       Stream.of(LinkField.VERSION, LinkField.AUTHOR, LinkField.CHANGED_AT, LinkField.VISITS_COUNTED)
@@ -47,8 +40,9 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
       StoredFields.texts(LinkField.ALL_FORMER_CODES.label());
 
   static LinkSnapshot of(Link link, LinkValues values) {
-    Map<String, @Nullable Object> fields = LinkedHashMap.newLinkedHashMap(SHOWN.size());
-    for (LinkField field : SHOWN) {
+    Map<String, @Nullable Object> fields =
+        LinkedHashMap.newLinkedHashMap(WebhookEventType.LINK_FIELDS.size());
+    for (LinkField field : WebhookEventType.LINK_FIELDS) {
       Object value = values.get(field, link);
       if (value != null || field != LinkField.ALL_FORMER_CODES) {
         fields.put(field.label(), value instanceof Instant time ? Timestamp.of(time) : value);

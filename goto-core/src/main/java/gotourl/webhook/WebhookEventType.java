@@ -1,5 +1,7 @@
 package gotourl.webhook;
 
+import gotourl.link.field.LinkField;
+import gotourl.link.field.ValueType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +26,13 @@ public enum WebhookEventType {
   /** The events of a new webhook. Clicks are left out because of their volume. */
   public static final Set<WebhookEventType> DEFAULTS =
       Set.of(LINK_CREATED, LINK_UPDATED, LINK_DELETED, LINK_BROKEN, IMPORT_FINISHED);
+
+  /** The fields of the link in an event. */
+  public static final List<LinkField> LINK_FIELDS =
+      LinkField.ALL.stream()
+          .filter(
+              field -> !field.access().isWriteOnly() && field.type().kind() != ValueType.Kind.JSON)
+          .toList();
 
   private final String label;
 

@@ -2,7 +2,6 @@ package gotourl.api.access;
 
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.FLAG;
-import static gotourl.json.JsonType.POSITIVE;
 import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 
@@ -78,7 +77,7 @@ final class ApiKeyJson {
   /** The members that a session shows too. */
   static final JsonObject<Credential> CREDENTIAL =
       new JsonObject<Credential>()
-          .field("number", POSITIVE.readOnly(), Credential::number)
+          .field("number", ApiTypes.NUMBER.readOnly(), Credential::number)
           .doc(
               "The number of the API key. It appears in link histories and is used to revoke the key.")
           .field(NAME, Credential::name)
@@ -111,7 +110,7 @@ final class ApiKeyJson {
 
   private static final JsonObject<RevokedCredential> REVOKED =
       new JsonObject<RevokedCredential>()
-          .field("number", POSITIVE, RevokedCredential::number)
+          .field("number", ApiTypes.NUMBER, RevokedCredential::number)
           .field("name", TEXT, RevokedCredential::name)
           .field("createdAt", TIME, RevokedCredential::created)
           .field("revokedAt", TIME, RevokedCredential::revoked);

@@ -2,7 +2,6 @@ package gotourl.api.access;
 
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.FLAG;
-import static gotourl.json.JsonType.INTEGER;
 import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 import static gotourl.json.JsonType.URL;
@@ -142,7 +141,7 @@ final class SessionJson {
       new JsonObject<SessionInfo>()
           .field("id", TEXT, SessionInfo::id)
           .doc("The ID used to end the session. It cannot be used to sign in.")
-          .field("number", INTEGER, session -> session.credential().number())
+          .field("number", JsonType.INT32, session -> session.credential().number())
           .doc("The number of the API key or user that the session belongs to.")
           .field("name", TEXT, session -> session.credential().name())
           .doc("The name of that API key or user.")

@@ -120,7 +120,7 @@ final class UserJson {
 
   private static final JsonObject<User> STORED =
       new JsonObject<User>()
-          .field("number", POSITIVE, User::number)
+          .field("number", ApiTypes.NUMBER, User::number)
           .doc(
               "The number of the user. It appears as the author in link histories, and no API key has the same number.")
           .field("id", TEXT, user -> user.id().text())

@@ -2,7 +2,6 @@ package gotourl.api.job;
 
 import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.FLAG;
-import static gotourl.json.JsonType.INTEGER;
 import static gotourl.json.JsonType.POSITIVE;
 import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
@@ -76,7 +75,7 @@ final class JobJson {
           .doc("The state broken-off means that the server stopped before the job finished.")
           .field("what", TEXT, JobSummary::what)
           .doc("A description of the job's source or destination.")
-          .field("author", INTEGER.nullFor(0), JobSummary::author)
+          .field("author", JsonType.INT32.nullFor(0), JobSummary::author)
           .doc("The number of the API key that started the job.")
           .field("begunAt", TIME, JobSummary::begun)
           .field("endedAt", TIME.orNull(), JobSummary::ended)

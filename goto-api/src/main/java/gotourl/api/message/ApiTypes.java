@@ -36,6 +36,9 @@ public final class ApiTypes {
   private static final Instant FIRST_TIME = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
+  /** The number of a user or an API key. Paths and responses must give it the same format. */
+  public static final JsonType<Number> NUMBER = JsonType.integer(1, Integer.MAX_VALUE);
+
   /** A timestamp in a request, which is truncated to milliseconds. */
   public static final JsonType<Instant> TIMESTAMP = TIME.parsedBy(ApiTypes::timestamp);
 

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import gotourl.access.Scope;
+import gotourl.api.message.ApiTypes;
 import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.api.openapi.Operation.Content;
@@ -49,10 +50,19 @@ public final class OpenApi {
       as shown by Sec-Fetch-Site or Origin. An API key takes precedence over a session."}}\
       """;
 
+  private static final String WEBHOOKS =
+      """
+      {"event": {"post": {"operationId": "receiveEvent", "summary": "Receive an event", "security": [],
+       "description": "Goto sends this request to each webhook with the format json. Verify its signature with a \
+      Standard Webhooks library, and ignore event types and fields that you do not know.",
+       "requestBody": {"required": true, "content": {"application/json": {"schema": {"$ref": "#/components/schemas/WebhookEvent"}}}},
+       "responses": {"2XX": {"description": "The event was received. After any other status except 410, Goto sends it again."}}}}}\
+      """;
+
   /** A variable in a path. */
   private record Variable(String description, JsonType<?> type, Object example) {}
 
-  private static final JsonType<?> NUMBER = JsonType.integer(1, Integer.MAX_VALUE);
+  private static final Variable JOB_ID = new Variable("The ID of the job.", JsonType.POSITIVE, 7);
 
   private static final Map<String, Variable> VARIABLES =
       Map.of(
@@ -61,7 +71,7 @@ public final class OpenApi {
           "externalId",
           new Variable("The external ID of the link.", TEXT, "cust_42:welcome"),
           "version",
-          new Variable("The version of the link.", NUMBER, 2),
+          new Variable("The version of the link.", JsonType.integer(1, Integer.MAX_VALUE), 2),
           "tag",
           new Variable("The name of the tag.", TEXT, "manuals"),
           "host",
@@ -73,7 +83,7 @@ public final class OpenApi {
           "delivery",
           new Variable("The ID of the delivery.", TEXT, "b3a90c5e17f2d846"),
           "number",
-          new Variable("The number of the API key.", NUMBER, 2));
+          new Variable("The number of the user or API key.", ApiTypes.NUMBER, 2));
 
   private final JsonGenerator out;
 
@@ -107,6 +117,7 @@ public final class OpenApi {
         .collect(groupingBy(operation -> operation.path().template(), LinkedHashMap::new, toList()))
         .forEach((path, methods) -> object(path, () -> methods.forEach(this::operation)));
     out.writeEndObject();
+    raw("webhooks", WEBHOOKS);
     out.writeObjectPropertyStart("components");
     raw("securitySchemes", SECURITY_SCHEMES);
     object("schemas", () -> schemas.forEach(type -> tree(type.name(), type.definition())));
@@ -126,7 +137,7 @@ public final class OpenApi {
       raw("security", "[]");
     }
     out.writeArrayPropertyStart("parameters");
-    operation.path().variables().forEach(this::pathParameter);
+    operation.path().variables().forEach(name -> pathParameter(operation, name));
     operation.parameters().forEach(each -> parameter(each.location(), each.field().spec()));
     out.writeEndArray();
     if (!operation.body().isEmpty()) {
@@ -235,8 +246,11 @@ public final class OpenApi {
     out.writeEndObject();
   }
 
-  private void pathParameter(String name) {
-    Variable variable = Objects.requireNonNull(VARIABLES.get(name), name);
+  private void pathParameter(Operation operation, String name) {
+    Variable variable =
+        operation.path().template().startsWith("/jobs/{id}")
+            ? JOB_ID
+            : Objects.requireNonNull(VARIABLES.get(name), name);
     out.writeStartObject();
     out.writeStringProperty("name", name);
     out.writeStringProperty("in", "path");

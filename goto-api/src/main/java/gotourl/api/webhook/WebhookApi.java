@@ -12,6 +12,7 @@ import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
 import gotourl.webhook.Webhooks;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The API of webhooks and their deliveries. */
 public final class WebhookApi {
@@ -44,15 +45,17 @@ public final class WebhookApi {
 
     @Override
     public List<JsonType<?>> schemas() {
-      return List.of(
-          WebhookJson.WEBHOOK,
-          WebhookJson.WITH_SECRET,
-          WebhookJson.LIST,
-          WebhookJson.NEW_WEBHOOK,
-          WebhookJson.CHANGE,
-          WebhookJson.DELIVERY,
-          WebhookJson.DETAILS,
-          WebhookJson.DELIVERIES);
+      Stream<JsonType<?>> own =
+          Stream.of(
+              WebhookJson.WEBHOOK,
+              WebhookJson.WITH_SECRET,
+              WebhookJson.LIST,
+              WebhookJson.NEW_WEBHOOK,
+              WebhookJson.CHANGE,
+              WebhookJson.DELIVERY,
+              WebhookJson.DETAILS,
+              WebhookJson.DELIVERIES);
+      return Stream.concat(own, EventSchemas.all().stream()).toList();
     }
 
     private void webhooks() {

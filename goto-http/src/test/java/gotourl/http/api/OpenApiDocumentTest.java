@@ -127,6 +127,33 @@ class OpenApiDocumentTest {
   }
 
   @Test
+  void operationIdsAreUniqueAndUseOneVerbForEachMeaning() {
+    assertThat(operations.values())
+        .extracting(operation -> JsonTree.text(operation, "operationId"))
+        .doesNotHaveDuplicates()
+        .noneMatch(id -> id.matches("(make|add|show|edit|change|rename|remove|revoke)[A-Z].*"));
+  }
+
+  /** Generated clients send a default, or an empty array, for a field that was not set. */
+  @Test
+  void optionalFieldsOfRequestsHaveNoImplicitValue() {
+    for (Map<String, @Nullable Object> node : objects(document.at("components/schemas"))) {
+      if (node.containsKey("additionalProperties")) {
+        List<?> required = node.get("required") instanceof List<?> names ? names : List.of();
+        object(node.get("properties"))
+            .forEach((name, field) -> {
+              if (!required.contains(name)) {
+                assertThat(object(field))
+                    .as(name)
+                    .doesNotContainKey("default")
+                    .doesNotContainEntry("type", "array");
+              }
+            });
+      }
+    }
+  }
+
+  @Test
   void integersHaveAFormatAndTargetsDoNot() {
     for (Map<String, @Nullable Object> node : objects(document.root())) {
       if (String.valueOf(node.get("type")).matches("integer|\\[integer, null]")) {
