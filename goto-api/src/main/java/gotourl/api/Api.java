@@ -450,6 +450,16 @@ public final class Api {
     return Problem.rejected(status, detail);
   }
 
+  /** Returns the response to a request whose body is too large, with its route's advice. */
+  public static ApiResponse tooLarge(ApiRequest call, String detail) {
+    String advice =
+        match(call.segments())
+            .route(call.method())
+            .map(row -> row.route().tooLargeAdvice())
+            .orElse("");
+    return problem(413, (detail.strip() + " " + advice).strip());
+  }
+
   public static ApiResponse accessLost() {
     return AccessDenied.accessLost();
   }

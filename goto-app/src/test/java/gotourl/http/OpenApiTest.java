@@ -189,6 +189,7 @@ class OpenApiTest {
     all.send("POST", LINKS, " ".repeat(70_000));
     all.send("PATCH", docs, " ".repeat(70_000));
     all.postRows(BODY + "\n{\"x\":1}");
+    useBulkLinks(all, reader, writer, stranger);
     useChanges(all, reader, stranger, new ApiClient(server, secrets.of(Scope.CREATE), file));
     useDomains(all, reader, stranger);
     useExternalIds(all, reader, writer, stranger);
@@ -421,6 +422,18 @@ class OpenApiTest {
       }
       all.send("GET", icon, "", "Expect: x");
       new ApiClient(fetching, "", file).get(icon);
+    }
+  }
+
+  private static void useBulkLinks(ApiClient... clients) throws IOException {
+    String bulk = "/-/api/v1/bulk-links";
+    String json = "Content-Type: application/json";
+    for (ApiClient client : clients) {
+      client.send("POST", bulk + "?dryRun=true", "[{\"longUrl\":\"https://example.org/\"}]", json);
+      client.send("POST", bulk, "{}", json);
+      client.send("POST", bulk, "[" + "{},".repeat(1_000) + "{}]", json);
+      client.send("POST", bulk, "[]", "Content-Type: text/plain");
+      client.send("POST", bulk, "[]", json, "Expect: x");
     }
   }
 

@@ -60,6 +60,8 @@ public final class UrlGuard {
   private final boolean isDryRun;
   private volatile List<Warning> warnings = List.of();
 
+  private volatile boolean hasDraft;
+
   /** The link's rules after a successful write or dry run. */
   private volatile Rules rules = Rules.NONE;
 
@@ -82,6 +84,11 @@ public final class UrlGuard {
 
   public boolean isDryRun() {
     return isDryRun;
+  }
+
+  /** Returns whether a dry run has reported a link as existing that it would have created. */
+  public boolean hasDraft() {
+    return hasDraft;
   }
 
   /** Returns the warnings of the write once it has succeeded, or would have in a dry run. */
@@ -144,6 +151,7 @@ public final class UrlGuard {
           if (verdict.refusal.isPresent()) {
             return completedFuture((Shortened) verdict.refusal.get());
           }
+          hasDraft = isDryRun;
           CompletionStage<Shortened> saving =
               isDryRun ? completedFuture(new LinkStore.Existing(link)) : save.get();
           return saving.thenApply(outcome -> withWarnings(verdict, content, outcome));

@@ -29,6 +29,7 @@ final class ApiSeeds {
   private static final String OTHERS =
       """
       POST /-/api/v1/domains||{"name":"b.example","caseSensitive":false}
+      POST /-/api/v1/bulk-links||[{"longUrl":"https://example.org/a","shortCode":"many"},{"longUrl":"https://example.org/b"}]
       POST /-/api/v1/changes||[{"shortCode":"docs","title":"\\u00e4\\ud83d\\ude00","maxVisits":1e1},{"shortCode":"menu","remove":"bin"}]
       PATCH /-/api/v1/links/docs||{"template":"https://example.org/{1}?q={*}"}
       DELETE /-/api/v1/links/menu|---|POST /-/api/v1/links/menu/restore

@@ -107,6 +107,7 @@ public final class ApiRoute<F> {
   private final List<Success> successes = new ArrayList<>();
   private final Set<Problem> problems = EnumSet.noneOf(Problem.class);
   private String description = "";
+  private String tooLargeAdvice = "";
   private boolean isPublic;
   private boolean isOpenToAllNetworks;
   private @Nullable Scope scope;
@@ -129,6 +130,16 @@ public final class ApiRoute<F> {
   public ApiRoute<F> describe(String description) {
     this.description = description;
     return this;
+  }
+
+  /** Adds a sentence to the error for a body that exceeds the size limit. */
+  public ApiRoute<F> ifTooLarge(String advice) {
+    this.tooLargeAdvice = advice;
+    return this;
+  }
+
+  public String tooLargeAdvice() {
+    return tooLargeAdvice;
   }
 
   public ApiRoute<F> anonymous() {

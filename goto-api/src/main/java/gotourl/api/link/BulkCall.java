@@ -15,6 +15,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.memory.SpooledOutput;
+import gotourl.text.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -175,20 +176,68 @@ final class BulkCall {
     ContentTypes.requireReadable(call, types);
     boolean isArray = ContentTypes.isOf(call.header("Content-Type"), ApiResponse.JSON);
     InputStream lines = isArray ? openArray(call) : call.in();
-    ApiResponse head = ApiResponse.streamed(200, isArray ? ApiResponse.JSON : ContentTypes.NDJSON);
     if (!isArray && FullDuplex.isSafe(call)) {
-      try (OutputStream out = call.begin(head)) {
+      try (OutputStream out = call.begin(head(false))) {
         new BulkCall(call, lines, work, new RowResultWriter(out, false), () -> true).all();
       }
       return;
     }
+    respondAfterLastRow(call, lines, isArray, work);
+  }
+
+  /**
+   * Processes a JSON array of limited length. It is read completely before its first row starts, so
+   * an array that is too long, malformed or cut off changes nothing.
+   */
+  static void runArray(StreamingApiRequest call, int maxRows, RowOperation work)
+      throws ApiException, IOException {
+    ContentTypes.requireReadable(call, ContentTypes.JSON);
+    try (SpooledOutput lines = new SpooledOutput()) {
+      try {
+        copyRows(openArray(call), lines, maxRows);
+      } catch (CallAbortedException cut) {
+        throw new ApiException(Problem.rejected(cut.status(), cut.message()));
+      }
+      respondAfterLastRow(call, lines.read(), true, work);
+    }
+  }
+
+  private static void copyRows(InputStream lines, SpooledOutput copy, int maxRows)
+      throws ApiException, IOException {
+    byte[] part = new byte[8_192];
+    int rows = 0;
+    for (int count = lines.read(part); count >= 0; count = lines.read(part)) {
+      for (int i = 0; i < count; i++) {
+        rows += part[i] == '\n' ? 1 : 0;
+      }
+      copy.write(part, 0, count);
+      if (rows > maxRows || copy.size() > maxRows * (NdjsonReader.MAX_ROW_BYTES + 1L)) {
+        throw new ApiException(
+            Problem.TOO_LARGE,
+            "The array exceeds the limit of %s of up to 64 KiB each. Nothing was saved. Split it into several requests."
+                .formatted(Plural.of(maxRows, "row")));
+      }
+      if (!copy.hasRoom()) {
+        throw new CallAbortedException(
+            503, "The server has no space left to buffer the request. Nothing was saved.");
+      }
+    }
+  }
+
+  private static void respondAfterLastRow(
+      StreamingApiRequest call, InputStream lines, boolean isArray, RowOperation work)
+      throws IOException {
     try (SpooledOutput held = new SpooledOutput()) {
       new BulkCall(call, lines, work, new RowResultWriter(held, isArray), held::hasRoom).all();
       skipRest(call.in());
-      try (OutputStream out = call.begin(head)) {
+      try (OutputStream out = call.begin(head(isArray))) {
         held.writeTo(out);
       }
     }
+  }
+
+  private static ApiResponse head(boolean isArray) {
+    return ApiResponse.streamed(200, isArray ? ApiResponse.JSON : ContentTypes.NDJSON);
   }
 
   private static InputStream openArray(StreamingApiRequest call) throws ApiException, IOException {

@@ -22,6 +22,12 @@ import java.util.concurrent.CompletionStage;
 /** Creates many links in one {@link BulkCall}. Each row holds the JSON fields of one new link. */
 final class BulkCreation {
 
+  /** The limit for an array, whose client waits for all results and holds them in memory. */
+  static final int MAX_LINKS = 1_000;
+
+  static final String ADVICE =
+      "To create up to 1,000 links at once, send them as a JSON array to POST bulk-links.";
+
   private final LinkCreation creation;
   private final ResultMapper mapper;
   private final ShortUrls urls;
@@ -32,20 +38,25 @@ final class BulkCreation {
     this.urls = urls;
   }
 
-  void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
+  void runLines(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
+    BulkCall.run(stream, List.of(ContentTypes.NDJSON), rows(call));
+  }
+
+  void runArray(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
+    BulkCall.runArray(stream, MAX_LINKS, rows(call));
+  }
+
+  private BulkCall.RowOperation rows(RoutedCall call) throws ApiException {
     AddOptions options = CreationQuery.readForRows(call);
     boolean isDryRun = CreationQuery.isDryRun(call);
-    BulkCall.run(
-        stream,
-        List.of(ContentTypes.NDJSON),
-        (row, faults) -> {
-          LinkCreation.Validated request = creation.validate(row, faults, call.access(), options);
-          return new BulkCall.Work(
-              creation.conflictKeys(request),
-              BulkCall.MAX_PENDING,
-              0,
-              () -> start(request, call, call.access().guard(isDryRun)));
-        });
+    return (row, faults) -> {
+      LinkCreation.Validated request = creation.validate(row, faults, call.access(), options);
+      return new BulkCall.Work(
+          creation.conflictKeys(request),
+          BulkCall.MAX_PENDING,
+          0,
+          () -> start(request, call, call.access().guard(isDryRun)));
+    };
   }
 
   /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
@@ -68,8 +79,8 @@ final class BulkCreation {
     creation.settle(shortened, call);
     return switch (shortened) {
       case Saved(Link link) -> RowResult.link(201, link.key(), urls, mapper.warnings(guard));
-      case Existing(Link link) when guard.isDryRun() ->
-          RowResult.done(204, link.key(), mapper.warnings(guard));
+      case Existing(Link link) when guard.hasDraft() ->
+          RowResult.done(200, link.key(), mapper.warnings(guard));
       case Existing(Link link) -> RowResult.link(200, link.key(), urls, List.of());
       default -> RowResult.problem(mapper.of(shortened, call.access())).unlessQueueFull(shortened);
     };

@@ -36,8 +36,9 @@ final class CreationQuery {
       new Spec(
           "dryRun",
           """
-          If true, nothing is saved. The status is 204 if the request is valid, and the warnings \
-          name the published URLs that it would take over.\
+          If true, nothing is saved, and the warnings name the published URLs that the request would \
+          take over. A valid creation gets status 200 and the link as it would be, whose shortCode is \
+          empty if it would be generated. A valid update gets status 204.\
           """,
           JsonType.FLAG.withDefault(false));
 
@@ -76,7 +77,7 @@ final class CreationQuery {
       throw new ApiException(
           Problem.MALFORMED,
           "Idempotency-Key is not supported for bulk requests. To make rows safe to "
-              + "resend, give each one a shortCode.");
+              + "resend, give each one an externalId.");
     }
     return reuses(call) ? new AddOptions(Optional.empty(), true) : AddOptions.DEFAULT;
   }

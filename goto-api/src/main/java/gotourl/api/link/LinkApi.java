@@ -155,6 +155,7 @@ public final class LinkApi {
       return List.of(
           LinkJson.LINK,
           LinkJson.NEW_LINK,
+          LinkJson.NEW_LINK.list().with("maxItems", BulkCreation.MAX_LINKS).named("NewLinks"),
           LinkJson.CHANGE,
           LinkJson.page(LinkJson.LINK),
           LinkJson.HISTORY,
@@ -196,15 +197,20 @@ public final class LinkApi {
           .problems(Problem.BUSY)
           .handler((api, call) -> api.links.list(call));
       route("POST", "/links", "createLink", "Create a link")
-          .describe("To create many links, send NDJSON. " + BULK)
+          .describe(BulkCreation.ADVICE + " For any number of links, send NDJSON here. " + BULK)
+          .ifTooLarge(BulkCreation.ADVICE)
           .needs(CREATE)
           .query(CreationQuery.REUSE)
           .headers(CreationQuery.RETRY_KEY)
           .query(CreationQuery.DRY_RUN)
           .body(Content.json("NewLink"), Content.rows("NewLink"))
-          .returns(200, List.of(Content.json("Link"), Content.rows("RowResult")), ETAG, LOCATION)
+          .returns(
+              200,
+              List.of(Content.json("Link"), Content.rows("RowResult")),
+              ETAG,
+              LOCATION,
+              WARNING)
           .returns(201, "Link", ETAG, LOCATION, REPLAYED, WARNING)
-          .returns(204, WARNING)
           .problems(Problem.CODE_TAKEN, Problem.RETRY_IN_HAND, Problem.RETRY_GONE, Problem.REFUSED)
           .problems(
               Problem.EXTERNAL_ID_TAKEN,
@@ -213,8 +219,23 @@ public final class LinkApi {
               Problem.NOT_SAVED,
               Problem.OUTCOME_UNKNOWN)
           .streamsIf((contentType, _) -> ContentTypes.isOf(contentType, ContentTypes.NDJSON))
-          .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.run(call, stream))
+          .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.runLines(call, stream))
           .handler((api, call) -> api.links.create(call));
+      route("POST", "/bulk-links", "createLinks", "Create up to 1,000 links")
+          .describe(
+              """
+              The response has one result per link, in the same order. Each link has up to 64 KiB, \
+              and succeeds or fails on its own. An array that is too long or incomplete creates \
+              no link. If the server stops or the caller loses access, the last result names the \
+              first row that was not processed. Give each link an externalId, so that the request \
+              is safe to repeat.\
+              """)
+          .needs(CREATE)
+          .query(CreationQuery.REUSE, CreationQuery.DRY_RUN)
+          .body(Content.json("NewLinks"))
+          .returns(200, "RowResults")
+          .problems(Problem.TOO_LARGE)
+          .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.runArray(call, stream));
       route("GET", LINK, "getLink", "Get a link")
           .describe(
               """

@@ -169,6 +169,9 @@ final class LinkJson {
       String name = row.label();
       link =
           switch (row) {
+            // A dry run does not generate a code.
+            case SHORT_CODE ->
+                link.field(name, type(row).with("minLength", 0), view -> view.link().key().code());
             case RULES -> link.field(name, RuleJson.RULES, view -> view.link().settings().rules());
             case RULE_IDS ->
                 link.optional(

@@ -10,6 +10,8 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.JsonBody;
+import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.link.AddOptions;
@@ -152,6 +154,10 @@ final class LinksResource {
   }
 
   private ApiResponse createNew(RoutedCall call, AddOptions options) throws ApiException {
+    if (JsonBody.isArray(call.body())) {
+      throw new ApiException(
+          Problem.MALFORMED, "The body is an array instead of one link. " + BulkCreation.ADVICE);
+    }
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     UrlGuard guard = call.access().guard(CreationQuery.isDryRun(call));

@@ -12,6 +12,7 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
+import gotourl.click.ClickStore;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonObject;
 import gotourl.link.Aliases;
@@ -53,6 +54,7 @@ import gotourl.owner.OwnerDirectory;
 import gotourl.text.Plural;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -283,10 +285,25 @@ final class ResultMapper {
   /** Returns the response to a guarded creation. */
   ApiResponse of(Shortener.Shortened shortened, UrlGuard guard, CallerAccess access) {
     ApiResponse response =
-        guard.isDryRun() && shortened instanceof Existing
-            ? ApiResponse.empty(204).uncached()
+        guard.hasDraft() && shortened instanceof Existing(Link draft)
+            ? preview(draft, access)
             : of(shortened, access);
     return response.withWarnings(warnings(guard));
+  }
+
+  /** Shows the link of a dry run. It has no number of its own, so nothing is looked up by it. */
+  private ApiResponse preview(Link draft, CallerAccess access) {
+    Instant now = states.get().at();
+    LinkView view =
+        new LinkView(
+            new Link(draft.number(), 1, draft.key(), draft.content(), now, now),
+            new LinkValues(urls, new LinkStates(now, _ -> 0), codeNames(access), link -> link),
+            List.of(),
+            BrokenLinks.OFF,
+            owners,
+            new LinkClicks.Total(ClickStore.Count.NONE, Optional.empty()),
+            null);
+    return ApiResponse.json(200, LinkJson.LINK.toBytes(view)).uncached();
   }
 
   /** Returns the response to a guarded edit. */

@@ -72,6 +72,16 @@ public final class JsonBody {
     }
   }
 
+  /** Returns whether a body starts like a JSON array. */
+  public static boolean isArray(byte[] body) {
+    for (byte each : body) {
+      if (!Character.isWhitespace(each)) {
+        return each == '[';
+      }
+    }
+    return false;
+  }
+
   /** Reads the members of a parsed body, and throws if any is invalid. */
   public static RequestValues values(
       Map<String, @Nullable Object> body, JsonObject<RequestValues> request) throws ApiException {

@@ -78,6 +78,7 @@ final class Examples {
      "LinkPage": {"value": {"links": [%1$s], "next": null}},
      "LinkHistory": {"value": {"versions": [%1$s]}},
      "NewLink": {"value": {"longUrl": "https://example.org/manual", "shortCode": "docs", "title": "Manual", "tags": ["manuals"]}},
+     "NewLinks": {"value": [{"longUrl": "https://example.org/manual", "shortCode": "docs"}, {"longUrl": "https://example.org/sale"}]},
      "LinkChange": {"value": {"longUrl": "https://example.org/manual/v2", "title": null}},
      "LinkRow": {"value": {"shortCode": "docs", "enabled": false}},
      "LinkRows": {"value": [{"shortCode": "docs", "enabled": false}, {"shortCode": "sale", "remove": "bin"}]},

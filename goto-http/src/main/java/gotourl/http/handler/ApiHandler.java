@@ -271,7 +271,11 @@ public final class ApiHandler {
 
   /** Converts a plain-text error response to the error format of the request's API. */
   Response refusal(Request request, Response refusal) {
-    Response problem = new ApiCall(request, endpoint(request)).fail(problem(refusal));
+    ApiEndpoint endpoint = endpoint(request);
+    ApiCall call = new ApiCall(request, endpoint);
+    boolean isTooLarge = endpoint.equals(own) && refusal.status() == Status.CONTENT_TOO_LARGE;
+    Response problem =
+        call.fail(isTooLarge ? Api.tooLarge(call, refusal.text()) : problem(refusal));
     return refusal.last() ? problem.closing() : problem;
   }
 

@@ -12,7 +12,6 @@ import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiDescription;
 import gotourl.http.fixture.RawClient.Response;
 import gotourl.http.fixture.TestServer;
-import gotourl.support.JsonTree;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -245,17 +244,8 @@ class ApiDocTest {
 
   /** Checks the whole response against the OpenAPI document, including what the example omits. */
   private static void describes(ApiDescription file, String request, Response response) {
-    String type = response.one("Content-Type");
-    boolean isOne = type.endsWith("json") && !type.equals(ApiClient.ROWS);
     String[] line = request.split("[ \n]", 3);
-    file.verify(
-        line[0],
-        line[1],
-        body(request),
-        new ApiClient.Reply(
-            response.status(),
-            response,
-            isOne && !response.body().isEmpty() ? JsonTree.object(response.body()) : Map.of()));
+    file.verify(line[0], line[1], body(request), ApiClient.parse(response));
   }
 
   private void holds(String request, String example, Response response) {

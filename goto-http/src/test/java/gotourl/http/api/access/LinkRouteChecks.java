@@ -146,7 +146,8 @@ public final class LinkRouteChecks {
       case "POST /links/{shortCode}/qr.png" -> each(kind -> drawsLogo(kind, "/qr.png"));
       case "POST /qr.zip" -> each(kind -> downloads(kind, "qr.zip?titles=true"));
       case "POST /links.csv" -> each(kind -> downloads(kind, "links.csv"));
-      case "POST /links" -> each(this::creates);
+      case "POST /links" -> each(kind -> creates(kind, body -> ada.post("links", body).status()));
+      case "POST /bulk-links" -> each(kind -> creates(kind, this::createInBulk));
       case "PATCH /links/{shortCode}" -> each(this::edits);
       case "DELETE /links/{shortCode}" -> each(this::deletes);
       case "POST /links/{shortCode}/restore" -> each(this::restores);
@@ -253,12 +254,22 @@ public final class LinkRouteChecks {
     }
   }
 
-  private void creates(Kind kind) throws IOException {
+  private interface Creation {
+    int status(String link) throws IOException;
+  }
+
+  private int createInBulk(String link) throws IOException {
+    Reply reply = ada.post("bulk-links", "[" + link + "]");
+    return reply.status() == 200
+        ? Integer.parseInt(column(reply, ApiClient.ITEMS, "status").getFirst())
+        : reply.status();
+  }
+
+  private void creates(Kind kind, Creation creation) throws IOException {
     String body =
         "{'shortCode': 'new', 'longUrl': 'https://example.org/', 'owner': '%s'}"
             .formatted(owner(kind));
-    int status = ada.post("links", body).status();
-    assertThat(status)
+    assertThat(creation.status(body))
         .as("%s", kind)
         .isEqualTo(changes(kind) ? 201 : team.role.equals("viewer") ? 403 : 422);
     assertThat(team.find("new").map(Link::owner))

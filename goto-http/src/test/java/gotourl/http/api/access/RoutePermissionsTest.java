@@ -127,6 +127,7 @@ class RoutePermissionsTest {
       GET /sessions                                       | known
       DELETE /sessions/{id}                               | known
       POST /links                                         | create
+      POST /bulk-links                                    | create
       PATCH /links/{shortCode}                            | write     | write-all
       DELETE /links/{shortCode}                           | write     | write-all
       PATCH /external-ids/{externalId}                    | write     | write-all

@@ -81,6 +81,16 @@ public class ApiExternalIdTest {
   }
 
   @Test
+  void aDryRunOfARetryReturnsTheStoredLink() throws IOException {
+    Reply created = admin.post(link(""));
+
+    Reply asked =
+        admin.send("POST", LINKS + "?dryRun=true", link(""), "Content-Type: application/json");
+
+    assertThat(asked.json()).isEqualTo(created.json());
+  }
+
+  @Test
   void aCallerWhoCannotSeeTheLinkLearnsOnlyThatTheIdIsTaken() throws IOException {
     admin.post(link(", 'shortCode': 'hidden'"));
     ApiClient creator = new ApiClient(server, secrets.of(Scope.CREATE));

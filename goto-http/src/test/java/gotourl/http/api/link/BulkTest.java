@@ -31,6 +31,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +118,69 @@ public class BulkTest {
 
   private static Map<String, @Nullable Object> object(byte[] line) {
     return JsonTree.object(new String(line, StandardCharsets.UTF_8));
+  }
+
+  // JSON arrays
+
+  private static String array(int count) {
+    return "[" + rows(count).strip().replace('\n', ',') + "]";
+  }
+
+  private Reply postArray(String body, String... headers) throws IOException {
+    String[] all = Arrays.copyOf(headers, headers.length + 1);
+    all[headers.length] = "Content-Type: application/json";
+    return admin().send("POST", "/-/api/v1/bulk-links", body, all);
+  }
+
+  @Test
+  void anArrayGetsOneResultPerLink() throws IOException {
+    Reply reply =
+        postArray(
+            """
+            [{"longUrl": "https://example.org/a",
+              "shortCode": "bulk-links"},
+             {"longUrl": "https://example.org/b", "shortCode": "bulk-links"}, 1]
+            """);
+
+    assertThat(reply.list(ApiClient.ITEMS))
+        .extracting(row -> row.get("row") + " " + row.get("status") + " " + row.get("shortUrl"))
+        .containsExactly("1 201 http://goto.example/bulk-links", "2 409 null", "3 400 null");
+    assertThat(admin().get(LINKS + "/bulk-links").field("longUrl"))
+        .isEqualTo("https://example.org/a");
+    assertThat(postArray("[]").list(ApiClient.ITEMS)).isEmpty();
+  }
+
+  @Test
+  void anArrayMayHaveAThousandLinks() throws IOException {
+    assumeTrue(storeSavesQuickly());
+
+    assertThat(postArray(array(1_000)).list(ApiClient.ITEMS))
+        .hasSize(1_000)
+        .allMatch(row -> Long.valueOf(201).equals(row.get("status")));
+  }
+
+  @Test
+  void anArrayThatIsTooLongOrIncompleteCreatesNothing() throws IOException {
+    assertThat(postArray(array(1_001)).status()).isEqualTo(413);
+    assertThat(postArray("[" + row(1) + "," + row(2)).problem()).isEqualTo("malformed");
+    assertThat(postArray(row(1)).problem()).isEqualTo("malformed");
+    assertThat(server.store().size()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 400", "2000, 413"})
+  void anArrayForOneLinkIsToldTheRouteForArrays(int links, int status) throws IOException {
+    Reply refused = admin().post(array(links));
+
+    assertThat(refused.status()).isEqualTo(status);
+    assertThat(refused.field("detail")).asString().contains("POST bulk-links");
+  }
+
+  @Test
+  void anIdempotencyKeyIsRefusedInFavorOfExternalIds() throws IOException {
+    assertThat(postArray(array(1), "Idempotency-Key: a").field("detail"))
+        .asString()
+        .contains("externalId");
   }
 
   // Row results

@@ -4,6 +4,7 @@ import static gotourl.http.fixture.ApiClient.LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
+import gotourl.click.Click;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.RawClient;
@@ -19,6 +20,7 @@ import gotourl.link.url.UrlTemplate;
 import gotourl.support.Keys;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,7 +92,7 @@ class UrlGuardTest {
     Reply asked = create("?dryRun=true", fields);
     Reply created = create("", fields);
 
-    assertThat(List.of(asked.status(), created.status())).containsExactly(204, 201);
+    assertThat(List.of(asked.status(), created.status())).containsExactly(200, 201);
     assertThat(codes(created)).isEqualTo(code == null ? List.of() : List.of(code));
     assertThat(warnings(asked)).isEqualTo(warnings(created));
     assertThat(create("?dryRun=true", fields).status()).isEqualTo(409);
@@ -216,7 +218,7 @@ class UrlGuardTest {
     String body = link("'domain': '%s', %s".formatted(domain, fields));
 
     assertThat(limited.send("POST", LINKS + "?dryRun=true", body, JSON).status())
-        .isEqualTo(status == 201 ? 204 : status);
+        .isEqualTo(status == 201 ? 200 : status);
     assertThat(limited.post(body).status()).isEqualTo(status);
   }
 
@@ -459,8 +461,25 @@ class UrlGuardTest {
   void aDryRunWithAGeneratedCodeSavesNothing() throws IOException {
     long before = server.store().size();
 
-    assertThat(create("?dryRun=true", "'title': 'Draft'").status()).isEqualTo(204);
+    assertThat(create("?dryRun=true", "'title': 'Draft'").json())
+        .containsEntry("shortCode", "")
+        .containsEntry("title", "Draft");
     assertThat(server.store().size()).isEqualTo(before);
+  }
+
+  @Test
+  void aDryRunReturnsTheLinkAsItWouldBe() throws IOException {
+    String fields = "'shortCode': 'draft', 'tags': ['a'], 'aliases': ['b'], 'maxVisits': 1";
+    server.clicks().add(Click.withoutDetails(0, Instant.now())); // A draft has this number too.
+
+    Reply asked = create("?dryRun=true", fields);
+
+    assertThat(asked.header("Location") + asked.header("ETag")).isEmpty();
+    assertThat(asked.field("createdAt")).asString().doesNotStartWith("1970");
+    assertThat(asked.json())
+        .usingRecursiveComparison()
+        .ignoringFields("createdAt", "changedAt")
+        .isEqualTo(create("", fields).json());
   }
 
   @Test
