@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Tests a client that is generated from the OpenAPI document. Start it with the script "run". -->
+<!-- Tests the clients that are generated from the OpenAPI document. Start it with the script "run". -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -83,6 +83,19 @@
               </configOptions>
             </configuration>
           </execution>
+          <!-- These options are those of docs/use/applications.md. -->
+          <execution>
+            <id>typescript</id>
+            <phase>none</phase>
+            <configuration>
+              <inputSpec>${goto.work}/openapi.json</inputSpec>
+              <generatorName>typescript-fetch</generatorName>
+              <output>${goto.work}/typescript/goto</output>
+              <configOptions>
+                <importFileExtension>.js</importFileExtension>
+              </configOptions>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -99,6 +112,7 @@
         <configuration>
           <systemPropertyVariables>
             <goto.adminSecretFile>${goto.work}/data/admin-secret</goto.adminSecretFile>
+            <goto.document>${goto.work}/openapi.json</goto.document>
           </systemPropertyVariables>
         </configuration>
       </plugin>

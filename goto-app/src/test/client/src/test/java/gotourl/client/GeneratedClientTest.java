@@ -1,5 +1,14 @@
 package gotourl.client;
 
+import gotourl.client.model.WebhookTestEvent;
+import gotourl.client.model.WebhookEvent;
+import gotourl.client.model.UserChange;
+import gotourl.client.model.NewUser;
+import gotourl.client.model.User;
+import gotourl.client.api.UsersApi;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -107,6 +116,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 
@@ -128,6 +138,62 @@ class GeneratedClientTest {
     assertFails(
         412, () -> links.updateLink("etag", new LinkChange().title("Second"), null, etag, null));
     assertThat(show("etag").getTitle()).isEqualTo("First");
+  }
+
+  @Test
+  void createsManyLinksWithAnArray() throws ApiException {
+    NewLink link = new NewLink().shortCode("many").longUrl(TARGET);
+
+    assertThat(links.createLinks(List.of(link, link), null, null))
+        .extracting(RowResult::getStatus)
+        .containsExactly(201, 409);
+  }
+
+  @Test
+  void aDryRunReturnsTheLink() throws ApiException {
+    NewLink link = new NewLink().shortCode("draft").longUrl(TARGET);
+
+    assertThat(links.createLink(link, null, null, true).getShortUrl()).hasPath("/draft");
+    assertFails(404, () -> show("draft"));
+  }
+
+  @Test
+  void noUpdateSendsAFieldThatWasNotSet() throws Exception {
+    ObjectMapper json = admin.getObjectMapper();
+    JsonNode document = json.readTree(Path.of(System.getProperty("goto.document")).toFile());
+    List<String> models = new ArrayList<>(List.of("LinkRow"));
+    for (JsonNode update : document.get("paths").findValues("patch")) {
+      models.add(update.get("requestBody").findValue("schema").get("$ref").asText().replaceAll(".*/", ""));
+    }
+
+    assertThat(models)
+        .contains("LinkChange", "UserChange")
+        .allSatisfy(model -> {
+          Object empty = Class.forName("gotourl.client.model." + model).getConstructor().newInstance();
+          assertThat(json.writeValueAsString(empty)).as(model).isEqualTo("{}");
+        });
+  }
+
+  @Test
+  void renamingAUserKeepsTheirGroups() throws ApiException {
+    UsersApi users = new UsersApi(admin);
+    User user =
+        users.createUser(
+            new NewUser().name("A").email("a@example.org").role(NewUser.RoleEnum.MEMBER).groups(List.of("sales")));
+
+    assertThat(users.updateUser(user.getNumber(), new UserChange().name("B")).getGroups())
+        .containsExactly("sales");
+  }
+
+  @Test
+  void parsesAnEventByItsType() throws IOException {
+    String event =
+        """
+        {"id": "evt_1", "type": "webhook.test", "timestamp": "2026-01-31T12:00:00.000Z", "data": {"webhook": "7d"}}
+        """;
+
+    assertThat(admin.getObjectMapper().readValue(event, WebhookEvent.class).getActualInstance())
+        .isInstanceOf(WebhookTestEvent.class);
   }
 
   @Test
@@ -220,7 +286,7 @@ class GeneratedClientTest {
     assertThat(keys.listSecrets().getSecrets()).extracting(Secret::getName).contains("reader");
     assertFails(403, () -> reader.createLink(link, null, null, null));
 
-    keys.deleteSecret(Math.toIntExact(key.getNumber()));
+    keys.deleteSecret(key.getNumber());
     assertFails(401, () -> reader.createLink(link, null, null, null));
   }
 
@@ -234,6 +300,6 @@ class GeneratedClientTest {
 
     JobsApi jobs = new JobsApi(admin);
     Job listed = jobs.listJobs().getJobs().getFirst();
-    assertThat(jobs.getJob(listed.getId().toString()).getKind()).isEqualTo(Job.KindEnum.EXPORT);
+    assertThat(jobs.getJob(listed.getId()).getKind()).isEqualTo(Job.KindEnum.EXPORT);
   }
 }
