@@ -63,7 +63,10 @@ const SECTIONS = {
     fields: [...REDIRECT_FIELDS, 'note', 'owner', 'externalId'],
     // The head of a link's page shows its saved owner and external ID.
     hasValues: ({ values, changes }, { startsWithNote }) =>
-      REDIRECT_FIELDS.some((name) => values[name]) || 'owner' in changes || 'externalId' in changes || (!!values.note && !startsWithNote),
+      REDIRECT_FIELDS.some((name) => values[name]) ||
+      'owner' in changes ||
+      'externalId' in changes ||
+      (!!values.note && !startsWithNote),
     render: advanced,
   },
 };
