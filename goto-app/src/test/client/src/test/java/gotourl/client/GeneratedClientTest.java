@@ -1,17 +1,11 @@
 package gotourl.client;
 
-import gotourl.client.model.WebhookTestEvent;
-import gotourl.client.model.WebhookEvent;
-import gotourl.client.model.UserChange;
-import gotourl.client.model.NewUser;
-import gotourl.client.model.User;
-import gotourl.client.api.UsersApi;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import gotourl.client.api.ApiKeysApi;
 import gotourl.client.api.ClicksApi;
 import gotourl.client.api.DomainsApi;
@@ -19,6 +13,7 @@ import gotourl.client.api.JobsApi;
 import gotourl.client.api.LinksApi;
 import gotourl.client.api.TagsApi;
 import gotourl.client.api.TransferApi;
+import gotourl.client.api.UsersApi;
 import gotourl.client.model.ClickPageClicksInner;
 import gotourl.client.model.Domain;
 import gotourl.client.model.DomainChange;
@@ -30,16 +25,22 @@ import gotourl.client.model.MadeSecret;
 import gotourl.client.model.NewDomain;
 import gotourl.client.model.NewLink;
 import gotourl.client.model.NewSecret;
+import gotourl.client.model.NewUser;
 import gotourl.client.model.RowResult;
 import gotourl.client.model.Secret;
 import gotourl.client.model.Tag;
 import gotourl.client.model.TagChange;
+import gotourl.client.model.User;
+import gotourl.client.model.UserChange;
+import gotourl.client.model.WebhookEvent;
+import gotourl.client.model.WebhookTestEvent;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,7 +133,9 @@ class GeneratedClientTest {
     assertThat(created.getHeaders().get("Location")).containsExactly("/-/api/v1/links/etag");
 
     assertThat(
-            links.updateLink("etag", new LinkChange().title("First"), null, etag, null).getVersion())
+            links
+                .updateLink("etag", new LinkChange().title("First"), null, etag, null)
+                .getVersion())
         .isEqualTo(2);
 
     assertFails(
@@ -158,19 +161,25 @@ class GeneratedClientTest {
   }
 
   @Test
-  void noUpdateSendsAFieldThatWasNotSet() throws Exception {
+  void noUpdateSendsAnOptionalFieldThatWasNotSet() throws Exception {
     ObjectMapper json = admin.getObjectMapper();
     JsonNode document = json.readTree(Path.of(System.getProperty("goto.document")).toFile());
     List<String> models = new ArrayList<>(List.of("LinkRow"));
     for (JsonNode update : document.get("paths").findValues("patch")) {
-      models.add(update.get("requestBody").findValue("schema").get("$ref").asText().replaceAll(".*/", ""));
+      String schema = update.get("requestBody").findValue("schema").get("$ref").asText();
+      models.add(schema.replaceAll(".*/", ""));
     }
 
     assertThat(models)
         .contains("LinkChange", "UserChange")
         .allSatisfy(model -> {
-          Object empty = Class.forName("gotourl.client.model." + model).getConstructor().newInstance();
-          assertThat(json.writeValueAsString(empty)).as(model).isEqualTo("{}");
+          Object empty =
+              Class.forName("gotourl.client.model." + model).getConstructor().newInstance();
+          ObjectNode sent = (ObjectNode) json.readTree(json.writeValueAsString(empty));
+          document
+              .at("/components/schemas/" + model + "/required")
+              .forEach(name -> sent.remove(name.asText()));
+          assertThat(sent).as(model).isEmpty();
         });
   }
 
@@ -179,7 +188,11 @@ class GeneratedClientTest {
     UsersApi users = new UsersApi(admin);
     User user =
         users.createUser(
-            new NewUser().name("A").email("a@example.org").role(NewUser.RoleEnum.MEMBER).groups(List.of("sales")));
+            new NewUser()
+                .name("A")
+                .email("a@example.org")
+                .role(NewUser.RoleEnum.MEMBER)
+                .groups(List.of("sales")));
 
     assertThat(users.updateUser(user.getNumber(), new UserChange().name("B")).getGroups())
         .containsExactly("sales");
@@ -189,7 +202,8 @@ class GeneratedClientTest {
   void parsesAnEventByItsType() throws IOException {
     String event =
         """
-        {"id": "evt_1", "type": "webhook.test", "timestamp": "2026-01-31T12:00:00.000Z", "data": {"webhook": "7d"}}
+        {"id": "evt_1", "type": "webhook.test", "timestamp": "2026-01-31T12:00:00.000Z",
+         "data": {"webhook": "7d"}}
         """;
 
     assertThat(admin.getObjectMapper().readValue(event, WebhookEvent.class).getActualInstance())
