@@ -122,7 +122,9 @@ final class ConnectionPool implements AutoCloseable {
     }
   }
 
-  /** Aborts the call after a failure. The library would otherwise end the body as if complete. */
+  /**
+   * Aborts the call after a failure. It would otherwise wait for the response to a partial body.
+   */
   private static int read(InputStream in, byte[] buffer, OutboundCall call) throws IOException {
     try {
       return in.read(buffer);

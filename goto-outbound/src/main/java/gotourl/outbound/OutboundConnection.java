@@ -4,6 +4,7 @@ import gotourl.outbound.OutboundException.Kind;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,12 +13,16 @@ import org.apache.hc.client5.http.io.ManagedHttpClientConnection;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 import org.apache.hc.core5.http.ProtocolException;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.ChunkedOutputStream;
+import org.apache.hc.core5.http.impl.io.ContentLengthOutputStream;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
+import org.apache.hc.core5.http.impl.io.SessionOutputBufferImpl;
 import org.apache.hc.core5.http.impl.io.SocketHolder;
 import org.apache.hc.core5.http.io.HttpMessageParser;
 import org.apache.hc.core5.http.io.entity.EntityTemplate;
@@ -74,10 +79,21 @@ final class OutboundConnection extends DefaultBHttpClientConnection
     };
   }
 
+  /** The library would close the connection after a failed write, and lose an early response. */
   @Override
-  public void sendRequestEntity(ClassicHttpRequest request) throws HttpException {
+  public void sendRequestEntity(ClassicHttpRequest request) {
+    HttpEntity entity = request.getEntity();
     try {
-      super.sendRequestEntity(request);
+      flush();
+      OutputStream socket = ensureOpen().getOutputStream();
+      var buffer = new SessionOutputBufferImpl(Http1Config.DEFAULT.getBufferSize());
+      long length = entity.getContentLength();
+      OutputStream body =
+          length < 0
+              ? new ChunkedOutputStream(buffer, socket, 0)
+              : new ContentLengthOutputStream(buffer, socket, length);
+      entity.writeTo(body);
+      body.close(); // This marks the body as complete, so it must not follow a failure.
     } catch (IOException e) {
       unsent = e;
     }
