@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 final class LinkResolver {
 
   /** An external ID with an optional host. No short code contains a colon. */
-  private static final Pattern EXTERNAL_ID = Pattern.compile("(?:([^/:]+)/)?id:(.*)");
+  private static final Pattern EXTERNAL_ID = Pattern.compile("(?:((?:https?://)?[^/]+)/)??id:(.*)");
 
   interface Site {
 
@@ -134,10 +134,19 @@ final class LinkResolver {
       if (!id.matches()) {
         return LinkResolver.resolve(this, text);
       }
-      Optional<String> domain = Optional.ofNullable(id.group(1));
+      Optional<String> domain = id.group(1) == null ? Optional.empty() : domainOf(id.group(1));
       String query = ApiClient.query(Map.of("domain", domain.stream().toList()));
       HttpReply link = api.get("external-ids/" + ApiClient.segment(id.group(2)) + query);
       return new LinkPath(JsonTree.text(link.object(), "shortCode"), domain);
+    }
+
+    /** Reads the host before an external ID as that of a short URL. */
+    private Optional<String> domainOf(String host) throws CommandException {
+      LinkPath link = LinkResolver.resolve(this, host + basePath().text() + "/id");
+      if (!link.code().equals("id")) {
+        throw new CommandException(host + " is not a domain of " + name());
+      }
+      return link.domain();
     }
 
     @Override

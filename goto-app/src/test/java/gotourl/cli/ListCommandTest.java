@@ -41,6 +41,9 @@ class ListCommandTest {
       server.run("add", "https://example.org/", "-code=b", "-external-id=cust_421");
 
       assertThat(server.run("list", "-external-id-prefix=cust_42").line()).startsWith("a  ");
+      assertThat(server.run("get", server.url() + "/id:cust_421", "-json").line())
+          .contains("\"shortCode\":\"b\"");
+      assertThat(server.run("get", "other.example/id:cust_421").code()).isEqualTo(1);
 
       server.run("edit", "id:cust_42:a/b", "-code=c");
       server.run("rm", "id:cust_421");
