@@ -68,16 +68,16 @@ final class ApplyCommand extends RemoteCommand {
       return;
     }
     ApplyPlan plan = ApplyPlan.of(api, file, tag, results.terminal()::printError);
-    List<Item> items = plan.items();
-    if (!results.json()) {
-      items.forEach(item -> results.terminal().printLines(lines(item)));
-    }
+    List<Item> items = new ArrayList<>(plan.items());
+    print(items, results);
     Optional<String> removal = plan.massRemoval();
     if (removal.isPresent() && !input.isOn(FORCE)) {
       throw new CommandException(removal.get() + "; if you intend that, add -force");
     }
     if (!isDryRun) {
-      plan.save();
+      List<Item> passwords = plan.save();
+      print(passwords, results);
+      items.addAll(passwords);
     }
     results.print(
         Map.of("dryRun", isDryRun, "changes", items.stream().map(ApplyCommand::json).toList()),
@@ -97,6 +97,12 @@ final class ApplyCommand extends RemoteCommand {
       case TagName.Invalid(TagName.Fault fault) ->
           throw CommandException.usageError("-tag " + fault.message());
     };
+  }
+
+  private static void print(List<Item> items, ResultPrinter results) {
+    if (!results.json()) {
+      items.forEach(item -> results.terminal().printLines(lines(item)));
+    }
   }
 
   private static List<String> lines(Item item) {

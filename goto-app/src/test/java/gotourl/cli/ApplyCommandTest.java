@@ -322,23 +322,42 @@ class ApplyCommandTest {
   }
 
   @Test
-  void protectionsOwnersAndTitlesStayUnlessTheFileClearsThem() throws IOException {
+  void protectionsAndOwnersStayUnlessTheFileClearsThem() throws IOException {
     server.run("users", "invite", "ann@example.org", "-name=Ann", "-role=editor");
     String all = "a password: sesame, private: true, owner: ann@example.org, title: T";
 
     assertThat(converge(links(all)))
         .contains("  password: \"(hidden)\"")
         .noneMatch(line -> line.contains("sesame"));
-    assertThat(apply(links(all)).err().getFirst()).contains("kept 1 existing password");
-    assertThat(converge(links("a"))).isEmpty();
+    assertThat(converge(links("a"))).containsExactly("update a", "  title: \"T\" -> null");
     Object owner = field("a", "owner");
     assertThat(converge(links("a password: null, private: false, owner: null, title: null")))
         .containsExactly(
             "update a",
-            "  title: \"T\" -> null",
             "  password: \"(hidden)\" -> null",
             "  owner: \"%s\" -> \"none\"".formatted(owner),
             "  private: true -> false");
+  }
+
+  @Test
+  void aPasswordIsSavedOnlyIfItDiffers() throws IOException {
+    converge(links("a password: sesame"));
+
+    assertThat(converge(links("a password: sesame"))).isEmpty();
+    assertThat(field("a", "version")).isEqualTo(1L);
+    assertThat(converge(links("a password: barley")))
+        .containsExactly("update a", "  password: \"(hidden)\" -> \"(hidden)\"");
+    assertThat(field("a", "version")).isEqualTo(2L);
+  }
+
+  @Test
+  void thePlanShowsThatAnEntryTakesOverAProtectedLink() throws IOException {
+    converge(links("old password: sesame", "b"));
+    converge(links("b"));
+
+    assertThat(converge(links("new aliases: [old]", "b")))
+        .containsExactly(
+            "restore old", "  shortCode: \"old\" -> \"new\"", "  hasPassword: true -> true");
   }
 
   @Test

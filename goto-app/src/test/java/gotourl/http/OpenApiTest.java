@@ -27,6 +27,7 @@ import gotourl.http.fixture.TestServer.Setup;
 import gotourl.http.fixture.TestTwoFactor;
 import gotourl.link.DocumentStore;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
@@ -233,6 +234,14 @@ class OpenApiTest {
     // The server does not allow mailto: targets, so reading this link makes it return the field
     // blockedTargets. This test has to see every documented field at least once.
     all.get(LINKS + "/old");
+    LinkContent page = LinkContent.to("https://example.org/");
+    var _ =
+        server
+            .store()
+            .add(
+                server.key("page"),
+                page.withMetadata(page.metadata().withTitleFrom(page.target(), "Page", 2)));
+    all.get(LINKS + "/page");
     var _ = server.store().replace(server.key("old"), 1, "https://example.org/");
     all.send("POST", LINKS + "/old/history/1/restore", "");
     String similar = "{\"shortCode\":\"TERMS\",\"longUrl\":\"https://example.org/\"}";

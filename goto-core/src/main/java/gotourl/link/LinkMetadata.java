@@ -123,7 +123,7 @@ public record LinkMetadata(
     return hasFetchedText() ? "" : title;
   }
 
-  boolean hasFetchedText() {
+  public boolean hasFetchedText() {
     return fetchedTitle.isPresent() && !title.isEmpty();
   }
 

@@ -37,8 +37,8 @@ final class CreationQuery {
           "dryRun",
           """
           If true, nothing is saved, and the warnings name the published URLs that the request would \
-          take over. A valid creation gets status 200 and the link as it would be, whose shortCode is \
-          empty if it would be generated. A valid update gets status 204.\
+          take over. A valid creation gets status 200 and the link as it would be, whose shortCode and \
+          shortUrl are empty if the code would be generated. A valid update gets status 204.\
           """,
           JsonType.FLAG.withDefault(false));
 

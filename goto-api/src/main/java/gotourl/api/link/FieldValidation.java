@@ -78,7 +78,11 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
   }
 
   private boolean editedLinkMatches(Predicate<Link> test) {
-    return edited != null && access.links().findUncached(edited).filter(test).isPresent();
+    return editedLink().filter(test).isPresent();
+  }
+
+  private Optional<Link> editedLink() {
+    return Optional.ofNullable(edited).flatMap(access.links()::findUncached);
   }
 
   private static String accepted(UrlPolicy.Checked checked) throws InvalidValueException {
@@ -126,17 +130,26 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
     return password;
   }
 
-  /** Hashes a valid password. Blocks, because hashing is slow. */
+  /**
+   * Hashes a valid password. Blocks, because hashing is slow. An edit that repeats the link's
+   * password keeps its hash, and so changes nothing. It hashes the password anyway, so that its
+   * duration does not confirm a guess.
+   */
   PasswordHash hash(String password) throws ApiException {
-    return await(
-        passwords
-            .hash(password)
-            .orElseThrow(() ->
-                new ApiException(
-                    Problem.later(
-                        Problem.BUSY,
-                        "Too many passwords are waiting to be hashed. Try again in a moment.",
-                        BUSY_RETRY_SECONDS))));
+    PasswordHash fresh = await(passwords.hash(password).orElseThrow(FieldValidation::busy));
+    PasswordHash stored = editedLink().flatMap(link -> link.settings().password()).orElse(null);
+    return stored != null
+            && await(passwords.check(stored, password).orElseThrow(FieldValidation::busy))
+        ? stored
+        : fresh;
+  }
+
+  private static ApiException busy() {
+    return new ApiException(
+        Problem.later(
+            Problem.BUSY,
+            "Too many passwords are waiting to be hashed. Try again in a moment.",
+            BUSY_RETRY_SECONDS));
   }
 
   /** Reads the short code of a link, which may also be given as a full short URL. */

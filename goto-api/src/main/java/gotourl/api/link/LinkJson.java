@@ -98,6 +98,11 @@ final class LinkJson {
           .doc(
               "Present and true if the link's domain is private, so that visitors must sign in even if private is false.")
           .optional(
+              "titleFetched",
+              FLAG.readOnly(),
+              view -> view.link().metadata().hasFetchedText() ? true : null)
+          .doc("Present and true if the server has fetched the title from the target.")
+          .optional(
               "ownerName",
               TEXT.asOptional().readOnly(),
               view -> view.owners().name(view.link().owner()))
@@ -172,6 +177,14 @@ final class LinkJson {
             // A dry run does not generate a code.
             case SHORT_CODE ->
                 link.field(name, type(row).with("minLength", 0), view -> view.link().key().code());
+            case SHORT_URL ->
+                link.field(
+                    name,
+                    type(row),
+                    view ->
+                        view.link().key().code().isEmpty()
+                            ? ""
+                            : view.values().get(row, view.link()));
             case RULES -> link.field(name, RuleJson.RULES, view -> view.link().settings().rules());
             case RULE_IDS ->
                 link.optional(

@@ -162,8 +162,8 @@ final class ResultMapper {
               .formatted(
                   urls.shortUrl(holder.key()),
                   holder.settings().trashed()
-                      ? "is in the trash. Restore that link or permanently delete it."
-                      : "differs from this request. Update that link, or use another ID.");
+                      ? "is in the trash. To free the ID, permanently delete that link."
+                      : "is a different link. Update that link, or use another ID.");
     }
     return Problem.of(
         Problem.EXTERNAL_ID_TAKEN,

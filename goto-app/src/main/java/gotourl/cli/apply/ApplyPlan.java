@@ -3,10 +3,12 @@ package gotourl.cli.apply;
 import static gotourl.cli.apply.PlannedChange.only;
 import static gotourl.link.field.LinkField.HAS_PASSWORD;
 import static gotourl.link.field.LinkField.PASSWORD;
+import static gotourl.link.field.LinkField.PRIVATE;
 import static gotourl.link.field.LinkField.SHORT_CODE;
 
 import gotourl.cli.apply.PlannedChange.Create;
 import gotourl.cli.apply.PlannedChange.Release;
+import gotourl.cli.apply.PlannedChange.SendPassword;
 import gotourl.cli.apply.PlannedChange.Trash;
 import gotourl.cli.apply.PlannedChange.Update;
 import gotourl.cli.apply.TaggedLinks.Stored;
@@ -56,7 +58,7 @@ public final class ApplyPlan {
     List<LinkListFile.Entry> entries = LinkListFile.read(file, errors);
     TaggedLinks server = TaggedLinks.read(api, tag);
     PlanRequests requests =
-        new PlanRequests(api, server, ApplyPlanner.plan(entries, server, errors, warnings));
+        new PlanRequests(api, server, ApplyPlanner.plan(entries, server, errors));
     requests.validate(errors, warnings);
     errors.throwIfAny("nothing was changed");
     return new ApplyPlan(requests, entries.isEmpty());
@@ -76,8 +78,12 @@ public final class ApplyPlan {
         : Optional.empty();
   }
 
-  public void save() throws CommandException {
+  /** Applies the plan, and returns the changes of passwords, which it could not foresee. */
+  public List<Item> save() throws CommandException {
     requests.save();
+    return requests.savePasswords().stream()
+        .map(code -> item("update", code, List.of(new Value(PASSWORD.label(), HIDDEN, HIDDEN))))
+        .toList();
   }
 
   public List<Item> items() {
@@ -91,6 +97,7 @@ public final class ApplyPlan {
       case Release(FullCode code, Stored link) ->
           Stream.of(
               item("release", code, List.of(new Value("movedTo", link.code().toString(), null))));
+      case SendPassword _ -> Stream.empty();
       case Trash(Stored link) -> Stream.of(item("trash", link.code(), List.of()));
       case Update update -> {
         Stored link = update.link();
@@ -102,11 +109,23 @@ public final class ApplyPlan {
         yield Stream.concat(
             Stream.of(
                     item(
-                        link.isInTrash() ? "restore" : "update", link.code(), values(link, fields)))
+                        link.isInTrash() ? "restore" : "update",
+                        link.code(),
+                        Stream.concat(values(link, fields).stream(), keptProtections(update))
+                            .toList()))
                 .filter(_ -> link.isInTrash() || !fields.isEmpty()),
             update.enabled().stream().map(alias -> item("restore", alias.code(), List.of())));
       }
     };
+  }
+
+  /** Shows what protects a link that looks new in the file, although its entry does not say so. */
+  private static Stream<Value> keptProtections(Update update) {
+    return Stream.of(Map.entry(PASSWORD, HAS_PASSWORD), Map.entry(PRIVATE, PRIVATE))
+        .filter(_ -> update.link().isInTrash() || update.renames())
+        .filter(pair -> !update.wanted().values().containsKey(pair.getKey()))
+        .filter(pair -> Boolean.TRUE.equals(update.link().get(pair.getValue())))
+        .map(pair -> new Value(pair.getValue().label(), true, true));
   }
 
   private static Item item(String action, FullCode code, List<Value> values) {

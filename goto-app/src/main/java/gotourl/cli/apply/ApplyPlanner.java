@@ -10,6 +10,7 @@ import static gotourl.link.field.LinkField.VALID_UNTIL;
 
 import gotourl.cli.apply.PlannedChange.Create;
 import gotourl.cli.apply.PlannedChange.Release;
+import gotourl.cli.apply.PlannedChange.SendPassword;
 import gotourl.cli.apply.PlannedChange.Trash;
 import gotourl.cli.apply.PlannedChange.Update;
 import gotourl.cli.apply.TaggedLinks.Stored;
@@ -19,7 +20,6 @@ import gotourl.link.PasswordHash;
 import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
-import gotourl.text.Plural;
 import gotourl.transfer.model.QuotedText;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,6 @@ final class ApplyPlanner {
   private final Set<FullCode> kept = new HashSet<>();
 
   private final List<PlannedChange> changes = new ArrayList<>();
-  private int keptPasswords;
 
   private ApplyPlanner(TaggedLinks server, LineErrors errors) {
     this.server = server;
@@ -60,10 +58,7 @@ final class ApplyPlanner {
   }
 
   static List<PlannedChange> plan(
-      List<LinkListFile.Entry> entries,
-      TaggedLinks server,
-      LineErrors errors,
-      Consumer<String> warnings)
+      List<LinkListFile.Entry> entries, TaggedLinks server, LineErrors errors)
       throws CommandException {
     ApplyPlanner planner = new ApplyPlanner(server, errors);
     for (LinkListFile.Entry entry : entries) {
@@ -75,11 +70,6 @@ final class ApplyPlanner {
     server.all().stream()
         .filter(link -> !link.isInTrash() && !planner.kept.contains(link.code()))
         .forEach(link -> planner.changes.add(new Trash(link)));
-    if (planner.keptPasswords > 0) {
-      warnings.accept(
-          "kept %s, which cannot be compared with the file; to change one, run \"goto edit LINK -password\""
-              .formatted(Plural.of(planner.keptPasswords, "existing password")));
-    }
     return planner.changes;
   }
 
@@ -182,9 +172,8 @@ final class ApplyPlanner {
 
   private void update(WantedLink wanted, Stored link) throws CommandException {
     Map<LinkField, @Nullable Object> fields = differences(wanted, link);
-    if (wanted.values().get(PASSWORD) != null && !fields.containsKey(PASSWORD)) {
-      keptPasswords++;
-    }
+    boolean repeatsPassword =
+        wanted.values().get(PASSWORD) != null && !fields.containsKey(PASSWORD);
     // A previous code already does the work of an alias, and a rename turns the code into one.
     List<FullCode> previous =
         Stream.concat(link.previousCodes().stream(), Stream.of(link.code()))
@@ -222,11 +211,16 @@ final class ApplyPlanner {
     }
     // The server would move an expired link to the trash again.
     boolean wasTrashedForExpiry = link.get(AUTHOR) == null && link.get(VALID_UNTIL) != null;
-    if (!fields.isEmpty()
-        || !enabled.isEmpty()
-        || update.renames()
-        || (link.isInTrash() && !wasTrashedForExpiry)) {
+    boolean isChanged =
+        !fields.isEmpty()
+            || !enabled.isEmpty()
+            || update.renames()
+            || (link.isInTrash() && !wasTrashedForExpiry);
+    if (isChanged) {
       changes.add(update);
+    }
+    if (repeatsPassword && (!link.isInTrash() || isChanged)) {
+      changes.add(new SendPassword(wanted));
     }
   }
 
@@ -252,7 +246,7 @@ final class ApplyPlanner {
   private boolean isSame(LinkField field, @Nullable Object value, Stored link)
       throws CommandException {
     if (field == PASSWORD) {
-      // The server never shows a password, so any valid one counts as the current one.
+      // Only the server can compare a password, see SendPassword.
       return Boolean.TRUE.equals(link.get(HAS_PASSWORD))
           ? value instanceof String text && PasswordHash.isPassword(text)
           : value == null;
@@ -263,9 +257,6 @@ final class ApplyPlanner {
           : value instanceof String name && server.isOwner(name, link);
     }
     return StoredValues.areSame(field, value, link.get(field))
-        // A cleared title comes back if the server fetches titles.
-        || (field == TITLE
-            && StoredValues.areSame(field, value, null)
-            && server.hasJustFetchedTitle(link));
+        || (field == TITLE && StoredValues.areSame(field, value, link.typedTitle()));
   }
 }

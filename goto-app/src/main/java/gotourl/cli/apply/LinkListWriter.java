@@ -79,6 +79,7 @@ public final class LinkListWriter {
       Object value =
           switch (field) {
             case OWNER -> null;
+            case TITLE -> link.typedTitle();
             case ALIASES -> aliases.stream().map(FullCode::code).toList();
             case TAGS ->
                 link.texts(TAGS).stream()

@@ -3,15 +3,18 @@ package gotourl.cli.apply;
 import static gotourl.cli.apply.PlannedChange.only;
 import static gotourl.link.field.LinkField.ALIASES;
 import static gotourl.link.field.LinkField.LONG_URL;
+import static gotourl.link.field.LinkField.PASSWORD;
 import static gotourl.link.field.LinkField.SHORT_CODE;
 import static gotourl.link.field.LinkField.TAGS;
 import static gotourl.link.field.LinkField.TITLE;
 import static gotourl.link.field.LinkField.VALID_SINCE;
 import static gotourl.link.field.LinkField.VALID_UNTIL;
+import static gotourl.link.field.LinkField.VERSION;
 import static java.util.stream.Collectors.joining;
 
 import gotourl.cli.apply.PlannedChange.Create;
 import gotourl.cli.apply.PlannedChange.Release;
+import gotourl.cli.apply.PlannedChange.SendPassword;
 import gotourl.cli.apply.PlannedChange.Trash;
 import gotourl.cli.apply.PlannedChange.Update;
 import gotourl.cli.apply.TaggedLinks.Stored;
@@ -23,6 +26,7 @@ import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.link.field.LinkField;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -72,6 +76,7 @@ record PlanRequests(ApiClient api, TaggedLinks server, List<PlannedChange> chang
         // An empty edit shows whether the caller may change the link.
         case Release release -> edits.add(new Row(release.link().code(), null));
         case Trash(Stored link) -> edits.add(new Row(link.code(), null));
+        case SendPassword _ -> {} // The planner has checked its length.
         case Update update when update.link().isInTrash() -> {
           edits.add(new Row(update.link().code(), update.wanted().entry()));
           if (!update.fields().isEmpty() || update.renames()) {
@@ -165,6 +170,26 @@ record PlanRequests(ApiClient api, TaggedLinks server, List<PlannedChange> chang
         CHANGES,
         only(Trash.class, changes).stream()
             .map(trash -> new Row(trash.link().code(), null).with("remove", "bin")));
+  }
+
+  /**
+   * Sends the passwords that the plan could not compare, and returns the links that had another
+   * one.
+   */
+  List<FullCode> savePasswords() throws CommandException {
+    List<FullCode> changed = new ArrayList<>();
+    for (SendPassword each : only(SendPassword.class, changes)) {
+      String path = each.wanted().code().path("");
+      HttpReply before = api.get(path);
+      Map<String, @Nullable Object> edit = new HashMap<>();
+      edit.put(PASSWORD.label(), each.wanted().values().get(PASSWORD));
+      HttpReply after = api.patch(path, edit, "*");
+      if (JsonTree.count(after.object(), VERSION.label())
+          != JsonTree.count(before.object(), VERSION.label())) {
+        changed.add(each.wanted().code());
+      }
+    }
+    return changed;
   }
 
   /** Deletes an alias or previous code, but never a link that has got the code in the meantime. */

@@ -29,6 +29,9 @@ sealed interface PlannedChange {
   /** Deletes an alias or previous code of a link, because the file gives it to another one. */
   record Release(FullCode code, Stored link) implements PlannedChange {}
 
+  /** Sends the file's password to a link that has one. The server saves it only if it differs. */
+  record SendPassword(WantedLink wanted) implements PlannedChange {}
+
   record Trash(Stored link) implements PlannedChange {}
 
   static <C extends PlannedChange> List<C> only(Class<C> type, List<PlannedChange> changes) {

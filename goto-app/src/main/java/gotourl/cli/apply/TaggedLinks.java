@@ -43,6 +43,11 @@ final class TaggedLinks {
       return "binned".equals(get(LinkField.STATE));
     }
 
+    /** Returns the title, or null if it was fetched. */
+    @Nullable Object typedTitle() {
+      return json.containsKey(TITLE_FETCHED) ? null : get(LinkField.TITLE);
+    }
+
     List<FullCode> aliases() {
       return codes(LinkField.ALIASES);
     }
@@ -70,7 +75,7 @@ final class TaggedLinks {
     }
   }
 
-  private static final int PRECONDITION_FAILED = 412;
+  private static final String TITLE_FETCHED = "titleFetched";
 
   private final ApiClient api;
   private final TagName tag;
@@ -93,16 +98,19 @@ final class TaggedLinks {
 
   static TaggedLinks read(ApiClient api, TagName tag) throws CommandException {
     TaggedLinks tagged = new TaggedLinks(api, tag);
-    Stream<LinkField> fields =
-        LinkField.ALL.stream()
-            .filter(field -> !field.access().isWriteOnly() && field != LinkField.CLICKS);
+    Stream<String> fields =
+        Stream.concat(
+            LinkField.ALL.stream()
+                .filter(field -> !field.access().isWriteOnly() && field != LinkField.CLICKS)
+                .map(LinkField::label),
+            Stream.of(TITLE_FETCHED));
     tagged.list(
         fields, Map.of(), Integer.MAX_VALUE, page -> page.list("links").forEach(tagged::add));
     return tagged;
   }
 
   private void list(
-      Stream<LinkField> fields,
+      Stream<String> fields,
       Map<String, List<String>> filters,
       int limit,
       ApiClient.PageReader reader)
@@ -111,7 +119,7 @@ final class TaggedLinks {
     query.put("tag", List.of(tag.text()));
     query.put("order", List.of("oldest"));
     query.put("groupCodes", List.of(Boolean.toString(!filters.isEmpty())));
-    query.put("fields", List.of(fields.map(LinkField::label).collect(joining(","))));
+    query.put("fields", List.of(fields.collect(joining(","))));
     query.put(
         "state",
         List.of(Stream.of(LinkState.values()).map(LinkState::label).collect(joining(","))));
@@ -199,7 +207,7 @@ final class TaggedLinks {
       List<String> found = new ArrayList<>();
       try {
         list(
-            Stream.of(LinkField.OWNER),
+            Stream.of(LinkField.OWNER.label()),
             Map.of("owner", List.of(name)),
             1,
             page -> page.list("links").forEach(row -> found.add(JsonTree.text(row, "owner"))));
@@ -213,22 +221,5 @@ final class TaggedLinks {
       known = found;
     }
     return known.contains(JsonTree.display(link.get(LinkField.OWNER)));
-  }
-
-  /**
-   * Returns whether the link's last change was a fetched title. Only then does {@code If-Match}
-   * accept the version before it.
-   */
-  boolean hasJustFetchedTitle(Stored link) throws CommandException {
-    long before = JsonTree.count(link.json, LinkField.VERSION.label()) - 1;
-    try {
-      var _ = api.patch(link.code.path("") + "&dryRun=true", Map.of(), "\"" + before + "\"");
-      return true;
-    } catch (CommandException e) {
-      if (e.httpStatus() != PRECONDITION_FAILED) {
-        throw e;
-      }
-      return false;
-    }
   }
 }

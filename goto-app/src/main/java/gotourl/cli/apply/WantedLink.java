@@ -10,7 +10,6 @@ import static gotourl.link.field.LinkField.PRIVATE;
 import static gotourl.link.field.LinkField.SHORT_CODE;
 import static gotourl.link.field.LinkField.TAGS;
 import static gotourl.link.field.LinkField.TEMPLATE;
-import static gotourl.link.field.LinkField.TITLE;
 
 import gotourl.cli.apply.LinkListFile.Entry;
 import gotourl.cli.apply.TaggedLinks.Domain;
@@ -44,8 +43,8 @@ record WantedLink(
     List<FullCode> aliases,
     Map<LinkField, @Nullable Object> values) {
 
-  /** The fields that stay if the file omits them. The API does not tell if a title was fetched. */
-  private static final Set<LinkField> KEPT = Set.of(PASSWORD, PRIVATE, OWNER, TITLE);
+  /** The fields that stay if the file omits them. */
+  private static final Set<LinkField> KEPT = Set.of(PASSWORD, PRIVATE, OWNER);
 
   /** Returns the link, or reports why the entry does not name one. */
   static Optional<WantedLink> of(Entry entry, TaggedLinks server, LineErrors errors)

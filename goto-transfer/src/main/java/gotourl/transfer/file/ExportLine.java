@@ -7,6 +7,7 @@ import static gotourl.transfer.model.ExportNames.DOCUMENT;
 import static gotourl.transfer.model.ExportNames.OWNER;
 import static gotourl.transfer.model.ExportNames.OWNER_NAME;
 import static gotourl.transfer.model.ExportNames.PRIVATE;
+import static gotourl.transfer.model.ExportNames.TITLE_FETCHED;
 import static gotourl.transfer.model.ExportNames.UNDONE;
 
 import gotourl.access.ApiKey.SecretHash;
@@ -242,7 +243,8 @@ final class ExportLine {
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
       case RULE_IDS -> in.skipChildren(); // Ignored, because the IDs are derived from the rules.
       case OWNER -> owner(values.text(member));
-      case OWNER_NAME, AUTHOR_NAME, BLOCKED_TARGETS -> in.skipChildren(); // The API derives these.
+      case OWNER_NAME, AUTHOR_NAME, BLOCKED_TARGETS, TITLE_FETCHED ->
+          in.skipChildren(); // The API derives these.
       case CLICKS, BROKEN, DISMISSED_FAILURE -> {
         values.openObject(member); // Other products have a number of clicks, which is imported.
         in.skipChildren();

@@ -101,6 +101,7 @@ public final class ExportNames {
   public static final String VALUE = "value";
   public static final String OWNER = "owner";
   public static final String AUTHOR_NAME = "authorName";
+  public static final String TITLE_FETCHED = "titleFetched";
   public static final String OWNER_NAME = "ownerName";
   public static final String PRIVATE = "private";
   private static final String PRIVATE_DOMAIN = "privateDomain";
@@ -142,6 +143,7 @@ public final class ExportNames {
           RULE_IDS,
           OWNER_NAME,
           AUTHOR_NAME,
+          TITLE_FETCHED,
           BLOCKED_TARGETS,
           MOVED_TO,
           FORMER_CODES,
