@@ -38,7 +38,7 @@ final class CreationQuery {
           """
           If true, nothing is saved, and the warnings name the published URLs that the request would \
           take over. A valid creation gets status 200 and the link as it would be, whose shortCode and \
-          shortUrl are empty if the code would be generated. A valid update gets status 204.\
+          shortUrl have no code if that would be generated. A valid update gets status 204.\
           """,
           JsonType.FLAG.withDefault(false));
 

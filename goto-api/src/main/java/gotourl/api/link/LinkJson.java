@@ -177,14 +177,6 @@ final class LinkJson {
             // A dry run does not generate a code.
             case SHORT_CODE ->
                 link.field(name, type(row).with("minLength", 0), view -> view.link().key().code());
-            case SHORT_URL ->
-                link.field(
-                    name,
-                    type(row),
-                    view ->
-                        view.link().key().code().isEmpty()
-                            ? ""
-                            : view.values().get(row, view.link()));
             case RULES -> link.field(name, RuleJson.RULES, view -> view.link().settings().rules());
             case RULE_IDS ->
                 link.optional(

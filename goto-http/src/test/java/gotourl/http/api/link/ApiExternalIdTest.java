@@ -71,7 +71,7 @@ public class ApiExternalIdTest {
     Reply refused = admin.post(link(fields));
 
     assertThat(refused.problem()).isEqualTo(TAKEN);
-    assertThat((String) refused.field("detail")).contains("/docs, which differs");
+    assertThat((String) refused.field("detail")).contains("/docs, which is a different link");
     assertThat(
             admin
                 .send(
