@@ -78,11 +78,15 @@ public final class SparseArray {
   /** Sets a value. Returns false if the index has no room. */
   public boolean trySet(int index, long value) {
     int position = position(index);
-    if (position != ABSENT) {
-      OffHeap.setRelease(address + (long) position * WORD_BYTES, value);
+    if (position == ABSENT) {
+      return false;
     }
-    Reference.reachabilityFence(this);
-    return position != ABSENT;
+    try {
+      OffHeap.setRelease(address + (long) position * WORD_BYTES, value);
+      return true;
+    } finally {
+      Reference.reachabilityFence(this);
+    }
   }
 
   /** Returns the offsets in a range whose values are not 0. Both arguments are multiples of 32. */
@@ -110,7 +114,7 @@ public final class SparseArray {
   }
 
   private int node(int index) {
-    return child(index >>> 2 * SHIFT, index >>> SHIFT);
+    return child(index >>> (2 * SHIFT), index >>> SHIFT);
   }
 
   private int child(int position, int index) {
