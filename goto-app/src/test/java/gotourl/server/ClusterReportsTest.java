@@ -156,6 +156,12 @@ class ClusterReportsTest {
               "clicks?limit=20&country=FR&")) {
         compare(history, caller, report + range + selection.getKey(), selection.getValue());
       }
+      String ended = "&from=%s&to=%s".formatted(today.minusDays(2), today.minusDays(1));
+      compare(
+          history,
+          caller,
+          "stats?by=link,source,country&compare=true" + ended + selection.getKey(),
+          selection.getValue());
     }
   }
 

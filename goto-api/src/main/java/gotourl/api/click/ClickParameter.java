@@ -121,7 +121,11 @@ enum ClickParameter implements RequestField {
   FORMAT(
       "format",
       "Sends all matching clicks as the text of a file, instead of one page.",
-      JsonType.oneOf("csv", "ndjson"));
+      JsonType.oneOf("csv", "ndjson")),
+  COMPARE(
+      "compare",
+      "If true, the values of the breakdowns by link, source, utmCampaign and country have a comparison with the preceding time range.",
+      JsonType.FLAG.withDefault(false));
 
   static final Set<ClickParameter> OF_STATISTICS = ofStatistics();
 
@@ -164,13 +168,13 @@ enum ClickParameter implements RequestField {
 
   private static Set<ClickParameter> ofDestinations() {
     Set<ClickParameter> all = EnumSet.copyOf(OF_STATISTICS);
-    all.removeAll(EnumSet.of(TAG, ORPHANS, INTERVAL, BY, TOP));
+    all.removeAll(EnumSet.of(TAG, ORPHANS, INTERVAL, BY, TOP, COMPARE));
     return Collections.unmodifiableSet(all);
   }
 
   private static Set<ClickParameter> ofList() {
     return Collections.unmodifiableSet(
-        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY, FORMAT)));
+        EnumSet.complementOf(EnumSet.of(INTERVAL, BY, TOP, VISITOR, DAY, FORMAT, COMPARE)));
   }
 
   private static Set<ClickParameter> ofFile() {

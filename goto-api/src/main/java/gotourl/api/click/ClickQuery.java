@@ -211,7 +211,8 @@ final class ClickQuery {
         value(
             ClickParameter.TOP,
             DEFAULT_TOP,
-            text -> positiveInteger(text, StatisticsQuery.MAX_TOP)));
+            text -> positiveInteger(text, StatisticsQuery.MAX_TOP)),
+        value(ClickParameter.COMPARE, false, ClickQuery::flag));
   }
 
   /** Returns the options of a query that is limited to whole days and to these dimensions. */
@@ -249,7 +250,12 @@ final class ClickQuery {
       Set<Dimension> by,
       boolean byTag,
       boolean byExpiredLink,
-      int top) {
+      int top,
+      boolean compare) {
+    /** Returns whether the rows of this breakdown show their change. */
+    boolean compares(Dimension dimension) {
+      return compare && RowChanges.DIMENSIONS.contains(dimension);
+    }
 
     /** Limits a filter to the report's time range and the preceding one. */
     ClickFilter inBothRanges(ClickFilter filter) {

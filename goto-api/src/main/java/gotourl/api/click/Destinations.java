@@ -102,7 +102,8 @@ final class Destinations {
     Map<Dimension, Set<String>> values = new TreeMap<>(filter.values());
     values.put(Dimension.RULE, Set.of(Click.OWN_TARGET));
     RangeCounts totals =
-        new RangeCounts(clicks, time, RangeCounts.totals(filter.with(values), time), budget);
+        new RangeCounts(
+            clicks, time, RangeCounts.totals(filter.with(values), time), Set.of(), budget);
     ZonedDateTime from = time.from();
     for (Map.Entry<Instant, Default> span : spans.entrySet()) {
       Instant end = spans.higherKey(span.getKey());

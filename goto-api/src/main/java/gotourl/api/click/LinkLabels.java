@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,15 +78,44 @@ record LinkLabels(
     }
     if (end < ranked.size()) {
       addLabels(
-          labels.keySet().stream()
-              .filter(number -> !Orphan.isOrphan(number))
-              .flatMap(number -> stored(number).stream())
-              .flatMap(code -> all.numbers(all.currentLink(code)).stream().boxed())
+          withOtherCodes(labels.keySet().stream())
               .filter(ranked.subList(end, ranked.size())::contains)
               .toList(),
           labels);
     }
     return labels;
+  }
+
+  /**
+   * Returns all numbers whose clicks count toward the wanted links, including codes without clicks
+   * in this report.
+   *
+   * @param found the result of {@link #ofCurrentCodes}
+   */
+  Map<Label, Set<String>> allNumbers(Map<Long, Label> found, Set<Label> wanted) {
+    Predicate<Label> isWanted = label -> !label.equals(Label.REMOVED) && wanted.contains(label);
+    Map<Long, Label> labels = new HashMap<>(found);
+    addLabels(
+        withOtherCodes(
+                found.entrySet().stream()
+                    .filter(entry -> isWanted.test(entry.getValue()))
+                    .map(Map.Entry::getKey))
+            .filter(number -> !found.containsKey(number))
+            .toList(),
+        labels);
+    return labels.entrySet().stream()
+        .filter(entry -> isWanted.test(entry.getValue()))
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getValue,
+                Collectors.mapping(entry -> entry.getKey().toString(), Collectors.toSet())));
+  }
+
+  private Stream<Long> withOtherCodes(Stream<Long> numbers) {
+    return numbers
+        .filter(number -> !Orphan.isOrphan(number))
+        .flatMap(number -> stored(number).stream())
+        .flatMap(code -> all.numbers(all.currentLink(code)).stream().boxed());
   }
 
   private void addLabels(List<Long> numbers, Map<Long, Label> labels) {

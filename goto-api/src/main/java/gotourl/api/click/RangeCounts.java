@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
+import gotourl.click.Dimension;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
@@ -20,10 +21,22 @@ final class RangeCounts {
   private final ClickStore clicks;
   private final Timespan time;
   private final StatisticsQuery report;
+  private final Set<Dimension> compared;
   private final QueryBudget budget;
   private final Map<Timespan, Statistics> counted = new HashMap<>();
 
-  RangeCounts(ClickStore clicks, Timespan time, StatisticsQuery report, QueryBudget budget) {
+  /**
+   * Starts without any counts.
+   *
+   * @param compared the breakdowns to count in the other ranges
+   */
+  RangeCounts(
+      ClickStore clicks,
+      Timespan time,
+      StatisticsQuery report,
+      Set<Dimension> compared,
+      QueryBudget budget) {
+    this.compared = compared;
     this.clicks = clicks;
     this.time = time;
     this.report = report;
@@ -44,14 +57,17 @@ final class RangeCounts {
   }
 
   private StatisticsQuery query(Timespan range) {
-    StatisticsQuery query = range.equals(time) ? report : totals(report.filter(), range);
+    StatisticsQuery query =
+        range.equals(time)
+            ? report
+            : new StatisticsQuery(
+                report.filter(), range.asOnePeriod(), compared, StatisticsQuery.MAX_TOP);
     Periods periods = new Resolution(clicks, query.filter().links()).round(query.periods());
     return new StatisticsQuery(query.filter(), periods, query.by(), query.top());
   }
 
   static StatisticsQuery totals(ClickFilter filter, Timespan time) {
-    Periods range = Periods.one(time.from().toInstant(), time.until().toInstant());
-    return new StatisticsQuery(filter, range, Set.of(), 1);
+    return new StatisticsQuery(filter, time.asOnePeriod(), Set.of(), 1);
   }
 
   /** Returns the statistics of a range, and counts it first if it was not loaded. */

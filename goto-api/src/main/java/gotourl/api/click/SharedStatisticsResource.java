@@ -47,7 +47,8 @@ final class SharedStatisticsResource {
           ClickParameter.TO,
           ClickParameter.INTERVAL,
           ClickParameter.BY,
-          ClickParameter.TOP);
+          ClickParameter.TOP,
+          ClickParameter.COMPARE);
 
   private static final Set<Dimension> DIMENSIONS =
       EnumSet.of(

@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.MONTHS;
 
 import gotourl.api.message.ApiTypes;
+import gotourl.click.Periods;
 import gotourl.json.InvalidValueException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -93,6 +94,10 @@ record Timespan(ZonedDateTime from, ZonedDateTime until) {
       }
     }
     return new Timespan(from.minus(Duration.between(from, until)), from);
+  }
+
+  Periods asOnePeriod() {
+    return Periods.one(from.toInstant(), until.toInstant());
   }
 
   boolean isEmpty() {

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +47,8 @@ class TrendTest {
   private static Optional<Trend> trend(
       ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
     RangeCounts counts =
-        new RangeCounts(clicks, time, RangeCounts.totals(filter, time), QueryBudget.DEFAULT);
+        new RangeCounts(
+            clicks, time, RangeCounts.totals(filter, time), Set.of(), QueryBudget.DEFAULT);
     return Trend.count(clicks, filter, time, now, isShared, counts);
   }
 

@@ -97,12 +97,16 @@ class SharedValuesTest {
 
   /** Adds clicks whose source and campaign are both this value. */
   private void click(String code, String value, int times) {
+    click(code, value, times, TIME);
+  }
+
+  private void click(String code, String value, int times, Instant time) {
     long link = link(code).number();
     server.clicks().addToGroup(LinkGroup.ofTag("sale"), link);
     for (int i = 0; i < times; i++) {
       server
           .clicks()
-          .add(Click.at(link, TIME).campaign(new Click.Campaign(value, "", value)).build());
+          .add(Click.at(link, time).campaign(new Click.Campaign(value, "", value)).build());
     }
   }
 
@@ -133,6 +137,25 @@ class SharedValuesTest {
 
     edit("link0", "'private': false");
     assertThat(view("by=" + by)).contains("secret").doesNotContain("valuesHidden");
+  }
+
+  @Test
+  void aRowHasNoChangeIfItsEarlierCountIsHidden() throws IOException {
+    Instant november = Instant.parse("2026-11-02T12:00:00Z");
+    click("link0", "secret", 4, november);
+    click("link1", "open", 2, november);
+    for (String value : List.of("secret", "open", "unseen")) {
+      click("link1", value, 1);
+    }
+    assertThat(view("by=source&compare=true"))
+        .contains("\"previous\":4}", "\"previous\":2}", "\"previous\":0}");
+
+    edit("link0", "'private': true");
+
+    // A zero for the unseen value alone would reveal that a private link had the secret one.
+    assertThat(view("by=source&compare=true"))
+        .contains("\"previous\":2}")
+        .doesNotContain("\"previous\":4}", "\"previous\":0}");
   }
 
   @Test
