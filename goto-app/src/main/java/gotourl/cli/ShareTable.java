@@ -22,9 +22,10 @@ record ShareTable(String title, List<Row> rows, long total) {
   /**
    * One row of the table.
    *
+   * @param change the change from the previous period. The column exists only if a row has one
    * @param note a text after the bar, where it does not move the columns that scripts read
    */
-  record Row(String name, long count, String note) {
+  record Row(String name, long count, String change, String note) {
 
     Row {
       name = Terminal.oneLine(name);
@@ -35,7 +36,7 @@ record ShareTable(String title, List<Row> rows, long total) {
   /** Formats the table without bars. Every line is exactly {@code width} characters wide. */
   List<String> lines(int width) {
     int countWidth = countWidth();
-    int nameWidth = Math.max(1, width - GAP.length() - countWidth - SHARE_WIDTH);
+    int nameWidth = Math.max(1, width - GAP.length() - countWidth - SHARE_WIDTH - changeWidth());
     return lines(width, nameWidth, countWidth, "");
   }
 
@@ -49,7 +50,7 @@ record ShareTable(String title, List<Row> rows, long total) {
     int longest =
         rows.stream().mapToInt(row -> Columns.width(row.name())).max().orElse(title.length());
     int nameWidth = Math.max(longest, title.length());
-    int barWidth = width - nameWidth - 2 * GAP.length() - countWidth - SHARE_WIDTH;
+    int barWidth = width - nameWidth - 2 * GAP.length() - countWidth - SHARE_WIDTH - changeWidth();
     if (barWidth < MIN_BAR_WIDTH) {
       return lines(width);
     }
@@ -61,6 +62,11 @@ record ShareTable(String title, List<Row> rows, long total) {
     return rows.stream().mapToInt(row -> count(row).length()).max().orElse(0);
   }
 
+  private int changeWidth() {
+    int widest = rows.stream().mapToInt(row -> row.change().length()).max().orElse(0);
+    return widest == 0 ? 0 : GAP.length() + widest;
+  }
+
   private static String count(Row row) {
     return StatsReport.grouped(row.count());
   }
@@ -70,6 +76,7 @@ record ShareTable(String title, List<Row> rows, long total) {
     List<String> lines = new ArrayList<>();
     lines.add(Columns.padded(title, width));
     long highest = rows.stream().mapToLong(Row::count).max().orElse(1);
+    int changeWidth = changeWidth();
     for (Row row : rows) {
       String count = count(row);
       String share = share(row.count());
@@ -86,6 +93,7 @@ record ShareTable(String title, List<Row> rows, long total) {
                   + count
                   + " ".repeat(SHARE_WIDTH - share.length())
                   + share
+                  + StatsReport.right(row.change(), changeWidth)
                   + barAndNote.stripTrailing(),
               width));
     }

@@ -59,6 +59,11 @@ final class StatsCommand extends RemoteCommand {
           "only",
           "NAME=LIST",
           "only clicks with one of these values, such as country=DE,AT. Can be repeated");
+  private static final CommandOption COMPARE =
+      CommandOption.flag(
+          "compare",
+          "show how each link, source, campaign and country has changed from the previous period");
+
   private static final CommandOption EXACT =
       CommandOption.flag(
           "exact", "if a cluster would estimate or refuse, count in a job, which can take minutes");
@@ -93,7 +98,7 @@ final class StatsCommand extends RemoteCommand {
   public List<CommandOption> ownOptions() {
     return Stream.concat(
             StatsPeriod.options().stream(),
-            Stream.of(BY, TOP, BOTS, ONLY, TAG, DOMAIN, ORPHANS, EXACT))
+            Stream.of(BY, TOP, COMPARE, BOTS, ONLY, TAG, DOMAIN, ORPHANS, EXACT))
         .toList();
   }
 
@@ -106,6 +111,9 @@ final class StatsCommand extends RemoteCommand {
     parameters.put(BY.name(), List.of(defaultBreakdowns(input)));
     parameters.putAll(input.query(List.of(BY, TOP, BOTS)));
     parameters.putAll(only(input));
+    if (input.isOn(COMPARE)) {
+      parameters.put(COMPARE.name(), List.of("true"));
+    }
     String subject = subject(api, input, parameters);
     StatsRequest request =
         new StatsRequest(api, results, input.isOn(EXACT), LockSupport::parkNanos);
@@ -233,7 +241,7 @@ final class StatsCommand extends RemoteCommand {
     String name = Dimension.RULE.apiName();
     StatsResponse.Breakdown rules = response.by().get(name);
     Map<String, List<String>> selection = new LinkedHashMap<>(parameters);
-    selection.keySet().removeAll(Set.of(BY.name(), TOP.name(), "interval"));
+    selection.keySet().removeAll(Set.of(BY.name(), TOP.name(), COMPARE.name(), "interval"));
     try {
       if (rules != null
           && parameters.containsKey("code")

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,8 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
               ? " (A/B test) "
               : Boolean.TRUE.equals(row.get("current")) ? " " : " (earlier) ";
       String name = Click.OWN_TARGET + kind + JsonTree.text(row, "longUrl");
-      defaults.add(new Value(name.strip(), "", "", "", JsonTree.count(row, "clicks")));
+      defaults.add(
+          new Value(name.strip(), "", "", "", JsonTree.count(row, "clicks"), Optional.empty()));
     }
     return new StatsLabels(targets, defaults);
   }

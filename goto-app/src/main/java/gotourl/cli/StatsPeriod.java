@@ -6,6 +6,8 @@ import gotourl.cli.command.CommandOption;
 import gotourl.click.Interval;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
+import gotourl.link.document.Presentation;
+import java.time.DayOfWeek;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -22,6 +24,14 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
 
   private static final CommandOption DAYS =
       new CommandOption("days", "COUNT", "show the last COUNT days, including today (default: 30)");
+  private static final CommandOption PERIOD =
+      new CommandOption(
+          "period",
+          "PERIOD",
+          "one of "
+              + String.join(", ", Presentation.RELATIVE_PERIODS)
+              + ". A week runs from Monday to Sunday");
+
   private static final CommandOption FROM =
       new CommandOption(
           "from",
@@ -32,6 +42,9 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
   private static final CommandOption INTERVAL =
       new CommandOption(
           "interval", "WORD", "period of each chart column: hour, day, week, month or year");
+
+  /** No short link is older. */
+  private static final LocalDate FIRST_DAY = LocalDate.of(2000, 1, 1);
 
   /** The largest value of {@code -days}, about 100 years. */
   private static final int MAX_DAYS = 36_500;
@@ -49,7 +62,7 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
   private static final int MAX_DAYS_BY_HOUR = 2;
 
   static List<CommandOption> options() {
-    return List.of(DAYS, FROM, TO, INTERVAL);
+    return List.of(DAYS, PERIOD, FROM, TO, INTERVAL);
   }
 
   /** Converts the options to API parameters. The result always includes the time zone. */
@@ -60,6 +73,15 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
     Optional<String> to = input.last(TO);
     if (days.isPresent() && (from.isPresent() || to.isPresent())) {
       throw CommandException.usageError("-days cannot be combined with -from or -to");
+    }
+    Optional<String> period = input.last(PERIOD);
+    if (period.isPresent()) {
+      if (days.isPresent() || from.isPresent() || to.isPresent()) {
+        throw CommandException.usageError("-period cannot be combined with -days, -from or -to");
+      }
+      Days named = named(period.get());
+      from = Optional.of(named.first.toString());
+      to = Optional.of(named.last.toString());
     }
     if (days.isPresent()) {
       from = Optional.of(first(days.get()).toString());
@@ -84,6 +106,29 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
     }
     interval.ifPresent(word -> parameters.put(INTERVAL.name(), List.of(word)));
     return parameters;
+  }
+
+  private record Days(LocalDate first, LocalDate last) {}
+
+  private Days named(String period) throws CommandException {
+    LocalDate today = LocalDate.ofInstant(clock.instant(), zone);
+    LocalDate monday = today.with(DayOfWeek.MONDAY);
+    LocalDate month = today.withDayOfMonth(1);
+    return switch (period) {
+      case "today" -> new Days(today, today);
+      case "7d" -> new Days(today.minusDays(6), today);
+      case "30d" -> new Days(today.minusDays(29), today);
+      case "90d" -> new Days(today.minusDays(89), today);
+      case "lastWeek" -> new Days(monday.minusWeeks(1), monday.minusDays(1));
+      case "month" -> new Days(month, today);
+      case "lastMonth" -> new Days(month.minusMonths(1), month.minusDays(1));
+      case "year" -> new Days(today.withDayOfYear(1), today);
+      case "all" -> new Days(FIRST_DAY, today);
+      default ->
+          throw CommandException.usageError(
+              "-period: \"%s\" is not one of %s"
+                  .formatted(period, String.join(", ", Presentation.RELATIVE_PERIODS)));
+    };
   }
 
   private LocalDate first(String days) throws CommandException {

@@ -188,10 +188,22 @@ record StatsReport(
     String change() {
       return before
           .filter(count -> count > 0)
-          .map(count -> Math.round(100.0 * (compared - count) / count))
-          .map(percent -> (percent < 0 ? "" : "+") + grouped(percent) + "%")
+          .map(count -> percentChange(compared, count))
           .orElse("");
     }
+  }
+
+  private static String percentChange(long now, long before) {
+    long percent = Math.round(100.0 * (now - before) / before);
+    return (percent < 0 ? "" : "+") + grouped(percent) + "%";
+  }
+
+  private static String change(StatsResponse.Change change) {
+    if (change.previous() == 0 && change.current() == 0) {
+      return "";
+    }
+    return (change.isEstimated() ? "~" : "")
+        + (change.previous() == 0 ? "new" : percentChange(change.current(), change.previous()));
   }
 
   private static int widest(List<String> texts) {
@@ -308,13 +320,18 @@ record StatsReport(
     long others = breakdown.others();
     for (Value value : labels.rows(name, breakdown)) {
       if (rows.size() < limit) {
-        rows.add(new ShareTable.Row(labels.name(name, value), value.clicks(), value.title()));
+        rows.add(
+            new ShareTable.Row(
+                labels.name(name, value),
+                value.clicks(),
+                value.change().map(StatsReport::change).orElse(""),
+                value.title()));
       } else {
         others += value.clicks();
       }
     }
     if (others > 0) {
-      rows.add(new ShareTable.Row("(others)", others, ""));
+      rows.add(new ShareTable.Row("(others)", others, "", ""));
     }
     String note = breakdown.isEstimated() ? " (estimated)" : "";
     return new ShareTable(StatsLabels.title(name, breakdown) + note, rows, total);

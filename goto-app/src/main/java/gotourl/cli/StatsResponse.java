@@ -68,8 +68,18 @@ record StatsResponse(
    * @param domain the link's domain, or empty for the default domain and for other dimensions
    * @param shortUrl the short URL, or empty if the value is not a link
    * @param title the link's title, or empty if there is none
+   * @param change empty unless it was requested and is known
    */
-  record Value(String value, String domain, String shortUrl, String title, long clicks) {}
+  record Value(
+      String value,
+      String domain,
+      String shortUrl,
+      String title,
+      long clicks,
+      Optional<Change> change) {}
+
+  /** A value's clicks in the compared parts of both ranges. */
+  record Change(long current, long previous, boolean isEstimated) {}
 
   static StatsResponse of(HttpReply reply) throws CommandException {
     Map<String, @Nullable Object> response = reply.object();
@@ -138,14 +148,14 @@ record StatsResponse(
       JsonTree.members(dimensions)
           .forEach((name, breakdown) -> {
             if (breakdown instanceof Map<?, ?> members) {
-              by.put(name, breakdown(JsonTree.members(members)));
+              by.put(name, breakdown(JsonTree.members(members), response.containsKey("estimate")));
             }
           });
     }
     return by;
   }
 
-  private static Breakdown breakdown(Map<String, @Nullable Object> members) {
+  private static Breakdown breakdown(Map<String, @Nullable Object> members, boolean isEstimate) {
     List<Value> values = new ArrayList<>();
     for (Map<String, @Nullable Object> value : JsonTree.objects(members.get("values"))) {
       values.add(
@@ -154,7 +164,14 @@ record StatsResponse(
               JsonTree.text(value, "domain"),
               JsonTree.text(value, "shortUrl"),
               JsonTree.text(value, "title"),
-              JsonTree.count(value, "clicks")));
+              JsonTree.count(value, "clicks"),
+              Optional.of(member(value, "comparison"))
+                  .filter(counts -> !counts.isEmpty())
+                  .map(counts ->
+                      new Change(
+                          JsonTree.count(counts, "current"),
+                          JsonTree.count(counts, "previous"),
+                          isEstimate))));
     }
     return new Breakdown(
         values, JsonTree.count(members, "others"), members.containsKey("estimated"));

@@ -128,6 +128,24 @@ class StatsCommandTest {
     }
   }
 
+  @Test
+  void comparedRowsShowTheirChangeIfItIsKnown() {
+    String sources =
+        """
+        "source":{"values":[{"value":"X","clicks":30,"comparison":{"current":30,"previous":40}},\
+        {"value":"Bing","clicks":20,"comparison":{"current":20,"previous":0}},\
+        {"value":"mail","clicks":10}],"others":0}\
+        """;
+    String estimate = answerWith(sources).replaceFirst("\\{", "{\"estimate\":\"aggregates\",");
+    try (FakeStatistics exact = answering(answerWith(sources));
+        FakeStatistics estimated = answering(estimate)) {
+      assertThat(String.join("\n", exchange(exact, "stats", "-compare").out()))
+          .containsPattern("X +30 +1%  -25%\nBing +20 +1%   new\nmail +10 +<1%\n");
+      assertThat(String.join("\n", exchange(estimated, "stats", "-compare").out()))
+          .contains("~-25%");
+    }
+  }
+
   /** Returns the sample response with these additional breakdowns. */
   private static String answerWith(String... breakdowns) {
     return ANSWER.replaceFirst(

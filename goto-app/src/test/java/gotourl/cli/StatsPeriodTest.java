@@ -1,10 +1,12 @@
 package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.cli.command.CommandInput;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
+import gotourl.link.document.Presentation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +60,30 @@ class StatsPeriodTest {
                 "interval",
                 List.of(interval)));
     assertThat(err.size()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lastWeek, 2026-12-14, 2026-12-20",
+    "lastMonth, 2026-11-01, 2026-11-30",
+    "7d, 2026-12-18, 2026-12-24",
+    "year, 2026-01-01, 2026-12-24",
+  })
+  void aNamedPeriodFollowsTheLocalCalendar(String period, String from, String to)
+      throws CommandException {
+    assertThat(read(Map.of("period", period)))
+        .containsEntry("from", List.of(from))
+        .containsEntry("to", List.of(to));
+  }
+
+  @Test
+  void everyPeriodOfAShareIsAcceptedAndNoOther() throws CommandException {
+    for (String period : Presentation.RELATIVE_PERIODS) {
+      assertThat(read(Map.of("period", period))).containsKeys("from", "to");
+    }
+    assertThatThrownBy(() -> read(Map.of("period", "week"))).hasMessageContaining("lastWeek");
+    assertThatThrownBy(() -> read(Map.of("period", "7d", "days", "3")))
+        .hasMessageContaining("cannot be combined");
   }
 
   @Test

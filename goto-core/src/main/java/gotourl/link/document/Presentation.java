@@ -16,7 +16,7 @@ public record Presentation(String name, String period) {
 
   /** The periods that move with the calendar. */
   public static final List<String> RELATIVE_PERIODS =
-      List.of("today", "7d", "30d", "90d", "month", "lastMonth", "year", "all");
+      List.of("today", "7d", "30d", "90d", "lastWeek", "month", "lastMonth", "year", "all");
 
   /** Returns whether a text is a relative period, or a first and a last day in this order. */
   public static boolean isPeriod(String text) {
