@@ -54,6 +54,18 @@ browserTest('the arrows step back, and return to the same choice', async ({ page
   }
 });
 
+browserTest('Last week runs from Monday to Sunday, in a page and in a share', async ({ page, server }) => {
+  const { url } = await server.call('POST', 'shares', { shortCode: 'docs', period: 'lastWeek' });
+  for (const now of ['2025-12-22T12:00:00Z', '2025-12-28T12:00:00Z']) {
+    await page.clock.setFixedTime(now);
+    for (const view of ['/-/#/statistics?period=lastWeek', url]) {
+      await page.goto('about:blank');
+      await page.goto(view);
+      await walk(page, ['Last week', '8–14 Dec 2025']);
+    }
+  }
+});
+
 browserTest('a link, a comparison and a share step by months, which the URL keeps', async ({ page, server }) => {
   const { url } = await server.call('POST', 'shares', { shortCode: 'docs', period: '2024-04-01/2024-04-30' });
   await page.clock.setFixedTime('2024-04-10T12:00:00Z');

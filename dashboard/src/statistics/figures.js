@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { number } from '../ui/format.js';
-import { percentChange, share } from './percent.js';
+import { changeInPercent, percentChange } from './percent.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
@@ -23,9 +23,6 @@ const totalOf = (/** @type {Totals} */ totals, /** @type {Metric} */ metric) =>
 export const totalText = (totals, metric) =>
   `${metric === 'visitors' && totals.visitorsEstimated ? '≈' : ''}${number(totalOf(totals, metric))}`;
 
-/** A larger increase says only that the previous period had almost no clicks. */
-const MAX_PERCENT = 999;
-
 /**
  * Renders the change from the previous period, unless the earlier value is 0. The badge reveals the compared counts.
  *
@@ -38,14 +35,13 @@ export function trend({ comparison }, metric, id = `trend-${metric}`) {
     return nothing;
   }
   const { current, previous } = comparison;
-  const [now, then] = [totalOf(current, metric), totalOf(previous, metric)];
-  const percent = Math.round((100 * (now - then)) / then);
+  const percent = changeInPercent(totalOf(current, metric), totalOf(previous, metric));
   const arrow = percent === 0 ? nothing : icon(percent > 0 ? 'up' : 'down');
   const line = (/** @type {Totals} */ totals) =>
     t.common.labelled(rangeName(totals.from, totals.to), totalText(totals, metric));
   const details = `${line(current)}\n${line(previous)}`;
   return html`<button type="button" class="trend badge ${percent > 0 ? 'good' : percent < 0 ? 'bad' : ''}" title=${details}
-      popovertarget=${id}>${arrow}${percent > MAX_PERCENT ? `>${share(MAX_PERCENT, 100)}` : percentChange(percent)}</button>
+      popovertarget=${id}>${arrow}${percentChange(percent)}</button>
     <span id=${id} class="popover trend-details" popover>${details}</span>`;
 }
 

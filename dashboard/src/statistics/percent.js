@@ -15,5 +15,13 @@ export function share(/** @type {number} */ part, /** @type {number} */ all) {
   return fraction > 0 && fraction < 0.005 ? `<${parts.format(0.01)}` : parts.format(fraction);
 }
 
+/** A larger increase says only that the previous period had almost no clicks. */
+const MAX_PERCENT = 999;
+
+/** Returns the change from a count above zero, in whole percent. */
+export const changeInPercent = (/** @type {number} */ now, /** @type {number} */ then) =>
+  Math.round((100 * (now - then)) / then);
+
 /** Formats a change in percent with its sign, such as +25%. */
-export const percentChange = (/** @type {number} */ percent) => percents.format(percent / 100);
+export const percentChange = (/** @type {number} */ percent) =>
+  percent > MAX_PERCENT ? `>${share(MAX_PERCENT, 100)}` : percents.format(percent / 100);

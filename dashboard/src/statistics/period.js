@@ -60,6 +60,9 @@ function shifted(/** @type {string} */ text, /** @type {number} */ months, /** @
 export const daysAgo = (/** @type {number} */ days) => shifted(dateOf(now()), 0, -days);
 const month = () => now().getMonth();
 
+/** Returns 1 on a Monday, and 7 on a Sunday. */
+const weekday = () => now().getDay() || 7;
+
 export const today = () => daysAgo(0);
 
 /** @type {Record<keyof typeof t.statistics.periods, () => Period>} */
@@ -68,6 +71,7 @@ const PRESETS = {
   '7d': () => ({ from: daysAgo(6), to: today() }),
   '30d': () => ({ from: daysAgo(DEFAULT_DAYS - 1), to: today() }),
   '90d': () => ({ from: daysAgo(89), to: today() }),
+  lastWeek: () => ({ from: daysAgo(weekday() + 6), to: daysAgo(weekday()) }),
   month: () => ({ from: ofThisYear(month()), to: today() }),
   lastMonth: () => ({ from: ofThisYear(month() - 1), to: ofThisYear(month(), 0) }),
   year: () => ({ from: ofThisYear(0), to: today() }),
@@ -140,7 +144,7 @@ export function adjacentPeriod(query, way) {
   const origin = relativePeriod(query) ?? query.get('period');
   const [first = '', last = ''] = fixedPeriod(query).split('/');
   const shown = { from: first, to: last };
-  const isByDays = ['today', '7d', '30d', '90d', 'days'].includes(origin ?? '');
+  const isByDays = ['today', '7d', '30d', '90d', 'lastWeek', 'days'].includes(origin ?? '');
   const months = isByDays ? 0 : monthsIn(shown);
   const days = months ? 0 : Math.round(daysIn(shown));
   const from = shifted(first, way * months, way * days);

@@ -15,6 +15,8 @@ import { LOCATIONS, RAW_SOURCES, SOURCES, withTab } from './groups.js';
 import { baseOf } from './query.js';
 import { clicksText, control, destinationRows, restRows, rowsOf } from './rows.js';
 import { rankingSearch } from './ranking-search.js';
+import { changeCell, changeColumns, changeHeadings, changeOf } from './row-change.js';
+import { readableUrl } from '../urls/international.js';
 
 /**
  * @typedef {import('./breakdowns.js').Context} Context
@@ -37,7 +39,7 @@ export function rankedRows(context, dimension) {
       ? destinationRows(context, values)
       : values.flatMap((each) => rowsOf(context, dimension, each));
   return rows
-    .map((each) => ({ ...each, isEstimated }))
+    .map((each) => ({ ...each, isEstimated, change: changeOf(context.report.compared, dimension, each.key) }))
     .sort((one, other) => Number(!other.isRemainder) - Number(!one.isRemainder) || other.clicks - one.clicks);
 }
 
@@ -54,6 +56,7 @@ function latest(context, dimension) {
   return {
     statistics,
     rows: ranked.concat(restRows(dimension, others, statistics.by[dimension]?.estimated)),
+    hasChanges: ranked.some((row) => row.change),
     limitNote: others > 0 ? t.statistics.topOnly(number(ranked.length)) : '',
   };
 }
@@ -64,21 +67,28 @@ const columnName = (/** @type {Context} */ { choice }, /** @type {Dimension} */ 
 /** @param {Context} context @param {Dimension} dimension */
 async function saveRanking(context, dimension) {
   await context.report.complete(dimension);
+  await context.report.changesLoaded();
   if (context.report.failure) {
     toastError(context.report.failure);
     return;
   }
-  const { statistics, rows, limitNote } = latest(context, dimension);
+  const { statistics, rows, hasChanges, limitNote } = latest(context, dimension);
   const hasLinks = dimension === (context.choice.orphans ? 'expiredLink' : 'link');
   const names = hasLinks
     ? [t.statistics.columns.shortUrl, t.statistics.columns.title]
     : [columnName(context, dimension)];
   saveTable(dimension, statistics, [
-    [...names, t.statistics.metrics.clicks, t.statistics.columns.percent],
-    ...rows.map(({ name, shortUrl, title, clicks }) => [
-      ...(hasLinks ? [shortUrl ?? name, title ?? ''] : [name]),
-      clicks,
-      Number(((100 * clicks) / statistics.clicks).toFixed(4)),
+    [
+      ...names,
+      t.statistics.metrics.clicks,
+      t.statistics.columns.percent,
+      ...(hasChanges ? changeHeadings(context.report.compared) : []),
+    ],
+    ...rows.map((row) => [
+      ...(hasLinks ? [row.shortUrl ? readableUrl(row.shortUrl) : row.name, row.title ?? ''] : [row.name]),
+      row.clicks,
+      Number(((100 * row.clicks) / statistics.clicks).toFixed(4)),
+      ...(hasChanges ? changeColumns(row.change) : []),
     ]),
   ]);
   if (limitNote) {
@@ -108,13 +118,13 @@ export function showRanking(context, first, title) {
   void openDialog(
     hasTabs ? t.statistics.by.source : title,
     (close) => {
-      const { statistics, rows, limitNote } = latest(context, dimension);
+      const { statistics, rows, hasChanges, limitNote } = latest(context, dimension);
       const found = rows.filter(search.matches);
       const leave = (/** @type {Event} */ { target }) =>
         /** @type {Element} */ (target).closest('a, button') && close(null);
       const line = (/** @type {Row} */ row) => html`<tr>
       <th scope="row"><div>${control(context, row, html`${row.picture}${row.label ?? html`<bdi>${row.name}</bdi>`}`)}${row.action}</div></th>
-      <td>${clicksText(row)}</td> <td class="soft">${share(row.clicks, statistics.clicks)}</td>
+      <td>${clicksText(row)}</td> <td class="soft">${share(row.clicks, statistics.clicks)}</td> ${hasChanges ? changeCell(row.change) : nothing}
     </tr>`;
       return html`<div class="statistics full-ranking">
       <div class="statistics-toolbar">
@@ -127,9 +137,12 @@ export function showRanking(context, first, title) {
           report.failure
             ? failed(report.failure, () => report.reload())
             : html`<table>
-          <thead><tr>${[columnName(context, dimension), t.statistics.metrics.clicks, t.statistics.columns.percent].map(
-            (name) => html`<th scope="col">${name}</th>`,
-          )}</tr></thead>
+          <thead><tr>${[
+            columnName(context, dimension),
+            t.statistics.metrics.clicks,
+            t.statistics.columns.percent,
+            ...(hasChanges ? [t.statistics.columns.change] : []),
+          ].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
           <tbody @click=${leave}>${found.map(line)}</tbody>
         </table>`
         }

@@ -6,6 +6,7 @@ import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
 import { isTooLarge, unlessTooLarge } from './job.js';
 import { keepResult, keptResult } from './job-results.js';
+import { COMPARED, hasChanges } from './row-change.js';
 
 /**
  * @typedef {import('../api/client.js').Parameters} Selection
@@ -37,6 +38,9 @@ export class Report {
   /** The points of the previous period. Empty if it had no clicks. @type {import('./query.js').Point[]} */
   before = [];
 
+  /** The same report with the change of each row, which loads after the report is shown. @type {Statistics | null} */
+  compared = null;
+
   /** The clicks without a rule ID, by the position of their rule. @type {Value[]} */
   unrecorded = [];
 
@@ -63,6 +67,7 @@ export class Report {
   #isRefused = false;
   #top = TOP;
   #loading = Promise.resolve();
+  #comparing = Promise.resolve();
   #controller = new AbortController();
   #retryTimer = 0;
   #send;
@@ -87,6 +92,7 @@ export class Report {
         const kept = keptResult('statistics', selection);
         this.counted = withoutTags(dimensions).every((each) => kept?.value.by[each]) ? kept : null;
         this.tagsNeedJob = false;
+        this.compared = null;
       }
       this.#loading = this.#load({ isExtension: isSame });
     }
@@ -101,7 +107,12 @@ export class Report {
    */
   async count(requests, dimensions) {
     const selection = this.#selection;
-    const statistics = await requests.statistics({ ...selection, top: TOP_ALL, by: dimensions.join(',') });
+    const statistics = await requests.statistics({
+      ...selection,
+      top: TOP_ALL,
+      by: dimensions.join(','),
+      compare: true,
+    });
     const result = keepResult('statistics', selection, statistics);
     if (JSON.stringify(selection) === JSON.stringify(this.#selection)) {
       this.counted = result;
@@ -118,6 +129,12 @@ export class Report {
       this.#loading = this.#load({ isExtension: true });
       await this.#loaded();
     }
+  }
+
+  /** Waits until the rows have their changes, or these have failed to load. */
+  async changesLoaded() {
+    await this.#loaded();
+    await this.#comparing;
   }
 
   /** Waits for the running request, and for any that replaces it. */
@@ -174,6 +191,7 @@ export class Report {
         this.before = [];
         void this.#loadPrevious(request, statistics);
       }
+      this.#comparing = this.#loadChanges(request, statistics);
       this.statistics = statistics;
       this.unrecorded = unrecorded;
       this.destinations = destinations;
@@ -198,6 +216,26 @@ export class Report {
     this.failure = error;
     if (error instanceof Problem && error.retryAfter > 0) {
       this.#retryTimer = window.setTimeout(() => this.reload(), error.retryAfter * 1000);
+    }
+  }
+
+  /** The earlier changes of the same selection stay until the new ones arrive. @param {Request} request @param {Statistics} statistics */
+  async #loadChanges(request, statistics) {
+    const by = COMPARED.filter((dimension) => statistics.by[dimension]);
+    const rowsOf = (/** @type {Statistics | null} */ report) =>
+      JSON.stringify([
+        report?.comparison?.previous.clicks,
+        by.map((each) => report?.by[each]?.values.map(({ clicks }) => clicks)),
+      ]);
+    if (this.counted || !hasChanges(statistics) || by.length === 0) {
+      this.compared = this.counted ? statistics : null;
+    } else if (rowsOf(statistics) !== rowsOf(this.compared)) {
+      try {
+        this.compared = await request({ by: by.join(','), compare: true });
+        redraw();
+      } catch {
+        // The rows show no change, as for any earlier count that is unknown. The next refresh tries again.
+      }
     }
   }
 

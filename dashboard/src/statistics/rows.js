@@ -15,6 +15,7 @@ import { countDestinations } from './destinations.js';
 import { destinationName, nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
+import { changeMark } from './row-change.js';
 import { keepFocus } from './toolbar.js';
 import { readableHost } from '../urls/international.js';
 
@@ -28,13 +29,14 @@ import { readableHost } from '../urls/international.js';
  * @property {string} name
  * @property {number} clicks
  * @property {boolean} [isEstimated]
+ * @property {import('./row-change.js').Change | undefined} [change] from the previous period
  * @property {boolean} [isRemainder] whether the row counts the clicks without a value, which do not compete with the
  *   others
  * @property {unknown} [label] shown instead of the name
  * @property {unknown} [picture]
  * @property {string} [href]
  * @property {string | undefined} [shortUrl]
- * @property {string | null} [title] the title of a link
+ * @property {string} [title] the title and UTM label of a link
  * @property {Record<string, string>} [filter] the URL parameters that select the row's clicks
  * @property {unknown} [action] a button at the end of the row
  */
@@ -119,7 +121,7 @@ function linkDetails({ query, isPublic }, { value: code, domain = null, shortUrl
     name: [title, shortLinkText(domain, code), utmLabel].filter(Boolean).join(' · '),
     label: linkLabel(domain, code, title, utmLabel),
     shortUrl,
-    title,
+    title: [title, utmLabel].filter(Boolean).join(' · '),
     ...(!isPublic && { href: link('link', { code, domain, ...following(query) }) }),
   };
 }
@@ -149,7 +151,7 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
 export function row(context, entry, most, medium) {
   const { name, clicks, isRemainder, label, picture, action } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
-    >${label ?? html`<bdi>${name}</bdi>`}</span></span>
+    >${label ?? html`<bdi>${name}</bdi>`}</span>${changeMark(entry.change)}</span>
     <span class="count">${clicksText(entry)}</span> <span class="percent">${share(clicks, context.statistics.clicks)}</span>`;
   return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }

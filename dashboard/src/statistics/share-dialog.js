@@ -13,7 +13,7 @@ import { redraw } from '../ui/redraw.js';
 import { Remote } from '../api/remote.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
-import { hasNoLinks } from './choices.js';
+import { hasNoLinks, isDistinct } from './choices.js';
 import { parametersOf } from './compared.js';
 import { attempt } from '../ui/limits.js';
 import { groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limits.js';
@@ -49,7 +49,15 @@ export function shareButton(choice, shown, query) {
     >${icon('share')}<span class="optional">${words.button}</span></button>`;
 }
 
-/** Offers the links, and the tags, campaigns and domains that the user may share. */
+const publicDomains = () => (allDomains.value ?? []).filter((domain) => !domain.private).map(({ name }) => name);
+
+/** A share of all links names the domains that are public now, so it needs what a share of one of them needs. */
+function mayShare(/** @type {Reference} */ subject) {
+  const [domain] = publicDomains();
+  return Object.keys(subject).length > 0 ? !groupSharingLimit(subject) : !!domain && !groupSharingLimit({ domain });
+}
+
+/** Offers all links, single links, and the tags, campaigns and domains that the user may share. */
 async function askForSubject(/** @type {URLSearchParams} */ query) {
   /** @type {ReturnType<typeof createPicker> | undefined} */
   let picker;
@@ -59,7 +67,8 @@ async function askForSubject(/** @type {URLSearchParams} */ query) {
       id: 'shared-subject',
       label: words.find,
       staysOpen: true,
-      isOffered: (each) => !!each.link || !groupSharingLimit(each),
+      first: [{}],
+      isOffered: (each) => !!each.link || (mayShare(each) && isDistinct(each)),
       pick: (each) => attempt(each.link ? linkSharingLimit(each.link) : '', () => close(each)),
     });
     return html`<div class="share-subject">${picker()}</div>`;
@@ -89,10 +98,11 @@ function periodChoice(/** @type {URLSearchParams} */ query, /** @type {boolean} 
  *
  * @param {string[]} chosen empty for all domains
  * @param {(names: string[]) => void} choose
- * @param {string | null | undefined} required the domain whose links are shared
+ * @param {string | null | undefined} required the domain that cannot be left out
+ * @param {boolean} offersAll whether the share can do without a list of domains
  */
-function domainChoice(chosen, choose, required) {
-  const names = (allDomains.value ?? []).filter((domain) => !domain.private).map(({ name }) => name);
+function domainChoice(chosen, choose, required, offersAll) {
+  const names = publicDomains();
   const all = html`<label><input type="checkbox" .checked=${live(chosen.length === 0)}
     @change=${() => choose(chosen.length > 0 ? [] : names.slice(0, 1))}> ${t.links.allDomains}</label>`;
   const box = (/** @type {string} */ name) =>
@@ -101,21 +111,23 @@ function domainChoice(chosen, choose, required) {
   return names.length < 2
     ? nothing
     : html`<fieldset class="field share-choice" @change=${redraw}><legend>${words.includeFrom}</legend>
-      <div class="share-domains">${required ? nothing : all}${names.map(box)}</div></fieldset>`;
+      <div class="share-domains">${offersAll ? all : nothing}${names.map(box)}</div></fieldset>`;
 }
 
 /** @param {Reference} subject @param {URLSearchParams} query */
 function openShareDialog(subject, query) {
   const { code, domain, tag, utmCampaign } = subject;
   const isOfDomain = !code && !tag && !utmCampaign;
-  const ownDomains = !code && domain ? [domain] : [];
+  const ownDomains = !code && domain ? [domain] : isOfDomain ? publicDomains() : [];
   let domains = ownDomains;
   const dropsFilters =
     query.has('bots') ||
     (!code && !tag && query.has('tag')) ||
     filtersOf(query).some(([dimension, value]) => dimension !== 'utmCampaign' || value !== utmCampaign);
   /** @type {Remote<Share[]>} */
-  const shares = new Remote(async () => (await get('shares', parametersOf(subject))).shares);
+  const shares = new Remote(
+    async () => (await get('shares', parametersOf(isOfDomain ? { domain: ownDomains[0] ?? null } : subject))).shares,
+  );
   // Toasts appear behind a modal dialog, so the dialog reports results itself.
   let status = '';
   let error = '';
@@ -195,11 +207,13 @@ function openShareDialog(subject, query) {
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
 
+  const required = () => domain ?? (domains.length === 1 ? domains[0] : null);
+
   const form = () => html`<form id="share-form" @submit=${create}>
     ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
     <div class="field"><label for="share-name">${words.name}</label>
       <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
-    ${code ? nothing : domainChoice(domains, (names) => (domains = names), isOfDomain ? domain : null)} ${periodChoice(query, !!utmCampaign && !campaignOf(query))}
+    ${code ? nothing : domainChoice(domains, (names) => (domains = names), isOfDomain ? required() : null, !isOfDomain)} ${periodChoice(query, !!utmCampaign && !campaignOf(query))}
     <div class="field"><label for="share-password">${words.password}</label>
       <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password" placeholder=${words.noPassword}></div>
   </form>`;

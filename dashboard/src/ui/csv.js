@@ -5,7 +5,7 @@ const FORMULA = /^['=+\-@\t\r\n＝＋－＠]/;
 
 function cell(/** @type {string | number} */ value) {
   const text = String(value);
-  const safe = FORMULA.test(text) ? `'${text}` : text;
+  const safe = typeof value === 'string' && FORMULA.test(text) ? `'${text}` : text;
   // A spreadsheet may split at semicolons or tabs, which must not start a new cell either.
   return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
