@@ -53,6 +53,37 @@ browserTest(
   { hosts: ['127.0.0.1'] },
 );
 
+browserTest(
+  'Back leads from the destination to the password form, also after a wrong password or a preview',
+  async ({ page, server }) => {
+    await server.add({ shortCode: 'locked', longUrl: `${SITE}/inside`, password: 'open sesame' });
+    const enter = async (/** @type {string} */ password) => {
+      await page.getByLabel('Password').fill(password);
+      await page.getByRole('button', { name: 'Continue' }).click();
+    };
+    const returnsToForm = async () => {
+      await page.getByRole('heading', { name: '/inside' }).waitFor();
+      await page.goBack();
+      assert.equal(await page.getByLabel('Password').inputValue(), '');
+    };
+
+    await page.goto(`${server.url}/locked`);
+    await enter('wrong');
+    await page.getByText('The password is incorrect').waitFor();
+    await page.waitForLoadState();
+    await enter('open sesame');
+    await returnsToForm();
+
+    await page.goto(`${server.url}/locked+`);
+    await enter('open sesame');
+    await page.getByRole('link', { name: 'Open link' }).waitFor();
+    await page.waitForLoadState();
+    await page.getByRole('link', { name: 'Open link' }).click();
+    await returnsToForm();
+  },
+  { signedIn: false, hosts: ['127.0.0.1'] },
+);
+
 browserTest('the button is preselected only when the limit becomes one', async ({ page, server }) => {
   await server.add(
     { shortCode: 'once', longUrl: SITE, maxVisits: 1 },

@@ -39,6 +39,7 @@ public final class Assets {
     Map<String, Asset> byPath = new HashMap<>();
     byPath.put("-/goto.css", Asset.of("goto.css", STYLE));
     byPath.put("-/copy.js", Asset.of("copy.js", SCRIPT));
+    byPath.put("-/forget-post.js", Asset.of("forget-post.js", SCRIPT));
     byPath.put("-/fragment.js", Asset.of("fragment.js", SCRIPT));
     byPath.put("-/home.js", Asset.of("home.js", SCRIPT));
     byPath.put("-/missing.js", Asset.of("missing.js", SCRIPT));

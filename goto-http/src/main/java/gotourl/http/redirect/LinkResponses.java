@@ -118,7 +118,8 @@ final class LinkResponses {
     if (!HttpMethod.POST.equals(request.method())) {
       // A link checker or a chat app must not report an error for a link that redirects programs.
       boolean refusesPrograms = match.isPreview() || match.link().settings().requiresConfirmation();
-      return passwordChallenge.askToConfirm(request, refusesPrograms);
+      return passwordChallenge.askToConfirm(
+          request, match.link().settings().maxVisits(), refusesPrograms);
     }
     ClickedLink clicked = RedirectBuilder.clicked(match.link(), decision);
     return useVisit(

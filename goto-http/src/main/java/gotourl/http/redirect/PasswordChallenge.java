@@ -114,16 +114,18 @@ final class PasswordChallenge {
    * @param refusesPrograms whether a client that does not prefer HTML gets an error instead of the
    *     form
    */
-  Response askToConfirm(Request request, boolean refusesPrograms) {
+  Response askToConfirm(Request request, int maxVisits, boolean refusesPrograms) {
     if (!request.isGetOrHead()) {
       return StandardResponses.ADD_METHODS;
     }
     String title = PageLanguage.of(request).text("confirm.title");
+    String once = maxVisits == 1 ? "true" : "";
     return request.prefersHtml() || !refusesPrograms
         ? form.translated(
             request,
             Status.OK,
-            Map.of("confirm", "true", "title", title, REFERRER_FIELD, referrer(request)))
+            Map.of(
+                "confirm", "true", "once", once, "title", title, REFERRER_FIELD, referrer(request)))
         : POST_TO_CONFIRM;
   }
 

@@ -62,6 +62,15 @@ public class ConfirmedVisitTest {
     assertThat(site.call("GET", "links/ticket", "").field("state")).isEqualTo("used-up");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, only once.", "2, only a limited number of times."})
+  void thePageSaysHowOftenTheLinkOpens(int maxVisits, String limit) throws IOException {
+    site.add("ticket", "'confirmVisit': true, 'maxVisits': " + maxVisits);
+
+    assertThat(site.server.exchange(TestServer.request("GET", "/ticket", HTML)).body())
+        .contains(">This link can be opened " + limit + "<");
+  }
+
   @Test
   void aProgramSendsThePasswordWithItsPost() throws IOException {
     site.add("ticket", ONCE + ", 'password': 'a'");
