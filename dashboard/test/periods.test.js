@@ -80,3 +80,43 @@ browserTest('a link, a comparison and a share step by months, which the URL keep
     assert.match(page.url(), /from=2024-02-01&to=2024-02-29/);
   }
 });
+
+browserTest('a period follows to a link, unless it ended before the link existed', async ({ page, server }) => {
+  await server.add(...['new', 'imported'].map((shortCode) => ({ shortCode, longUrl: 'https://example.org/' })));
+  const now = new Date();
+  const time = new Date(now.getFullYear(), now.getMonth() - 1, 15).toISOString();
+  await server.import('clicks', [{ time, shortCode: 'imported' }]);
+  await server.click('new');
+  await server.clicksCounted();
+
+  for (const [code, period] of [
+    ['imported', 'Last month'],
+    ['new', 'Last 30 days'],
+  ]) {
+    await page.goto('/-/#/statistics?period=lastMonth');
+    await shows(page, 'Last month');
+    await page.goto(`/-/#/link?code=${code}`);
+    await page.locator('.link-page .figures').waitFor();
+    await shows(page, period ?? '');
+  }
+
+  await page.locator('.period select').selectOption('lastMonth');
+  await page.getByText('No clicks in this period').waitFor();
+  await shows(page, 'Last month');
+});
+
+browserTest('the figures are marked as loading until the first day of all time is found', async ({ page, server }) => {
+  const { url } = await server.call('POST', 'shares', { shortCode: 'docs' });
+  for (const view of ['/-/#/link?code=docs&period=7d', '/-/#/statistics?compare=code%3Ddocs', url]) {
+    const found = Promise.withResolvers();
+    await page.goto('about:blank');
+    await page.goto(view);
+    await page.locator('.numbers[aria-busy=false]').waitFor();
+    await page.route(/stats\?.*interval=month/, (route) => found.promise.then(() => route.continue()), { times: 1 });
+
+    await page.locator('.period select').selectOption('all');
+    await page.locator('.numbers[aria-busy=true]').waitFor();
+    found.resolve(null);
+    await page.locator('.numbers[aria-busy=false]').waitFor();
+  }
+});

@@ -59,11 +59,12 @@ async function findStart(/** @type {Subject} */ subject, /** @type {Request} */ 
 /** @type {Request} */
 const withBots = (parameters) => getInZone('stats', { ...parameters, bots: 'include' });
 
-/** The first days of the subjects that are shown. @type {{key: string, starts: Promise<Start[]>, estimate?: string | undefined} | null} */
+/** The first days of the subjects that are shown. @type {{key: string, starts: Promise<Start[]>, isDone?: boolean, estimate?: string | undefined} | null} */
 let lookup = null;
 
 function useStarts(/** @type {NonNullable<typeof lookup>} */ current, /** @type {Start[]} */ starts) {
   setAllTimeStart(starts.map(({ day }) => day).sort()[0] ?? today());
+  current.isDone = true;
   current.estimate = starts.find(({ estimate }) => estimate)?.estimate;
 }
 
@@ -92,6 +93,10 @@ export function whenDatesAreKnown(query, subjects, load, request = withBots) {
     }
   });
 }
+
+/** Returns whether the URL's period is "All time", and its first day is still being looked up. */
+export const isFindingDates = (/** @type {URLSearchParams} */ query) =>
+  relativePeriod(query) === ALL_TIME && !lookup?.isDone;
 
 /** Returns the API's reason if the URL's period is "All time", and may start after the first click. */
 export const estimateOfDates = (/** @type {URLSearchParams} */ query) =>

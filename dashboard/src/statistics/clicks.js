@@ -1,6 +1,7 @@
 // The click log. It can also delete one visitor's clicks for one day, for example after an erasure request.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { repeat } from '../lib/directives/repeat.js';
 import { callJson } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
 import { day, moment } from '../ui/format.js';
@@ -27,7 +28,10 @@ import { dayOf } from './period.js';
 const PAGE = 50;
 
 /** The API's largest page. A job takes as long for it as for a small one. */
-const JOB_PAGE = 1_000;
+const MAX_PAGE = 1_000;
+
+/** The length up to which new clicks extend the log. More rows would slow down every redraw. */
+const MAX_ROWS = 2_000;
 
 /** @type {import('../api/client.js').Parameters} */
 let selection = {};
@@ -35,6 +39,8 @@ let selection = {};
 /** All clicks that have been loaded, and the cursor of the next page. @type {Remote<Api.ClickPage | 'refused'> | null} */
 let log = null;
 
+let logLoaded = Promise.resolve();
+let hasOlderPages = false;
 let isOpen = false;
 
 const job = new Job();
@@ -54,7 +60,7 @@ export function forgetClickLog() {
 
 /** @param {Api.ClickPage} [newer] the clicks to continue from @returns {import('./job.js').Task} */
 const readInJob = (newer) => async (requests) => {
-  const page = await requests.page({ ...selection, limit: JOB_PAGE, cursor: newer?.next });
+  const page = await requests.page({ ...selection, limit: MAX_PAGE, cursor: newer?.next });
   counted = keepResult('clicks', selection, joined(newer, page));
   revealed = (newer?.clicks.length ?? 0) + PAGE;
 };
@@ -92,7 +98,59 @@ function load(newer) {
     return page ? joined(newer, page) : 'refused';
   });
   log.value = shown;
-  void log.load();
+  hasOlderPages = !!newer;
+  logLoaded = log.load();
+}
+
+/** Adds the clicks that have arrived since an open log was loaded. If that fails, the log stays as it is. */
+export async function refreshClickLog() {
+  await logLoaded;
+  const shown = log?.value;
+  if (!isOpen || counted || !shown || shown === 'refused') {
+    return;
+  }
+  const current = log;
+  const extended = new Remote(() => withNewClicks(shown));
+  await extended.load();
+  if (log !== current || log?.value !== shown) {
+    await refreshClickLog(); // The user has loaded another page meanwhile.
+  } else {
+    log.value = extended.value ?? shown;
+  }
+}
+
+async function withNewClicks(/** @type {Api.ClickPage} */ shown) {
+  const newest = (/** @type {number} */ limit) => getInZone('clicks', { ...selection, limit });
+  const first = await newest(PAGE);
+  const all = merged(first, shown) ?? merged(await newest(MAX_PAGE), shown);
+  return all && all.clicks.length <= MAX_ROWS ? all : hasOlderPages ? shown : first;
+}
+
+/**
+ * Joins the newest clicks and those that are shown. Clicks have no IDs, so the lists are joined between two seconds.
+ *
+ * @param {Api.ClickPage} newest
+ * @param {Api.ClickPage} shown
+ * @returns {Api.ClickPage | null} null if clicks may be missing between them
+ */
+function merged(newest, shown) {
+  const seam = [newest, shown].map(({ clicks }) => clicks.at(-1)?.time ?? '').sort()[1] ?? '';
+  const isNewer = (/** @type {Click} */ { time }) => (time ?? '') > seam;
+  if ((newest.next || shown.next) && shown.clicks.some(isNewer)) {
+    return { ...shown, clicks: [...newest.clicks.filter(isNewer), ...shown.clicks.filter((each) => !isNewer(each))] };
+  }
+  return newest.next ? null : newest;
+}
+
+/** Returns a function that gives each click of a list a key, so that its row keeps the focus when rows are added. */
+function keyMaker() {
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  return (/** @type {Click} */ click) => {
+    const text = JSON.stringify(click);
+    counts.set(text, (counts.get(text) ?? 0) + 1);
+    return text + counts.get(text);
+  };
 }
 
 function toggle(/** @type {Event} */ event) {
@@ -163,7 +221,9 @@ const moreButton = (page, hasMore, show) =>
 const list = (/** @type {Click[]} */ clicks, /** @type {() => void} */ whenDeleted) =>
   html`${clicks.length === 0 ? html`<p class="soft">${t.statistics.none}</p>` : nothing}
     <ol class="clicks">
-      ${clicks.map(
+      ${repeat(
+        clicks,
+        keyMaker(),
         (click) => html`<li>
           <time datetime=${click.time ?? ''}>${click.time ? moment(click.time) : t.statistics.unknown}</time>
           <span class="what">${what(click)}</span>

@@ -10,7 +10,7 @@ import { change, go, link, selectedDomain } from '../route.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { countedLine, estimateLine } from './accuracy.js';
-import { countDates, estimateOfDates, whenDatesAreKnown } from './all-time.js';
+import { countDates, estimateOfDates, isFindingDates, whenDatesAreKnown } from './all-time.js';
 import { isDistinct } from './choices.js';
 import { comparedItems, comparisonUrl, MAX_COMPARED, parametersOf, referenceText } from './compared.js';
 import { saveTable } from './downloads.js';
@@ -290,7 +290,7 @@ export const comparison = {
     ${printedSelection(query)}
     ${entries.length > 0 ? html`<ul class="chips" aria-label=${words.links}>${entries.map(chip)}</ul>` : nothing}
     ${filterChips(query)}
-    <div class="numbers" aria-busy=${entries.some(({ report }) => report.isLoading)}>
+    <div class="numbers" aria-busy=${isFindingDates(query) || entries.some(({ report }) => report.isLoading)}>
       ${accuracy()} ${incompleteNotice(...entries.map(({ report }) => report.statistics))}
       ${
         entries.length > 0

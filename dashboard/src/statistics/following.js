@@ -34,6 +34,11 @@ export function restorePeriod(query) {
   return isRestored;
 }
 
+/** Returns the view to its default period. */
+export function dropPeriod() {
+  change(Object.fromEntries(PERIOD.map((name) => [name, null])), { replace: true });
+}
+
 /** Makes the next view start with the remembered period. */
 export function keepPeriod() {
   isArriving = true;

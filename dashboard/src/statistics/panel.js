@@ -11,15 +11,15 @@ import { empty, failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { getInZone } from '../api/zone.js';
 import { countedLine, estimateLine, reasonOf } from './accuracy.js';
-import { countDates, estimateOfDates, whenDatesAreKnown } from './all-time.js';
+import { countDates, estimateOfDates, isFindingDates, whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
-import { cancelClickLog, chooseClicks, clickLog, forgetClickLog } from './clicks.js';
+import { cancelClickLog, chooseClicks, clickLog, forgetClickLog, refreshClickLog } from './clicks.js';
 import { forgetResults } from './job-results.js';
 import { comparisonUrl } from './compared.js';
 import { downloadItems } from './downloads.js';
 import { incompleteNotice, totalFigure } from './figures.js';
 import { filterChips } from './filters.js';
-import { keepPeriod, restorePeriod } from './following.js';
+import { dropPeriod, keepPeriod, restorePeriod } from './following.js';
 import { dimensionsOf, dimensionsOfJob, groupsOf } from './groups.js';
 import { isTooLarge, Job } from './job.js';
 import { jobOffer } from './job-control.js';
@@ -50,6 +50,9 @@ import {
 const REFRESH_PAUSE = 20_000;
 const REFRESH_DELAY = 300;
 
+/** How long the first report waits for the live total. If that arrives later, the report is requested again. */
+const TOTAL_TIMEOUT = 300;
+
 /** @type {Choice} */
 let choice = {};
 
@@ -67,8 +70,18 @@ let requested = query;
 /** The all-time click total. @type {import('./live.js').Total | null} */
 let total = null;
 
+/** The last number that the stream has sent, which is kept while it is unavailable. @type {number | null} */
+let lastTotal = null;
+
+/** Set while the first report waits for the live total. A click that the report misses then changes that total. */
+let totalTimer = 0;
+
+/** Whether the URL's period came from an earlier view. */
+let isPeriodRestored = false;
+
 /** The selected link, if any. It provides its rules and imported visits. @type {Remote<Api.Link> | null} */
 let link = null;
+let linkLoaded = Promise.resolve();
 
 /** The imported visits of several links. @type {Remote<import('./figures.js').Imported> | null} */
 let imported = null;
@@ -86,10 +99,11 @@ function start(/** @type {Choice} */ scope) {
   choice = scope;
   isShown = true;
   link = code ? new Remote(() => get(path('links/{shortCode}', code), { domain })) : null;
-  void link?.load();
+  linkLoaded = Promise.resolve(link?.load());
   imported = code || orphans ? null : new Remote(() => get('stats/imported', { domain, tag }));
   void imported?.load();
   if (!orphans) {
+    totalTimer = window.setTimeout(stopWaiting, TOTAL_TIMEOUT);
     follow(choice, listen);
   }
 }
@@ -97,6 +111,8 @@ function start(/** @type {Choice} */ scope) {
 function stop() {
   unfollow();
   clearTimeout(refreshTimer);
+  clearTimeout(totalTimer);
+  totalTimer = 0;
   resetToolbar();
   job.cancel();
   cancelClickLog();
@@ -105,35 +121,61 @@ function stop() {
   isShown = false;
   refreshedAt = -Infinity;
   total = null;
+  lastTotal = null;
+  isPeriodRestored = false;
   link = null;
   imported = null;
   widening = 'unknown';
 }
 
+function stopWaiting() {
+  clearTimeout(totalTimer);
+  totalTimer = 0;
+  load();
+}
+
 function listen(/** @type {import('./live.js').Total | null} */ now) {
-  const isNew = now && total && now.total !== total.total;
-  total = now;
-  if (isNew && report.statistics && isRunning(report.statistics)) {
-    refreshSoon();
+  if (totalTimer) {
+    stopWaiting();
+  } else if (now && now.total !== lastTotal) {
+    refreshSoon({ isCatchUp: lastTotal === null });
   }
+  total = now;
+  lastTotal = now?.total ?? lastTotal;
   redraw();
 }
 
-/** Schedules a refresh. It waits while the pointer is over a list, so that rows do not move under the pointer. */
-function refreshSoon(isRepeat = false) {
+function refreshClicks() {
+  report.refresh();
+  if (report.statistics) {
+    void refreshClickLog();
+  }
+}
+
+/**
+ * Schedules a refresh. It waits for a running request, which may lack the new clicks. It also waits while the pointer is
+ * over a list or a button of the log, so that rows do not move under the pointer.
+ *
+ * @param {object} how
+ * @param {boolean} [how.isCatchUp] covers the time before the stream's first event, and does not delay the next refresh
+ * @param {boolean} [how.isRepeat]
+ */
+function refreshSoon(how) {
   const refresh = () => {
-    refreshedAt = performance.now();
-    report.refresh();
-    // A cluster updates the aggregates of the live total before it stores the clicks that an exact report reads.
-    if (!isRepeat && total?.estimate && !report.statistics?.estimate) {
-      refreshSoon(true);
+    if (report.isLoading || document.querySelector('.breakdowns:hover, .click-log li button:hover')) {
+      refreshSoon(how);
+    } else if (report.statistics && isRunning(report.statistics)) {
+      // A cluster updates the aggregates of the live total before it stores the clicks that an exact report reads.
+      const mayLag = !how.isRepeat && total?.estimate && !report.statistics.estimate;
+      refreshedAt = how.isCatchUp && !mayLag ? refreshedAt : performance.now();
+      refreshClicks();
+      if (mayLag) {
+        refreshSoon({ isRepeat: true });
+      }
     }
   };
   clearTimeout(refreshTimer);
-  refreshTimer = window.setTimeout(
-    () => (document.querySelector('.breakdowns:hover') ? refreshSoon(isRepeat) : refresh()),
-    Math.max(REFRESH_DELAY, refreshedAt + REFRESH_PAUSE - performance.now()),
-  );
+  refreshTimer = window.setTimeout(refresh, Math.max(REFRESH_DELAY, refreshedAt + REFRESH_PAUSE - performance.now()));
 }
 
 /** Returns the campaign if it is the subject of the report, rather than a filter. */
@@ -160,12 +202,31 @@ function load() {
     query.set('period', ALL_TIME); // The URL stays as it is, because the user has not chosen this period.
   }
   whenDatesAreKnown(query, [{ ...choice, utmCampaign: campaignOf(query) }], async () => {
+    if (totalTimer) {
+      return;
+    }
     const shown = report;
     await showReport();
+    if (isPeriodRestored) {
+      await dropPeriodBeforeLink();
+    }
     if (shown === report && widening === 'unknown') {
       await widenIfEmpty();
     }
   });
+}
+
+/** Leaves a period that came from an earlier view, if it ended before the link existed and has no imported clicks. */
+async function dropPeriodBeforeLink() {
+  await linkLoaded;
+  const { statistics, isLoading } = report;
+  const isEmpty = statistics?.clicks === 0 && !isLoading;
+  if (isPeriodRestored && isEmpty && Date.parse(statistics.to) <= Date.parse(link?.value?.createdAt ?? '')) {
+    report.stop();
+    report = new Report();
+    widening = 'unknown';
+    dropPeriod();
+  }
 }
 
 /** Switches to "All time" if the panel has opened on the default period, and all clicks are older. */
@@ -226,7 +287,7 @@ function content(/** @type {Rules} */ rules) {
   const doubt = total?.estimate && !estimate ? reasonOf(total.estimate) : '';
   const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, total !== null, doubt) : nothing;
   const action = { job, task: count };
-  return html`<div class="numbers" aria-busy=${report.isLoading}>
+  return html`<div class="numbers" aria-busy=${report.isLoading || isFindingDates(query)}>
     ${estimateLine([estimate], action) ?? countedLine([report.counted], action)}
     ${incompleteNotice(statistics)}
     ${
@@ -269,7 +330,11 @@ export const statisticsPanel = {
    * @param {URLSearchParams} parameters the URL's parameters
    */
   show(scope, parameters) {
-    if (!may('read') || restorePeriod(parameters)) {
+    if (!may('read')) {
+      return;
+    }
+    if (restorePeriod(parameters)) {
+      isPeriodRestored = true;
       return;
     }
     if (!isShown || JSON.stringify(scope) !== JSON.stringify(choice)) {
@@ -277,6 +342,7 @@ export const statisticsPanel = {
     }
     if (!isSameReport(requested, parameters)) {
       job.cancel();
+      isPeriodRestored = false;
     }
     requested = new URLSearchParams(parameters);
     query = new URLSearchParams(parameters);
@@ -286,7 +352,7 @@ export const statisticsPanel = {
   /** Reloads the statistics, unless they are already loading. */
   refresh() {
     link?.refresh();
-    report.refresh();
+    refreshClicks();
   },
 
   /** Discards all loaded results, because some of their clicks were deleted. */
