@@ -130,7 +130,7 @@ final class ClickQuery {
     };
   }
 
-  private ZoneId zone() {
+  ZoneId zone() {
     return value(ClickParameter.ZONE, ClickDays.DEFAULT_ZONE, ClickDays::zone);
   }
 
