@@ -21,7 +21,7 @@ const TYPES = { csv: 'text/csv', parquet: 'application/vnd.apache.parquet', ndjs
 const LARGE_CLICKS = 1_000_000;
 
 /** The approximate size of one click in each format. */
-const CLICK_BYTES = { csv: 100, parquet: 20, ndjson: 400 };
+const CLICK_BYTES = { csv: 140, parquet: 20, ndjson: 400 };
 
 let isBusy = false;
 

@@ -8,6 +8,7 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.SourceClick;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +28,9 @@ public final class ClickFiles {
   public static byte[] write(List<Row> rows, ImportFormat format) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ClickWriter writer =
-        format == ImportFormat.CLICKS ? ClickWriter.lines(out) : ClickWriter.csv(out);
+        format == ImportFormat.CLICKS
+            ? ClickWriter.lines(out)
+            : ClickWriter.csv(out, ZoneOffset.UTC);
     for (SourceClick click : clicks(rows)) {
       writer.write(click);
     }

@@ -136,7 +136,8 @@ public final class ClickApi {
       route("GET", "/clicks", "listClicks", "List or download individual clicks")
           .describe(
               "JSON pages are sorted newest first. If the Accept header requests a file "
-                  + "format, the response has all matching clicks, grouped by link. A cluster "
+                  + "format, the response has all matching clicks, grouped by link. CSV ends with "
+                  + "localTime, the time in \"zone\", and with source and channelGroup. A cluster "
                   + "reads up to 1,000 links, and needs clicks/job for more.")
           .needs(READ)
           .query(ClickParameter.OF_LIST)

@@ -9,6 +9,7 @@ import gotourl.click.QueryBudget;
 import gotourl.transfer.click.ClickWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,16 +53,21 @@ enum ClickFile {
     return ApiResponse.download(type, "goto-clicks." + ending);
   }
 
-  /** Writes all clicks that match the filter, grouped by link as they are in the store. */
+  /**
+   * Writes all clicks that match the filter, grouped by link as they are in the store.
+   *
+   * @param zone the time zone of the local times, which only CSV has
+   */
   void write(
       ClickStore clicks,
       ClickFilter filter,
+      ZoneId zone,
       LinkLabels labels,
       OutputStream out,
       QueryBudget budget)
       throws IOException {
     switch (this) {
-      case CSV -> write(clicks, filter, labels, ClickWriter.csv(out), budget);
+      case CSV -> write(clicks, filter, labels, ClickWriter.csv(out, zone), budget);
       case NDJSON -> write(clicks, filter, labels, ClickWriter.lines(out), budget);
       case PARQUET -> clicks.writeParquet(filter, labels::name, out, budget);
     }

@@ -9,21 +9,28 @@ import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.QueryBudget;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.Optional;
 
 /** The validated parameters of {@code clicks} and {@code clicks/job}. Only a job has a file. */
 record ClickLogRequest(
-    Selection choice, ClickFilter filter, Optional<ClickFile> file, ClickCursor cursor, int limit) {
+    Selection choice,
+    ClickFilter filter,
+    ZoneId zone,
+    Optional<ClickFile> file,
+    ClickCursor cursor,
+    int limit) {
 
   static ClickLogRequest read(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ClickQuery query = ClicksResource.read(call, faults);
     Selection choice = ClicksResource.choice(query, call, faults);
-    var request =
-        new ClickLogRequest(
-            choice, query.listFilter(), query.format(), query.cursor(), query.limit());
+    ClickFilter filter = query.listFilter();
+    Optional<ClickFile> file = query.format();
+    ClickCursor cursor = query.cursor();
+    int limit = query.limit();
     faults.throwIfAny();
-    return request;
+    return new ClickLogRequest(choice, filter, query.zone(), file, cursor, limit);
   }
 
   /** Returns the requested page of the clicks on these links, as JSON. */

@@ -67,12 +67,13 @@ final class ClickPage {
           .field("path", KNOWN, Click::path)
           .doc("The requested path, for an orphan visit of the kind `unknown`.")
           .field("source", KNOWN, click -> Dimension.SOURCE.of(click))
-          .doc("Where the click came from, such as Facebook. Files do not include it.")
+          .doc(
+              "Where the click came from, such as Facebook. CSV is the only file format that has it.")
           .field("channel", KNOWN, click -> Dimension.CHANNEL.of(click))
           .doc("The kind of source, such as `social`. Files do not include it.")
           .field("channelGroup", KNOWN, click -> Dimension.CHANNEL_GROUP.of(click))
           .doc(
-              "The channel, or `paid-search` or `paid-social` for an ad. Files do not include it.");
+              "The channel, or `paid-search` or `paid-social` for an ad. CSV is the only file format that has it.");
 
   private record Row(Click click, Label label) {
     boolean isOrphan() {

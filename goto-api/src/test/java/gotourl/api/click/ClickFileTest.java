@@ -19,6 +19,7 @@ import gotourl.support.MemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Set;
 import java.util.function.Function;
@@ -51,6 +52,7 @@ class ClickFileTest {
     ClickFile.PARQUET.write(
         writesNamesOf(0, 1, Orphan.BASE.number(0)),
         ClickFilter.ALL,
+        ZoneOffset.UTC,
         new LinkLabels(
             new LinkClicks(links, new MemoryClicks()),
             new LinkClicks(links, new MemoryClicks()),

@@ -470,8 +470,8 @@ class ApiClicksTest {
     assertThat(csv.response().body())
         .isEqualTo(
             """
-            \uFEFFtime,shortCode,domain,orphan,target,bot,referrer,referrerPage,country,language,browser,system,device,visitor,rule,utmSource,utmMedium,utmCampaign,qr,region,city,path,first\r
-            2026-12-02T10:00:00.000Z,docs,,,,false,'=cmd,"'=cmd/a,b",DE,de,chrome,android,mobile,1,,,,,,,,,\r
+            \uFEFFtime,shortCode,domain,orphan,target,bot,referrer,referrerPage,country,language,browser,system,device,visitor,rule,utmSource,utmMedium,utmCampaign,qr,region,city,path,first,localTime,source,channelGroup\r
+            2026-12-02T10:00:00.000Z,docs,,,,false,'=cmd,"'=cmd/a,b",DE,de,chrome,android,mobile,1,,,,,,,,,,2026-12-02 10:00:00,'=cmd,other\r
             """);
     Reply rows = admin.get(CLICKS + "?orphans=true", "Accept: application/x-ndjson, */*;q=0.1");
     assertThat(rows.rows())
@@ -483,6 +483,31 @@ class ApiClicksTest {
         .containsExactly("limit: is unknown");
     assertThat(admin.send("HEAD", CLICKS, "", "Accept: text/csv").header("Content-Type"))
         .isEqualTo("text/csv");
+  }
+
+  @Test
+  void aCsvFileHasTheLocalTimeAndTheSourceAndChannelOfTheReport() throws IOException {
+    click(number("docs"), "2026-11-01T06:59:59Z", "t.co", "", 1);
+    click(number("docs"), "2026-11-01T08:30:00Z", "", "", 1);
+    for (String medium : List.of("cpc", "organic")) {
+      server
+          .clicks()
+          .add(
+              Click.at(number("docs"), Instant.parse("2026-11-01T21:05:09Z"))
+                  .campaign(new Click.Campaign("google", medium, ""))
+                  .build());
+    }
+
+    String csv =
+        admin.get(CLICKS + "?zone=America/Los_Angeles", "Accept: text/csv").response().body();
+
+    assertThat(csv.lines().skip(1).map(row -> row.replaceFirst(".*,(?=2026-)", "")))
+        .containsExactlyInAnyOrder(
+            "2026-10-31 23:59:59,X,social",
+            "2026-11-01 01:30:00,,direct",
+            "2026-11-01 13:05:09,Google,paid-search",
+            "2026-11-01 13:05:09,Google,search");
+    assertThat(admin.get(CLICKS + "?zone=Nowhere", "Accept: text/csv").errors()).hasSize(1);
   }
 
   // Deletion

@@ -140,13 +140,13 @@ class ApiReportJobsTest {
   @CsvSource({"csv,text/csv", "ndjson,application/x-ndjson"})
   void thePartsOfAFileAddUpToTheDownload(String format, String type) throws IOException {
     create("busy", 1_000);
-    var lines = admin.get(API + "clicks/job?format=" + format).rows();
+    var lines = admin.get(API + "clicks/job?zone=Asia/Tokyo&format=" + format).rows();
     assertThat(lines).filteredOn(line -> line.containsKey("text")).hasSizeGreaterThan(2);
     assertThat(lines.getLast()).isEqualTo(Map.of("complete", true));
     assertThat(
             lines.stream().map(line -> JsonTree.text(line, "text")).collect(Collectors.joining()))
         .contains("grüße-日本語")
-        .isEqualTo(admin.get(API + "clicks", "Accept: " + type).response().body());
+        .isEqualTo(admin.get(API + "clicks?zone=Asia/Tokyo", "Accept: " + type).response().body());
   }
 
   @ParameterizedTest

@@ -86,7 +86,8 @@ public enum ClickFileColumn {
 
   /** Returns whether the API derives this field from the others, so that an import ignores it. */
   public static boolean isDerived(String label) {
-    return Dimension.fromApiName(label).filter(Dimension::isDerived).isPresent();
+    return label.equals(ReportColumns.LOCAL_TIME)
+        || Dimension.fromApiName(label).filter(Dimension::isDerived).isPresent();
   }
 
   /**

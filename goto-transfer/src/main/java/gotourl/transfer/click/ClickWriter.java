@@ -8,6 +8,8 @@ import gotourl.transfer.model.Row.SourceClick;
 import gotourl.transfer.model.SpreadsheetWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -17,9 +19,9 @@ public abstract sealed class ClickWriter {
 
   private static final List<ClickFileColumn> COLUMNS = List.of(ClickFileColumn.values());
 
-  /** Returns a writer for CSV that spreadsheets can open. */
-  public static ClickWriter csv(OutputStream out) throws IOException {
-    return new Csv(out);
+  /** Returns a writer for CSV that spreadsheets can open, with local times in this zone. */
+  public static ClickWriter csv(OutputStream out, ZoneId zone) throws IOException {
+    return new Csv(out, zone);
   }
 
   /** Returns a writer for one JSON object per line, which omits members that are empty or 0. */
@@ -53,15 +55,25 @@ public abstract sealed class ClickWriter {
   private static final class Csv extends ClickWriter {
 
     private final SpreadsheetWriter rows;
+    private final ReportColumns report;
+    private final List<String> cells = new ArrayList<>();
 
-    Csv(OutputStream out) throws IOException {
+    Csv(OutputStream out, ZoneId zone) throws IOException {
       rows = new SpreadsheetWriter(out);
-      rows.write(COLUMNS.stream().map(ClickFileColumn::label).toList());
+      report = new ReportColumns(zone);
+      COLUMNS.forEach(column -> cells.add(column.label()));
+      cells.addAll(ReportColumns.LABELS);
+      rows.write(cells);
     }
 
     @Override
     void write(SourceClick click) throws IOException {
-      rows.write(COLUMNS.stream().map(column -> column.value(click)).toList());
+      cells.clear();
+      for (ClickFileColumn column : COLUMNS) {
+        cells.add(column.value(click));
+      }
+      report.addTo(cells, click.click());
+      rows.write(cells);
     }
 
     @Override

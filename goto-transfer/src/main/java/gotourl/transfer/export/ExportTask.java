@@ -41,6 +41,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -167,7 +168,7 @@ public final class ExportTask {
       case GOTO -> everything(out, options.isSensitive());
       case CSV -> as(csv(out, omissions), exportedLinks(), this::shown);
       case CLICKS -> asClicks(ClickWriter.lines(out), omissions);
-      case CLICKS_CSV -> asClicks(ClickWriter.csv(out), omissions);
+      case CLICKS_CSV -> asClicks(ClickWriter.csv(out, ZoneOffset.UTC), omissions);
       case PARQUET -> as(new ParquetLinks(out, this::countedAs), exportedLinks(), this::shown);
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -40,8 +41,10 @@ public final class SpreadsheetWriter {
   }
 
   public void write(List<String> cells) throws IOException {
+    String[] guarded = new String[cells.size()];
+    Arrays.setAll(guarded, i -> FormulaGuard.on(cells.get(i)));
     try {
-      rows.writeRecord(cells.stream().map(FormulaGuard::on).toList());
+      rows.writeRecord(guarded);
     } catch (UncheckedIOException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -45,6 +45,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -102,7 +103,7 @@ class CsvLinkWriterTest {
       String text = String.valueOf(((Map<?, ?>) each).get("text"));
       String cell = "," + ((Map<?, ?>) each).get("cell") + ",";
       ByteArrayOutputStream clicks = new ByteArrayOutputStream();
-      ClickWriter writer = ClickWriter.csv(clicks);
+      ClickWriter writer = ClickWriter.csv(clicks, ZoneOffset.UTC);
       writer.write(
           new ClickStore.LinkName("", "a"),
           Click.at(1, NOW).campaign(new Click.Campaign(text, "", "")).build());
