@@ -248,22 +248,47 @@ browserTest(
   },
 );
 
-browserTest('Tags in the selection bar takes the focus, and Enter takes the first match', async ({ page }) => {
+browserTest('a tag field adds what is typed, unless the user picks a suggestion', async ({ page }) => {
   await page.getByRole('checkbox', { name: 'Select thaw-poster' }).check();
   await button(page, 'Tags').click();
-  await page.keyboard.type('newsl');
-  await page.getByRole('option', { name: 'newsletter', selected: true }).waitFor();
-  await page.keyboard.press('Enter');
-  await page.keyboard.type('sa');
-  await page.getByRole('option', { name: 'Create “sa”' }).click();
+  const chosen = [];
+  for (const { text, keys, tag } of [
+    { text: 'news', keys: ['Enter'], tag: 'news' },
+    { text: 'newsl', keys: [','], tag: 'newsl' },
+    { text: 'letter', keys: ['Tab'], tag: 'letter' },
+    { text: 'newsle', keys: ['ArrowDown', 't', 'Enter'], tag: 'newslet' },
+    { text: 'newsle', keys: ['ArrowDown', ','], tag: 'newsletter' },
+    { text: 'vid', keys: ['ArrowDown', 'Tab'], tag: 'video' },
+    { text: 'THAW', keys: ['Enter'], tag: 'thaw' },
+  ]) {
+    await page.keyboard.type(text);
+    await page.getByRole('option', { name: text === 'THAW' ? 'thaw' : `Create “${text}”` }).waitFor();
+    for (const key of keys) {
+      await page.keyboard.press(key);
+    }
+    chosen.push(tag);
+    await eventually(() => page.locator('#tag-menu .chosen-tags bdi').allInnerTexts(), chosen);
+    await page.locator('#bulk-tags').focus();
+  }
+});
 
-  // The suggestions have not arrived when Enter is pressed.
-  let release = () => {};
-  const held = new Promise((resolve) => (release = () => resolve(null)));
-  await page.route('**/api/v1/tags?*', (route) => held.then(() => route.continue()));
+browserTest('the buttons of the tag menu work while it has suggestions', async ({ page, server }) => {
+  await server.add({ shortCode: 'buttons', longUrl: 'https://example.org/' });
+  await page.reload();
+  await page.getByRole('checkbox', { name: 'Select buttons' }).check();
+  await button(page, 'Tags').click();
+  await page.keyboard.type('e');
+  await page.getByRole('option', { name: 'Create “e”' }).waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await button(page, 'Add').click({ delay: 100 });
+  await eventually(async () => (await server.call('GET', 'links/buttons')).tags, ['e']);
+});
+
+browserTest('the tag filter takes the best match, even before it is shown', async ({ page }) => {
+  await button(page, 'Filter').click();
+  await page.locator('#filter-tag').focus();
   await page.keyboard.type('vid\n');
-  release();
-  await eventually(() => page.locator('#tag-menu .chosen-tags bdi').allInnerTexts(), ['newsletter', 'sa', 'video']);
+  await page.waitForURL(/tag=video/);
 });
 
 browserTest(
@@ -272,7 +297,7 @@ browserTest(
     await page.getByRole('checkbox', { name: 'Select thaw-poster' }).check();
     await button(page, 'Tags').click();
     await page.keyboard.type('thaw');
-    await page.getByRole('option', { name: 'thaw', selected: true }).waitFor();
+    await page.getByRole('option', { name: 'thaw' }).waitFor();
     const resumeFrames = await page.evaluateHandle(() => {
       const request = window.requestAnimationFrame;
       /** @type {FrameRequestCallback[]} */

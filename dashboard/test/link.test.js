@@ -198,7 +198,7 @@ browserTest('tags are completed and chosen by the keyboard alone', async ({ page
   await page.getByRole('button', { name: 'Remove old' }).waitFor({ state: 'detached' });
   await tags.pressSequentially('SALE');
   await page.getByRole('option', { name: 'Create “SALE”' }).waitFor();
-  await tags.press('ArrowDown');
+  await tags.press('ArrowUp');
   await page.getByRole('option', { name: 'Create “SALE”', selected: true }).waitFor();
   await tags.press('ArrowUp');
   await page.getByRole('option', { name: 'spring sale', selected: true }).waitFor();

@@ -6,7 +6,7 @@ import { get } from '../api/client.js';
 import { number } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel, tint } from '../ui/labels.js';
-import { redraw } from '../ui/redraw.js';
+import { afterDrawing, redraw } from '../ui/redraw.js';
 import { isInCluster } from '../api/session.js';
 import { t } from '../texts.js';
 
@@ -42,12 +42,14 @@ async function findTags(search, signal) {
  *
  * @param {string} id the ID of the input element
  * @param {{hasAutofocus?: boolean, isFilter?: boolean, hidesCounts?: () => boolean}} [how] isFilter: whether the field
- *   only selects existing tags
+ *   only selects existing tags, and so highlights the best match. Other fields add what is typed.
  */
 export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCounts } = {}) {
   let typed = '';
   /** @type {Tag[]} */
   let offered = [];
+  /** @type {Tag[]} the last matches, which have the stored spelling of a typed tag */
+  let found = [];
   /** The index of the highlighted suggestion, or -1 if Enter adds the typed text. */
   let active = -1;
   /** @type {string | null} the text that the suggestions belong to */
@@ -66,29 +68,32 @@ export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCoun
     const { signal } = request;
     const search = typed.trim();
     // Suggestions are optional. The user can still type a tag.
-    const found = await findTags(search, signal).catch(() => []);
+    const all = await findTags(search, signal).catch(() => []);
     if (!signal.aborted) {
+      const highlighted = offered[active]?.name;
+      found = all;
       const matches = found.filter(({ name }) => !isChosen(name)).slice(0, OFFERED);
       const isUnused = !!search && !isChosen(search);
       const isNew = isUnused && !isFilter && !found.some(({ name }) => fold(name) === fold(search));
       offered = matches.length > 0 && isNew ? [...matches, { name: search }] : matches;
       offeredFor = search;
-      active = isUnused && matches.length > 0 ? 0 : -1;
+      active = isFilter && isUnused && matches.length > 0 ? 0 : offered.findIndex(({ name }) => name === highlighted);
       redraw();
     }
   }
 
-  /**
-   * Adds the highlighted suggestion. If the user was faster than the suggestions, the typed text stands in until they
-   * arrive.
-   */
-  async function accept() {
+  /** Adds the highlighted suggestion, or else the typed text. */
+  function accept() {
     const search = typed.trim();
-    if (offeredFor === search || isChosen(search)) {
-      add((offeredFor === search && offered[active]?.name) || search);
-      return;
+    const needsMatch = isFilter && active < 0 && offeredFor !== search && !isChosen(search);
+    add(offered[active]?.name ?? search);
+    if (needsMatch) {
+      void replaceWithMatch(search);
     }
-    add(search);
+  }
+
+  /** Completes the text in a filter whose user was faster than the suggestions. */
+  async function replaceWithMatch(/** @type {string} */ search) {
     const match = (await findTags(search).catch(() => [])).find(
       ({ name }) => fold(name) === fold(search) || !isChosen(name),
     );
@@ -112,7 +117,8 @@ export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCoun
 
   function add(/** @type {string} */ text) {
     const known = new Set(tags.map(fold));
-    const names = text.split(',').map((name) => name.trim());
+    const spelled = (/** @type {string} */ name) => found.find((tag) => fold(tag.name) === fold(name))?.name ?? name;
+    const names = text.split(',').map((name) => spelled(name.trim()));
     const fresh = names.filter((name) => name && !known.has(fold(name)) && known.add(fold(name)));
     typed = '';
     close();
@@ -126,11 +132,16 @@ export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCoun
     document.getElementById(id)?.focus();
   }
 
+  /** Returns the text that a comma or a blur adds. In a filter, the user may not have chosen the highlighted tag. */
+  const entered = () => (isFilter ? undefined : offered[active]?.name) ?? typed;
+
   function type(/** @type {Event} */ event) {
-    typed = /** @type {HTMLInputElement} */ (event.target).value;
-    if (typed.includes(',') && !(/** @type {InputEvent} */ (event).isComposing)) {
-      add(typed);
+    const { value } = /** @type {HTMLInputElement} */ (event.target);
+    if (value.includes(',') && !(/** @type {InputEvent} */ (event).isComposing)) {
+      add(value === `${typed},` ? entered() : value);
     } else {
+      typed = value;
+      active = -1;
       void offer();
       redraw();
     }
@@ -143,11 +154,11 @@ export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCoun
     } else if (step) {
       const places = offered.length + 1;
       active = ((active + 1 + step + places) % places) - 1;
-      redraw();
+      afterDrawing(() => document.getElementById(`${id}-offer-${active}`)?.scrollIntoView({ block: 'nearest' }));
     } else if (event.key === 'Enter' && (typed.trim() || active >= 0)) {
-      void accept();
+      accept();
     } else if (event.key === 'Tab' && active >= 0) {
-      void accept();
+      accept();
       return;
     } else if (event.key === 'Escape' && offered.length > 0) {
       close();
@@ -183,8 +194,8 @@ export function tagField(id, { hasAutofocus = false, isFilter = false, hidesCoun
         aria-autocomplete="list" aria-expanded=${isOpen} aria-controls="${id}-offers"
         aria-activedescendant=${active < 0 ? nothing : `${id}-offer-${active}`}
         aria-describedby=${describedBy ?? nothing} aria-invalid=${isInvalid}
-        .value=${live(typed)} @input=${type} @click=${offer} @keydown=${press} @blur=${() => add(typed)}>
-      <ul id="${id}-offers" class="listbox" role="listbox" aria-label=${t.tags.suggestions} ?hidden=${!isOpen}
+        .value=${live(typed)} @input=${type} @click=${offer} @keydown=${press} @blur=${() => add(entered())}>
+      <ul id="${id}-offers" class="listbox" role="listbox" tabindex="-1" aria-label=${t.tags.suggestions} ?hidden=${!isOpen}
         @mousedown=${(/** @type {Event} */ event) => event.preventDefault()}>${offered.map(option)}</ul>
     </div>`;
   };

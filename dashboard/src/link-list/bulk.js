@@ -154,6 +154,9 @@ function archiveButton(/** @type {Link[]} */ links) {
     : nothing;
 }
 
+/** Leaving the input would close its suggestions, which moves the buttons away from a click that has begun. */
+const keepTyping = (/** @type {Event} */ event) => event.preventDefault();
+
 const tagMenu =
   () => html`<button type="button" class="quiet" popovertarget="tag-menu">${labelled('tag', t.links.tags)}</button>
   <div id="tag-menu" class="popover" popover role="group" aria-label=${t.links.tags}>
@@ -165,7 +168,7 @@ const tagMenu =
           redraw();
         })}
       </div>
-      <div class="actions">
+      <div class="actions" @mousedown=${keepTyping}>
         <button>${t.links.addTags}</button>
         <button id="remove-tags" class="quiet">${t.links.removeTags}</button>
       </div>
