@@ -1,6 +1,6 @@
 // Finds the UTM parameters that the link form offers to keep for the URLs in its destination field.
 
-import { unwrap } from './parse.js';
+import { encodeSpacesInUrls, unwrap } from './parse.js';
 import { addedUtm, keepUtm, utmOf, withUtm } from './utm-fields.js';
 import { readUtm, UTM_NAMES, withoutUtm } from './utm.js';
 
@@ -69,7 +69,7 @@ export function offerFor(all, previous, chosen) {
  * @param {Changes} changes
  */
 export const withUtmInList = (text, shown, changes) =>
-  text.replace(/\S+/g, (word) => {
+  encodeSpacesInUrls(text).replace(/\S+/g, (word) => {
     const url = unwrap(word.replace(/[,;]$/, ''));
     const own = Object.entries(changes).filter(
       ([name, value]) => readUtm(url, name) && (value || readUtm(url, name) === readUtm(shown, name)),

@@ -52,7 +52,35 @@ const beginsUrl = (/** @type {string} */ word) => isUrl(word, []);
 
 /** Whether the words after a URL complete a file name in its path, as in "/my report.pdf". */
 function isContinuedBy(/** @type {string} */ url, /** @type {string} */ words) {
-  return /[^/]\/[^/]/.test(url) && !/[?#]|[/,;:>"]$/.test(url) && !FILE_ENDING.test(url) && FILE_ENDING.test(words);
+  return /[^/]\/[^/]/.test(url) && !/[?#]|\/$/.test(url) && !FILE_ENDING.test(url) && FILE_ENDING.test(words);
+}
+
+/** Matches a URL that ends in a parameter for free text, and captures that text. */
+const FREE_TEXT = /[?&](?:utm_(?:campaign|term|content)|q|query|search|text|subject|body)=([\p{L}\p{N} ]+)$/iu;
+
+/** Whether words continue the free text at the end of a URL. A title differs from it by its capital letter. */
+function isMoreText(/** @type {string} */ url, /** @type {string} */ words) {
+  const [, text] = FREE_TEXT.exec(url) ?? [];
+  return (
+    !!text && /^[\p{L}\p{N}][\p{L}\p{N} _+%-]*$/u.test(words) && (/^\p{Lu}/u.test(text) || !/^\p{Lu}/u.test(words))
+  );
+}
+
+/**
+ * Returns how many of these words belong to the URL that the first one begins.
+ *
+ * @param {string[]} words
+ * @param {boolean} isAlone whether the line has no other URL, and no text before this one
+ */
+function countUrlWords(words, isAlone) {
+  const [first = ''] = words;
+  if (words.length === 1 || !beginsUrl(first) || /[,;:>"]$/.test(first)) {
+    return 1;
+  }
+  const parameter = first.includes('?') ? /&[\w.[\]-]+=/ : /\?[\w.[\]-]+=/;
+  const count = Math.max(1, words.findLastIndex((word) => parameter.test(word)) + 1);
+  const [url, tail] = [words.slice(0, count).join(' '), words.slice(count).join(' ').replace(/[,;]$/, '')];
+  return isContinuedBy(url, tail) || (isAlone && isMoreText(url, tail)) ? words.length : count;
 }
 
 /** Matches a list item marker, such as "1." or "(2)". */
@@ -73,31 +101,47 @@ function splitLine(/** @type {string} */ line) {
   return parts;
 }
 
-/** Returns the non-blank lines of a text. Tab-separated cells count as separate lines. */
-export const linesOf = (/** @type {string} */ text) =>
-  text.split(/[\n\r\t\v\f\u0085\u2028\u2029]/).filter((line) => line.trim());
+/** Matches a line. Tab-separated cells count as separate lines. */
+const LINE = /[^\n\r\t\v\f\u0085\u2028\u2029]+/g;
+
+/** Returns the non-blank lines of a text. */
+export const linesOf = (/** @type {string} */ text) => (text.match(LINE) ?? []).filter((line) => line.trim());
+
+const hasText = (/** @type {string} */ words) => /[\p{L}\p{N}]/u.test(words.replace(ITEM_NUMBER, ''));
 
 /**
- * Finds the URLs in a text. A tab or a line break always ends a URL. A space also ends a URL, unless the space is part
- * of a file name.
+ * Encodes the spaces inside the URLs of a text, so that each URL is one word. A space belongs to a URL if it is in a
+ * file name or a parameter's value. A tab or a line break always ends a URL.
+ */
+export const encodeSpacesInUrls = (/** @type {string} */ text) =>
+  text.replace(LINE, (line) => {
+    const parts = /\S\s+\S/.test(line) ? splitLine(line) : [];
+    const isAlone = parts.filter((words) => hasText(words.join(' '))).length === 1;
+    const isInside = parts.flatMap((words) => {
+      const count = countUrlWords(words, isAlone);
+      return words.map((_, index) => index < count - 1);
+    });
+    let index = 0;
+    return line.replace(/(\S+)(\s*)/g, (all, word, space) => (isInside[index++] ? word + encodeURI(space) : all));
+  });
+
+/**
+ * Finds the URLs in a text.
  * @param {string} text
  * @returns {{urls: string[], skipped: string[]}} the URLs, and all other text except bullets and punctuation
  */
 export function findUrls(text) {
   const urls = [];
   const skipped = [];
-  for (const [first = '', ...rest] of linesOf(text).flatMap(splitLine)) {
-    const tail = rest.join(' ').replace(/[,;]$/, '');
-    if (!beginsUrl(first)) {
-      skipped.push([first, ...rest].join(' ').replace(ITEM_NUMBER, ''));
-    } else if (isContinuedBy(first, tail)) {
-      urls.push(`${first} ${tail}`.replaceAll(' ', '%20'));
-    } else {
+  for (const [first = '', ...rest] of linesOf(encodeSpacesInUrls(text)).flatMap(splitLine)) {
+    if (beginsUrl(first)) {
       urls.push(first.replace(/[,;]$/, ''));
-      skipped.push(tail);
+      skipped.push(rest.join(' ').replace(/[,;]$/, ''));
+    } else {
+      skipped.push([first, ...rest].join(' '));
     }
   }
-  return { urls, skipped: skipped.filter((words) => /[\p{L}\p{N}]/u.test(words)) };
+  return { urls, skipped: skipped.filter(hasText) };
 }
 
 /** Whether a text is a list of URLs, as opposed to a search query that happens to include host names. */
