@@ -82,11 +82,12 @@ browserTest('a list of cities gets a warning, and a whole day can come before ot
   ]);
   await page.getByRole('button', { name: 'Add hours' }).click();
   await page.getByRole('button', { name: 'Sun' }).nth(1).click();
-  await page.getByLabel('from', { exact: true }).nth(1).fill('10:00');
-  await page.getByLabel('until', { exact: true }).nth(1).fill('14:00');
+  await page.getByLabel('All day').nth(1).uncheck();
+  await page.getByLabel('from', { exact: true }).fill('10:00');
+  await page.getByLabel('until', { exact: true }).fill('14:00');
   await page.getByPlaceholder('Munich').first().fill('Ulm, Bonn');
   assert.match(JSON.stringify(await save(fixture, 'weekend')), /sat 00:00-24:00,sun 10:00-14:00/);
-  assert.equal(await page.getByLabel('from', { exact: true }).first().inputValue(), '');
+  assert.ok(await page.getByLabel('All day').first().isChecked());
   await page.getByText(/add a separate rule for each\.$/).waitFor();
 });
 

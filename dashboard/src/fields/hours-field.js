@@ -13,6 +13,9 @@ import { DAYS, readHours, writeHours } from './weekly-hours.js';
 
 /** @typedef {import('./weekly-hours.js').Hours} Hours */
 
+const ALL_DAY = { from: '', until: '' };
+const OFFICE_HOURS = { from: '09:00', until: '17:00' };
+
 const ZONES = Intl.supportedValuesOf('timeZone');
 
 /** @param {import('./condition-field.js').Field} field @param {string} describedBy */
@@ -26,10 +29,18 @@ export function hoursField({ id, condition, change }, describedBy) {
       edit((all) => all.map((each, at) => (at === index ? { ...each, ...how(each) } : each)));
     const toggle = (/** @type {number} */ day) =>
       set(({ days }) => ({ days: days.includes(day) ? days.filter((each) => each !== day) : [...days, day] }));
+    const isAllDay = !hours.from && !hours.until;
+    const setTime = (/** @type {'from' | 'until'} */ end, /** @type {string} */ text) => {
+      set(() => ({ [end]: text }));
+      // Without times, the row is a whole day and has no inputs for them.
+      if (!text && !hours[end === 'from' ? 'until' : 'from']) {
+        focusOn(`#${id}-all-day-${index}`);
+      }
+    };
     const time = (
       /** @type {'from' | 'until'} */ end,
     ) => html`<input type="time" aria-label=${t.rules[end]} aria-describedby=${describedBy}
-      .value=${live(hours[end])} @input=${(/** @type {Event} */ event) => set(() => ({ [end]: textOf(event) }))}>`;
+      .value=${live(hours[end])} @input=${(/** @type {Event} */ event) => setTime(end, textOf(event))}>`;
     const remove = () => {
       edit((all) => all.toSpliced(index, 1));
       focusOn(`#${id}-add`);
@@ -39,7 +50,10 @@ export function hoursField({ id, condition, change }, describedBy) {
         (_, day) =>
           html`<button type="button" class="quiet" aria-pressed=${hours.days.includes(day)} @click=${() => toggle(day)}>${dayName(day)}</button>`,
       )}</div>
-      <div>${time('from')}–${time('until')}
+      <div>
+        <label class="choice"><input type="checkbox" id="${id}-all-day-${index}" .checked=${live(isAllDay)}
+          @change=${() => set(() => (isAllDay ? OFFICE_HOURS : ALL_DAY))}>${t.rules.allDay}</label>
+        ${isAllDay ? nothing : html`<span>${time('from')}–${time('until')}</span>`}
         ${rows.length > 1 ? html`<button type="button" class="bare" aria-label=${t.rules.removeHours} @click=${remove}>${icon('bin')}</button>` : nothing}</div>
     </div>`;
   }
@@ -49,7 +63,7 @@ export function hoursField({ id, condition, change }, describedBy) {
     (each) => /** @type {const} */ ([each, each.replaceAll('_', ' ')]),
   );
   return html`${rows.map(row)}
-    <button type="button" id="${id}-add" class="quiet" @click=${() => edit((all) => [...all, { days: [], from: '', until: '' }])}
+    <button type="button" id="${id}-add" class="quiet" @click=${() => edit((all) => [...all, { days: [], ...ALL_DAY }])}
       >${icon('add')}${t.rules.addHours}</button>
     ${selectField(t.rules.zone, name, zones, (other) => change((now) => ({ ...now, name: other })))}`;
 }

@@ -248,6 +248,7 @@ export const link = {
     },
     none: (url) => `Dieser Link hat keine Regeln. Alle Besucher gelangen zu ${url}`,
     addHours: 'Zeitfenster hinzufügen',
+    allDay: 'Ganztägig',
     removeHours: 'Zeitfenster entfernen',
     zone: 'Zeitzone',
     noCities: 'Diese Bedingung trifft nie zu, weil der Server keine Städtedatenbank hat.',

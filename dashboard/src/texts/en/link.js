@@ -250,6 +250,7 @@ export const link = {
     },
     none: (/** @type {string} */ url) => `This link has no rules. All visitors go to ${url}`,
     addHours: 'Add hours',
+    allDay: 'All day',
     removeHours: 'Remove hours',
     zone: 'Time zone',
     noCities: 'This condition never matches, because the server has no city database.',

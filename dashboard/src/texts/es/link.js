@@ -247,6 +247,7 @@ export const link = {
     },
     none: (url) => `Este enlace no tiene reglas. Todos los visitantes van a ${url}`,
     addHours: 'Añadir horario',
+    allDay: 'Todo el día',
     removeHours: 'Quitar horario',
     zone: 'Zona horaria',
     noCities: 'Esta condición nunca coincide, porque el servidor no tiene una base de datos de ciudades.',

@@ -250,6 +250,7 @@ export const link = {
     },
     none: (url) => `Ce lien n’a aucune règle. Tous les visiteurs arrivent sur ${url}`,
     addHours: 'Ajouter une plage horaire',
+    allDay: 'Toute la journée',
     removeHours: 'Supprimer la plage horaire',
     zone: 'Fuseau horaire',
     noCities: 'Cette condition ne correspond jamais, car le serveur n’a pas de base de données de villes.',

@@ -245,6 +245,7 @@ export const link = {
     },
     none: (url) => `このリンクにルールはありません。すべての訪問者が ${url} に移動します。`,
     addHours: '時間帯を追加',
+    allDay: '終日',
     removeHours: '時間帯を削除',
     zone: 'タイムゾーン',
     noCities: 'サーバーに都市データベースがないため、この条件には一致しません。',

@@ -233,6 +233,7 @@ export const link = {
     },
     none: (url) => `此链接没有规则。所有访客都将跳转到 ${url}`,
     addHours: '添加时段',
+    allDay: '全天',
     removeHours: '移除时段',
     zone: '时区',
     noCities: '服务器没有城市数据库，因此此条件永远不会匹配。',
