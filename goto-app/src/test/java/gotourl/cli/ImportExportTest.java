@@ -87,7 +87,8 @@ class ImportExportTest {
     assertThat(complained())
         .hasSize(2)
         .anyMatch(line -> line.startsWith("line 2: code \"add\": "))
-        .anyMatch(line -> line.startsWith("line 3: code \"a\" already redirects to \"http://a/\""));
+        .anyMatch(
+            line -> line.startsWith("line 3: code \"a\" appears earlier in the source (line 1)"));
   }
 
   @Test

@@ -680,7 +680,7 @@ class OpenApiTest {
       Reply table =
           client.send(
               "POST",
-              imports + "?dryRun=true&allRows=true&fallbackDomain=default",
+              imports + "?dryRun=true&allRows=true&fallbackDomain=default&missingCodes=generate",
               "code,url,ios\na,https://example.org/,https://example.org/ios\n",
               type);
       if (table.status() == 200) {

@@ -164,6 +164,16 @@ public final class ImportOption {
               "whether a link with an expiry date but no time expires at the start or the end "
                   + "(default) of that day");
 
+  public static final OptionSpec MISSING_CODES =
+      OptionSpec.of(
+              "missingCodes",
+              new Text("reject", List.of("reject", "generate")),
+              "How to handle the rows of a table whose short code is empty. A generated code is derived from the target, so importing the row again creates no second link.")
+          .withFlag(
+              "missing-codes WHAT",
+              "what to do with the rows of a table whose short code is empty: reject them "
+                  + "(default), or generate a code from the target");
+
   public static final List<OptionSpec> ALL =
       List.of(
           FROM,
@@ -181,7 +191,8 @@ public final class ImportOption {
           ALL_ROWS,
           SITE,
           EXPIRY,
-          FALLBACK_DOMAIN);
+          FALLBACK_DOMAIN,
+          MISSING_CODES);
 
   private ImportOption() {}
 

@@ -162,6 +162,7 @@ public final class ImportOptionsParser {
         DateOrder.named(choice(ImportOption.DATES, faults)),
         Inactive.named(choice(ImportOption.INACTIVE, faults)).orElseThrow(),
         choice(ImportOption.EXPIRY, faults).equals("end"),
+        choice(ImportOption.MISSING_CODES, faults).equals("generate"),
         mapped.ignored(),
         mapped.preferred(),
         mapped.corrections());

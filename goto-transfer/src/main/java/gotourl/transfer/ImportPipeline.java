@@ -97,7 +97,7 @@ final class ImportPipeline implements AutoCloseable {
     public void finish(Settled settled) {
       switch (settled) {
         case Done outcome -> {
-          done = outcome;
+          done = firstRows.record(row, outcome);
           changes.settled(outcome.outcome(), outcome.link());
           if (outcome.returnedTo().isPresent()) {
             returned.accept(row.with(row.link().at(outcome.returnedTo().get())));
@@ -138,6 +138,7 @@ final class ImportPipeline implements AutoCloseable {
   private Consumer<LinkRow> returned = _ -> {};
 
   private final BatchRunner rows;
+  private final FirstRows firstRows;
 
   private final Map<Outcome, AtomicLong> counts;
   private final AtomicLong clicksAdded = new AtomicLong();
@@ -159,6 +160,7 @@ final class ImportPipeline implements AutoCloseable {
       Consumer<RowReport> reports,
       ChangeListener changes) {
     this.conflicts = conflicts;
+    this.firstRows = new FirstRows(conflicts::conflictKey);
     this.writer = writer;
     this.retry = retry;
     this.endsAtConflict = endsAtConflict;
@@ -209,6 +211,13 @@ final class ImportPipeline implements AutoCloseable {
         new Done(
             done.outcome(), () -> message, done.diagnostic(), null, done.state(), done.warnings());
     rows.addFinished(footprint, () -> report(place, code, brief, link));
+  }
+
+  /** Adds a row that is not saved, because an earlier row has its code. */
+  void addRepeated(LinkRow row, Done done) {
+    rows.addFinished(
+        row.footprint(),
+        () -> report(row.place(), row.code(), firstRows.record(row, done), row.link().details()));
   }
 
   void refuse(RowPosition place, String reason) {
@@ -356,7 +365,9 @@ final class ImportPipeline implements AutoCloseable {
 
   @Override
   public void close() {
-    rows.close();
+    try (firstRows) {
+      rows.close();
+    }
   }
 
   private String unconfirmed() {

@@ -321,7 +321,7 @@ final class ImportRun implements CodeImport.Saver {
     domains.report(row.place(), row.link());
     Optional<Done> repeated = conflicts.repeated(row.link());
     if (repeated.isPresent()) {
-      pipeline.add(row.place(), row.code(), repeated.get(), row.link().details());
+      pipeline.addRepeated(row, repeated.get());
     } else {
       makeRoomForNumber(row.link().origin().number());
       pipeline.save(row);

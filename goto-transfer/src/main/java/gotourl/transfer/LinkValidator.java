@@ -300,11 +300,13 @@ final class LinkValidator {
 
   private static void refusePartial(SourceLink link) throws InvalidRowException {
     if (link.code().isEmpty()) {
-      throw new InvalidRowException(
-          link.target().isEmpty()
-              ? "the code and the target are missing"
-              : "the code is missing for " + QuotedText.of(link.target()),
-          Code.MISSING_CODE.of());
+      throw link.target().isEmpty()
+          ? new InvalidRowException("the code and the target are missing", Code.MISSING_CODE.of())
+          : new InvalidRowException(
+              "the code is missing for "
+                  + QuotedText.of(link.target())
+                  + "; add one, or for a table pass -missing-codes generate",
+              Code.MISSING_CODE.of(link.target()));
     }
     if (link.target().isEmpty()) {
       throw refused(link, "the target is missing", Code.MISSING_URL.of());

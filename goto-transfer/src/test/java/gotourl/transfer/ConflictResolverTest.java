@@ -51,6 +51,10 @@ class ConflictResolverTest {
       {"shortCode":"add","longUrl":"http://a/"}
       """;
 
+  private static final String DUPLICATE =
+      "TAKEN line 4: code \"new\" appears earlier in the source (line 1) with a different target;"
+          + " change the code in one of the two rows";
+
   private final MemoryStore store = store();
   private final List<String> reported = new ArrayList<>();
 
@@ -85,7 +89,25 @@ class ConflictResolverTest {
         .contains(
             "TAKEN line 3: code \"taken\" already redirects to \"http://mine/\" instead of"
                 + " \"http://other/\"",
-            "TAKEN line 4: code \"new\" already redirects to \"http://new/\" instead of \"http://again/\"");
+            DUPLICATE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"KEEP", "REPLACE", "UPDATE"})
+  void aRepeatedCodeNamesBothRowsInEveryRun(OnConflict choice) throws IOException {
+    for (ImportOptions options : List.of(on(choice).dry(), on(choice), on(choice))) {
+      reported.clear();
+      var _ = run(store, options, ROWS);
+
+      assertThat(reported).contains(DUPLICATE);
+    }
+  }
+
+  @Test
+  void aRepeatedCodeThatNeitherRowGetsNamesTheExistingLink() throws IOException {
+    var _ = run(store, on(OnConflict.KEEP), "code,url\ntaken,http://a/\ntaken,http://a/\n");
+
+    assertThat(reported).hasSize(2).allMatch(row -> row.contains("redirects to \"http://mine/\""));
   }
 
   @Test

@@ -38,6 +38,7 @@ class ImportOptionsParserTest {
                 Optional.of(DateOrder.DMY),
                 Inactive.SKIP,
                 false,
+                false,
                 List.of(),
                 List.of(),
                 ColumnCorrections.NONE));

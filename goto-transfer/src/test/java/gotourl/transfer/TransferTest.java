@@ -96,9 +96,9 @@ class TransferTest {
 
     assertThat(target("k1")).isEqualTo("https://example.com/1");
     assertThat(refusals)
-        .containsExactly(
-            "byte 130: code \"k1\" already redirects to \"https://example.com/1\""
-                + " instead of \"https://example.com/other\"");
+        .singleElement()
+        .asString()
+        .startsWith("byte 130: code \"k1\" appears earlier in the source (byte ");
   }
 
   @Test
@@ -133,7 +133,8 @@ class TransferTest {
     assertThat(refusals)
         .containsExactly(
             "byte 68: code \"k1\": the target is missing",
-            "byte 76: the code is missing for \"https://example.com/2\"",
+            "byte 76: the code is missing for \"https://example.com/2\"; add one, or for a table"
+                + " pass -missing-codes generate",
             "byte 103: the code and the target are missing");
   }
 

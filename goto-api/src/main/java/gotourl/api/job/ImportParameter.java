@@ -19,6 +19,9 @@ final class ImportParameter {
 
   static final List<OptionParameter> ALL = OptionParameter.of(ImportOption.ALL);
 
+  /** How many were released before the header. Generated clients pass parameters by position. */
+  static final int BEFORE_HEADER = ImportOption.ALL.indexOf(ImportOption.MISSING_CODES);
+
   private static final OptionParameter DRY_RUN = new OptionParameter(ImportOption.DRY_RUN);
   private static final OptionParameter ALL_ROWS = new OptionParameter(ImportOption.ALL_ROWS);
 

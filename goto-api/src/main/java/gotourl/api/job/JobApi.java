@@ -87,8 +87,9 @@ public final class JobApi {
               and Location still names the job.\
               """)
           .needs(ADMIN)
-          .query(ImportParameter.ALL)
+          .query(ImportParameter.ALL.subList(0, ImportParameter.BEFORE_HEADER))
           .headers(ImportResource.RESTORE)
+          .query(ImportParameter.ALL.stream().skip(ImportParameter.BEFORE_HEADER).toList())
           .body(ImportResource.TYPES.stream().map(Content::file).toArray(Content[]::new))
           .returns(200, "Job", LOCATION)
           .problems(Problem.NOT_FINISHED)

@@ -205,7 +205,7 @@ final class ColumnCheck {
     MissingColumns others = new MissingColumns(options, header, rows);
     if (!codes.isEmpty()) {
       int code = codes.getLast();
-      if (isMost(count(row -> codes.stream().noneMatch(index -> isCode(row.url(index)))))
+      if (isMost(count(row -> codes.stream().noneMatch(index -> givesCode(row.url(index)))))
           || (TableColumn.isAmbiguousCodeName(header.name(code))
               && isMost(count(row -> isRepeated(row, code, target))))) {
         warnings.add(
@@ -216,6 +216,10 @@ final class ColumnCheck {
       warnings.add(warning(place, target, "a URL", others.ofOtherTargets()));
     }
     return warnings;
+  }
+
+  private boolean givesCode(String cell) {
+    return isCode(cell) || (cell.isEmpty() && options.generatesCodes());
   }
 
   private static boolean isTarget(String cell) {

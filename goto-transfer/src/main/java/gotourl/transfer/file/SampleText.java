@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Shortens cells to samples that reveal no secrets. No list has every language's word for a
- * password, so text in a column that is not imported shows only its start.
+ * password, so text in a column that is not imported shows only its start, unless it is plain
+ * words.
  */
 final class SampleText {
   static final String HIDDEN = "•••";
@@ -55,6 +56,11 @@ final class SampleText {
   private static final Pattern RANDOM_SEGMENT =
       Pattern.compile("(?<=(?<!/)/)(?=[\\w-]+[\\dA-Z])[\\w-]{5,}");
 
+  /** Matches words and short numbers, as in the name of a campaign. */
+  private static final Pattern WORDS =
+      Pattern.compile(
+          "(?=.*\\p{L})(?:(?:\\p{L}\\d|\\p{Ll}++20\\d\\d|[\\p{L}\\p{M}]++|\\d{1,4})(?:[ _,.&|'’()–-]++|$))++");
+
   private SampleText() {}
 
   static boolean isSecret(String name, Optional<TableColumn> field) {
@@ -81,6 +87,11 @@ final class SampleText {
     }
     int letters = (int) text.codePoints().takeWhile(Character::isLetter).count();
     return start(text, Math.min(letters, Math.min(text.length() / 2, text.contains(" ") ? 10 : 2)));
+  }
+
+  /** Returns the sample of a column that is not imported, and whose name suggests no secret. */
+  static String ofUnused(String cell) {
+    return of(cell, WORDS.matcher(Utf16.truncate(cell, MAX_SHOWN)).matches());
   }
 
   static String shortened(String text) {

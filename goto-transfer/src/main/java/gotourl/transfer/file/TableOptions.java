@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param dates the order of day and month, or empty to detect it
  * @param inactive how to handle links that the source marks as deleted, disabled or similar
  * @param expiresAtEndOfDay whether an expiry date without a time includes that day
+ * @param generatesCodes whether a row with an empty code gets one that is derived from its target
  * @param ignored the names or one-based numbers of the columns that are not read
  * @param preferred the columns that replace a target to which they add parameters
  */
@@ -29,6 +30,7 @@ public record TableOptions(
     Optional<DateOrder> dates,
     Inactive inactive,
     boolean expiresAtEndOfDay,
+    boolean generatesCodes,
     List<String> ignored,
     List<String> preferred,
     ColumnCorrections corrections) {
@@ -64,11 +66,12 @@ public record TableOptions(
   }
 
   public TableOptions(Map<String, String> columns, Optional<DateOrder> dates, Inactive inactive) {
-    this(columns, dates, inactive, true, List.of(), List.of(), ColumnCorrections.NONE);
+    this(columns, dates, inactive, true, false, List.of(), List.of(), ColumnCorrections.NONE);
   }
 
   TableOptions with(ColumnCorrections other) {
-    return new TableOptions(columns, dates, inactive, expiresAtEndOfDay, ignored, preferred, other);
+    return new TableOptions(
+        columns, dates, inactive, expiresAtEndOfDay, generatesCodes, ignored, preferred, other);
   }
 
   /** Replaces the mapped columns with corrections for those that were found at these indexes. */
@@ -80,7 +83,8 @@ public record TableOptions(
     for (Map.Entry<Integer, String> each : corrections.fields().entrySet()) {
       all = all.with(each.getKey(), each.getValue());
     }
-    return new TableOptions(Map.of(), dates, inactive, expiresAtEndOfDay, ignored, preferred, all);
+    return new TableOptions(
+        Map.of(), dates, inactive, expiresAtEndOfDay, generatesCodes, ignored, preferred, all);
   }
 
   /** Returns whether the user has chosen any column, and so takes the file for a table. */
@@ -142,7 +146,14 @@ public record TableOptions(
       default -> mapped.put(field, name);
     }
     return new TableOptions(
-        mapped, dates, inactive, expiresAtEndOfDay, allIgnored, allPreferred, corrections);
+        mapped,
+        dates,
+        inactive,
+        expiresAtEndOfDay,
+        generatesCodes,
+        allIgnored,
+        allPreferred,
+        corrections);
   }
 
   boolean skipsInactive() {
@@ -183,6 +194,7 @@ public record TableOptions(
         DEFAULT.dates,
         DEFAULT.inactive,
         DEFAULT.expiresAtEndOfDay,
+        DEFAULT.generatesCodes,
         ignored,
         preferred,
         corrections);

@@ -121,7 +121,10 @@ final class TableRowReader {
           link.shortUrl.isEmpty() && link.customUrl.isEmpty() && link.secretKey.isEmpty()
               ? link.code
               : "";
-      if (link.code.isEmpty() && link.shortUrl.isEmpty() && !(hasCodes && head.hasHeader())) {
+      boolean mayLackCode =
+          !(hasCodes && head.hasHeader())
+              || (options.table().generatesCodes() && link.customUrl.isEmpty());
+      if (link.code.isEmpty() && link.shortUrl.isEmpty() && mayLackCode) {
         link.code = TargetCode.of(link.taggedTarget());
       }
       link.exported = StatedCells.exported(row, exportedColumns, link, options.zone());

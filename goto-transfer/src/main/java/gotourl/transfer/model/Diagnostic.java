@@ -23,6 +23,7 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     NONE,
 
     // Reasons for rejecting a row.
+    /** The value is the target, if the row has one. */
     MISSING_CODE,
     MISSING_URL,
     INVALID_CODE,
@@ -61,6 +62,7 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     // Conflicts.
     /** The value is the target of the existing link. There is no value for skipped clicks. */
     CODE_TAKEN,
+    /** The value is the position of the earlier row, if that row has got the code. */
     DUPLICATE_CODE,
     /** An update skips a link or alias that a user has deleted. */
     DELETED_LINK,

@@ -24,20 +24,31 @@ public final class SeenCodes implements AutoCloseable {
 
   /** Records a code and its target. For a duplicate code, returns the hash of its first target. */
   public OptionalLong add(LinkKey key, String target) {
-    return add(hash(key), target);
+    return add(hash(key), hash(target));
   }
 
   public void add(String shortUrl) {
-    var _ = add(hash(shortUrl), "");
+    var _ = add(hash(shortUrl), hash(""));
   }
 
-  private OptionalLong add(long hash, String target) {
+  /** Records a code with a number instead of a target. */
+  public void putIfAbsent(LinkKey key, long value) {
+    var _ = add(hash(key), value);
+  }
+
+  /** Returns the number that the code was recorded with. */
+  public OptionalLong get(LinkKey key) {
+    int at = find(hash(key));
+    return slots.get(at) == 0 ? OptionalLong.empty() : OptionalLong.of(slots.get(at + 1));
+  }
+
+  private OptionalLong add(long hash, long value) {
     int at = find(hash);
     if (slots.get(at) == hash) {
       return OptionalLong.of(slots.get(at + 1));
     }
     if (count < MAX_CODES) {
-      put(at, hash, hash(target));
+      put(at, hash, value);
     }
     return OptionalLong.empty();
   }

@@ -108,8 +108,7 @@ class TextFilesImportTest {
             row -> assertThat(row).startsWith("line 20: code \"add\": this short code is reserved"),
             row ->
                 assertThat(row)
-                    .startsWith(
-                        "line 21: code \"yourls\" already redirects to \"https://yourls.org/\""));
+                    .startsWith("line 21: code \"yourls\" appears earlier in the source"));
     assertThat(link("yourls").metadata().importedVisits()).isEqualTo(5);
     assertThat(link("yourls").created()).isEqualTo("2024-02-01T12:00:00Z");
     assertThat(runImport(yourls("phpmyadmin.sql"), main()))

@@ -228,6 +228,7 @@ class RedirectTablesTest {
             Optional.empty(),
             TableOptions.Inactive.AUTO,
             false,
+            false,
             List.of(),
             List.of(),
             ColumnCorrections.NONE);

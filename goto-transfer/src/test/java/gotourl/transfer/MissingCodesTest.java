@@ -1,0 +1,55 @@
+package gotourl.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MissingCodesTest {
+  private static final String SHEET = "code,url\na,http://t/a\n,http://t/b\n";
+
+  private static ImportServer generate(ImportServer server, String file) {
+    return server.load(file.getBytes(UTF_8), ImportServer.option("missing-codes", "generate"));
+  }
+
+  @Test
+  void aRowWithoutACodeIsRejectedWithAdvice() throws IOException {
+    ImportServer server = ImportServer.with(SHEET);
+
+    assertThat(server.redirects()).containsExactly("a http://t/a");
+    assertThat(server.reported("missing-code")).containsExactly(List.of("http://t/b"));
+    assertThat(server.messages()).anyMatch(each -> each.contains("-missing-codes generate"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        SHEET,
+        "shortUrl,url\nhttps://brand.example/a,http://t/a\n,http://t/b\n",
+        "customUrl,url\nhttps://brand.example/a,http://t/a\n,http://t/b\n",
+        "shortCode,longUrl,movedTo\na,http://t/a,\n,http://t/b,\n",
+        "[{\"code\": \"a\", \"url\": \"http://t/a\"}, {\"url\": \"http://t/b\"}]"
+      })
+  void onlyMissingCodesAreGeneratedAndOnlyOnce(String file) throws IOException {
+    ImportServer server = generate(new ImportServer(), file);
+    List<String> links = server.redirects();
+
+    assertThat(links)
+        .hasSize(2)
+        .contains("a http://t/a")
+        .anyMatch(each -> each.matches("\\w{9} http://t/b"));
+    assertThat(generate(server, file).redirects()).isEqualTo(links);
+  }
+
+  @Test
+  void theColumnOfCodesMayBeEmpty() throws IOException {
+    ImportServer server = generate(new ImportServer(), "code,url\n,http://t/a\n,http://t/b\n");
+
+    assertThat(server.redirects()).hasSize(2);
+    assertThat(server.messages()).hasSize(2);
+  }
+}
