@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { mkdtempDisposable, readFile, utimes, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
@@ -195,6 +197,64 @@ browserTest('a campaign sheet without codes becomes tagged links', async ({ page
   await page.getByText('Each link gets a new short code.').waitFor();
   assert.deepEqual(await warnings(page), []);
   assert.deepEqual(await axeViolations(page), []);
+});
+
+browserTest('left-out columns are named until the user decides about them', async ({ page }) => {
+  await choose(
+    page,
+    'plan.csv',
+    'url;Quelle;Medium;Kampagne;Leer;code\nhttps://example.org/;newsletter;email;herbst;;plan\n',
+  );
+  await page.getByText('3 columns are not imported: Quelle, Medium, Kampagne').waitFor();
+  await page.getByText('newsletter', { exact: true }).waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await column(page, 'Quelle').selectOption('UTM source');
+  await column(page, 'Medium').selectOption('UTM medium');
+  await page.getByText('1 column is not imported: Kampagne').waitFor();
+});
+
+browserTest('rows without a code can get one, and a repeated code names both rows', async ({ page }) => {
+  const url = 'https://example.org/';
+  await choose(page, 'some.csv', `code,url\nsome,${url}a\n,${url}b\nsome,${url}c\n`);
+  await page.getByRole('row', { name: /line 4.*earlier in the file \(line 2\)/ }).waitFor();
+  await page.getByLabel('Generate short codes for the rows that have none').check();
+  await heading(page, '2 links ready to import').waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await startImport(page);
+  await heading(page, '2 links imported').waitFor();
+});
+
+browserTest('an empty column of codes gets the same offer', async ({ page }) => {
+  await choose(page, 'none.csv', 'code,url\n,https://example.org/none\n');
+  await page.getByLabel('Generate short codes for the rows that have none').check();
+  await heading(page, '1 link ready to import').waitFor();
+});
+
+browserTest('a changed file is selected again, and keeps its menus unless its columns have moved', async ({ page }) => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'goto-import-'));
+  const path = join(directory.path, 'edited.csv');
+  let seconds = 0;
+  const save = async (/** @type {string} */ content) => {
+    await writeFile(path, content);
+    seconds += 100;
+    await utimes(path, seconds, seconds);
+  };
+  await save('code,url,Quelle\nedited,https://example.org/,mail\n');
+  await page.goto('/-/#/moving');
+  await page.getByLabel('Choose file').setInputFiles(path);
+  await heading(page, '1 link ready to import').waitFor();
+
+  await save('code,url,Quelle\nedited,https://example.org/,poster\n');
+  await column(page, 'Quelle').selectOption('UTM source');
+  await heading(page, 'The file has changed').waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+  await page.getByLabel('Select file again').setInputFiles(path);
+  await page.getByRole('row', { name: /utm_source=poster/ }).waitFor();
+
+  await save('code,url,Wer,Quelle\nedited,https://example.org/,Ada,poster\n');
+  await startImport(page);
+  await page.getByLabel('Select file again').setInputFiles(path);
+  await page.getByText('2 columns are not imported: Wer, Quelle').waitFor();
 });
 
 browserTest('a menu has another product’s field only if the file uses it', async ({ page }) => {

@@ -2,10 +2,12 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { locale } from '../language.js';
+import { listOf } from '../ui/format.js';
 import { selectField } from '../ui/select-field.js';
-import { t } from '../texts.js';
+import { many, t } from '../texts.js';
 import { nameOf } from './field-names.js';
 import { setOption, state } from './importer.js';
+import { columnsWithWarnings, notice } from './warnings.js';
 
 /** @typedef {Api.ColumnReading['columns'][number]} Column */
 
@@ -20,6 +22,33 @@ const PECULIAR = `hasPassword restricted banned archiveOn pin ttl secretKey targ
 
 /** @type {WeakMap<Blob, Set<string>>} the fields that a file has had, so that the user can select them again */
 const usedFields = new WeakMap();
+
+/** The number of left-out columns that are named above the menus. */
+const MAX_NAMED = 8;
+
+const titleOf = (/** @type {Column} */ { name, position }) => name || t.transfer.columnNumber(position);
+
+/** Whether a column has values that are not imported, although the user has not chosen that. */
+const isLeftOut = (/** @type {Column} */ { field, sample }) => field === 'unused' && sample !== '';
+
+/**
+ * Names the left-out columns that have no warning of their own.
+ *
+ * @param {Api.ColumnReading | undefined} reading
+ * @param {Api.JobRow[]} rows
+ */
+export function leftOutColumns(reading, rows) {
+  const named = columnsWithWarnings(rows);
+  const titles = (reading?.columns ?? [])
+    .filter((column) => isLeftOut(column) && !named.includes(column.name || `${column.position}`))
+    .map(titleOf);
+  const names = titles.length > MAX_NAMED ? `${titles.slice(0, MAX_NAMED).join(', ')}, …` : listOf(titles);
+  return titles.length > 0
+    ? notice(
+        html`<strong>${t.common.labelled(many(titles.length, t.transfer.leftOut), names)}</strong><br>${t.transfer.leftOutHint}`,
+      )
+    : nothing;
+}
 
 function menuOf(/** @type {Api.ColumnReading} */ reading) {
   const file = state.content ?? new Blob();
@@ -50,9 +79,9 @@ export function columns(reading, { withMenus }) {
   }
   const menu = withMenus && menuOf(reading);
   const item = (/** @type {Column} */ column) => {
-    const name = column.name || t.transfer.columnNumber(column.position);
+    const name = titleOf(column);
     const field = column.field === 'unused' ? 'ignore' : column.field;
-    return html`<li class=${field === 'ignore' ? 'unused' : ''}>
+    return html`<li class=${isLeftOut(column) ? 'unused left-out' : field === 'ignore' ? 'unused' : ''}>
       ${menu ? selectField(name, field, menu, (chosen) => correct(reading, column, chosen)) : html`<div><bdi>${name}</bdi> → ${nameOf(field)}</div>`}
       <small translate="no">${column.sample}</small>
     </li>`;

@@ -58,11 +58,14 @@ function choose(/** @type {Event} */ event) {
   void take(/** @type {HTMLInputElement} */ (event.target).files);
 }
 
+export const fileButton = (/** @type {string} */ label, /** @type {string} */ describedBy) =>
+  html`<input id="file" type="file" class="hidden" aria-describedby=${describedBy} @change=${choose}>
+    <label for="file" class="button">${label}</label>`;
+
 export const dropZone = () => html`<div class=${isOver ? 'drop over' : 'drop'}>
   ${iconTile('upload')}
   <p><strong>${t.transfer.drop}</strong></p>
-  <input id="file" type="file" class="hidden" aria-describedby="kinds" @change=${choose}>
-  <label for="file" class="button">${t.transfer.choose}</label>
+  ${fileButton(t.transfer.choose, 'kinds')}
   <p id="kinds" class="hint">${t.transfer.kinds}</p>
 </div>`;
 

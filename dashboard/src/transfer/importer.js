@@ -42,6 +42,8 @@ const NOTHING = {
   report: EMPTY_REPORT,
   /** @type {unknown} */
   error: null,
+  /** Whether the file has changed on disk, so that the browser refuses to read it. */
+  isOutdated: false,
   /** @type {Upload | null} the current or last upload */
   upload: null,
   /** Whether the import options are expanded. */
@@ -49,6 +51,9 @@ const NOTHING = {
 };
 
 export let state = { ...NOTHING };
+
+/** The state of the file that the user has left without importing it. */
+let left = state;
 
 /** @type {Api.Job | null} the response to the last import, whose reading the server does not keep */
 export let lastImport = null;
@@ -63,7 +68,7 @@ export function showStep() {
 }
 
 /**
- * Starts the preview of a dropped or selected file.
+ * Starts the preview of a dropped or selected file. A file that is selected again keeps its options.
  *
  * @param {FileList | null | undefined} files
  */
@@ -78,16 +83,45 @@ export async function take(files) {
   }
   go(link('moving'));
   void state.upload?.cancel();
-  const mine = { ...NOTHING, file, step: /** @type {const} */ ('checking') };
+  const last = state.file ? state : left;
+  const before = last.file?.name === file.name ? last : NOTHING;
+  const { options, areOptionsOpen } = before;
+  const mine = { ...NOTHING, file, options, areOptionsOpen, step: /** @type {const} */ ('checking') };
   state = mine;
   showStep();
   mine.members = await members(file).catch(() => []);
   const sizes = mine.members.map(({ size }) => size);
-  mine.member = Math.max(0, sizes.indexOf(Math.max(...sizes)));
+  const same = mine.members.findIndex(({ name }) => name === before.members[before.member]?.name);
+  mine.member = same >= 0 ? same : Math.max(0, sizes.indexOf(Math.max(...sizes)));
   if (state === mine) {
     await open();
   }
+  const mapping = options['columns'];
+  if (
+    state === mine &&
+    mapping &&
+    mine.options['columns'] === mapping &&
+    haveColumnsMoved(before.dryRun, mine.dryRun)
+  ) {
+    await setOption('columns', '');
+  }
 }
+
+/** The menus choose columns by their position, so they must not apply to other columns. */
+function haveColumnsMoved(/** @type {Api.Job | null} */ before, /** @type {Api.Job | null} */ now) {
+  const [old, current] = [before?.reading?.columns ?? [], now?.reading?.columns ?? []];
+  return current.some(({ position, name }) => old.some((each) => each.position === position && each.name !== name));
+}
+
+/** Tells a changed file from a network error, because both make an upload fail in the same way. */
+const isUnreadable = (/** @type {Blob} */ content) =>
+  content
+    .slice(0, 1)
+    .arrayBuffer()
+    .then(
+      () => false,
+      () => true,
+    );
 
 export async function chooseMember(/** @type {number} */ member) {
   state.member = member;
@@ -166,8 +200,9 @@ export async function check() {
       Object.assign(state, { dryRun, report });
     }
   } catch (error) {
+    const isOutdated = await isUnreadable(content);
     if (state.upload === upload) {
-      state.error = error;
+      Object.assign(state, { error, isOutdated });
     }
   }
   if (state.upload === upload) {
@@ -190,6 +225,7 @@ export async function startImport() {
     const allRows = isSmall(content) || options['onConflict'] === 'rename';
     const job = await inZone((zone) => upload.run(content, { ...withDefaults(options, zone), allRows }));
     state = { ...NOTHING };
+    left = state;
     lastImport = job;
     allDomains.refresh();
     const { name, query } = route();
@@ -201,7 +237,8 @@ export async function startImport() {
       markStale();
     }
   } catch (error) {
-    Object.assign(state, { step: 'checked', error: upload.isCancelled ? null : error });
+    const isOutdated = await isUnreadable(content);
+    Object.assign(state, { step: 'checked', error: upload.isCancelled ? null : error, isOutdated });
     showStep();
   } finally {
     removeEventListener('beforeunload', askToStay);
@@ -213,6 +250,7 @@ const askToStay = (/** @type {BeforeUnloadEvent} */ event) => event.preventDefau
 
 export function leaveFile() {
   void state.upload?.cancel();
+  left = state;
   state = { ...NOTHING };
   focusOn('#file');
 }

@@ -8,7 +8,8 @@ import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
 import { many, t } from '../texts.js';
 import { charsetSamples, isCharsetSample } from './charset.js';
-import { columnActions, columns, columnsButton } from './columns.js';
+import { columnActions, columns, columnsButton, leftOutColumns } from './columns.js';
+import { fileButton } from './drop-zone.js';
 import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
 import { added, changed, changedText, hasLinks } from './jobs.js';
@@ -31,6 +32,13 @@ export function preview() {
   const { dryRun, error, step, upload } = state;
   if (step === 'importing' || (step === 'checking' && !dryRun)) {
     return progress();
+  }
+  if (state.isOutdated) {
+    return html`<section class="card import-step" aria-labelledby="step">
+      ${chosenFile()}
+      ${head(t.transfer.fileChanged, t.transfer.fileChangedHint)}
+      ${fileButton(t.transfer.chooseAgain, 'step')}
+    </section>`;
   }
   return html`<section class="card import-step preview" aria-labelledby="step" aria-busy=${step === 'checking'}>
     ${chosenFile()}
@@ -85,6 +93,8 @@ function checked(/** @type {Job} */ dryRun) {
   return html`${verdict(dryRun)}
     ${seriousWarnings(rows.filter(({ code = '' }) => !WITH_CONTROLS.includes(code)))}
     ${redirectWarning(dryRun, rows)}
+    ${isReady ? leftOutColumns(dryRun.reading, rows) : nothing}
+    ${missingCodesBox()}
     ${isReady ? [defaultLinksBox(), conflicts(dryRun)] : nothing}
     ${requiredOptions()}
     ${charsetSamples()}
@@ -113,7 +123,7 @@ function verdict(/** @type {Job} */ dryRun) {
     const { columns: read = [], mapping = '' } = dryRun.reading ?? {};
     const lacksOnlyCodes = !state.options['columns'] && read.some(({ field }) => field === 'longUrl');
     return html`${head(t.transfer.chooseReading, lacksOnlyCodes ? t.transfer.needsCodes : t.transfer.needsDestinations)}
-      ${lacksOnlyCodes ? columnsButton(t.transfer.generateCodes, mapping) : nothing}
+      ${lacksOnlyCodes && !hasRowsWithoutCodes() ? columnsButton(t.transfer.generateCodes, mapping) : nothing}
       <details><summary>${t.problems.details}</summary><p class="server-message" lang="en">${dryRun.message}</p></details>`;
   }
   return hasLinks(dryRun) ? found(dryRun) : nothingFound(dryRun);
@@ -142,6 +152,17 @@ function defaultLinksBox() {
   return hosts.length > 0 || (isChosen && valuesWith(state.report.rows, 'domain-added').length > 0)
     ? html`<label class="choice"><input type="checkbox" .checked=${isOn} @change=${() => setOption('defaultLinks', isOn ? '' : 'on')}>
         <span>${t.settings.domainForm.useDefaultLinks(defaultHost())}</span></label>`
+    : nothing;
+}
+
+/** The server names the destination of a row that lacks only its code. */
+const hasRowsWithoutCodes = () => valuesWith(state.report.rows, 'missing-code').some(Boolean);
+
+function missingCodesBox() {
+  const isOn = state.options['missingCodes'] === 'generate';
+  return hasRowsWithoutCodes() || 'missingCodes' in state.options
+    ? html`<label class="choice"><input type="checkbox" .checked=${isOn} @change=${() => setOption('missingCodes', isOn ? '' : 'generate')}>
+        <span>${t.transfer.generateMissingCodes}</span></label>`
     : nothing;
 }
 

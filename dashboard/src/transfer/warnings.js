@@ -35,6 +35,11 @@ export const notice = (/** @type {unknown} */ content, isWarning = false) =>
 export const valuesWith = (/** @type {ReportRow[]} */ rows, /** @type {string} */ code) =>
   rows.filter((row) => row.code === code).map(({ values = [] }) => values[0] ?? '');
 
+export const columnsWithWarnings = (/** @type {ReportRow[]} */ rows) => [
+  ...valuesWith(rows, 'ignored-setting'),
+  ...rows.flatMap(({ code, values = [] }) => (code === 'ignored-flags' ? values : [])),
+];
+
 export const secondLinks = (/** @type {ReportRow} */ { values = [] }) => values.map(readable).join(', ');
 
 /** A message without a code has no translation. */
@@ -92,8 +97,7 @@ export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts
  */
 export function remarks(rows, reading, hasLinks) {
   const named = [
-    ...valuesWith(rows, 'ignored-setting'),
-    ...rows.flatMap(({ code, values = [] }) => (code === 'ignored-flags' ? values : [])),
+    ...columnsWithWarnings(rows),
     ...(reading?.columns ?? []).flatMap(({ name, position, field }) =>
       field === 'unused' ? [name, `${position}`] : [],
     ),

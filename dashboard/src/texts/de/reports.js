@@ -52,7 +52,10 @@ export const CODES = {
     `Die Regel ist keine Weiterleitung, sondern ein Rewrite oder eine Fehlerseite (${what.join()}).`,
 
   'code-taken': ([url]) => `Der Kurzcode hat auf diesem Server ein anderes Ziel${url ? `: ${url}` : '.'}`,
-  'duplicate-code': () => 'Der Kurzcode steht weiter oben in der Datei mit einem anderen Ziel.',
+  'duplicate-code': ([row]) =>
+    row
+      ? `Der Kurzcode steht weiter oben in der Datei (${position(row)}) mit einem anderen Ziel. Ändern Sie ihn in einer der beiden Zeilen.`
+      : 'Der Kurzcode steht weiter oben in der Datei mit einem anderen Ziel.',
   'deleted-link': () =>
     'Dieser Link oder Alias wurde hier gelöscht. Um ihn zurückzuholen, importieren Sie ihn, ohne vorhandene Links zu aktualisieren.',
   renamed: (code) => `Der Kurzcode ist bereits vergeben. Der Link erhält den Kurzcode ${quoted(code)}.`,

@@ -25,6 +25,9 @@ export const transfer = {
       `„${name}“ konnte nicht gelesen werden. Möglicherweise ist es ein Ordner, oder die Datei wurde verschoben oder ist beschädigt.`,
     stillImporting: 'Ein anderer Import läuft noch.',
     changeFile: 'Andere Datei',
+    fileChanged: 'Die Datei wurde geändert',
+    fileChangedHint: 'Wählen Sie sie erneut aus, um fortzufahren. Ihre Einstellungen bleiben erhalten.',
+    chooseAgain: 'Datei erneut auswählen',
     member: 'Datei im Archiv',
 
     sourcesTitle: 'So exportieren Sie aus Bitly, Dub, YOURLS und anderen',
@@ -180,6 +183,9 @@ export const transfer = {
     resetColumns: 'Spalten zurücksetzen',
     useKeys: 'Schlüssel als Kurzcodes verwenden',
     generateCodes: 'Kurzcodes erzeugen',
+    generateMissingCodes: 'Kurzcodes für Zeilen ohne Kurzcode erzeugen',
+    leftOut: ['Spalte wird nicht importiert', 'Spalten werden nicht importiert'],
+    leftOutHint: 'Um eine Spalte zu importieren, wählen Sie unten ihr Feld aus.',
     moreFields: 'Weitere Felder',
     columnFields: {
       ignore: 'Ignoriert',

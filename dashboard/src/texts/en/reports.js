@@ -47,7 +47,10 @@ const CODES = {
   'not-a-redirect': (what) => `The rule is a rewrite or an error page (${what.join()}), not a redirect.`,
 
   'code-taken': ([url]) => `The short code has a different destination on this server${url ? `: ${url}` : '.'}`,
-  'duplicate-code': () => 'The short code appears earlier in the file with a different destination.',
+  'duplicate-code': ([row]) =>
+    row
+      ? `The short code also appears earlier in the file (${row}) with a different destination. Change it in one of the two rows.`
+      : 'The short code appears earlier in the file with a different destination.',
   'deleted-link': () =>
     'This link or alias was deleted here. To get it back, import it without updating the existing links.',
   renamed: (code) => `The short code is already in use. The link gets the short code ${quoted(code)}.`,

@@ -25,6 +25,9 @@ export const transfer = {
       `Could not read “${name}”. It may be a folder, or it may have been moved or corrupted.`,
     stillImporting: 'Another import is still running.',
     changeFile: 'Change file',
+    fileChanged: 'The file has changed',
+    fileChangedHint: 'Select it again to continue. Your choices are kept.',
+    chooseAgain: 'Select file again',
     member: 'File in archive',
 
     sourcesTitle: 'How to export from Bitly, Dub, YOURLS and others',
@@ -162,6 +165,9 @@ export const transfer = {
     resetColumns: 'Reset columns',
     useKeys: 'Use keys as short codes',
     generateCodes: 'Generate short codes',
+    generateMissingCodes: 'Generate short codes for the rows that have none',
+    leftOut: ['column is not imported', 'columns are not imported'],
+    leftOutHint: 'To import a column, select its field in the menu below.',
     moreFields: 'More fields',
     columnFields: {
       ignore: 'Not imported',

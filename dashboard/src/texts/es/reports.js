@@ -49,7 +49,10 @@ export const CODES = {
   'not-a-redirect': (what) => `La regla es una reescritura o una página de error (${what.join()}), no una redirección.`,
 
   'code-taken': ([url]) => `El código corto tiene otro destino en este servidor${url ? `: ${url}` : '.'}`,
-  'duplicate-code': () => 'El código corto aparece antes en el archivo con otro destino.',
+  'duplicate-code': ([row]) =>
+    row
+      ? `El código corto aparece antes en el archivo (${position(row)}) con otro destino. Cámbialo en una de las dos filas.`
+      : 'El código corto aparece antes en el archivo con otro destino.',
   'deleted-link': () =>
     'Este enlace o alias se eliminó aquí. Para recuperarlo, impórtalo sin actualizar los enlaces existentes.',
   renamed: (code) => `El código corto ya está en uso. El enlace recibe el código corto ${quoted(code)}.`,

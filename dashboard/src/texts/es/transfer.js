@@ -25,6 +25,9 @@ export const transfer = {
     unreadable: (name) => `No se ha podido leer «${name}». Puede que sea una carpeta o que se haya movido o dañado.`,
     stillImporting: 'Hay otra importación en curso.',
     changeFile: 'Cambiar archivo',
+    fileChanged: 'El archivo ha cambiado',
+    fileChangedHint: 'Vuelve a seleccionarlo para continuar. Tus ajustes se conservan.',
+    chooseAgain: 'Volver a elegir el archivo',
     member: 'Archivo dentro del comprimido',
 
     sourcesTitle: 'Cómo exportar desde Bitly, Dub, YOURLS y otros',
@@ -172,6 +175,9 @@ export const transfer = {
     resetColumns: 'Restablecer columnas',
     useKeys: 'Usar las claves como códigos cortos',
     generateCodes: 'Generar códigos cortos',
+    generateMissingCodes: 'Generar códigos cortos para las filas que no tienen',
+    leftOut: forms('columna no se importa', 'columnas no se importan'),
+    leftOutHint: 'Para importar una columna, selecciona su campo en el menú de abajo.',
     moreFields: 'Más campos',
     columnFields: {
       ignore: 'No se importa',

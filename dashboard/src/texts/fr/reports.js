@@ -51,7 +51,10 @@ export const CODES = {
   'not-a-redirect': (what) => `La règle est une réécriture ou une page d’erreur (${what.join()}), pas une redirection.`,
 
   'code-taken': ([url]) => `Le code court a une autre destination sur ce serveur${url ? ` : ${url}` : '.'}`,
-  'duplicate-code': () => 'Le code court figure plus haut dans le fichier avec une autre destination.',
+  'duplicate-code': ([row]) =>
+    row
+      ? `Le code court figure plus haut dans le fichier (${position(row)}) avec une autre destination. Modifiez-le dans l’une des deux lignes.`
+      : 'Le code court figure plus haut dans le fichier avec une autre destination.',
   'deleted-link': () =>
     'Ce lien ou cet alias a été supprimé ici. Pour le récupérer, importez-le sans mettre à jour les liens existants.',
   renamed: (code) => `Le code court est déjà utilisé. Le lien reçoit le code court ${quoted(code)}.`,

@@ -26,6 +26,9 @@ export const transfer = {
       `Impossible de lire « ${name} ». Il s’agit peut-être d’un dossier, ou d’un fichier déplacé ou endommagé.`,
     stillImporting: 'Un autre import est en cours.',
     changeFile: 'Changer de fichier',
+    fileChanged: 'Le fichier a été modifié',
+    fileChangedHint: 'Sélectionnez-le à nouveau pour continuer. Vos choix sont conservés.',
+    chooseAgain: 'Choisir à nouveau le fichier',
     member: 'Fichier de l’archive',
 
     sourcesTitle: 'Comment exporter depuis Bitly, Dub, YOURLS, etc.',
@@ -180,6 +183,9 @@ export const transfer = {
     resetColumns: 'Réinitialiser les colonnes',
     useKeys: 'Utiliser les clés comme codes courts',
     generateCodes: 'Générer les codes courts',
+    generateMissingCodes: 'Générer des codes courts pour les lignes qui n’en ont pas',
+    leftOut: forms('colonne n’est pas importée', 'colonnes ne sont pas importées'),
+    leftOutHint: 'Pour importer une colonne, sélectionnez son champ dans le menu ci-dessous.',
     moreFields: 'Autres champs',
     columnFields: {
       ignore: 'Non importée',

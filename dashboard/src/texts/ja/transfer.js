@@ -23,6 +23,9 @@ export const transfer = {
     unreadable: (name) => `「${name}」を読み込めませんでした。フォルダであるか、移動または破損した可能性があります。`,
     stillImporting: '別のインポートを実行中です。',
     changeFile: 'ファイルを変更',
+    fileChanged: 'ファイルが変更されました',
+    fileChangedHint: '続行するには、ファイルをもう一度選択してください。設定は保持されます。',
+    chooseAgain: 'ファイルを再選択',
     member: 'アーカイブ内のファイル',
     sourcesTitle: 'Bitly、Dub、YOURLSなどからのエクスポート方法',
     sources: {
@@ -152,6 +155,9 @@ export const transfer = {
     resetColumns: '列をリセット',
     useKeys: 'キーを短縮コードとして使用',
     generateCodes: '短縮コードを生成',
+    generateMissingCodes: '短縮コードのない行にコードを生成する',
+    leftOut: { other: 'インポートされない列（#列）' },
+    leftOutHint: '列をインポートするには、下のメニューでフィールドを選択してください。',
     moreFields: 'その他のフィールド',
     columnFields: {
       ignore: '対象外',

@@ -42,7 +42,10 @@ export const CODES = {
   'not-a-redirect': (what) => `该规则是重写或错误页（${what.join()}），而不是跳转。`,
 
   'code-taken': ([url]) => `该短码在此服务器上的目标网址不同${url ? `：${url}` : '。'}`,
-  'duplicate-code': () => '该短码已在文件前面出现，且目标网址不同。',
+  'duplicate-code': ([row]) =>
+    row
+      ? `该短码已在文件前面（${position(row)}）出现，且目标网址不同。请修改其中一行的短码。`
+      : '该短码已在文件前面出现，且目标网址不同。',
   'deleted-link': () => '此链接或别名已在此处删除。如需恢复，请在不更新现有链接的情况下导入。',
   renamed: (code) => `该短码已被使用，链接改用短码${quoted(code)}。`,
 

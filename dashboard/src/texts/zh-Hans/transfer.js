@@ -22,6 +22,9 @@ export const transfer = {
     unreadable: (name) => `无法读取“${name}”。它可能是文件夹，也可能已被移动或损坏。`,
     stillImporting: '另一个导入任务仍在进行。',
     changeFile: '更换文件',
+    fileChanged: '文件已更改',
+    fileChangedHint: '请重新选择该文件以继续。已做的设置会保留。',
+    chooseAgain: '重新选择文件',
     member: '压缩包中的文件',
     sourcesTitle: '如何从 Bitly、Dub、YOURLS 等服务导出',
     sources: {
@@ -132,6 +135,9 @@ export const transfer = {
     resetColumns: '重置列',
     useKeys: '将键用作短码',
     generateCodes: '生成短码',
+    generateMissingCodes: '为没有短码的行生成短码',
+    leftOut: { other: '有 # 列不会导入' },
+    leftOutHint: '如需导入某列，请在下方菜单中选择对应字段。',
     moreFields: '更多字段',
     columnFields: {
       ignore: '不导入',
