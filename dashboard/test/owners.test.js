@@ -150,6 +150,24 @@ browserTest(
   SIGNED_OUT,
 );
 
+browserTest('a deleted user who has only shares is handed over too', async ({ page, server }) => {
+  await signUp(page, server, 'Una', 'editor');
+  await page.request.post('/-/api/v1/shares', { headers: { Origin: server.url }, data: { domain: 'DEFAULT' } });
+  await signUp(page, server, 'Vic', 'admin');
+  await page.goto('about:blank');
+  await page.goto('/-/#/settings?part=users');
+  await button(page, 'Actions for Una').click();
+  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await submit(page, 'Delete');
+  await page.getByText('Una still has shared statistics').waitFor();
+  await page.getByRole('combobox', { name: 'New owner' }).fill('vic');
+  await page.getByRole('option', { name: 'Vic' }).click();
+  await submit(page, 'Hand over links');
+  await page.getByText('1 share handed over.').waitFor();
+  await page.getByRole('link', { name: 'Audit log' }).click();
+  await page.getByText('From: Una').waitFor();
+});
+
 browserTest('the links of a deleted user can be handed over right away, or later', async ({ page, server }) => {
   const [tom, zoe] = [await invite(server, 'Tom'), await invite(server, 'Zoe')];
   await addLink(server, 'toms', tom.email);

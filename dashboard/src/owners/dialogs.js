@@ -67,9 +67,10 @@ export async function showChangeOwner(/** @type {Api.Link[]} */ links) {
   }
 }
 
-/** Moves all links of one owner to another. The server does that in steps, so it can be stopped and continued. */
+/** Moves all links and shares of one owner to another. The server does that in steps, so it can be stopped and continued. */
 class Handover {
   changed = 0;
+  shares = 0;
   isStopped = false;
 
   /** @type {number | null} the expected number of links, or null while no request is running */
@@ -87,6 +88,7 @@ class Handover {
         redraw();
         const step = await callJson('POST', 'owners/handover', { body: { from: from.value, to: to.value } });
         this.changed += step.changed;
+        this.shares += step.shares ?? 0;
         isDone = step.done;
       }
     } finally {
@@ -128,7 +130,9 @@ export async function showHandover(owner, intro = t.owners.handoverIntro) {
     await running.catch(toastError);
   }
   if (isComplete) {
-    toast(handover.changed > 0 ? t.owners.handedOver(handover.changed) : t.owners.noLinks);
+    const { changed, shares } = handover;
+    const counts = [changed > 0 && t.owners.handedOver(changed), shares > 0 && t.owners.sharesHandedOver(shares)];
+    toast(counts.filter(Boolean).join(' ') || t.owners.noLinks);
   } else if (handover.changed > 0) {
     toast(t.owners.stopped(handover.changed));
   }
@@ -137,7 +141,7 @@ export async function showHandover(owner, intro = t.owners.handoverIntro) {
 
 export const handOverUser = (/** @type {Api.User} */ { id, name }) => showHandover({ value: id, name });
 
-/** Offers to hand over the links of a user who was just disabled or deleted, if they own any. */
+/** Offers to hand over the links and shares of a user who was just disabled or deleted, if they own any. */
 export async function offerHandover(/** @type {Api.User} */ { id, name }) {
   if (id === currentUser()?.owner) {
     return; // The session has ended with the user's access.
@@ -146,6 +150,8 @@ export async function offerHandover(/** @type {Api.User} */ { id, name }) {
     const { links, next } = await get('links', { owner: id, limit: 1 });
     if (links.length > 0 || next !== null) {
       await showHandover({ value: id, name }, t.owners.stillOwns(name));
+    } else if ((await get('shares')).shares.some(({ createdBy, active }) => createdBy === id && active)) {
+      await showHandover({ value: id, name }, t.owners.stillShares(name));
     }
   } catch (error) {
     toastError(error);

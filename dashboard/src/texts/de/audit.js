@@ -130,6 +130,7 @@ export const audit = {
       from: 'Von',
       to: 'An',
       changed: 'Links',
+      shares: 'Geteilte Statistiken',
       mode: 'Suchmodus',
       find: 'Suchen nach',
       replace: 'Ersetzen durch',

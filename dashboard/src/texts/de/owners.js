@@ -11,7 +11,7 @@ export const owners = {
     group: 'Gruppe',
     handedOver: (count) => `${many(count, ['Link', 'Links'])} übertragen.`,
     handoverIntro:
-      'Alle Links dieses Eigentümers gehen an den neuen Eigentümer, auch die im Papierkorb. Die Kurzlinks funktionieren weiter, und geteilte Statistiken werden nicht widerrufen.',
+      'Alle Links dieses Eigentümers gehen an den neuen Eigentümer, auch die im Papierkorb. Das gilt auch für geteilte Statistiken, die weiter funktionieren. Keine URL ändert sich.',
     handoverTitle: (name) => `Links übertragen: ${name}`,
     matches: 'Treffer',
     newOwner: 'Neuer Eigentümer',
@@ -26,8 +26,11 @@ export const owners = {
     required: 'Wählen Sie einen Benutzer oder eine Gruppe aus der Liste.',
     sameOwner: 'Das ist der bisherige Eigentümer. Wählen Sie einen anderen.',
     search: 'Name oder E-Mail suchen',
+    sharesHandedOver: (count) => `${many(count, ['geteilte Statistik', 'geteilte Statistiken'])} übertragen.`,
     stillOwns: (name) =>
       `${name} besitzt noch Links, die weiter funktionieren. Sie können sie jetzt oder später an einen Benutzer oder eine Gruppe übertragen.`,
+    stillShares: (name) =>
+      `${name} hat noch geteilte Statistiken, die weiter funktionieren. Sie können sie jetzt oder später an einen Benutzer oder eine Gruppe übertragen.`,
     stopped: (count) =>
       `Die Übertragung wurde nach ${many(count, ['Link', 'Links'])} abgebrochen. Starten Sie sie für die übrigen erneut.`,
     unowned: 'Dieser Link hat keinen Eigentümer. Nur Bearbeiter und Administratoren können ihn ändern.',

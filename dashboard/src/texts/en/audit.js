@@ -129,6 +129,7 @@ export const audit = {
       from: 'From',
       to: 'To',
       changed: 'Links',
+      shares: 'Shares',
       mode: 'Match',
       find: 'Find',
       replace: 'Replace with',

@@ -10,7 +10,7 @@ export const owners = {
     group: 'Group',
     handedOver: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} handed over.`,
     handoverIntro:
-      'All of this owner’s links go to the new owner, including those in the trash. The short links keep working, and shared statistics are not revoked.',
+      'All of this owner’s links go to the new owner, including those in the trash. So do the shared statistics that keep working. No URL changes.',
     handoverTitle: (/** @type {string} */ name) => `Hand over links: ${name}`,
     matches: 'Matches',
     newOwner: 'New owner',
@@ -24,8 +24,11 @@ export const owners = {
     required: 'Select a user or a group from the list.',
     sameOwner: 'This is the current owner. Select another one.',
     search: 'Search by name or email',
+    sharesHandedOver: (/** @type {number} */ count) => `${many(count, ['share', 'shares'])} handed over.`,
     stillOwns: (/** @type {string} */ name) =>
       `${name} still owns links, which keep working. You can hand them over to a user or a group now, or later.`,
+    stillShares: (/** @type {string} */ name) =>
+      `${name} still has shared statistics, which keep working. You can hand them over to a user or a group now, or later.`,
     stopped: (/** @type {number} */ count) =>
       `The handover was stopped after ${many(count, ['link', 'links'])}. Start it again for any that remain.`,
     unowned: 'This link has no owner. Only editors and admins can change it.',

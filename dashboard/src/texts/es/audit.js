@@ -130,6 +130,7 @@ export const audit = {
       from: 'De',
       to: 'A',
       changed: 'Enlaces',
+      shares: 'Estadísticas compartidas',
       mode: 'Coincidencia',
       find: 'Buscar',
       replace: 'Reemplazar por',

@@ -11,7 +11,7 @@ export const owners = {
     group: 'Grupo',
     handedOver: (n) => `${count(n, 'enlace transferido', 'enlaces transferidos')}.`,
     handoverIntro:
-      'Todos los enlaces de este propietario pasan al nuevo, incluidos los de la papelera. Los enlaces cortos siguen funcionando y las estadísticas compartidas no se revocan.',
+      'Todos los enlaces de este propietario pasan al nuevo, incluidos los de la papelera. También pasan las estadísticas compartidas que siguen funcionando. Ninguna URL cambia.',
     handoverTitle: (name) => `Transferir enlaces: ${name}`,
     matches: 'Resultados',
     newOwner: 'Nuevo propietario',
@@ -26,8 +26,12 @@ export const owners = {
     required: 'Selecciona un usuario o un grupo de la lista.',
     sameOwner: 'Es el propietario actual. Selecciona otro.',
     search: 'Buscar por nombre o correo',
+    sharesHandedOver: (n) =>
+      `${count(n, 'estadística compartida transferida', 'estadísticas compartidas transferidas')}.`,
     stillOwns: (name) =>
       `${name} aún tiene enlaces, que siguen funcionando. Puedes transferirlos a un usuario o a un grupo ahora o más tarde.`,
+    stillShares: (name) =>
+      `${name} aún tiene estadísticas compartidas, que siguen funcionando. Puedes transferirlas a un usuario o a un grupo ahora o más tarde.`,
     stopped: (n) => `La transferencia se detuvo tras ${linkCount(n)}. Vuelve a iniciarla para los restantes.`,
     unowned: 'Este enlace no tiene propietario. Solo pueden cambiarlo los editores y los administradores.',
     you: 'Tú',

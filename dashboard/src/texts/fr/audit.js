@@ -118,6 +118,7 @@ export const audit = {
       from: 'De',
       to: 'À',
       changed: 'Liens',
+      shares: 'Partages',
       mode: 'Mode de recherche',
       find: 'Rechercher',
       replace: 'Remplacer par',

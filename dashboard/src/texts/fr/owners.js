@@ -11,7 +11,7 @@ export const owners = {
     group: 'Groupe',
     handedOver: (n) => `${count(n, 'lien transféré', 'liens transférés')}.`,
     handoverIntro:
-      'Tous les liens de ce propriétaire passent au nouveau, y compris ceux de la corbeille. Les liens courts continuent de fonctionner et les statistiques partagées ne sont pas révoquées.',
+      'Tous les liens de ce propriétaire passent au nouveau, y compris ceux de la corbeille. Il en va de même des statistiques partagées qui continuent de fonctionner. Aucune URL ne change.',
     handoverTitle: (name) => `Transférer les liens : ${name}`,
     matches: 'Résultats',
     newOwner: 'Nouveau propriétaire',
@@ -26,8 +26,11 @@ export const owners = {
     required: 'Sélectionnez un utilisateur ou un groupe dans la liste.',
     sameOwner: 'C’est le propriétaire actuel. Sélectionnez-en un autre.',
     search: 'Rechercher par nom ou e-mail',
+    sharesHandedOver: (n) => `${count(n, 'partage transféré', 'partages transférés')}.`,
     stillOwns: (name) =>
       `${name} possède encore des liens, qui continuent de fonctionner. Vous pouvez les transférer à un utilisateur ou à un groupe, maintenant ou plus tard.`,
+    stillShares: (name) =>
+      `${name} a encore des statistiques partagées, qui continuent de fonctionner. Vous pouvez les transférer à un utilisateur ou à un groupe, maintenant ou plus tard.`,
     stopped: (n) => `Le transfert a été interrompu après ${linkCount(n)}. Relancez-le pour les liens restants.`,
     unowned: 'Ce lien n’a pas de propriétaire. Seuls les éditeurs et les administrateurs peuvent le modifier.',
     you: 'Vous',

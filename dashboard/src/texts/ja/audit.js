@@ -125,6 +125,7 @@ export const audit = {
       from: '移管元',
       to: '移管先',
       changed: 'リンク数',
+      shares: '共有数',
       mode: '一致条件',
       find: '検索する文字列',
       replace: '置換後の文字列',

@@ -125,6 +125,7 @@ export const audit = {
       from: '从',
       to: '至',
       changed: '链接数',
+      shares: '分享数',
       mode: '匹配方式',
       find: '查找',
       replace: '替换为',

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** {@code goto users handover FROM TO}: gives all links of one owner to another. */
+/** {@code goto users handover FROM TO}: gives all links and shares of one owner to another. */
 final class HandoverAction {
 
   private HandoverAction() {}
@@ -23,6 +23,7 @@ final class HandoverAction {
     String to = input.at(2);
     Map<String, @Nullable Object> request = Map.of("from", owner(api, from), "to", owner(api, to));
     AtomicLong changed = new AtomicLong();
+    long shares = 0;
     Set<String> warnings = new LinkedHashSet<>();
     try (var _ = Progress.of(results.terminal(), changed::get)) {
       Map<String, @Nullable Object> step;
@@ -31,6 +32,7 @@ final class HandoverAction {
         warnings.addAll(reply.warnings());
         step = reply.object();
         changed.addAndGet(JsonTree.count(step, "changed"));
+        shares += JsonTree.count(step, "shares");
       } while (Boolean.FALSE.equals(step.get("done")));
     } catch (CommandException failure) {
       if (changed.get() > 0) {
@@ -45,9 +47,16 @@ final class HandoverAction {
       warnings.forEach(results.terminal()::printError);
     }
     results.print(
-        Map.of("changed", changed.get()),
-        "handed over %s from %s to %s%s"
-            .formatted(Plural.of(changed.get(), "link"), from, to, api.locationSuffix()));
+        shares == 0
+            ? Map.of("changed", changed.get())
+            : Map.of("changed", changed.get(), "shares", shares),
+        "handed over %s%s from %s to %s%s"
+            .formatted(
+                Plural.of(changed.get(), "link"),
+                shares == 0 ? "" : " and " + Plural.of(shares, "share"),
+                from,
+                to,
+                api.locationSuffix()));
   }
 
   /** Resolves a user's number, which requires the admin scope. The server resolves all else. */

@@ -1,5 +1,6 @@
 package gotourl.audit;
 
+import gotourl.owner.Owner;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -139,6 +140,23 @@ public final class AuditLog implements AutoCloseable {
     PageBuilder page = new PageBuilder(query);
     store.scan(AuditIds.max(query.first(), firstRetained()), query.end(), page);
     return new AuditQuery.Page(page.events, page.next);
+  }
+
+  /** Finds the name of a deleted user in the recent events. Like recording, it never throws. */
+  public Optional<String> nameOfDeleted(Owner user) {
+    String action = AuditAction.USER_DELETED.label();
+    var query = new AuditQuery(AuditIds.MIN, AuditIds.endOfDay(nextId()), action, "", "", 1_000);
+    try {
+      return list(query).events().stream()
+          .filter(event -> event.changes().contains(new AuditChange("id", user.text(), null)))
+          .findFirst()
+          .map(AuditEvent::target)
+          .map(AuditParty::name);
+    } catch (IOException | RuntimeException e) {
+      System.getLogger(AuditLog.class.getName())
+          .log(Level.WARNING, "cannot read the audit log: " + e);
+      return Optional.empty();
+    }
   }
 
   private static final class PageBuilder implements AuditStore.Visitor {

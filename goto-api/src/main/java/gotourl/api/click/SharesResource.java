@@ -413,7 +413,8 @@ final class SharesResource {
             .field(ZONE.name(), TEXT, view -> view.share.zone().getId())
             .field("createdAt", TIME, view -> view.share.created())
             .field("createdBy", TEXT.orNull(), view -> unlessEmpty(view.share.creator().id()))
-            .doc("The creator as user:ID or key:NUMBER. It is null for a share from version 0.3.0.")
+            .doc(
+                "The creator as user:ID or key:NUMBER, or the user:ID or group:NAME that a handover has given the share to. It is null for a share from version 0.3.0.")
             .field("createdByName", TEXT.orNull(), view -> unlessEmpty(view.creatorName))
             .doc("The creator's name at that time. Only admins get the name of an API key.")
             .field("active", JsonType.FLAG, View::isActive)

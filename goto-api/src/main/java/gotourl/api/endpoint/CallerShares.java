@@ -86,6 +86,11 @@ public record CallerShares(CallerAccess access, CallerLimits limits, Shares shar
             && shares.link(shared).filter(access.links()::mayChange).isPresent());
   }
 
+  /** Runs one step of a handover on the shares that the caller manages. */
+  public Shares.HandedOver handOver(Owner from, Owner to) {
+    return shares.handOver(from, to, this::manages, access.allowance());
+  }
+
   private boolean coversSubject(Share.Subject subject) {
     return !limits.changesOnlyOwnLinks()
         && (!limits.hasTags()

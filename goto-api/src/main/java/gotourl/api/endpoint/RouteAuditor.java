@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +148,8 @@ public final class RouteAuditor {
       fields.keySet().retainAll(declared.details());
       fields.values().removeIf(Objects::isNull);
       if (declared.action() == AuditAction.USER_LINKS_HANDED_OVER) {
-        addUserName(fields, "from");
-        addUserName(fields, "to");
+        addUserName(call, fields, "from");
+        addUserName(call, fields, "to");
       }
       fields.putAll(details(call, response));
       trail(call).record(declared.action(), null, fields);
@@ -157,11 +158,16 @@ public final class RouteAuditor {
   }
 
   /** Records the name of the user that a field refers to, because the user may be deleted later. */
-  private void addUserName(Map<String, @Nullable Object> fields, String field) {
-    Owner.parse(JsonTree.text(fields, field))
-        .filter(Owner::isUser)
-        .flatMap(users.get()::withId)
-        .ifPresent(user -> fields.put(field + "Name", user.profile().name()));
+  private void addUserName(AuditedCall call, Map<String, @Nullable Object> fields, String field) {
+    String text = JsonTree.text(fields, field);
+    Optional<Owner> id =
+        (text.equals("me") ? call.caller().map(each -> each.ownership().user()) : Owner.parse(text))
+            .filter(Owner::isUser);
+    id.flatMap(users.get()::withId)
+        .or(() -> users.get().withEmail(text))
+        .map(user -> user.profile().name())
+        .or(() -> id.flatMap(audit::nameOfDeleted))
+        .ifPresent(name -> fields.put(field + "Name", name));
   }
 
   private ApiResponse signIn(RouteAudit.SignIn declared, AuditedCall call, ApiResponse response) {

@@ -598,14 +598,15 @@ public final class LinkApi {
               """
               Includes the trash. A request works for about three seconds, so repeat it until \
               "done" is true. A caller who is limited to domains or tags hands over only the links \
-              that it can access.\
+              that it can access. The owner's shares follow if they keep working.\
               """)
           .needs(WRITE)
           .guard(RouteGuards.changesLinksOfOthers())
           .body(Content.json("Handover"))
           .returns(200, "HandoverStep")
           .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-          .audit(AuditAction.USER_LINKS_HANDED_OVER, "from", "to", "changed")
+          .problems(Problem.NO_ROOM)
+          .audit(AuditAction.USER_LINKS_HANDED_OVER, "from", "to", "changed", "shares")
           .handler((api, call) -> api.owners.handOver(call, call.access()));
     }
   }

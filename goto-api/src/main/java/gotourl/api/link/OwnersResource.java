@@ -15,12 +15,14 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
+import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.Handover;
 import gotourl.link.LinkChangeService;
+import gotourl.link.document.Shares;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import java.util.List;
@@ -86,16 +88,34 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
     Handover handover = new Handover(access.links(), from, to, access.author(), System::nanoTime);
     return switch (handover.run(isWanted::get)) {
       case Handover.Step step when handover.exceedsNewOwnersDomains(access.directory()) ->
-          ApiResponse.json(200, Json.STEP, step)
+          withShares(step, parties, access)
               .withWarning(
                   "owner-lacks-domain",
                   "The new owner is limited to other domains, and cannot see some of these links. An admin can add the domains to the user.");
-      case Handover.Step step -> ApiResponse.json(200, Json.STEP, step);
+      case Handover.Step step -> withShares(step, parties, access);
       case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
           OwnerText.error(Json.TO.name(), to, refused.reason()).response();
       case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, access);
     };
   }
+
+  /** Continues with the shares once all links have been handed over. */
+  private static ApiResponse withShares(Handover.Step links, Parties parties, CallerAccess access)
+      throws ApiException {
+    if (!links.isDone()) {
+      return ApiResponse.json(200, Json.STEP, new HandoverProgress(links.changed(), 0, false));
+    }
+    Shares.HandedOver shares = access.shares().handOver(parties.from, parties.to);
+    // A step that has changed something must succeed. The next one reports a lasting failure.
+    if (links.changed() == 0 && shares.count() == 0) {
+      StoreFailures.requireDone(shares.outcome());
+    }
+    return ApiResponse.json(
+        200, Json.STEP, new HandoverProgress(links.changed(), shares.count(), shares.isDone()));
+  }
+
+  /** The links and shares that one request has handed over. */
+  record HandoverProgress(long links, long shares, boolean isDone) {}
 
   /** The owners in a handover request. */
   static final class Parties {
@@ -128,12 +148,14 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
             .input(TO.required(), (parties, text) -> parties.to = parties.owners.parse(text))
             .named("Handover");
 
-    static final JsonObject<Handover.Step> STEP =
-        new JsonObject<Handover.Step>()
-            .field("changed", COUNT, Handover.Step::changed)
+    static final JsonObject<HandoverProgress> STEP =
+        new JsonObject<HandoverProgress>()
+            .field("changed", COUNT, HandoverProgress::links)
             .doc("The number of links that this request changed.")
-            .field("done", FLAG, Handover.Step::isDone)
+            .field("done", FLAG, HandoverProgress::isDone)
             .doc("False if the request must be repeated.")
+            .optional("shares", COUNT, step -> step.shares == 0 ? null : step.shares)
+            .doc("The number of shares that this request handed over. Omitted if there were none.")
             .named("HandoverStep");
 
     private static final JsonObject<OwnerDirectory.Entry> ENTRY =

@@ -102,9 +102,9 @@ public record Share(
   }
 
   /**
-   * The user or API key that created a share.
+   * The user or API key that created a share, or the owner to whom it was handed over.
    *
-   * @param id {@code user:ID} or {@code key:NUMBER}
+   * @param id {@code user:ID}, {@code group:NAME} or {@code key:NUMBER}
    * @param name the name at that time, which still identifies a deleted user
    */
   public record Creator(String id, String name) {
@@ -148,6 +148,10 @@ public record Share(
 
   public Share withSubject(Subject other) {
     return new Share(token, other, domains, zone, created, creator, presentation, password);
+  }
+
+  Share withCreator(Creator other) {
+    return new Share(token, subject, domains, zone, created, other, presentation, password);
   }
 
   private Share withDomains(Set<String> names) {

@@ -39,6 +39,9 @@ public record Shares(LinkService links, OwnerDirectory owners) {
   /** The time after which the search for any private link assumes that there is one. */
   private static final Duration MAX_SEARCH = Duration.ofSeconds(3);
 
+  /** The limit on the shares that one step of a handover saves, which it does one by one. */
+  private static final int MAX_HANDED_OVER = 100;
+
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public List<Share> all() {
     return Share.all(links.documents());
@@ -216,6 +219,36 @@ public record Shares(LinkService links, OwnerDirectory owners) {
               .filter(outcome -> !(outcome instanceof DocumentStore.NoRoom))
               .orElseGet(() -> await(documents.delete(name)));
         });
+  }
+
+  /** The shares that one step of a handover has moved, and the outcome of its last write. */
+  public record HandedOver(int count, boolean isDone, Outcome outcome) {}
+
+  /**
+   * Gives the selected shares of one owner to another, if they are active and stay so. They keep
+   * the previous owner's domain limit. Call this after the links have been handed over.
+   */
+  public HandedOver handOver(Owner from, Owner to, Predicate<Share> isSelected, Allowance room) {
+    var heir = new Share.Creator(to.text(), owners.name(to).orElse(""));
+    Predicate<Share> isOwned = share -> share.creator().id().equals(from.text());
+    int count = 0;
+    for (Share share : from.isNone() || to.isNone() ? List.<Share>of() : all()) {
+      Optional<Share> moved =
+          Optional.of(share)
+              .filter(isOwned.and(isSelected))
+              .flatMap(this::withinCreatorsLimit)
+              .map(each -> each.withCreator(heir))
+              .filter(each -> withinCreatorsLimit(each).filter(this::isActive).isPresent());
+      // Saving a share that has just been revoked would bring it back.
+      if (moved.isEmpty() || !withId(share.id()).equals(Optional.of(share))) {
+        continue;
+      }
+      Outcome outcome = add(moved.get(), room);
+      if (!outcome.equals(DONE) || ++count == MAX_HANDED_OVER) {
+        return new HandedOver(count, false, outcome);
+      }
+    }
+    return new HandedOver(count, true, DONE);
   }
 
   /** Makes the shares of a renamed tag follow it. Those that cannot be saved are revoked. */

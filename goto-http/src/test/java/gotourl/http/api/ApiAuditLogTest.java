@@ -124,6 +124,20 @@ class ApiAuditLogTest {
   }
 
   @Test
+  void aHandoverNamesADeletedUserAndOneWhoIsGivenByEmail() throws IOException {
+    var ada = accounts.invite(ADA, "editor");
+    admin.post("users", "{'name': 'Bob', 'email': 'bob@example.org', 'role': 'editor'}");
+    admin.delete(TestAccounts.path(ada));
+    admin.post(
+        "owners/handover", "{'from': '%s', 'to': 'bob@example.org'}".formatted(ada.field("id")));
+
+    assertThat(story("action=user.links-handed-over"))
+        .singleElement()
+        .asString()
+        .contains("fromName=Ada", "toName=Bob");
+  }
+
+  @Test
   void anUpdateListsOnlyWhatHasChanged() throws IOException {
     String user = TestAccounts.path(accounts.invite(ADA, "editor"));
     admin.patch(user, "{'name': 'Ada', 'role': 'admin'}");

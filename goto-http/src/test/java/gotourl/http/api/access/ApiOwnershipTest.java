@@ -419,6 +419,59 @@ public class ApiOwnershipTest {
     assertThat(List.of(team.ownerOf("a"), team.ownerOf("b"))).containsExactly(team.bobId, "");
   }
 
+  private static List<String> shareCreators(TestTeam team) throws IOException {
+    return team.admin.get("shares").list("shares").stream()
+        .map(share ->
+            "%s %s %s"
+                .formatted(share.get("createdByName"), share.get("domains"), share.get("active")))
+        .toList();
+  }
+
+  @Test
+  void aHandoverMovesTheSharesThatWorkWithinTheNewOwnersDomains() throws Exception {
+    TestTeam team = new TestTeam(accounts, "editor");
+    team.admin.post("domains", "{'name': 'go.example'}");
+    team.admin.patch("users/" + team.user(TestTeam.BOB).number(), "{'domains': ['go.example']}");
+    team.ada.post("shares", "{'domain': 'go.example'}");
+    team.ada.post("shares", "{'domain': 'DEFAULT'}");
+    team.admin.post("shares", "{'domain': 'go.example'}");
+    team.admin.delete(team.ada.user());
+
+    assertThat(handOver(team.admin, team.adaId, team.bobId).field("shares")).isEqualTo(1L);
+    assertThat(shareCreators(team))
+        .containsExactlyInAnyOrder(
+            "Bob [go.example] true", "Ada [DEFAULT] true", "admin [go.example] true");
+  }
+
+  @Test
+  void aShareThatIsHandedOverShowsNoMoreThanBefore() throws Exception {
+    TestTeam team = new TestTeam(accounts, "editor");
+    team.create("a", "none");
+    team.ada.post("shares", "{'shortCode': 'a'}");
+    team.ada.post("shares", "{'tag': 'a'}");
+    team.admin.patch(team.ada.user(), "{'domains': ['DEFAULT']}");
+
+    handOver(team.admin, team.adaId, "group:legal");
+
+    assertThat(shareCreators(team))
+        .containsExactlyInAnyOrder("legal [DEFAULT] true", "Ada null false");
+  }
+
+  @Test
+  void aHandoverLeavesTheSharesThatItEndsOrThatItsCallerCannotManage() throws Exception {
+    TestTeam team = new TestTeam(accounts, TestTeam.RESTRICTED);
+    team.create("own", team.adaId);
+    team.create("common", "group:sales");
+    team.ada.post("shares", "{'shortCode': 'own'}");
+    team.ada.post("shares", "{'shortCode': 'common'}");
+
+    handOver(key("['write'], 'tags': ['own']"), team.adaId, team.bobId);
+    assertThat(shareCreators(team)).containsExactlyInAnyOrder("Ada null false", "Ada null true");
+
+    handOver(team.admin, team.adaId, team.bobId);
+    assertThat(shareCreators(team)).containsExactlyInAnyOrder("Ada null false", "Bob null true");
+  }
+
   @Test
   void aHandoverRejectsInvalidOwners() throws Exception {
     Caller admin = accounts.admin();
