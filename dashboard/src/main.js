@@ -6,7 +6,7 @@ import { brand, siteName } from './ui/brand.js';
 import { allDomains } from './api/domains.js';
 import { domainSwitcher } from './domain-switcher.js';
 import { icon } from './ui/icons.js';
-import { forgetInvitation, hasInvitation, invitationView, takeInvitation } from './sign-in/invitation.js';
+import { forgetInvitation, hasInvitation, invitationView, loadInvitation } from './sign-in/invitation.js';
 import { initial } from './ui/labels.js';
 import { lazy } from './lazy.js';
 import { menu, SEPARATOR } from './ui/menu.js';
@@ -189,7 +189,7 @@ onRedraw(() => {
 
 document.documentElement.lang = language;
 if (!isVisitor) {
-  takeInvitation();
+  await loadInvitation();
   await takeToken();
   await resume();
   takeSignOnError();

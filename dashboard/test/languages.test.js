@@ -40,6 +40,7 @@ browserTest(
     await choose(page, 'de');
     await page.getByLabel((await textsIn('de')).session.apiKey).waitFor();
 
+    await page.route('**/session/invitation-check', (route) => route.fulfill({ json: { valid: true } }));
     await page.goto('/-/#invitation=token&email=ada%40example.org');
     await page.locator('#email[readonly]').waitFor();
     await choose(page, 'en');

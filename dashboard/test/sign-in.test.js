@@ -94,7 +94,8 @@ browserTest(
     assert.ok(await page.getByLabel('Stay signed in').isChecked());
     await page.getByRole('button', { name: 'Create account' }).click();
     await page.getByText('This is too easy to guess').waitFor();
-    assert.deepEqual((await server.call('GET', 'users')).users, []);
+    assert.equal(await page.getByLabel('Password').getAttribute('aria-invalid'), 'true');
+    assert.deepEqual((await server.call('GET', 'audit-log?action=user')).events, []);
     await page.getByLabel('Password').fill('correct horse battery');
     await page.getByRole('button', { name: 'Create account' }).click();
     await page.getByRole('listitem').filter({ hasText: 'Create your account (done)' }).waitFor();

@@ -1,6 +1,7 @@
 // Tests user accounts: invitations, passwords, personal API keys and the administration of users.
 
 import assert from 'node:assert/strict';
+import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /**
@@ -69,16 +70,25 @@ browserTest('the offer to create the first user can be dismissed', async ({ page
   assert.equal(await button(page, 'Get started').count(), 0);
 });
 
-browserTest('an admin with an API key creates their own user', async ({ page, server }) => {
-  await page.goto('/-/#/settings');
-  await button(page, 'Get started').click();
-  await page.getByLabel('Name').fill('Root');
-  await page.getByLabel('Email').fill('root@example.org');
-  await page.getByLabel('Password').fill(PASSWORD);
-  await button(page, 'Create account').click();
-  await button(page, 'Account: Root').waitFor();
-  assert.equal((await server.call('GET', 'users')).users[0].role, 'admin');
-});
+browserTest(
+  'an admin with an API key creates their own user, who cannot step down as the only admin',
+  async ({ page, server }) => {
+    await page.goto('/-/#/settings');
+    await button(page, 'Get started').click();
+    await page.getByLabel('Name').fill('Root');
+    await page.getByLabel('Email').fill('root@example.org');
+    await page.getByLabel('Password').fill(PASSWORD);
+    await button(page, 'Create account').click();
+    await button(page, 'Account: Root').waitFor();
+    assert.equal((await server.call('GET', 'users')).users[0].role, 'admin');
+
+    await page.getByRole('link', { name: 'Users' }).click();
+    await chooseAction(page, 'Root', 'Edit');
+    await page.getByRole('radio', { name: /^Viewer/ }).check();
+    await dialogButton(page, 'Save').click();
+    await page.getByText('This user is the only admin who can sign in').waitFor();
+  },
+);
 
 browserTest(
   'an invitation link is shown once, and works once while someone else is signed in',
@@ -96,6 +106,7 @@ browserTest(
     await page.goto(url);
     await page.getByText('Setting the password signs you in').waitFor();
     await eventually(() => page.url(), `${server.url}/-/#/`);
+    await page.reload();
     await eventually(() => page.getByLabel('Email').inputValue(), 'ada+go@example.org');
     assert.ok(await page.getByLabel('Stay signed in').isChecked());
     await setPassword(page, 'x'.repeat(257));
@@ -105,9 +116,10 @@ browserTest(
 
     await page.goto('about:blank');
     await page.goto(url);
-    await setPassword(page, PASSWORD);
     await page.getByText('This link has expired or was already used').waitFor();
-    await button(page, 'Cancel').click();
+    assert.equal(await page.getByLabel('New password').count(), 0);
+    assert.deepEqual(await axeViolations(page), []);
+    await button(page, 'Close').click();
     await button(page, 'Account: Ada').waitFor();
   },
 );

@@ -32,13 +32,18 @@ export function updateFirstUserOffer() {
  * @returns {Promise<() => unknown>} the step that follows once the form has closed
  */
 async function register(data) {
-  const user = await callJson('POST', 'users', { body: { ...profileOf(data), role: 'admin' } });
+  const { name, email } = profileOf(data);
+  const password = String(data.get('newPassword'));
+  if (!isSsoOnly) {
+    await callJson('POST', 'password-checks', { body: { name, email, newPassword: password } });
+  }
+  const user = await callJson('POST', 'users', { body: { name, email, role: 'admin' } });
   // The link's host is the server's public one, which may not be the one in this browser.
   const { hash } = new URL(user.invitationUrl ?? '');
   if (isSsoOnly) {
     return () => location.assign(hash);
   }
-  const credentials = { password: String(data.get('password')), remember: data.has('remember') };
+  const credentials = { password, remember: data.has('remember') };
   try {
     await signIn({ invitation: new URLSearchParams(hash.slice(1)).get('invitation') ?? '', ...credentials });
     return completeSignIn;
@@ -46,7 +51,7 @@ async function register(data) {
     if (error instanceof Problem && error.type === 'two-factor-setup-required') {
       return () => runRequiredSetup(user.email, credentials).then(completeSignIn, toastError);
     }
-    // A rejected password must not leave an account behind that blocks the next attempt.
+    // A failed sign-in must not leave an account behind that blocks the next attempt.
     await callJson('DELETE', path('users/{number}', user.number));
     throw error;
   }
@@ -57,7 +62,7 @@ export async function createOwnAccount() {
     title: t.settings.firstUser.title,
     action: t.settings.firstUser.create,
     fields: (form) => html`${identityFields(form)}
-      ${isSsoOnly ? nothing : [form.newPassword('password', t.session.password), rememberBox()]}`,
+      ${isSsoOnly ? nothing : [form.newPassword('newPassword', t.session.password), rememberBox()]}`,
     send: register,
   });
   await finish?.();

@@ -1,13 +1,19 @@
 // The page that an invitation link or a password reset link opens. The user chooses a password and is signed in.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { callJson } from '../api/client.js';
 import { focusOn } from '../ui/focus.js';
 import { currentInterruption, currentUser, isSsoOnly, PASSWORD_LENGTH } from '../api/session.js';
 import { PasswordForm, rememberBox, signInPage } from './form.js';
 import { provider, signOnForm } from './single-sign-on.js';
+import { redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
 import { languageMenu } from '../ui/language-menu.js';
 
+/** The tab stores the fragment of its invitation, which a reload would otherwise lose. */
+const STORED = 'goto-invitation';
+
+let isUsed = false;
 let fragment = '';
 let token = '';
 let email = '';
@@ -17,23 +23,57 @@ export const hasInvitation = () => token !== '';
 
 export function forgetInvitation() {
   token = fragment = '';
+  sessionStorage.removeItem(STORED);
 }
 
-/** Moves the invitation from the URL into memory, so that its token does not stay in the browser history. */
-export function takeInvitation() {
-  const parameters = new URLSearchParams(location.hash.slice(1));
-  const found = location.hash.startsWith('#invitation=') && parameters.get('invitation');
-  if (found) {
-    fragment = location.hash;
-    history.replaceState(null, '', '#/');
-    token = found;
-    email = parameters.get('email') ?? '';
-    form = new PasswordForm();
-    focusOn('#password');
+function leave() {
+  sessionStorage.removeItem(STORED);
+  location.reload();
+}
+
+/** Returns true if in doubt, because setting the password checks again. */
+const isValid = async (/** @type {string} */ invitation) =>
+  isSsoOnly ||
+  (await callJson('POST', 'session/invitation-check', { body: { invitation } }).catch(() => ({ valid: true }))).valid;
+
+async function open(/** @type {string} */ hash) {
+  const parameters = new URLSearchParams(hash.slice(1));
+  const found = parameters.get('invitation') ?? '';
+  [fragment, token, email, isUsed] = [hash, found, parameters.get('email') ?? '', false];
+  form = new PasswordForm();
+  focusOn('#password');
+  if (!(await isValid(found)) && token === found && !form.isBusy) {
+    isUsed = true;
+    redraw();
   }
 }
 
-addEventListener('hashchange', takeInvitation);
+/** Moves the invitation out of the URL, so that its token does not stay in the browser history. */
+async function takeInvitation() {
+  const { hash } = location;
+  if (/^#invitation=[^&]/.test(hash)) {
+    history.replaceState(null, '', '#/');
+    if (!isSsoOnly) {
+      sessionStorage.setItem(STORED, hash);
+    }
+    await open(hash);
+  }
+}
+
+/** Opens the invitation in the URL, or the one that was open before a reload, unless that has just been accepted. */
+export async function loadInvitation() {
+  const stored = location.hash === '#/' && sessionStorage.getItem(STORED);
+  if (!stored) {
+    forgetInvitation();
+    return takeInvitation();
+  }
+  await open(stored);
+  if (isUsed) {
+    forgetInvitation();
+  }
+}
+
+addEventListener('hashchange', () => void takeInvitation());
 
 const submit = (/** @type {SubmitEvent} */ event) =>
   form.submitPassword(event, () => ({ invitation: token }), t.session.invitationUsed);
@@ -56,7 +96,7 @@ function fields() {
     </div>
     ${rememberBox()}
     <button type="submit" ?disabled=${form.isBusy}>${t.session.setPassword}</button>
-    <button type="button" class="quiet" @click=${() => location.reload()}>${t.common.cancel}</button>
+    <button type="button" class="quiet" @click=${leave}>${t.common.cancel}</button>
   </form>`;
 }
 
@@ -64,12 +104,16 @@ function fields() {
 const signOnInstead = () => html`<p class="notice">${t.singleSignOn.invitation(email)}</p>
   ${provider ? signOnForm() : html`<button type="button" @click=${() => location.reload()}>${t.session.signIn}</button>`}`;
 
-const title = () => (isSsoOnly ? t.session.signIn : t.session.choosePassword);
+const usedNotice = () => html`<p class="notice" role="alert">${t.session.invitationUsed}</p>
+  <button type="button" @click=${leave}>${currentUser() ? t.common.close : t.session.signIn}</button>`;
+
+const title = () => (isSsoOnly || isUsed ? t.session.signIn : t.session.choosePassword);
 
 /** Choosing a language reloads the page, which then needs the invitation again. */
 const footer = () => (currentInterruption() ? nothing : languageMenu(() => history.replaceState(null, '', fragment)));
 
 export const invitationView = {
   title,
-  render: () => form.codePage() ?? signInPage(title(), isSsoOnly ? signOnInstead() : fields(), footer()),
+  render: () =>
+    form.codePage() ?? signInPage(title(), isSsoOnly ? signOnInstead() : isUsed ? usedNotice() : fields(), footer()),
 };

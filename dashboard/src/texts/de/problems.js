@@ -36,6 +36,8 @@ const TYPES = {
     'Dieser Server verlangt Zwei-Faktor-Authentifizierung. Richten Sie sie ein, um sich anzumelden.',
   'sso-only': 'Passwörter und Passkeys sind auf diesem Server deaktiviert. Verwenden Sie Single Sign-on.',
   'password-required': 'Das Passwort fehlt oder ist falsch.',
+  'last-admin':
+    'Dieser Benutzer ist der einzige Admin, der sich anmelden kann. Machen Sie zuerst einen anderen Benutzer zum Admin. Ein eingeladener Admin zählt nach seiner ersten Anmeldung.',
   'last-factor':
     'Dieser Server verlangt eine Authenticator-App oder einen Passkey. Fügen Sie zuerst einen weiteren Faktor hinzu.',
   'too-many-passkeys': 'Die Höchstzahl an Passkeys ist erreicht. Entfernen Sie zuerst einen Passkey.',

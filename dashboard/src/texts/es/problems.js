@@ -53,6 +53,8 @@ export const problems = {
       'user-disabled': 'El usuario está desactivado. Actívalo primero.',
       'too-many-users':
         'No hay espacio para más usuarios, sesiones ni claves de API personales. Un administrador debe eliminar los usuarios que ya no se necesiten.',
+      'last-admin':
+        'Este usuario es el único administrador que puede iniciar sesión. Nombra primero a otro administrador. Un administrador invitado cuenta cuando ha iniciado sesión.',
       'last-factor':
         'Este servidor exige una aplicación de autenticación o una llave de acceso. Añade primero otro factor.',
       'too-many-passkeys': 'Se ha alcanzado el máximo de llaves de acceso. Elimina una primero.',

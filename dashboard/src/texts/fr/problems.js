@@ -56,6 +56,8 @@ export const problems = {
       'too-many-users':
         'Il n’y a plus de place pour d’autres utilisateurs, sessions ou clés API personnelles. Un administrateur doit supprimer les comptes inutilisés.',
       'too-many-passkeys': 'Le nombre maximal de clés d’accès est atteint. Supprimez-en d’abord une.',
+      'last-admin':
+        'Cet utilisateur est le seul administrateur qui peut se connecter. Nommez d’abord un autre administrateur. Un administrateur invité compte après sa première connexion.',
       'last-factor':
         'Ce serveur exige une application d’authentification ou une clé d’accès. Ajoutez d’abord un autre facteur.',
       'too-many-webhooks': 'Le nombre maximal de webhooks est atteint. Supprimez-en d’abord un.',

@@ -46,6 +46,7 @@ export const problems = {
       'user-disabled': '该用户已停用，请先启用。',
       'too-many-users': '没有空间保存更多用户、会话或个人 API 密钥，需要由管理员删除不再需要的用户。',
       'too-many-passkeys': '通行密钥数量已达上限，请先移除一个。',
+      'last-admin': '此用户是唯一可以登录的管理员。请先将其他用户设为管理员。受邀的管理员登录后才会计入。',
       'last-factor': '此服务器要求使用身份验证器应用或通行密钥，请先添加另一种验证方式。',
       'too-many-webhooks': 'Webhook 数量已达上限，请先删除一个。',
       'no-provider': '此服务器未配置单点登录。',

@@ -1144,6 +1144,15 @@ class OpenApiTest {
       SoftwarePasskey passkey = TestPasskeys.newPasskey();
       String path = "account/passkeys/" + TestPasskeys.add(ada, passkey).field("id");
       failAndSucceed(accounts, browser, "GET", "session/methods", "");
+      failAndSucceed(accounts, browser, "POST", "session/invitation-check", "{'invitation': 'x'}");
+      String check = "{'name': 'Ada', 'email': 'ada@example.org', 'newPassword': '%s'}";
+      failAndSucceed(
+          accounts, accounts.admin(), "POST", "password-checks", check.formatted(PASSWORD));
+      accounts.admin().post("password-checks", check.formatted("passwordpassword"));
+      ada.post("password-checks", check.formatted(PASSWORD));
+      Caller onlyAdmin = accounts.join("root@example.org", "admin");
+      onlyAdmin.patch(onlyAdmin.user(), "{'role': 'viewer'}");
+      onlyAdmin.delete(onlyAdmin.user());
       accounts.admin().post("session/passkey-options", "");
       Reply options = failAndSucceed(accounts, browser, "POST", "session/passkey-options", "");
       browser.post("session", "{'passkey': " + passkey.get(options.field("publicKey")) + "}");

@@ -25,6 +25,8 @@ public final class UserException extends Exception {
     MANAGED_BY_PROXY,
     /** The user would be an admin who is limited to domains. */
     LIMITED_ADMIN,
+    /** The server would have no admin left who can sign in. */
+    LAST_ADMIN,
     INVALID_INVITATION,
     /** The caller has lost access since the request began. */
     ACCESS_LOST,

@@ -34,6 +34,8 @@ public final class UserService {
   private final UserPasswords passwords;
   private final InstantSource clock;
   private final RandomGenerator random;
+  private final LastAdminRule lastAdmin;
+  private final boolean keepsLastAdmin;
 
   UserService(
       CredentialStore credentials,
@@ -47,20 +49,36 @@ public final class UserService {
     this.passwords = new UserPasswords(random, hashKib);
     this.clock = clock;
     this.random = random;
+    this.lastAdmin = new LastAdminRule(credentials.users(), policy);
+    this.keepsLastAdmin = false;
   }
 
-  private UserService(UserService other, BooleanSupplier isAuthorized) {
+  private UserService(UserService other, UserWriter writer, boolean keepsLastAdmin) {
     this.credentials = other.credentials;
     this.policy = other.policy;
-    this.writer = new UserWriter(credentials.users(), isAuthorized);
+    this.writer = writer;
     this.passwords = other.passwords;
     this.clock = other.clock;
     this.random = other.random;
+    this.lastAdmin = other.lastAdmin;
+    this.keepsLastAdmin = keepsLastAdmin;
   }
 
   /** Returns a service that changes a user only if the caller still has access at that moment. */
   public UserService onlyWhile(BooleanSupplier isAuthorized) {
-    return new UserService(this, isAuthorized);
+    return new UserService(this, new UserWriter(credentials.users(), isAuthorized), keepsLastAdmin);
+  }
+
+  /** Returns a service for one caller. Only the admin secret may remove the last admin. */
+  public UserService calledBy(Credential caller) {
+    boolean isAdminSecret =
+        credentials.all().stream()
+            .anyMatch(key -> key.isAdminSecret() && key.credential().number() == caller.number());
+    return new UserService(this, writer, !isAdminSecret);
+  }
+
+  private <T> T withAdminCheck(LastAdminRule.CheckedChange<T> change) throws UserException {
+    return keepsLastAdmin ? lastAdmin.exclusively(change) : change.run();
   }
 
   /** A user and the token of their new invitation, which is not stored. */
@@ -211,9 +229,15 @@ public final class UserService {
    */
   public User edit(int number, UnaryOperator<UserProfile> change, boolean revokesPassword)
       throws UserException {
+    return withAdminCheck(() -> saveEdit(number, change, revokesPassword));
+  }
+
+  private User saveEdit(int number, UnaryOperator<UserProfile> change, boolean revokesPassword)
+      throws UserException {
     return writer.update(
         number,
         next -> {
+          User before = next.buildUnsaved();
           String email = UserProfile.normalize(next.profile.email());
           UserProfile old = next.profile;
           next.profile = change.apply(old);
@@ -233,6 +257,9 @@ public final class UserService {
             signOut(next);
             next.keys.clear();
           }
+          if (keepsLastAdmin) {
+            lastAdmin.check(before, Optional.of(next.build()));
+          }
         });
   }
 
@@ -250,11 +277,20 @@ public final class UserService {
 
   /** Deletes a user. A proxy user's entry goes first, so that their number is not used again. */
   public void delete(int number) throws UserException {
-    if (get(number).isProxyUser()
-        && await(credentials.revoke(number)) instanceof CredentialStore.Unsaved unsaved) {
-      throw UserException.of(unsaved);
-    }
-    writer.delete(number);
+    var _ =
+        withAdminCheck(() -> {
+          User user = get(number);
+          // A proxy user returns with their next request, and gets their role from the proxy again.
+          if (keepsLastAdmin && !user.isProxyUser()) {
+            lastAdmin.check(user, Optional.empty());
+          }
+          if (user.isProxyUser()
+              && await(credentials.revoke(number)) instanceof CredentialStore.Unsaved unsaved) {
+            throw UserException.of(unsaved);
+          }
+          writer.delete(number);
+          return user;
+        });
   }
 
   /** Returns the enabled user who has this email address and password. */
@@ -279,14 +315,15 @@ public final class UserService {
   /** Returns the user of an invitation, if {@link #accept} would set this password. */
   public User checkInvitation(String token, String password) throws UserException {
     policy().requirePasswords();
-    SecretHash hash = SecretHash.ofText(token);
-    User user =
-        all()
-            .withHash(hash)
-            .filter(found -> isValid(found.invitation(), hash))
-            .orElseThrow(() -> new UserException(Reason.INVALID_INVITATION));
-    requireStrong(user, password);
+    User user = invitedBy(token).orElseThrow(() -> new UserException(Reason.INVALID_INVITATION));
+    requireStrong(user.profile(), password);
     return user;
+  }
+
+  /** Returns the user of an invitation that has neither expired nor been used. */
+  public Optional<User> invitedBy(String token) {
+    SecretHash hash = SecretHash.ofText(token);
+    return all().withHash(hash).filter(found -> isValid(found.invitation(), hash));
   }
 
   /**
@@ -309,8 +346,8 @@ public final class UserService {
         });
   }
 
-  public static void requireStrong(User user, String password) throws UserException {
-    if (WeakPasswords.isWeak(password, user.profile())) {
+  public static void requireStrong(UserProfile user, String password) throws UserException {
+    if (WeakPasswords.isWeak(password, user)) {
       throw new UserException(Reason.WEAK_PASSWORD);
     }
   }
@@ -323,7 +360,7 @@ public final class UserService {
 
   /** Changes the password of a user whom {@link #verify} returned, and ends all their sessions. */
   public User changePassword(User verified, String password) throws UserException {
-    requireStrong(verified, password);
+    requireStrong(verified.profile(), password);
     String hash = passwords.hash(password);
     return writer.update(
         verified.number(),

@@ -148,6 +148,9 @@ public final class AccessApi {
           UserJson.PAGE,
           UserJson.NEW_USER,
           UserJson.NEW_PROXY_USER,
+          UserJson.PASSWORD_CHECK,
+          AccountJson.INVITATION_CHECK,
+          AccountJson.INVITATION_STATE,
           UserJson.CHANGE,
           UserJson.GROUP_LIST,
           UserJson.KEY,
@@ -229,6 +232,17 @@ public final class AccessApi {
           .problems(Problem.TOO_MANY_USERS, Problem.REFUSED)
           .audit(AuditAction.USER_CREATED, AuditSubject.USER)
           .handler((api, call) -> api.users.createProxyUser(call));
+      route(
+              "POST",
+              "/password-checks",
+              "checkPassword",
+              "Check whether a new user can choose a password")
+          .needs(ADMIN)
+          .body(Content.json("PasswordCheck"))
+          .returns(204)
+          .problems(Problem.REFUSED)
+          .auditExempt("this changes nothing")
+          .handler((_, call) -> AccountResource.checkPassword(call));
       route("GET", USER, "getUser", "Get a user")
           .needs(ADMIN)
           .returns(200, "User")
@@ -241,14 +255,16 @@ public final class AccessApi {
               """)
           .body(Content.mergePatch("UserChange"))
           .returns(200, "User")
-          .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
+          .problems(
+              Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED, Problem.LAST_ADMIN)
           .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
           .handler((api, call) -> users(api, call).edit(call, call.variable("number")));
       userChange("DELETE", USER, "deleteUser", "Delete a user")
           .describe("This ends the user's sessions and personal API keys. Their links are kept.")
           .returns(204)
+          .problems(Problem.LAST_ADMIN)
           .audit(AuditAction.USER_DELETED, AuditSubject.USER)
-          .handler((api, call) -> api.users.delete(call.variable("number")));
+          .handler((api, call) -> api.users.delete(call.credential(), call.variable("number")));
       userChange(
               "POST",
               USER + "/invitation",
@@ -465,6 +481,16 @@ public final class AccessApi {
           .anonymous()
           .returns(200, "SignInMethods")
           .handler((api, _) -> api.users.signInMethods());
+      route(
+              "POST",
+              "/session/invitation-check",
+              "checkInvitation",
+              "Check an invitation without using it")
+          .anonymous()
+          .body(Content.json("InvitationCheck"))
+          .returns(200, "InvitationState")
+          .auditExempt("this changes nothing")
+          .handler((api, call) -> api.account.checkInvitation(call));
       route(
               "POST",
               "/session",

@@ -79,6 +79,13 @@ final class AccountJson {
           CODE,
           REMEMBER);
 
+  static final JsonObject<RequestValues> INVITATION_CHECK =
+      JsonObject.request(AS_DECLARED, INVITATION.required()).named("InvitationCheck");
+
+  static final JsonObject<Boolean> INVITATION_STATE =
+      JsonObject.of("valid", FLAG.describe("False if the link has expired or has been used."))
+          .named("InvitationState");
+
   static final JsonField<Set<Scope>> SCOPES =
       JsonField.of(
           "scopes",

@@ -14,6 +14,7 @@ import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.PasswordPolicy;
+import gotourl.access.Role;
 import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.access.UserException;
@@ -84,6 +85,25 @@ record AccountResource(UserService users, UserSessions sessions, CodeCheck codes
     });
   }
 
+  ApiResponse checkInvitation(ApiRequest call) throws ApiException {
+    RequestValues body = ContentTypes.read(call, ContentTypes.JSON, AccountJson.INVITATION_CHECK);
+    boolean isValid = users.invitedBy(body.get(INVITATION)).isPresent();
+    return ApiResponse.json(200, AccountJson.INVITATION_STATE, isValid);
+  }
+
+  /** Checks the password of a user who does not exist yet. */
+  static ApiResponse checkPassword(ApiRequest call) throws ApiException {
+    RequestValues body = ContentTypes.read(call, ContentTypes.JSON, UserJson.PASSWORD_CHECK);
+    var user =
+        new UserProfile(body.get(UserJson.NAME), body.get(UserJson.EMAIL), Role.VIEWER, false);
+    try {
+      UserService.requireStrong(user, body.get(NEW_PASSWORD));
+      return ApiResponse.empty(204).uncached();
+    } catch (UserException e) {
+      return UserProblems.confirmationResponse(e);
+    }
+  }
+
   /** Verifies the password of a user who is not signed in, but not their second factor. */
   User verify(ApiRequest call, String email, String password) throws UserException, ApiException {
     return limited(call, accountOf(email), () -> users.verify(email, password));
@@ -102,7 +122,8 @@ record AccountResource(UserService users, UserSessions sessions, CodeCheck codes
       User user = limited(call, caller.number(), () -> users.verify(caller.number(), password));
       Optional<String> newPassword = body.find(NEW_PASSWORD);
       if (newPassword.isPresent()) {
-        UserService.requireStrong(user, newPassword.get()); // Fail before the code is used up.
+        UserService.requireStrong(
+            user.profile(), newPassword.get()); // Fail before the code is used up.
       }
       codes.require(call, user, body);
       return user;

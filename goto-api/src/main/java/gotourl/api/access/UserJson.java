@@ -87,6 +87,11 @@ final class UserJson {
       JsonObject.request(
               AS_DECLARED, NAME.required(), EMAIL.required(), ROLE.required(), GROUPS, DOMAINS)
           .named("NewUser");
+  static final JsonObject<RequestValues> PASSWORD_CHECK =
+      JsonObject.request(
+              AS_DECLARED, NAME.required(), EMAIL.required(), AccountJson.NEW_PASSWORD.required())
+          .named("PasswordCheck");
+
   static final JsonField<String> SUBJECT =
       JsonField.of(
           "subject",

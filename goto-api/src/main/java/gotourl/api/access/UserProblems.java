@@ -59,6 +59,10 @@ final class UserProblems {
                       "limited-admin",
                       ""))
               .response();
+      case LAST_ADMIN ->
+          Problem.of(
+              Problem.LAST_ADMIN,
+              "This user is the only admin who can sign in. Make another user an admin first. An invited admin counts once they have signed in.");
       case ACCESS_LOST ->
           Problem.of(
               Problem.UNAUTHENTICATED, "Your access has just been revoked. Nothing was changed.");

@@ -2,6 +2,7 @@ package gotourl.api.access;
 
 import static gotourl.api.access.UserProblems.attempt;
 
+import gotourl.access.Credential;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
@@ -264,14 +265,16 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
                 body.find(UserJson.GROUPS).orElse(old.groups()),
                 body.find(UserJson.DISABLED).orElse(old.isDisabled()),
                 body.find(UserJson.DOMAINS).orElse(old.domains()));
-    return UserJson.response(attempt(() -> users.edit(number(number), change, revokesPassword)));
+    return UserJson.response(
+        attempt(
+            () -> users.calledBy(call.credential()).edit(number(number), change, revokesPassword)));
   }
 
-  ApiResponse delete(String number) throws ApiException {
+  ApiResponse delete(Credential caller, String number) throws ApiException {
     return attempt(() -> {
       User user = users.get(number(number));
       StoreFailures.requireDone(Shares.keepLimit(documents, user.id(), user.profile().domains()));
-      users.delete(number(number));
+      users.calledBy(caller).delete(number(number));
       return ApiResponse.empty(204).uncached();
     });
   }

@@ -46,6 +46,7 @@ public enum Problem {
   TOO_MANY_USERS(409, "The user limit has been reached"),
   TOO_MANY_PASSKEYS(409, "The passkey limit has been reached"),
   LAST_FACTOR(409, "The last second factor cannot be removed"),
+  LAST_ADMIN(409, "The last admin cannot be removed"),
   TOO_MANY_WEBHOOKS(409, "The webhook limit has been reached"),
   NO_PROVIDER(409, "No identity provider is configured"),
   RETRY_IN_HAND(409, "The same request is still in progress"),

@@ -115,6 +115,7 @@ class RoutePermissionsTest {
       PATCH /account/passkeys/{id}                        | person
       DELETE /account/passkeys/{id}                       | person
       POST /session/passkey-options                       | anyone
+      POST /session/invitation-check                      | anyone
       GET /session/methods                                | anyone
       POST /account/two-factor-setup                      | person
       POST /account/two-factor-removal                    | person
@@ -176,6 +177,7 @@ class RoutePermissionsTest {
       POST /secrets                                       | admin
       DELETE /secrets/{number}                            | admin
       GET /users                                          | admin
+      POST /password-checks                               | admin
       GET /groups                                         | admin
       POST /users                                         | admin
       POST /proxy-users                                   | admin
