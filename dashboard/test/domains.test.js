@@ -30,7 +30,8 @@ browserTest(
 
     await page.goto('about:blank');
     await page.goto((await server.call('POST', 'sign-in-links')).url);
-    await page.getByRole('button', { name: 'Add your domain' }).click();
+    await page.getByText('Your default domain is still').waitFor();
+    await page.getByRole('button', { name: 'Set up default domain' }).click();
     await page.getByRole('dialog').getByLabel('Domain', { exact: true }).fill('https://Main.example/');
     await page.getByText('-host https://main.example').waitFor();
     assert.deepEqual(await axeViolations(page), []);
@@ -46,6 +47,7 @@ browserTest(
     await page.getByText('main.example').waitFor();
     await page.getByRole('button', { name: 'Add domain' }).click();
     await page.getByLabel('Domain', { exact: true }).fill('old.example');
+    await page.getByLabel('Root redirect').fill('https://example.org/home');
     assert.deepEqual(await axeViolations(page), []);
     assert.equal(await page.getByLabel('Also serve the links of').isChecked(), false);
     await page.getByLabel('Also serve the links of').check();
@@ -54,6 +56,7 @@ browserTest(
     assert.deepEqual(await axeViolations(page), []);
     assert.equal((await server.call('GET', 'domains/old.example')).useDefaultLinks, true);
     await page.getByText('Also serves the links of').waitFor();
+    await page.getByText('The root URL redirects to example.org/home').waitFor();
 
     await page.goto('/-/#/settings?part=domains&domain=DEFAULT');
     await page.getByLabel('Private domain').check();

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import { seemsProxied } from '../src/settings/setup-choices.js';
+import { directoryFault, seemsProxied } from '../src/settings/setup-choices.js';
 import { stepsFor } from '../src/settings/setup-steps.js';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
@@ -69,6 +69,20 @@ browserTest(
     await page.goto('/-/#/settings?part=server');
     await page.getByRole('button', { name: 'Show the advice again' }).click();
     await row(page, 'Automatic backups').getByText('Off', { exact: true }).waitFor();
+  },
+  embedded,
+);
+
+browserTest(
+  'the steps never have a directory that the server would refuse',
+  async ({ page, server }) => {
+    await page.goto('/-/#/settings?part=server');
+    await page.getByRole('button', { name: 'Set up: Automatic backups' }).click();
+    await page.getByLabel('Another disk', { exact: true }).check();
+    await page.getByLabel('Directory on that disk').fill(join(server.directory, 'data', 'copy'));
+    await page.getByText('This is inside the data directory').waitFor();
+    await page.getByText('-replica /mnt/backup/goto-replica').waitFor();
+    assert.deepEqual(await axeViolations(page), []);
   },
   embedded,
 );
@@ -195,7 +209,7 @@ const serverWith = (...settings) => ({
 });
 
 const steps = (/** @type {any} */ server, /** @type {any} */ choices) =>
-  stepsFor(server, { installation: 'command', ...choices }).map(({ action, place, lines }) =>
+  stepsFor(server, { installation: 'command', directory: '', ...choices }).map(({ action, place, lines }) =>
     [action, place, ...lines].join(' | '),
   );
 
@@ -270,10 +284,23 @@ test('the service finds its credentials without the specifier that needs systemd
 
 test('values are quoted for the shell and for Compose', () => {
   const choices = { features: ['backups'], storage: 'disk', directory: "/mnt/Ada's $disk", bucket: '', endpoint: '' };
-  assert.deepEqual(steps(serverWith(), choices), [String.raw`add | command | -replica '/mnt/Ada'\''s $disk'`]);
+  assert.deepEqual(steps(serverWith(), choices), [
+    String.raw`add | command | -replica '/mnt/Ada'\''s $disk/goto-replica'`,
+    String.raw`run |  | mkdir -p '/mnt/Ada'\''s $disk/goto-replica'`,
+  ]);
   assert.match(
     steps(serverWith(), { ...choices, installation: 'compose' })[1],
-    / - "\/mnt\/Ada's \$\$disk:\/replica"$/,
+    / - "\/mnt\/Ada's \$\$disk\/goto-replica:\/replica"$/,
+  );
+});
+
+test('a directory for the replica must be absolute, and outside the data directory', () => {
+  const directories = ['~/goto backup', 'backup', '/srv/my data', '/srv/x/..//my data/copy/', '/srv/my data2', '/srv'];
+  assert.deepEqual(
+    directories.map((typed) =>
+      directoryFault({ dataDirectory: '/srv/my data' }, { directory: typed, installation: 'command' }),
+    ),
+    ['directory', 'directory', 'insideData', 'insideData', null, null],
   );
 });
 

@@ -1,6 +1,7 @@
 // The steps of the checklist of a new server.
 
 import { get } from '../api/client.js';
+import { defaultHost, domainNames } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
@@ -82,7 +83,10 @@ function card(steps, close) {
 }
 
 function item(/** @type {[Step, boolean]} */ [step, isDone], /** @type {number} */ index) {
-  const { action } = texts.steps[step];
+  const lacksOnlyHost = step === 'domain' && !isDone && domainNames().length > 0;
+  const { action, reason } = lacksOnlyHost
+    ? { action: t.settings.dns.setUpDefault, reason: texts.localDefault(defaultHost()) }
+    : texts.steps[step];
   const target = ACTIONS[step];
   const control =
     typeof target === 'string'
@@ -91,6 +95,6 @@ function item(/** @type {[Step, boolean]} */ [step, isDone], /** @type {number} 
   return html`<li class=${isDone ? 'done' : ''}>
     <span class="mark" aria-hidden="true">${isDone ? icon('check') : index + 1}</span>
     ${isDone ? html`<span class="action">${action}<span class="hidden"> ${texts.done}</span></span>` : control}
-    <p class="hint">${texts.steps[step].reason}</p>
+    <p class="hint">${reason}</p>
   </li>`;
 }

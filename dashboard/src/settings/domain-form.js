@@ -41,7 +41,7 @@ function defaultLinksBox(/** @type {string} */ name) {
 }
 
 /**
- * Asks for what cannot be changed later, and for privacy, so that a private domain is never public at first.
+ * Asks for what cannot be changed later, and for what the first visitors meet: the root redirect and privacy.
  *
  * @returns {Promise<Domain | null>} the new domain, or null if the user cancels
  */
@@ -58,6 +58,7 @@ export function addDomain() {
     action: t.settings.domains.add,
     fields: (form) => html`
       <div @input=${enterName}>${form.input('name', texts.name, { placeholder: 'go.example.com', isRequired: true, keyboard: 'url' })}</div>
+      ${form.input('baseUrlRedirect', texts.baseUrlRedirect, { placeholder: EXAMPLES.baseUrlRedirect, hint: texts.rootHint, keyboard: 'url' })}
       ${checkbox('private', texts.private, { hint: texts.privateHint })}
       ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive && !form.data.has('private') })}
       ${defaultLinksBox(name)}`,
@@ -66,6 +67,7 @@ export function addDomain() {
       const privacy = data.has('private') && { private: true, noReferrer: true, noIndex: true };
       const body = {
         name,
+        ...textsOf(data, ['baseUrlRedirect']),
         caseSensitive: data.has('caseSensitive'),
         useDefaultLinks: data.has('useDefaultLinks'),
         ...privacy,

@@ -27,7 +27,9 @@ const STATES = {
   },
   backups({ automaticBackups = [], health }) {
     if (automaticBackups.length > 0) {
-      return checked(health, automaticBackups);
+      const state = checked(health, automaticBackups);
+      const isExposed = automaticBackups.length === 1 && health.some(({ what }) => what === 'replica-disk');
+      return state === 'on' && isExposed ? 'sameDisk' : state;
     }
     return isInCluster() || localStorage.getItem(DISMISSED) === 'dismissed' ? 'external' : 'off';
   },
@@ -50,17 +52,27 @@ const STATES = {
 const checked = (health, checks) =>
   health.some(({ what, state }) => checks.includes(what) && state !== 'ok') ? 'attention' : 'on';
 
-export const stateOf = (/** @type {Api.Server} */ server, /** @type {Feature} */ feature) => STATES[feature](server);
+/** Returns the server's message if the database of a feature cannot be downloaded. */
+export const downloadFailure = (/** @type {Api.Server} */ server, /** @type {Feature} */ feature) =>
+  (feature === 'countries' || feature === 'cities') && STATES[feature](server) !== 'off'
+    ? server.health.find(({ what }) => what === 'geoip')?.words
+    : undefined;
+
+export const stateOf = (/** @type {Api.Server} */ server, /** @type {Feature} */ feature) =>
+  downloadFailure(server, feature) ? 'attention' : STATES[feature](server);
 
 /** A server whose backups or standby are failing is still offered a replica. */
 export function canTurnOn(/** @type {Api.Server} */ server, /** @type {Feature} */ feature) {
   const state = stateOf(server, feature);
   const lacksReplica = feature === 'backups' && !isInCluster() && !valueOf(server, 'replica');
-  return state === 'off' || state === 'partly' || (state === 'attention' && lacksReplica);
+  return ['off', 'partly', 'sameDisk'].includes(state) || (state === 'attention' && lacksReplica);
 }
 
 /** Says what a feature that is off would do, and which requests Goto would make for it. */
 export function offerOf(/** @type {Api.Server} */ server, /** @type {Feature} */ feature) {
+  if (stateOf(server, feature) === 'sameDisk') {
+    return texts.sameDisk;
+  }
   if (feature === 'cities' && hasFeature('cities')) {
     return texts.citiesInDatabase;
   }

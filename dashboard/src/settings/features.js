@@ -6,7 +6,7 @@ import { icon } from '../ui/icons.js';
 import { redraw } from '../ui/redraw.js';
 import { t } from '../texts.js';
 import { card, facts, item, items } from './cards.js';
-import { canTurnOn, dismissBackupAdvice, offerOf, stateOf } from './feature-states.js';
+import { canTurnOn, dismissBackupAdvice, downloadFailure, offerOf, stateOf } from './feature-states.js';
 import { FEATURES } from './setup-choices.js';
 import { showFeatureSetup } from './setup-dialog.js';
 
@@ -24,14 +24,16 @@ function backupAdviceButton(/** @type {boolean} */ isDismissed) {
 
 function row(/** @type {Api.Server} */ server, /** @type {Feature} */ feature) {
   const [name, state, isOffered] = [texts.names[feature], stateOf(server, feature), canTurnOn(server, feature)];
-  /** @type {Partial<Record<typeof state, string>>} */
+  const failure = downloadFailure(server, feature);
+  /** @type {Partial<Record<typeof state, unknown>>} */
   const notes = {
     waiting: texts.notDownloaded,
-    attention: texts.seeHealth,
+    attention: failure ? html`<span>${texts.downloadFailed} <span lang="en">${failure}</span></span>` : texts.seeHealth,
+    sameDisk: texts.sameDisk,
     external: isInCluster() ? t.settings.backup.ofCluster : texts.dismissed,
   };
   const hasAdvice = feature === 'backups' && !isInCluster() && (state === 'off' || state === 'external');
-  const tone = state === 'on' ? 'good' : state === 'attention' ? 'warning' : '';
+  const tone = state === 'on' ? 'good' : state === 'attention' || state === 'sameDisk' ? 'warning' : '';
   return item({
     title: html`<strong>${name}</strong>
       <span class="badge ${tone}">${tone ? icon(state === 'on' ? 'check' : 'warning') : nothing}${texts.states[state]}</span>`,

@@ -28,6 +28,28 @@ export const SERVICE_BACKUPS = '/var/lib/goto-copies';
 
 export const CONTAINER_REPLICA = '/replica';
 
+/** Returns the replica's own subdirectory, because the server refuses a directory that has other files. */
+export const replicaIn = (/** @type {string} */ directory) =>
+  `${directory.replace(/(\/goto-replica)?\/*$/, '')}/goto-replica`;
+
+/** Ends a path with one slash, and resolves its dots and repeated slashes. */
+const normalized = (/** @type {string} */ path) =>
+  new URL(`file:///${path.split(/[/\\]/).filter(Boolean).map(encodeURIComponent).join('/')}/`).pathname;
+
+/**
+ * Returns why the server would refuse a directory for its replica, if it would. A container has paths of its own.
+ *
+ * @param {Pick<Api.Server, 'dataDirectory'>} server
+ * @param {Pick<Choices, 'directory' | 'installation'>} choices
+ */
+export function directoryFault({ dataDirectory }, { directory, installation }) {
+  if (!/^(\/|[a-z]:[/\\])/i.test(directory)) {
+    return 'directory';
+  }
+  const isInside = dataDirectory && normalized(replicaIn(directory)).startsWith(normalized(dataDirectory));
+  return isInside && installation === 'command' ? 'insideData' : null;
+}
+
 /** A container sees a proxy on its own machine under an address of its network, which therefore gets a fixed range. */
 export const COMPOSE_SUBNET = '10.213.0.0/24';
 
@@ -151,7 +173,7 @@ function domainSettings(server, choices) {
 
 /** @param {Server} _ @param {Choices} choices @returns {Wanted} */
 function replicaSettings(_, { installation, storage, bucket, endpoint, directory }) {
-  const places = { compose: CONTAINER_REPLICA, service: `${SERVICE_BACKUPS}/replica`, command: directory };
+  const places = { compose: CONTAINER_REPLICA, service: `${SERVICE_BACKUPS}/replica`, command: replicaIn(directory) };
   const path = bucket.replace(/^s3:\/\/|\/+$/g, '') || 'BUCKET';
   const url = `s3://${path}${path.includes('/') ? '' : '/goto'}`;
   const service = /^[\w.:-]+\/?$/.test(endpoint) ? `https://${endpoint}` : endpoint;

@@ -14,6 +14,7 @@ import { dnsStep, hostIn, isIpAddress } from './dns-record.js';
 import { canTurnOn, offerOf } from './feature-states.js';
 import {
   accessOf,
+  directoryFault,
   FEATURES,
   guessInstallation,
   needsProxyAddress,
@@ -41,7 +42,7 @@ const EXAMPLES = {
   bucket: 'my-backups',
   endpoint: 'https://s3.example.com',
   region: 'eu-central-1',
-  directory: '/mnt/backup/goto',
+  directory: '/mnt/backup',
 };
 
 /** Splits a typed name or a pasted URL into its domain and its port. Returns null if either is invalid. */
@@ -114,7 +115,7 @@ class Setup {
       ...(parseDomain(domain) ?? { domain: EXAMPLES.domain }),
       email: CHECKS.email(email) ? email : '',
       bucket: CHECKS.bucket(bucket) ? bucket : '',
-      directory: directory || EXAMPLES.directory,
+      directory: directoryFault(this.#server, this.#input) ? EXAMPLES.directory : directory,
     };
   }
 
@@ -174,7 +175,9 @@ class Setup {
     const { label, hint } = { hint: '', ...texts.fields[name] };
     const text = this.#input[name];
     const isChecked = name === 'domain' || name === 'email' || name === 'bucket';
-    const error = isChecked && text && !CHECKS[name](text) && texts.invalid[name];
+    const fault =
+      name === 'directory' ? directoryFault(this.#server, this.#input) : isChecked && !CHECKS[name](text) && name;
+    const error = text && fault && texts.invalid[fault];
     const isOptional = name === 'proxyAddress' && this.#input.installation === 'compose';
     const type = (/** @type {Event} */ { target }) =>
       this.#set({ [name]: /** @type {HTMLInputElement} */ (target).value.trim() });

@@ -6,6 +6,7 @@ import {
   CONTAINER_REPLICA,
   given,
   publicPort,
+  replicaIn,
   SERVICE_BACKUPS,
   usesComposeSubnet,
   wantedSettings,
@@ -29,7 +30,8 @@ export const VARIABLES = 'variables';
 
 const CREDENTIALS = '/etc/goto/aws-credentials';
 
-const quoted = (/** @type {string} */ text) =>
+/** Quotes a word for the shell if it needs that. */
+export const quoted = (/** @type {string} */ text) =>
   /^[\w~./:+@%,•…-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 
 const variableOf = (/** @type {string} */ name) => `GOTO_${name.toUpperCase().replaceAll('-', '_')}`;
@@ -148,14 +150,14 @@ function diskSteps({ installation, directory }) {
         {
           action: 'add',
           place: inCompose('volumes'),
-          lines: [`${INDENT}- ${yaml(`${directory}:${CONTAINER_REPLICA}`)}`],
+          lines: [`${INDENT}- ${yaml(`${replicaIn(directory)}:${CONTAINER_REPLICA}`)}`],
         },
-        { action: 'runAsRoot', lines: [`install -d -o 10001 -g 10001 -m 700 ${quoted(directory)}`] },
+        { action: 'runAsRoot', lines: [`install -d -o 10001 -g 10001 -m 700 ${quoted(replicaIn(directory))}`] },
       ];
     case 'service':
       return [{ action: 'mount', lines: [SERVICE_BACKUPS] }];
     default:
-      return [];
+      return [{ action: 'run', lines: [`mkdir -p ${quoted(replicaIn(directory))}`] }];
   }
 }
 

@@ -1,6 +1,6 @@
 // Shows a secret value that cannot be retrieved later.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { copy } from '../ui/copy.js';
 import { icon } from '../ui/icons.js';
 import { t } from '../texts.js';
@@ -17,8 +17,9 @@ const selectAll = (/** @type {Event} */ event) => /** @type {HTMLTextAreaElement
  * @param {unknown} secret.warning
  * @param {string} secret.hint
  * @param {() => void} done
+ * @param {unknown} [more] follows the hint
  */
-export const shownOnce = ({ id, title, label, value, warning, hint }, done) =>
+export const shownOnce = ({ id, title, label, value, warning, hint }, done, more = nothing) =>
   card(
     { id, title },
     html`<div class="card-body">
@@ -29,5 +30,6 @@ export const shownOnce = ({ id, title, label, value, warning, hint }, done) =>
         <button type="button" class="quiet" @click=${done}>${t.settings.createdApiKey.done}</button>
       </div>
       <p class="hint">${hint}</p>
+      ${more}
     </div>`,
   );

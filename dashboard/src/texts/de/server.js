@@ -31,6 +31,11 @@ const CHECKS = {
     'Das Replikat liegt höchstens eine Minute zurück.',
     'Das Replikat ist nicht aktuell, nicht erreichbar oder beschädigt.',
   ],
+  'replica-disk': [
+    '',
+    'Das Replikat liegt auf demselben Datenträger wie die Daten. Ein Ausfall kann beides zerstören.',
+  ],
+  geoip: ['', 'Die GeoIP-Datenbank konnte nicht heruntergeladen werden.'],
   nodes: ['Alle Knoten des Clusters antworten.', 'Nicht alle Knoten des Clusters antworten.'],
   clock: [
     'Die Uhr dieses Servers stimmt mit dem Cluster überein.',

@@ -117,6 +117,7 @@ export const settings = {
         `Als Nächstes melden Sie sich mit ${provider} an. Name, E-Mail-Adresse, Gruppen und Rolle können danach von dort übernommen werden. Ihr Passwort bleibt gültig.`,
     },
     checklist: {
+      localDefault: (host) => `Ihre Standarddomain ist noch ${host}.`,
       title: 'Erste Schritte',
       dismiss: 'Checkliste ausblenden',
       done: '(erledigt)',
@@ -294,6 +295,8 @@ export const settings = {
         'Der Schlüssel wird dann lesbar auf dem Server und in seinen Backups gespeichert. Wählen Sie dies nur, wenn ein Client es braucht.',
     },
     createdApiKey: {
+      copyExample: 'Beispielanfrage kopieren',
+      reference: 'API-Referenz',
       registered: (name) => `„${name}“ wurde registriert`,
       useCompatible: (url) => `Tragen Sie ihn mit der Server-URL ${url} in einen Shlink- oder YOURLS-Client ein.`,
       title: (name) => `API-Schlüssel für „${name}“`,
@@ -322,6 +325,8 @@ export const settings = {
     domainForm: {
       name: 'Domain',
       baseUrlRedirect: 'Weiterleitung der Startseite',
+      rootHint:
+        'Optional. Hierhin gelangen Besucher, die die URL ohne Kurzcode öffnen. Sonst sehen sie die Startseite dieses Servers.',
       unknownRedirect: 'Weiterleitung für unbekannte Links',
       expiredRedirect: 'Weiterleitung für abgelaufene Links',
       expiredStatus: 'Besucher auf abgelaufene Links hinweisen',
@@ -445,6 +450,8 @@ export const settings = {
         nodes: 'Cluster-Knoten',
         clock: 'Uhrzeit',
         durability: 'Dauerhaftigkeit',
+        'replica-disk': 'Datenträger des Replikats',
+        geoip: 'GeoIP-Download',
         reload: 'Konfigurationsdateien',
         certificates: 'Zertifikate',
         audit: 'Audit-Log',
@@ -474,6 +481,7 @@ export const settings = {
         off: 'Aus',
         partly: 'Teilweise an',
         waiting: 'Ausstehend',
+        sameDisk: 'Gleicher Datenträger',
         attention: 'Bitte prüfen',
         external: 'Außerhalb von Goto',
       },
@@ -499,6 +507,8 @@ export const settings = {
       onlyChecks:
         'Die Linkprüfung ist eingeschaltet. Goto würde außerdem die Ziele neuer Links für Titel und Symbole abrufen.',
       notDownloaded: 'Die Datenbank wurde noch nicht geladen.',
+      downloadFailed: 'Der Download ist fehlgeschlagen.',
+      sameDisk: 'Das Replikat liegt auf demselben Datenträger wie die Daten. Ein Ausfall kann beides zerstören.',
       seeHealth: 'Dies ist eingerichtet, aber eine Prüfung weiter unten meldet ein Problem.',
       dismissAdvice: 'Ich sichere auf andere Weise',
       dismissed: 'Sie sichern auf eine Weise, die Goto nicht erkennen kann.',
@@ -537,9 +547,13 @@ export const settings = {
         },
         directory: {
           label: 'Verzeichnis auf diesem Datenträger',
+          hint: 'Goto speichert das Replikat im Unterverzeichnis goto-replica.',
         },
       },
       invalid: {
+        directory: 'Geben Sie den vollständigen Pfad ein, etwa /mnt/backup.',
+        insideData:
+          'Dieser Pfad liegt im Datenverzeichnis. Geben Sie ein Verzeichnis auf einem anderen Datenträger ein.',
         domain: 'Geben Sie eine Domain wie go.example.com ein.',
         email: 'Geben Sie eine E-Mail-Adresse wie name@example.com ein.',
         bucket: 'Geben Sie nur den Namen des Buckets ein. Die URL des Dienstes gehört unter Endpunkt.',

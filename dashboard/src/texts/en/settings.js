@@ -113,6 +113,7 @@ export const settings = {
         `Next, you sign in with ${provider}. It can then update your name, email address, groups and role. Your password keeps working.`,
     },
     checklist: {
+      localDefault: (/** @type {string} */ host) => `Your default domain is still ${host}.`,
       title: 'Get started',
       dismiss: 'Dismiss checklist',
       done: '(done)',
@@ -283,6 +284,8 @@ export const settings = {
         'The key is then stored in readable form on the server and in its backups. Select this only if a client needs it.',
     },
     createdApiKey: {
+      copyExample: 'Copy example request',
+      reference: 'API reference',
       registered: (/** @type {string} */ name) => `“${name}” registered`,
       useCompatible: (/** @type {string} */ url) =>
         `Enter it in a Shlink or YOURLS client, with the server URL ${url}.`,
@@ -313,6 +316,8 @@ export const settings = {
     domainForm: {
       name: 'Domain',
       baseUrlRedirect: 'Root redirect',
+      rootHint:
+        'Optional. Visitors who open the URL without a short code go here. Otherwise they see this server’s home page.',
       unknownRedirect: 'Not found redirect',
       expiredRedirect: 'Expired link redirect',
       expiredStatus: 'Tell visitors when a link has expired',
@@ -438,6 +443,8 @@ export const settings = {
         nodes: 'Cluster nodes',
         clock: 'Clock',
         durability: 'Durability',
+        'replica-disk': 'Replica disk',
+        geoip: 'GeoIP download',
         reload: 'Configuration files',
         certificates: 'Certificates',
         audit: 'Audit log',
@@ -466,6 +473,7 @@ export const settings = {
         off: 'Off',
         partly: 'Partly on',
         waiting: 'Waiting',
+        sameDisk: 'Same disk',
         attention: 'Needs attention',
         external: 'Outside Goto',
       },
@@ -489,6 +497,8 @@ export const settings = {
       onlyChecks:
         'Link checks are on. Goto would also request the destinations of new links for their titles and icons.',
       notDownloaded: 'The database has not been downloaded yet.',
+      downloadFailed: 'The download has failed.',
+      sameDisk: 'The replica is on the same disk as the data, so one failure can destroy both.',
       seeHealth: 'This is set up, but a health check below reports a problem.',
       dismissAdvice: 'I have my own backups',
       dismissed: 'You back up in a way that Goto cannot see.',
@@ -527,9 +537,12 @@ export const settings = {
         },
         directory: {
           label: 'Directory on that disk',
+          hint: 'Goto keeps the replica in a subdirectory named goto-replica.',
         },
       },
       invalid: {
+        directory: 'Enter the full path, such as /mnt/backup.',
+        insideData: 'This is inside the data directory. Enter a directory on another disk.',
         domain: 'Enter a domain such as go.example.com.',
         email: 'Enter an email address such as you@example.com.',
         bucket: 'Enter only the bucket’s name. The URL of the service belongs under Endpoint.',

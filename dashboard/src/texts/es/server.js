@@ -25,6 +25,8 @@ const CHECKS = {
     'La réplica tiene como máximo un minuto de retraso.',
     'La réplica está desactualizada, inaccesible o dañada.',
   ],
+  'replica-disk': ['', 'La réplica está en el mismo disco que los datos, así que un solo fallo puede destruir ambos.'],
+  geoip: ['', 'No se ha podido descargar la base de datos GeoIP.'],
   nodes: ['Todos los nodos del clúster responden.', 'No todos los nodos del clúster responden.'],
   clock: [
     'El reloj de este servidor coincide con el del clúster.',

@@ -112,6 +112,7 @@ export const settings = {
         `A continuación iniciarás sesión con ${provider}, que podrá actualizar tu nombre, tu correo electrónico, tus grupos y tu rol. Tu contraseña seguirá funcionando.`,
     },
     checklist: {
+      localDefault: (host) => `Tu dominio predeterminado sigue siendo ${host}.`,
       title: 'Primeros pasos',
       dismiss: 'Ocultar la lista',
       done: '(hecho)',
@@ -275,6 +276,8 @@ export const settings = {
         'La clave se guardará de forma legible en el servidor y en sus copias de seguridad. Marca esta opción solo si un cliente la necesita.',
     },
     createdApiKey: {
+      copyExample: 'Copiar solicitud de ejemplo',
+      reference: 'Referencia de la API',
       registered: (name) => `Clave «${name}» registrada`,
       useCompatible: (url) => `Introdúcela en un cliente de Shlink o YOURLS, con la URL de servidor ${url}.`,
       title: (name) => `Clave de API para «${name}»`,
@@ -303,6 +306,8 @@ export const settings = {
     domainForm: {
       name: 'Dominio',
       baseUrlRedirect: 'Redirección de la URL raíz',
+      rootHint:
+        'Opcional. Aquí llegan los visitantes que abren la URL sin código corto. Si no, ven la página de inicio de este servidor.',
       unknownRedirect: 'Redirección de enlaces desconocidos',
       expiredRedirect: 'Redirección de enlaces caducados',
       expiredStatus: 'Avisar a los visitantes si un enlace ha caducado',
@@ -425,6 +430,8 @@ export const settings = {
         nodes: 'Nodos del clúster',
         clock: 'Reloj',
         durability: 'Durabilidad',
+        'replica-disk': 'Disco de la réplica',
+        geoip: 'Descarga de GeoIP',
         reload: 'Archivos de configuración',
         certificates: 'Certificados',
         audit: 'Registro de auditoría',
@@ -453,6 +460,7 @@ export const settings = {
         off: 'Desactivado',
         partly: 'Activado en parte',
         waiting: 'En espera',
+        sameDisk: 'Mismo disco',
         attention: 'Requiere atención',
         external: 'Fuera de Goto',
       },
@@ -477,6 +485,8 @@ export const settings = {
       onlyChecks:
         'La comprobación de enlaces está activada. Goto también consultaría los destinos de los enlaces nuevos para obtener títulos e iconos.',
       notDownloaded: 'La base de datos aún no se ha descargado.',
+      downloadFailed: 'La descarga ha fallado.',
+      sameDisk: 'La réplica está en el mismo disco que los datos, así que un solo fallo puede destruir ambos.',
       seeHealth: 'Está configurado, pero una comprobación de abajo indica un problema.',
       dismissAdvice: 'Hago copias de otra forma',
       dismissed: 'Haces copias de una forma que Goto no puede ver.',
@@ -515,9 +525,12 @@ export const settings = {
         },
         directory: {
           label: 'Directorio en ese disco',
+          hint: 'Goto guarda la réplica en un subdirectorio llamado goto-replica.',
         },
       },
       invalid: {
+        directory: 'Introduce la ruta completa, como /mnt/backup.',
+        insideData: 'Esta ruta está dentro del directorio de datos. Introduce un directorio de otro disco.',
         domain: 'Introduce un dominio como go.example.com.',
         email: 'Introduce un correo electrónico como nombre@example.com.',
         bucket: 'Introduce solo el nombre del bucket. La URL del servicio va en Endpoint.',

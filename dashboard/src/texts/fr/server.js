@@ -31,6 +31,11 @@ const CHECKS = {
   backup: ['La sauvegarde est à jour.', 'Il n’y a pas de sauvegarde récente.'],
   standby: ['Le serveur de secours est à jour.', 'Le serveur de secours n’est pas à jour.'],
   replica: ['La réplique a au plus une minute de retard.', 'La réplique est en retard, injoignable ou endommagée.'],
+  'replica-disk': [
+    '',
+    'La réplique est sur le même disque que les données. Une seule panne peut donc détruire les deux.',
+  ],
+  geoip: ['', 'La base GeoIP n’a pas pu être téléchargée.'],
   nodes: ['Tous les nœuds du cluster répondent.', 'Certains nœuds du cluster ne répondent pas.'],
   clock: [
     'L’horloge de ce serveur concorde avec celle du cluster.',

@@ -113,6 +113,7 @@ export const settings = {
         `Vous allez vous connecter avec ${provider}, qui pourra ensuite mettre à jour votre nom, votre adresse e-mail, vos groupes et votre rôle. Votre mot de passe reste valide.`,
     },
     checklist: {
+      localDefault: (host) => `Votre domaine par défaut est encore ${host}.`,
       title: 'Premiers pas',
       dismiss: 'Masquer la liste',
       done: '(terminé)',
@@ -276,6 +277,8 @@ export const settings = {
         'La clé est alors stockée en clair sur le serveur et dans ses sauvegardes. Ne cochez cette case que si un client en a besoin.',
     },
     createdApiKey: {
+      copyExample: 'Copier l’exemple de requête',
+      reference: 'Référence de l’API',
       registered: (name) => `Clé « ${name} » enregistrée`,
       useCompatible: (url) => `Saisissez-la dans un client Shlink ou YOURLS, avec l’URL de serveur ${url}.`,
       title: (name) => `Clé API pour « ${name} »`,
@@ -305,6 +308,8 @@ export const settings = {
     domainForm: {
       name: 'Domaine',
       baseUrlRedirect: 'Redirection de l’URL racine',
+      rootHint:
+        'Facultatif. Les visiteurs qui ouvrent l’URL sans code court arrivent ici. Sinon, ils voient la page d’accueil de ce serveur.',
       unknownRedirect: 'Redirection des liens inconnus',
       expiredRedirect: 'Redirection des liens expirés',
       expiredStatus: 'Indiquer aux visiteurs qu’un lien a expiré',
@@ -427,6 +432,8 @@ export const settings = {
         nodes: 'Nœuds du cluster',
         clock: 'Horloge',
         durability: 'Durabilité',
+        'replica-disk': 'Disque de la réplique',
+        geoip: 'Téléchargement GeoIP',
         reload: 'Fichiers de configuration',
         certificates: 'Certificats',
         audit: 'Journal d’audit',
@@ -457,6 +464,7 @@ export const settings = {
         off: 'Désactivé',
         partly: 'Partiellement activé',
         waiting: 'En attente',
+        sameDisk: 'Même disque',
         attention: 'À vérifier',
         external: 'En dehors de Goto',
       },
@@ -481,6 +489,8 @@ export const settings = {
       onlyChecks:
         'La vérification des liens est activée. Goto consulterait aussi la destination des nouveaux liens pour leur titre et leur icône.',
       notDownloaded: 'La base n’a pas encore été téléchargée.',
+      downloadFailed: 'Le téléchargement a échoué.',
+      sameDisk: 'La réplique est sur le même disque que les données. Une seule panne peut donc détruire les deux.',
       seeHealth: 'C’est configuré, mais une vérification ci-dessous signale un problème.',
       dismissAdvice: 'Je sauvegarde autrement',
       dismissed: 'Vous sauvegardez d’une manière que Goto ne peut pas voir.',
@@ -519,9 +529,12 @@ export const settings = {
         },
         directory: {
           label: 'Répertoire sur ce disque',
+          hint: 'Goto conserve la réplique dans un sous-répertoire nommé goto-replica.',
         },
       },
       invalid: {
+        directory: 'Saisissez le chemin complet, comme /mnt/backup.',
+        insideData: 'Ce chemin est dans le répertoire de données. Saisissez un répertoire sur un autre disque.',
         domain: 'Saisissez un domaine comme go.example.com.',
         email: 'Saisissez une adresse e-mail comme nom@example.com.',
         bucket: 'Saisissez seulement le nom du bucket. L’URL du service va dans Point de terminaison.',

@@ -110,6 +110,7 @@ export const settings = {
         `続いて${provider}でログインします。以後、名前、メールアドレス、グループ、ロールが連携先によって更新される場合があります。パスワードは引き続き使用できます。`,
     },
     checklist: {
+      localDefault: (host) => `デフォルトのドメインはまだ ${host} です。`,
       title: 'はじめに',
       dismiss: 'チェックリストを閉じる',
       done: '（完了）',
@@ -269,6 +270,8 @@ export const settings = {
       tokensHint: 'キーがサーバーとバックアップに平文で保存されます。クライアントで必要な場合にのみ選択してください。',
     },
     createdApiKey: {
+      copyExample: 'リクエスト例をコピー',
+      reference: 'APIリファレンス',
       registered: (name) => `「${name}」を登録しました`,
       useCompatible: (url) => `サーバーのURL ${url} とともに、ShlinkまたはYOURLSのクライアントに入力してください。`,
       title: (name) => `「${name}」のAPIキー`,
@@ -297,6 +300,8 @@ export const settings = {
     domainForm: {
       name: 'ドメイン',
       baseUrlRedirect: 'ルートURLのリダイレクト先',
+      rootHint:
+        '任意。短縮コードなしでURLを開いた訪問者の転送先です。空欄の場合は、このサーバーのホームページが表示されます。',
       unknownRedirect: '不明なリンクのリダイレクト先',
       expiredRedirect: '期限切れリンクのリダイレクト先',
       expiredStatus: 'リンクの期限切れを訪問者に表示',
@@ -416,6 +421,8 @@ export const settings = {
         nodes: 'クラスタのノード',
         clock: '時刻',
         durability: '永続性',
+        'replica-disk': 'レプリカのディスク',
+        geoip: 'GeoIPのダウンロード',
         reload: '設定ファイル',
         certificates: '証明書',
         audit: '監査ログ',
@@ -444,6 +451,7 @@ export const settings = {
         off: 'オフ',
         partly: '一部オン',
         waiting: '待機中',
+        sameDisk: '同じディスク',
         attention: '要確認',
         external: 'Gotoの外部で管理',
       },
@@ -466,6 +474,8 @@ export const settings = {
       onlyTitles: 'タイトル取得はオンです。Gotoはさらに、すべてのリンク先を定期的にチェックします。',
       onlyChecks: 'リンクチェックはオンです。Gotoはさらに、新しいリンクのリンク先からタイトルとアイコンを取得します。',
       notDownloaded: 'データベースはまだダウンロードされていません。',
+      downloadFailed: 'ダウンロードに失敗しました。',
+      sameDisk: 'レプリカがデータと同じディスクにあるため、1回の障害で両方が失われるおそれがあります。',
       seeHealth: '設定済みですが、下のヘルスチェックで問題が報告されています。',
       dismissAdvice: '別の方法でバックアップしています',
       dismissed: 'Gotoが把握できない方法でバックアップしています。',
@@ -504,9 +514,12 @@ export const settings = {
         },
         directory: {
           label: 'そのディスク上のディレクトリ',
+          hint: 'レプリカは goto-replica というサブディレクトリに保存されます。',
         },
       },
       invalid: {
+        directory: '/mnt/backup のようなフルパスを入力してください。',
+        insideData: 'このパスはデータディレクトリの中にあります。別のディスク上のディレクトリを入力してください。',
         domain: 'go.example.com のようなドメインを入力してください。',
         email: 'name@example.com のようなメールアドレスを入力してください。',
         bucket: 'バケット名だけを入力してください。サービスのURLはエンドポイントに入力します。',

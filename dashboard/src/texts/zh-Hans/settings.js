@@ -106,6 +106,7 @@ export const settings = {
         `接下来您将使用 ${provider} 登录。此后，该提供商可以更新您的姓名、邮箱、群组和角色。您的密码仍然有效。`,
     },
     checklist: {
+      localDefault: (host) => `您的默认域名仍是 ${host}。`,
       title: '快速入门',
       dismiss: '关闭清单',
       done: '（已完成）',
@@ -259,6 +260,8 @@ export const settings = {
       tokensHint: '密钥将以明文存储在服务器及其备份中。请仅在客户端需要时选择此项。',
     },
     createdApiKey: {
+      copyExample: '复制请求示例',
+      reference: 'API 参考',
       registered: (name) => `已登记“${name}”`,
       useCompatible: (url) => `请在 Shlink 或 YOURLS 客户端中输入此密钥和服务器网址 ${url}。`,
       title: (name) => `“${name}”的 API 密钥`,
@@ -287,6 +290,7 @@ export const settings = {
     domainForm: {
       name: '域名',
       baseUrlRedirect: '根网址跳转',
+      rootHint: '可选。打开不带短码的网址的访客会跳转到这里，否则会看到此服务器的主页。',
       unknownRedirect: '未知链接跳转',
       expiredRedirect: '过期链接跳转',
       expiredStatus: '链接过期时告知访客',
@@ -404,6 +408,8 @@ export const settings = {
         nodes: '集群节点',
         clock: '时钟',
         durability: '持久性',
+        'replica-disk': '副本磁盘',
+        geoip: 'GeoIP 下载',
         reload: '配置文件',
         certificates: '证书',
         audit: '审计日志',
@@ -432,6 +438,7 @@ export const settings = {
         off: '已关闭',
         partly: '部分开启',
         waiting: '等待中',
+        sameDisk: '同一磁盘',
         attention: '需要注意',
         external: '在 Goto 之外',
       },
@@ -449,6 +456,8 @@ export const settings = {
       onlyTitles: '标题已开启。Goto 还会定期检查所有目标网址。',
       onlyChecks: '链接检查已开启。Goto 还会请求新链接的目标网址以获取标题和图标。',
       notDownloaded: '数据库尚未下载。',
+      downloadFailed: '下载失败。',
+      sameDisk: '副本与数据位于同一磁盘，一次故障就可能使两者同时丢失。',
       seeHealth: '已设置，但下方的健康检查报告了问题。',
       dismissAdvice: '我用其他方式备份',
       dismissed: '您使用的备份方式无法被 Goto 检测到。',
@@ -487,9 +496,12 @@ export const settings = {
         },
         directory: {
           label: '该磁盘上的目录',
+          hint: 'Goto 会将副本保存在名为 goto-replica 的子目录中。',
         },
       },
       invalid: {
+        directory: '请输入完整路径，例如 /mnt/backup。',
+        insideData: '此路径位于数据目录内。请输入另一块磁盘上的目录。',
         domain: '请输入域名，例如 go.example.com。',
         email: '请输入电子邮件地址，例如 name@example.com。',
         bucket: '请只输入存储桶名称。服务的网址应填在“端点”中。',

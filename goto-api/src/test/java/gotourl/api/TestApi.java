@@ -57,6 +57,7 @@ final class TestApi {
           List.of(),
           List.of(),
           List.of(),
+          "/data",
           null,
           null,
           List.of());

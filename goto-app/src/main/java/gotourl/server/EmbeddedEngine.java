@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The storage engine that keeps links in the server's data directory.
@@ -254,7 +255,10 @@ record EmbeddedEngine(
 
   @Override
   public List<Finding> findings() {
-    return List.of(HealthMessages.sync(links.syncNanos().medianBound()));
+    return Stream.concat(
+            Stream.of(HealthMessages.sync(links.syncNanos().medianBound())),
+            replica.stream().flatMap(ReplicaSetup::findings))
+        .toList();
   }
 
   @Override

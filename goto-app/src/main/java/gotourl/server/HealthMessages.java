@@ -52,11 +52,14 @@ final class HealthMessages {
       case CertificateReport.CHECK ->
           finding("certificates", check, "All certificates are valid.", sentence(detail));
       case ServerHealth.PROXY -> finding("proxy", check, "", sentence(detail));
-      case ServerHealth.RELOAD -> finding("reload", check, "", sentence(detail));
       case MainHostCheck.CHECK -> finding("host", check, "", sentence(detail));
       case CopyReport.BACKUP -> backup(check);
       case CopyReport.STANDBY -> standby(check);
-      case ReplicaSetup.CHECK -> finding("replica", check, sentence(detail), sentence(detail));
+      case ReplicaSetup.CHECK -> {
+        // The shared device has a finding of its own.
+        String text = sentence(detail.replace(ReplicaSetup.BUT_SAME_DEVICE, ""));
+        yield finding("replica", check, text, text);
+      }
       case String other -> finding(other, check, "No problems were found.", sentence(detail));
     };
   }
@@ -96,6 +99,10 @@ final class HealthMessages {
             ? sentence(check.message())
             : "The standby was last in sync " + ago(lag.value()) + ".";
     return finding("standby", check, good, sentence(check.message()));
+  }
+
+  static Finding warning(String what, String text) {
+    return new Finding(what, State.WARNING, sentence(text));
   }
 
   static Finding noBackup() {

@@ -1,6 +1,7 @@
 package gotourl.server;
 
 import gotourl.access.ApiKeyService;
+import gotourl.api.server.ServerReport.Finding;
 import gotourl.config.Configuration;
 import gotourl.config.ReplicaSettings;
 import gotourl.config.Setting;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a data directory to its replica, and the replica to the server's monitoring. */
@@ -53,6 +55,8 @@ public final class ReplicaSetup implements AutoCloseable {
 
   private static final String SAME_DEVICE =
       "on the same device as the data directory, so one failure can destroy both; check that its disk is mounted";
+
+  static final String BUT_SAME_DEVICE = ", but " + SAME_DEVICE;
 
   private final Path data;
   private final Replica replica;
@@ -248,10 +252,17 @@ public final class ReplicaSetup implements AutoCloseable {
               + name
               + " is "
               + (status.lag().toSeconds() < 2 ? "up to date" : behind(status))
-              + (sharesDevice ? ", but " + SAME_DEVICE : "");
+              + (sharesDevice ? BUT_SAME_DEVICE : "");
     }
     return new Check(
         CHECK, verdict, message, new Observed(status.lag().toSeconds(), "seconds"), Instant.now());
+  }
+
+  /** Warns admins of a replica that cannot outlast the data's disk. Monitors get no alert. */
+  Stream<Finding> findings() {
+    return sharesDevice
+        ? Stream.of(HealthMessages.warning("replica-disk", "the replica is " + SAME_DEVICE))
+        : Stream.empty();
   }
 
   private static String behind(Replicator.Status status) {

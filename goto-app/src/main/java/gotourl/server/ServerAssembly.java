@@ -170,11 +170,11 @@ public final class ServerAssembly implements AutoCloseable {
                 hostLists.reloads(),
                 userScopes.reloads(),
                 http.reloads(),
-                outbound.reloads(),
                 Stream.of(visitorSetup.reloads()),
                 Stream.ofNullable(accessLog).map(AccessLog::reloads))
             .flatMap(each -> each)
-            .toList());
+            .toList(),
+        outbound.reloads().toList());
     adminAddress =
         Monitoring.serve(
             configuration,

@@ -36,6 +36,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
 
   private volatile Supplier<Optional<String>> proxyWarning = Optional::empty;
   private volatile List<ReloadStatus> reloads = List.of();
+  private volatile List<ReloadStatus> downloads = List.of();
 
   ServerReporter(
       Configuration configuration, StorageEngine engine, ServerClicks clicks, Webhooks webhooks) {
@@ -56,7 +57,9 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
                   .warning()
                   .ifPresent(text ->
                       checks.add(ServerHealth.check(MainHostCheck.CHECK, Verdict.WARN, text)));
-              failedReloads().ifPresent(checks::add);
+              failure(Stream.concat(reloads.stream(), downloads.stream()))
+                  .map(text -> ServerHealth.check(ServerHealth.RELOAD, Verdict.WARN, text))
+                  .ifPresent(checks::add);
               return checks;
             },
             new DiskUsage(directory),
@@ -69,18 +72,19 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
   void include(
       Supplier<CertificateReport> report,
       Supplier<Optional<String>> warning,
-      List<ReloadStatus> files) {
+      List<ReloadStatus> files,
+      List<ReloadStatus> geoip) {
     certificates = report;
     proxyWarning = warning;
     reloads = files;
+    downloads = geoip;
   }
 
   /** A failed reload is only a warning, because the file's previous content stays active. */
-  private Optional<Check> failedReloads() {
-    return reloads.stream()
+  private static Optional<String> failure(Stream<ReloadStatus> parts) {
+    return parts
         .flatMap(each -> each.failure().stream())
-        .reduce((first, second) -> first + "; " + second)
-        .map(text -> ServerHealth.check(ServerHealth.RELOAD, Verdict.WARN, text));
+        .reduce((first, second) -> first + "; " + second);
   }
 
   /** Starts the checks that run in the background. */
@@ -109,6 +113,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
         findings(),
         certificates.get().hosts(Instant.now()),
         configuration.settings().stream().map(ServerReporter::flag).toList(),
+        configuration.store().directory().toAbsolutePath().normalize().toString(),
         backup == null ? null : backup.toAbsolutePath().normalize().toString(),
         copies.lastBackup().orElse(null),
         Stream.concat(
@@ -119,7 +124,16 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
 
   private List<Finding> findings() {
     List<Check> checks = health.checks();
-    List<Finding> findings = new ArrayList<>(checks.stream().map(HealthMessages::of).toList());
+    List<Finding> findings =
+        new ArrayList<>(
+            checks.stream()
+                .filter(check -> !check.name().equals(ServerHealth.RELOAD))
+                .map(HealthMessages::of)
+                .toList());
+    failure(reloads.stream())
+        .ifPresent(text -> findings.add(HealthMessages.warning("reload", text)));
+    failure(downloads.stream())
+        .ifPresent(text -> findings.add(HealthMessages.warning("geoip", text)));
     findings.addAll(engine.findings());
     findings.add(
         HealthMessages.clicks(

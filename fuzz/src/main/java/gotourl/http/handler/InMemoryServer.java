@@ -106,6 +106,7 @@ public final class InMemoryServer implements AutoCloseable {
           List.of(),
           List.of(),
           List.of(),
+          "/data",
           null,
           null,
           List.of());

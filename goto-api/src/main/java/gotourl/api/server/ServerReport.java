@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name that the server shows on its pages
  * @param baseUrl the base of short URLs, without a trailing slash
  * @param flags the settings that are set, and the most commonly needed ones
+ * @param dataDirectory the absolute path of the data directory
  * @param backupDirectory the backup directory, or {@code null} if none is configured
  * @param lastBackup the newest backup, or {@code null} if none is known
  * @param automaticBackups the names of the health checks of the backups that run by themselves
@@ -22,6 +23,7 @@ public record ServerReport(
     List<Finding> health,
     List<HostCertificate> certificates,
     List<Flag> flags,
+    String dataDirectory,
     @Nullable String backupDirectory,
     @Nullable Backup lastBackup,
     List<String> automaticBackups) {

@@ -33,7 +33,7 @@ record ServerResource(Supplier<ServerReport> server) {
         new JsonObject<Finding>()
             .field("what", TEXT, Finding::what)
             .doc(
-                "The name of the check: saving, sync, disk, damage, newer, clicks, backup, standby, replica or certificates. Later versions may add more.")
+                "The name of the check: saving, sync, disk, damage, newer, clicks, backup, standby, replica, replica-disk, geoip or certificates. Later versions may add more.")
             .field("state", STATE, Finding::state)
             .field("words", TEXT, Finding::message)
             .doc("A human-readable explanation.");
@@ -90,6 +90,8 @@ record ServerResource(Supplier<ServerReport> server) {
             .optional("automaticBackups", TEXT.list(), ServerReport::automaticBackups)
             .doc(
                 "The backups that run by themselves, by the name of their health check: replica, standby, or backup for one that was made with -stale-after.")
+            .optional("dataDirectory", TEXT, ServerReport::dataDirectory)
+            .doc("The absolute path of the data directory.")
             .named("Server");
 
     private Json() {}
