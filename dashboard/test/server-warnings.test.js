@@ -20,7 +20,14 @@ await once(provider, 'listening');
 const { port } = /** @type {import('node:net').AddressInfo} */ (provider.address());
 
 const browserTest = browserTests({
-  flags: ['-outbound', '-geoip-url', `http://127.0.0.1:${port}/geoip.mmdb`, ...(skip ? [] : ['-replica', replica])],
+  flags: [
+    '-outbound',
+    '-outbound-allow',
+    '127.0.0.1',
+    '-geoip-url',
+    `http://127.0.0.1:${port}/geoip.mmdb`,
+    ...(skip ? [] : ['-replica', replica]),
+  ],
 });
 after(() => rmSync(replica, { recursive: true, force: true }));
 

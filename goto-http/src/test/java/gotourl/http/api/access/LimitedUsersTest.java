@@ -186,6 +186,7 @@ public class LimitedUsersTest {
 
   @Test
   void anAdminHasNoLimit() throws IOException {
+    accounts.join("root@example.org", "admin");
     assertThat(invite("boss", "'role': 'admin', 'domains': ['DEFAULT']").status()).isEqualTo(422);
     ok(limit(adaPath, OURS));
     ok(admin.patch(adaPath, "{'role': 'admin', 'domains': null}"));

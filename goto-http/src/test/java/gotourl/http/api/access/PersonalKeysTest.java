@@ -43,6 +43,7 @@ class PersonalKeysTest {
   @Test
   void aKeyNeverExceedsTheCurrentRole() throws IOException {
     String link = "{'longUrl': 'https://example.org/'}";
+    accounts.join("root@example.org", "admin");
     Caller ada = accounts.join(ADA, "admin");
     Caller key = accounts.withKey(ada.createKey("admin"));
     Caller creator = accounts.withKey(ada.createKey("create"));
