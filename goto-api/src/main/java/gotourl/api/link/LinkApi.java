@@ -605,7 +605,6 @@ public final class LinkApi {
           .body(Content.json("Handover"))
           .returns(200, "HandoverStep")
           .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-          .problems(Problem.NO_ROOM)
           .audit(AuditAction.USER_LINKS_HANDED_OVER, "from", "to", "changed", "shares")
           .handler((api, call) -> api.owners.handOver(call, call.access()));
     }

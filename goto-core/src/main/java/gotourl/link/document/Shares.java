@@ -244,6 +244,9 @@ public record Shares(LinkService links, OwnerDirectory owners) {
         continue;
       }
       Outcome outcome = add(moved.get(), room);
+      if (outcome instanceof DocumentStore.NoRoom) {
+        continue; // The share keeps working, and must not hold up the others.
+      }
       if (!outcome.equals(DONE) || ++count == MAX_HANDED_OVER) {
         return new HandedOver(count, false, outcome);
       }
