@@ -9,7 +9,7 @@ import { mayChange, usesOwners } from '../api/ownership.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { link as linkTo } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
-import { tagField } from '../fields/tag-field.js';
+import { Remote } from '../api/remote.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { deletePermanently, dismissMarks, keepFocus, progress, restore, trash } from './actions.js';
@@ -24,7 +24,16 @@ import { changeLimit, lockedButton } from '../ui/limits.js';
 
 const MAX_COMPARED = 5;
 
-const tagInput = tagField('bulk-tags', { hasAutofocus: true });
+/** Loads when the bar first appears, because the first page does not need it. */
+const tagInput = new Remote(async () => {
+  const { tagField } = await lazy(() => import('../fields/tag-field.js'));
+  afterDrawing(() =>
+    /** @type {HTMLElement | null} */ (document.querySelector('#tag-menu:popover-open input'))?.focus(),
+  );
+  return tagField('bulk-tags', { hasAutofocus: true });
+});
+
+let isTagInputRequested = false;
 
 /** @type {string[]} the tags to add or remove */
 let tags = [];
@@ -46,6 +55,10 @@ export function bulkBar() {
     const { done, total } = progress;
     return html`<label class="bulk-progress">${t.links.progress(number(done), number(total))}
       <progress max=${total} value=${done}></progress></label>`;
+  }
+  if (!isTagInputRequested) {
+    isTagInputRequested = true;
+    void tagInput.load();
   }
   const links = selectedLinks();
   const isAll = links.length === pages.links.length && pages.next !== null;
@@ -163,10 +176,12 @@ const tagMenu =
     <form @submit=${changeTags}>
       <div class="field">
         <label for="bulk-tags">${t.links.tagsToChange}</label>
-        ${tagInput(tags, (now) => {
-          tags = now;
-          redraw();
-        })}
+        ${tagInput.show((input) =>
+          input(tags, (now) => {
+            tags = now;
+            redraw();
+          }),
+        )}
       </div>
       <div class="actions" @mousedown=${keepTyping}>
         <button>${t.links.addTags}</button>
