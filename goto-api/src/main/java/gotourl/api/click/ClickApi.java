@@ -247,8 +247,12 @@ public final class ClickApi {
               system, language and link.\
               """)
           .openToAllNetworks()
-          .query(SharedStatisticsResource.PARAMETERS)
+          .query(
+              SharedStatisticsResource.PARAMETERS.stream()
+                  .filter(each -> each != ClickParameter.COMPARE)
+                  .toList())
           .headers(SharedStatisticsResource.TOKEN, SharePasswords.HEADER)
+          .query(List.of(ClickParameter.COMPARE)) // Generated clients pass parameters by position.
           .returns(200, "Statistics")
           .problems(
               Problem.PASSWORD_REQUIRED,

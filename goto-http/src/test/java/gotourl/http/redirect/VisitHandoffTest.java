@@ -81,6 +81,7 @@ class VisitHandoffTest {
   @ParameterizedTest
   @ValueSource(strings = {"viewer", "member", "editor", "admin"})
   void everyRoleCanVisitUntilTheUserIsDisabled(String role) throws IOException {
+    accounts.join("second-admin@example.org", "admin");
     Caller ada = accounts.join(ADA, role);
     String pass = pass(ada);
     assertThat(visit(pass)).isEqualTo(302);
