@@ -13,10 +13,7 @@ const found = (/** @type {string} */ line) => findUrls(`${line}\n${B}`);
 test('a line keeps the spaces in its URL', () => {
   for (const url of [
     `${A}?utm_campaign=spring sale&x=1`,
-    `${A}?x=1&utm_campaign=spring sale`,
-    `${A}?utm_campaign=Spring Sale 2027`,
-    `${A}?name=a  b &x=1&q=red boots`,
-    `${A} b?x=1`,
+    `${A}?name=a  b&x=1&q=red leather boots&y=2`,
     `${A} report.pdf`,
     'mailto:a@example.org?subject=Hello there&body=Hi',
   ]) {
@@ -33,6 +30,11 @@ test('titles, cells and sentences are not part of a URL', () => {
     ['', `${A}?id=7`, ' Q&A'],
     ['', `${A}?utm_source=mail`, ' is good'],
     ['', `${A}?utm_campaign=spring`, ' Our poster'],
+    ['', `${A}?utm_campaign=spring`, ' for the newsletter'],
+    ['', `${A}?utm_content=hero`, ' 春のセール'],
+    ['', `${A}?v=1`, ' (use &t=30 for the start)'],
+    ['', `${A}?x=1`, ' or /other?y=1&z=2'],
+    ['', A, ' add ?utm_source=fb to this one'],
     ['', `${A}?utm_campaign=spring`, ' (poster)'],
     ['', `${A}?utm_campaign=spring`, '\tsale&x=1'],
     ['See ', `${A}?utm_campaign=spring`, ' for more'],

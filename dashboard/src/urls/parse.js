@@ -55,32 +55,19 @@ function isContinuedBy(/** @type {string} */ url, /** @type {string} */ words) {
   return /[^/]\/[^/]/.test(url) && !/[?#]|\/$/.test(url) && !FILE_ENDING.test(url) && FILE_ENDING.test(words);
 }
 
-/** Matches a URL that ends in a parameter for free text, and captures that text. */
-const FREE_TEXT = /[?&](?:utm_(?:campaign|term|content)|q|query|search|text|subject|body)=([\p{L}\p{N} ]+)$/iu;
+/** Matches the last word of a parameter's value together with the next parameter, as in "sale&x=1". */
+const VALUE_END = /^[\p{L}\p{N}][^&?=/]*&[\w.[\]-]+=/u;
 
-/** Whether words continue the free text at the end of a URL. A title differs from it by its capital letter. */
-function isMoreText(/** @type {string} */ url, /** @type {string} */ words) {
-  const [, text] = FREE_TEXT.exec(url) ?? [];
-  return (
-    !!text && /^[\p{L}\p{N}][\p{L}\p{N} _+%-]*$/u.test(words) && (/^\p{Lu}/u.test(text) || !/^\p{Lu}/u.test(words))
-  );
-}
-
-/**
- * Returns how many of these words belong to the URL that the first one begins.
- *
- * @param {string[]} words
- * @param {boolean} isAlone whether the line has no other URL, and no text before this one
- */
-function countUrlWords(words, isAlone) {
-  const [first = ''] = words;
-  if (words.length === 1 || !beginsUrl(first) || /[,;:>"]$/.test(first)) {
+/** Returns how many of these words belong to the URL that the first one begins. */
+function countUrlWords(/** @type {string[]} */ words) {
+  const [first = '', ...rest] = words;
+  if (rest.length === 0 || !beginsUrl(first) || /[,;:>"]$/.test(first)) {
     return 1;
   }
-  const parameter = first.includes('?') ? /&[\w.[\]-]+=/ : /\?[\w.[\]-]+=/;
-  const count = Math.max(1, words.findLastIndex((word) => parameter.test(word)) + 1);
-  const [url, tail] = [words.slice(0, count).join(' '), words.slice(count).join(' ').replace(/[,;]$/, '')];
-  return isContinuedBy(url, tail) || (isAlone && isMoreText(url, tail)) ? words.length : count;
+  if (/\?.*=/.test(first)) {
+    return 2 + rest.findLastIndex((word) => VALUE_END.test(word));
+  }
+  return isContinuedBy(first, rest.join(' ').replace(/[,;]$/, '')) ? words.length : 1;
 }
 
 /** Matches a list item marker, such as "1." or "(2)". */
@@ -111,14 +98,13 @@ const hasText = (/** @type {string} */ words) => /[\p{L}\p{N}]/u.test(words.repl
 
 /**
  * Encodes the spaces inside the URLs of a text, so that each URL is one word. A space belongs to a URL if it is in a
- * file name or a parameter's value. A tab or a line break always ends a URL.
+ * file name, or in a value that another parameter follows. A tab or a line break always ends a URL.
  */
 export const encodeSpacesInUrls = (/** @type {string} */ text) =>
   text.replace(LINE, (line) => {
     const parts = /\S\s+\S/.test(line) ? splitLine(line) : [];
-    const isAlone = parts.filter((words) => hasText(words.join(' '))).length === 1;
     const isInside = parts.flatMap((words) => {
-      const count = countUrlWords(words, isAlone);
+      const count = countUrlWords(words);
       return words.map((_, index) => index < count - 1);
     });
     let index = 0;
