@@ -84,6 +84,10 @@ browserTest('Share offers all links first, and its readers see the changes', asy
 
   const [share] = (await server.call('GET', 'shares')).shares;
   assert.deepEqual(share.domains.toSorted(), ['DEFAULT', 'shop.example']);
+  await page.getByRole('button', { name: 'New URL' }).click();
+  await page.getByRole('dialog').getByRole('checkbox').first().uncheck();
+  await page.getByRole('button', { name: 'Create URL' }).click();
+  await eventually(() => page.getByRole('button', { name: 'Copy' }).count(), 2);
   await page.goto(share.url);
   await eventually(() => marks(page), ['+150%', '-25%', 'New']);
 });

@@ -125,9 +125,11 @@ function openShareDialog(subject, query) {
     (!code && !tag && query.has('tag')) ||
     filtersOf(query).some(([dimension, value]) => dimension !== 'utmCampaign' || value !== utmCampaign);
   /** @type {Remote<Share[]>} */
-  const shares = new Remote(
-    async () => (await get('shares', parametersOf(isOfDomain ? { domain: ownDomains[0] ?? null } : subject))).shares,
-  );
+  const shares = new Remote(async () => {
+    const all = (await get('shares', parametersOf(subject))).shares;
+    // Without a parameter, the API lists the shares of every subject.
+    return isOfDomain ? all.filter((share) => !share.shortCode && !share.tag && !share.utmCampaign) : all;
+  });
   // Toasts appear behind a modal dialog, so the dialog reports results itself.
   let status = '';
   let error = '';
@@ -202,7 +204,7 @@ function openShareDialog(subject, query) {
     <input readonly aria-label=${words.url} .value=${share.url}
       @focus=${(/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select()}>
     <button type="button" id="copy-share-${share.id}" @click=${() => copyUrl(share)}>${icon('copy')} ${t.common.copy}</button>
-    <span class="hint">${share.domains && !share.domain && !code ? `${share.domains.map(hostName).join(', ')} · ` : nothing}${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? words.hasPassword : words.noPassword} · ${words.createdOn(day(share.createdAt))}
+    <span class="hint">${share.domains && !code && !(share.domain && domain) ? `${share.domains.map(hostName).join(', ')} · ` : nothing}${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? words.hasPassword : words.noPassword} · ${words.createdOn(day(share.createdAt))}
       ${share.active ? nothing : html`<span class="badge warning">${t.settings.shares.inactive}</span>`}</span>
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
