@@ -148,14 +148,19 @@ record StatsResponse(
       JsonTree.members(dimensions)
           .forEach((name, breakdown) -> {
             if (breakdown instanceof Map<?, ?> members) {
-              by.put(name, breakdown(JsonTree.members(members), response.containsKey("estimate")));
+              by.put(name, breakdown(JsonTree.members(members), response));
             }
           });
     }
     return by;
   }
 
-  private static Breakdown breakdown(Map<String, @Nullable Object> members, boolean isEstimate) {
+  private static Breakdown breakdown(
+      Map<String, @Nullable Object> members, Map<String, @Nullable Object> response) {
+    boolean isEstimate = response.containsKey("estimate");
+    // After a period without clicks, every row would be new.
+    boolean hasChanges =
+        JsonTree.count(member(member(response, "comparison"), "previous"), "clicks") > 0;
     List<Value> values = new ArrayList<>();
     for (Map<String, @Nullable Object> value : JsonTree.objects(members.get("values"))) {
       values.add(
@@ -166,7 +171,7 @@ record StatsResponse(
               JsonTree.text(value, "title"),
               JsonTree.count(value, "clicks"),
               Optional.of(member(value, "comparison"))
-                  .filter(counts -> !counts.isEmpty())
+                  .filter(counts -> hasChanges && !counts.isEmpty())
                   .map(counts ->
                       new Change(
                           JsonTree.count(counts, "current"),

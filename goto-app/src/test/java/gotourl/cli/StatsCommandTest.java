@@ -140,9 +140,13 @@ class StatsCommandTest {
     try (FakeStatistics exact = answering(answerWith(sources));
         FakeStatistics estimated = answering(estimate)) {
       assertThat(String.join("\n", exchange(exact, "stats", "-compare").out()))
-          .containsPattern("X +30 +1%  -25%\nBing +20 +1%   new\nmail +10 +<1%\n");
+          .containsPattern("X +30 +1%  -25% .*\nBing +20 +1%   new .*\nmail +10 +<1% {7}");
       assertThat(String.join("\n", exchange(estimated, "stats", "-compare").out()))
           .contains("~-25%");
+    }
+    try (FakeStatistics first = answering(answerWith(sources).replace("1800", "0"))) {
+      assertThat(exchange(first, "stats", "-compare").out())
+          .noneMatch(line -> line.contains(" new"));
     }
   }
 
