@@ -193,7 +193,12 @@ export async function check() {
   await before?.cancel();
   try {
     const dryRun = await inZone((zone) =>
-      upload.run(content, { ...withDefaults(options, zone), dryRun: true, allRows: isSmall(content) }),
+      upload.run(content, {
+        ...withDefaults(options, zone),
+        dryRun: true,
+        samples: 'words',
+        allRows: isSmall(content),
+      }),
     );
     const report = await readReport(dryRun.id);
     if (state.upload === upload) {

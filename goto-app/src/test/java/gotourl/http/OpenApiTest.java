@@ -594,7 +594,7 @@ class OpenApiTest {
               .field("url");
       String token = "Share-Token: " + String.valueOf(url).replaceAll(".*=", "");
       clickManyLinksAndAPrivateOne(shared, all);
-      all.get("/-/api/v1/shared-stats?by=source", token, "Share-Password: right");
+      all.get("/-/api/v1/shared-stats?by=source&compare=true", token, "Share-Password: right");
       shared
           .clicks()
           .beforeQuery(_ -> {
@@ -680,7 +680,8 @@ class OpenApiTest {
       Reply table =
           client.send(
               "POST",
-              imports + "?dryRun=true&allRows=true&fallbackDomain=default&missingCodes=generate",
+              imports
+                  + "?dryRun=true&allRows=true&fallbackDomain=default&missingCodes=generate&samples=words",
               "code,url,ios\na,https://example.org/,https://example.org/ios\n",
               type);
       if (table.status() == 200) {

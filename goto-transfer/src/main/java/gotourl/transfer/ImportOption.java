@@ -174,6 +174,15 @@ public final class ImportOption {
               "what to do with the rows of a table whose short code is empty: reject them "
                   + "(default), or generate a code from the target");
 
+  public static final OptionSpec SAMPLES =
+      OptionSpec.of(
+              "samples",
+              new Text("short", List.of("short", "words")),
+              "Whether the samples of unused columns are short or show plain words in full. Such a word can be a password.")
+          .withFlag(
+              "samples WHAT",
+              "how to show unused columns: short (default), or words, which can reveal a password");
+
   public static final List<OptionSpec> ALL =
       List.of(
           FROM,
@@ -192,7 +201,8 @@ public final class ImportOption {
           SITE,
           EXPIRY,
           FALLBACK_DOMAIN,
-          MISSING_CODES);
+          MISSING_CODES,
+          SAMPLES);
 
   private ImportOption() {}
 

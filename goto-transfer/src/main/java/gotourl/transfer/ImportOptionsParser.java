@@ -163,6 +163,7 @@ public final class ImportOptionsParser {
         Inactive.named(choice(ImportOption.INACTIVE, faults)).orElseThrow(),
         choice(ImportOption.EXPIRY, faults).equals("end"),
         choice(ImportOption.MISSING_CODES, faults).equals("generate"),
+        choice(ImportOption.SAMPLES, faults).equals("words"),
         mapped.ignored(),
         mapped.preferred(),
         mapped.corrections());

@@ -8,6 +8,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.Xlsx;
+import gotourl.text.OptionSpec;
 import gotourl.transfer.model.ColumnReading;
 import gotourl.transfer.model.TransferException;
 import java.io.ByteArrayInputStream;
@@ -45,8 +46,12 @@ class ColumnReadingTest {
   }
 
   static Result read(byte[] file, String columns) {
+    return read(file, ImportOption.COLUMNS, columns);
+  }
+
+  private static Result read(byte[] file, OptionSpec option, String value) {
     ImportOptionsParser parser = new ImportOptionsParser();
-    parser.set(ImportOption.COLUMNS, columns);
+    parser.set(option, value);
     BaseUrl base = new BaseUrl("http", "localhost:3000");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     List<String> report = new ArrayList<>();
@@ -202,11 +207,7 @@ class ColumnReadingTest {
     "password,sunshine,•••",
     "Contraseña,sunshine,•••",
     "API key,sunshine,•••",
-    "Quelle,newsletter,newsletter",
-    "Kampagne,Frühjahr 2026 - Q1,Frühjahr 2026 - Q1",
-    "Kampagne,spring_sale2026,spring_sale2026",
-    "Other,sunshine7!,su…",
-    "Other,hunter2,hu…",
+    "Other,sunshine,su…",
     "Other,4711,…",
     "Other,2030-01-02,2030-01-02",
     "note,$2y$10$abc,•••",
@@ -219,6 +220,20 @@ class ColumnReadingTest {
             read("key,url," + name + "\ndocs,https://a.test/," + cell + "\n", "")
                 .each(ColumnReading.Column::sample))
         .containsExactly("docs", "https://a.test/", sample);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Quelle,newsletter,newsletter",
+    "Kampagne,Frühjahr 2026 - Q1,Frühjahr 2026 - Q1",
+    "Kampagne,spring_sale2026,spring_sale2026",
+    "Other,hunter2,hu…",
+    "password,sunshine,•••",
+  })
+  void aPreviewCanShowPlainWords(String name, String cell, String sample) {
+    byte[] file = ("key,url," + name + "\ndocs,https://a.test/," + cell + "\n").getBytes(UTF_8);
+    assertThat(read(file, ImportOption.SAMPLES, "words").each(ColumnReading.Column::sample))
+        .endsWith(sample);
   }
 
   @ParameterizedTest

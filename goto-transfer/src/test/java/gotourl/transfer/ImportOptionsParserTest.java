@@ -39,6 +39,7 @@ class ImportOptionsParserTest {
                 Inactive.SKIP,
                 false,
                 false,
+                false,
                 List.of(),
                 List.of(),
                 ColumnCorrections.NONE));

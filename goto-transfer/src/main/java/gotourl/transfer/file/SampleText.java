@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Shortens cells to samples that reveal no secrets. No list has every language's word for a
- * password, so text in a column that is not imported shows only its start, unless it is plain
- * words.
+ * password, so text in a column that is not imported shows only its start. A preview can ask for
+ * plain words in full.
  */
 final class SampleText {
   static final String HIDDEN = "•••";

@@ -190,7 +190,7 @@ final class TableLayouts {
         // Polr repeats a link's secret in its short URL.
         cell = row.url(secret).length() < 4 ? cell : cell.replace("/" + row.url(secret), "/…");
       }
-      return field == null && !name(index).isEmpty()
+      return field == null && options.hasReadableSamples() && !name(index).isEmpty()
           ? SampleText.ofUnused(cell)
           : SampleText.of(cell, field != null);
     }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param inactive how to handle links that the source marks as deleted, disabled or similar
  * @param expiresAtEndOfDay whether an expiry date without a time includes that day
  * @param generatesCodes whether a row with an empty code gets one that is derived from its target
+ * @param hasReadableSamples whether the samples of unused columns show plain words in full
  * @param ignored the names or one-based numbers of the columns that are not read
  * @param preferred the columns that replace a target to which they add parameters
  */
@@ -31,6 +32,7 @@ public record TableOptions(
     Inactive inactive,
     boolean expiresAtEndOfDay,
     boolean generatesCodes,
+    boolean hasReadableSamples,
     List<String> ignored,
     List<String> preferred,
     ColumnCorrections corrections) {
@@ -66,12 +68,21 @@ public record TableOptions(
   }
 
   public TableOptions(Map<String, String> columns, Optional<DateOrder> dates, Inactive inactive) {
-    this(columns, dates, inactive, true, false, List.of(), List.of(), ColumnCorrections.NONE);
+    this(
+        columns, dates, inactive, true, false, false, List.of(), List.of(), ColumnCorrections.NONE);
   }
 
   TableOptions with(ColumnCorrections other) {
     return new TableOptions(
-        columns, dates, inactive, expiresAtEndOfDay, generatesCodes, ignored, preferred, other);
+        columns,
+        dates,
+        inactive,
+        expiresAtEndOfDay,
+        generatesCodes,
+        hasReadableSamples,
+        ignored,
+        preferred,
+        other);
   }
 
   /** Replaces the mapped columns with corrections for those that were found at these indexes. */
@@ -84,7 +95,15 @@ public record TableOptions(
       all = all.with(each.getKey(), each.getValue());
     }
     return new TableOptions(
-        Map.of(), dates, inactive, expiresAtEndOfDay, generatesCodes, ignored, preferred, all);
+        Map.of(),
+        dates,
+        inactive,
+        expiresAtEndOfDay,
+        generatesCodes,
+        hasReadableSamples,
+        ignored,
+        preferred,
+        all);
   }
 
   /** Returns whether the user has chosen any column, and so takes the file for a table. */
@@ -151,6 +170,7 @@ public record TableOptions(
         inactive,
         expiresAtEndOfDay,
         generatesCodes,
+        hasReadableSamples,
         allIgnored,
         allPreferred,
         corrections);
@@ -195,6 +215,7 @@ public record TableOptions(
         DEFAULT.inactive,
         DEFAULT.expiresAtEndOfDay,
         DEFAULT.generatesCodes,
+        DEFAULT.hasReadableSamples,
         ignored,
         preferred,
         corrections);

@@ -229,6 +229,7 @@ class RedirectTablesTest {
             TableOptions.Inactive.AUTO,
             false,
             false,
+            false,
             List.of(),
             List.of(),
             ColumnCorrections.NONE);
