@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { browserTests, eventually } from './support/browser.js';
 import { notInCluster, ROOT } from './support/cluster.js';
-import { downloadRanking } from './support/statistics.js';
+import { columnOf, downloadRanking } from './support/statistics.js';
 
 /**
  * @typedef {import('playwright-core').Page} Page
@@ -70,10 +70,10 @@ const descending = (/** @type {number[]} */ numbers) => numbers.sort((one, other
 
 /** Downloads a card's list, and returns its clicks. @param {Page} page @param {string} title */
 async function download(page, title) {
-  const lines = (await downloadRanking(page, title)).slice(1);
-  const percents = lines.reduce((sum, line) => sum + Number(line.split(',').at(-1)), 0);
+  const lines = await downloadRanking(page, title);
+  const percents = columnOf(lines, 'Percent').reduce((sum, each) => sum + each, 0);
   assert.equal(Math.round(percents), 100, 'the percentages are numbers');
-  return lines.map((line) => Number(line.split(',').at(-2)));
+  return columnOf(lines, 'Clicks');
 }
 
 /**

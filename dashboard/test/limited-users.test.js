@@ -89,7 +89,7 @@ browserTest(
     const offers = page.getByRole('dialog').getByRole('option');
     await eventually(
       async () => (await offers.allTextContents()).map((text) => text.trim()),
-      ['ours.example Domain', 'launch Campaign', 'ours Tag', 'ours.example/ours'],
+      ['All links', 'ours.example Domain', 'launch Campaign', 'ours Tag', 'ours.example/ours'],
     );
     await offers.getByText('launch').click();
     await page.getByRole('button', { name: 'Create URL' }).click();

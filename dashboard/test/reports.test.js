@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { addCompany } from './support/company.js';
-import { downloadRanking, pick } from './support/statistics.js';
+import { columnOf, downloadRanking, pick } from './support/statistics.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -55,8 +55,7 @@ async function clicksOf(
   return (await server.call('GET', `stats?${new URLSearchParams({ utmCampaign, zone, from })}`)).clicks;
 }
 
-const sumOf = (/** @type {string[]} */ lines) =>
-  lines.slice(1).reduce((sum, line) => sum + Number(line.split(',').at(-2)), 0);
+const sumOf = (/** @type {string[]} */ lines) => columnOf(lines, 'Clicks').reduce((sum, each) => sum + each, 0);
 
 browserTest("a campaign's clicks are found in two steps", async ({ page, server }) => {
   const steps = await countSteps(page);
@@ -110,7 +109,7 @@ browserTest('the clicks per link of a period are downloaded in four steps', asyn
   assert.equal(await steps(), 4);
 
   assert.match(page.url(), /statistics\?period=90d$/);
-  assert.equal(lines[0], 'Short link,Title,Clicks,Percent');
+  assert.equal(lines[0], 'Short link,Title,Clicks,Percent,Previous period,Change (%)');
   assert.ok(lines.length > 300 && !lines.at(-1)?.startsWith('Other'), 'every link has a row');
   await eventually(() => shownClicks(page), sumOf(lines));
   assert.match(lines.find((line) => line.includes('/summer,')) ?? '', /,"'=1\+1, ""Summer""",3,/);

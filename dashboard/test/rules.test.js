@@ -316,7 +316,8 @@ browserTest('the UTM parameters apply to all web destinations, unless a rule has
 
 browserTest('an A/B test is a table with the real shares and the clicks of the test', async (fixture) => {
   const { page, server } = fixture;
-  const shares = async () => Promise.all((await page.getByRole('spinbutton').all()).map((each) => each.inputValue()));
+  const shares = () =>
+    page.getByRole('spinbutton').evaluateAll((all) => all.map((each) => /** @type {HTMLInputElement} */ (each).value));
   await open(fixture, 'table', [RULE('app', IOS)]);
   await page.getByRole('button', { name: 'Add A/B test' }).click();
   await page.getByRole('button', { name: 'Add variant' }).click();

@@ -103,7 +103,7 @@ browserTest('a new API key can be copied, and is shown only once', async ({ page
   await page.getByRole('button', { name: 'Create API key' }).click();
   await page.getByText('This key is shown only once.').waitFor();
   const secret = await page.getByLabel('API key', { exact: true }).inputValue();
-  await page.getByRole('button', { name: 'Copy' }).click();
+  await page.getByRole('button', { name: 'Copy', exact: true }).click();
   await page.getByText('Copied').waitFor();
   await eventually(() => page.evaluate(() => navigator.clipboard.readText()), secret);
   await page.getByRole('button', { name: 'Done' }).click();

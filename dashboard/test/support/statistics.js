@@ -20,3 +20,9 @@ export async function downloadRanking(page, title) {
   await page.keyboard.press('Escape');
   return (await readFile(await file.path(), 'utf8')).trim().split('\r\n');
 }
+
+/** Returns the numbers in a column of a ranking's file. It counts from the end, because names can have commas. */
+export function columnOf(/** @type {string[]} */ lines, /** @type {string} */ heading) {
+  const [header = [], ...rows] = lines.map((line) => line.split(','));
+  return rows.map((row) => Number(row.at(header.indexOf(heading) - header.length)));
+}
