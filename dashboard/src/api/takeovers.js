@@ -22,6 +22,7 @@ export const isTakeover = (/** @type {Warning} */ { code }) => code.startsWith('
 export async function findTakeovers(method, where, { query, body }) {
   try {
     const response = await call(method, where, { query: { ...query, dryRun: true }, body, hidesWarnings: true });
+    await response.text(); // An unread body would keep the request open.
     return warningsOf(response).filter(isTakeover);
   } catch (error) {
     if (error instanceof Problem) {
