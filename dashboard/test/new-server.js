@@ -151,7 +151,7 @@ async function setUp(
 }
 
 /** Checks that every feature works, and that the dashboard says so. */
-async function assertComplete(/** @type {Installation} */ installation, /** @type {string} */ base) {
+async function assertComplete(/** @type {Installation} */ installation, /** @type {string} */ base, hasBucket = false) {
   const ca = internet.root;
   const api = async (/** @type {string} */ path) =>
     JSON.parse(
@@ -167,7 +167,9 @@ async function assertComplete(/** @type {Installation} */ installation, /** @typ
   );
 
   const page = await openServerPage(installation, base);
-  await eventually(() => statesOn(page), ['On', IS_CLUSTER ? 'Outside Goto' : 'On', 'On', 'On', 'On']);
+  // The test has only one disk.
+  const backups = IS_CLUSTER ? 'Outside Goto' : hasBucket ? 'On' : 'Same disk';
+  await eventually(() => statesOn(page), ['On', backups, 'On', 'On', 'On']);
   await page.evaluate(async (longUrl) => {
     const body = JSON.stringify({ shortCode: 'after', longUrl });
     await fetch('/-/api/v1/links', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
@@ -219,7 +221,7 @@ for (const Kind of [Command, Service, Compose]) {
       async (context) => {
         const installation = new Kind();
         assert.deepEqual(await setUp(context, installation, { bucket, fields: withCertificate }), ALL_OFF);
-        await assertComplete(installation, `https://${DOMAIN}`);
+        await assertComplete(installation, `https://${DOMAIN}`, !!bucket);
         if (installation instanceof Compose) {
           assert.deepEqual(installation.publishedPorts, ['80:80', '443:443']);
           assert.equal((await get(`${LOCAL}/before`)).status, 302, 'the health check still has its port');
@@ -277,7 +279,7 @@ test('the last command of the tutorial turns on everything but cities', embedded
   await start(context, installation);
   await until('the certificate', () => get(`https://${DOMAIN}/-/`, { ca: internet.root }));
   const page = await openServerPage(installation, `https://${DOMAIN}`);
-  await eventually(() => statesAfterReload(page), ['On', 'On', 'On', 'Off', 'On']);
+  await eventually(() => statesAfterReload(page), ['On', 'Same disk', 'On', 'Off', 'On']);
   await page.close();
 });
 
