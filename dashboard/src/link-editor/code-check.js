@@ -157,6 +157,7 @@ async function lookUp({ link, isNew, hasRandomCode, values: { newDomain }, urls 
       body: isNew ? { longUrl: urls[0] ?? 'https://example.com/', shortCode, domain, tags } : { shortCode, newDomain },
       hidesWarnings: true,
     });
+    await response.text(); // An unread body would keep the request open.
     const takeover = warningsOf(response).find(isTakeover);
     return { isAvailable: true, ...(takeover && { warning: describeTakeover(takeover) }) };
   } catch (error) {
