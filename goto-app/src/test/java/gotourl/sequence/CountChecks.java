@@ -133,8 +133,8 @@ record CountChecks(Server server, Model model) {
   static void checkCsv(String file, Model model) {
     // No quoted cell follows the clicks, so they are found from the end of the line.
     List<String> cells =
-        file.lines().map(line -> line.replaceFirst(".*,([^,]*)(,[^,]*){3}$", "$1")).toList();
-    expect("the fourth column from the end of the CSV export", cells.getFirst(), "clicks");
+        file.lines().map(line -> line.replaceFirst(".*,([^,]*)(,[^,]*){4}$", "$1")).toList();
+    expect("the fifth column from the end of the CSV export", cells.getFirst(), "clicks");
     expect(
         "the sum of the clicks in the CSV export",
         cells.stream().skip(1).filter(cell -> !cell.isEmpty()).mapToInt(Integer::parseInt).sum(),

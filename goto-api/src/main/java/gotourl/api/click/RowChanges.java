@@ -61,7 +61,7 @@ final class RowChanges {
     this.ranges = report.comparison();
     this.isCurrentComplete = ranges.current().statistics().clicks() == report.statistics().clicks();
     this.budget = budget;
-    Map<Totals, Map<Dimension, Breakdown>> known = new IdentityHashMap<>();
+    var known = new IdentityHashMap<Totals, Map<Dimension, Breakdown>>();
     this.visible = range -> known.computeIfAbsent(range, _ -> visible(range, share));
   }
 
