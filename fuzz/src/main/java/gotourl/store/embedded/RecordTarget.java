@@ -70,7 +70,7 @@ final class RecordTarget implements FuzzTarget {
         new JournalRecord.Document(1, "name", Optional.of("{}"), time),
         new JournalRecord.Document(2, "name", Optional.empty(), time),
         new JournalRecord.RowDeleted(1, new DeletedRow(-1, DeletedRow.NO_TIME), time),
-        new JournalRecord.RowForgotten(1, DeletedRowTable.bucket(-1), time),
+        new JournalRecord.RowForgotten(1, time),
         new JournalRecord.DomainOptionsSet(0, domain.options(), time));
   }
 

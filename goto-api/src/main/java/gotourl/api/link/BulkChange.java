@@ -27,6 +27,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkChangeService.Removed;
+import gotourl.link.LinkService.Affected;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
@@ -135,17 +136,17 @@ final class BulkChange {
               faults);
       faults.throwIfAny();
       Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, input));
-      int bytes = access.links().peekFootprint(key);
+      Affected link = access.links().peekAffected(key);
       // Any other row may affect a new short code or alias, such as by deleting a link that has it.
       if (input.code != null || !input.aliases.orElse(List.of()).isEmpty()) {
-        return new Work(List.of(), 1, bytes, start);
+        return new Work(List.of(), 1, link.bytes(), start);
       }
       if (input.newDomain != null) {
         LinkKey moved = LinkKey.ofStored(input.newDomain, key.code());
         return new Work(
-            List.of(linkOf(key), SeparatorRules.canonical(moved)), MAX_MOVES, bytes, start);
+            List.of(keyOf(link), SeparatorRules.canonical(moved)), MAX_MOVES, link.bytes(), start);
       }
-      return new Work(List.of(linkOf(key)), MAX_CHANGES, bytes, start);
+      return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), start);
     }
 
     private RowResult edit(LinkKey key, LinkInput input) {
@@ -172,22 +173,22 @@ final class BulkChange {
         faults.add(FieldError.shape(REMOVE, "cannot be combined with dryRun"));
       }
       faults.throwIfAny();
-      int bytes = access.links().peekFootprint(key);
+      Affected link = access.links().peekAffected(key);
       if (way.equals(BIN)) {
-        return new Work(List.of(linkOf(key)), MAX_CHANGES, bytes, onThread(() -> moveToTrash(key)));
+        return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {
         return new Work(
-            List.of(linkOf(key)), MAX_CHANGES, bytes, onThread(() -> delete(key, purges)));
+            List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> delete(key, purges)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
     }
 
     /** Identifies a row's link. The spelling is canonical, because a move can change its case. */
-    private LinkKey linkOf(LinkKey key) {
-      return SeparatorRules.canonical(access.links().peekCurrentKey(key));
+    private static LinkKey keyOf(Affected link) {
+      return SeparatorRules.canonical(link.key());
     }
 
     private RowResult moveToTrash(LinkKey key) {

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -119,10 +120,15 @@ public final class JsonBody {
   private static boolean isWellFormed(@Nullable Object tree) {
     return switch (tree) {
       case String text -> Utf16.isWellFormed(text);
-      case List<?> items -> items.stream().allMatch(JsonBody::isWellFormed);
-      case Map<?, ?> members ->
-          members.keySet().stream().allMatch(JsonBody::isWellFormed)
-              && members.values().stream().allMatch(JsonBody::isWellFormed);
+      case Collection<?> items -> {
+        for (Object item : items) {
+          if (!isWellFormed(item)) {
+            yield false;
+          }
+        }
+        yield true;
+      }
+      case Map<?, ?> members -> isWellFormed(members.keySet()) && isWellFormed(members.values());
       case null, default -> true;
     };
   }

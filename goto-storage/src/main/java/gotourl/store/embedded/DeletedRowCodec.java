@@ -11,7 +11,7 @@ import java.time.Instant;
  *
  * <pre>
  * row deleted    time | number | hash | created, zigzag
- * row forgotten  time | number | bucket
+ * row forgotten  time | number
  * </pre>
  */
 final class DeletedRowCodec {
@@ -37,9 +37,8 @@ final class DeletedRowCodec {
         Varint.writeZigzag(out, row.created());
         yield DELETED;
       }
-      case JournalRecord.RowForgotten(int number, char bucket, _) -> {
+      case JournalRecord.RowForgotten(int number, _) -> {
         Varint.write(out, number);
-        Varint.write(out, bucket);
         yield FORGOTTEN;
       }
     };
@@ -55,7 +54,7 @@ final class DeletedRowCodec {
         kind == DELETED
             ? new JournalRecord.RowDeleted(
                 (int) number, new DeletedRow(Varint.read(in), Varint.readZigzag(in)), time)
-            : new JournalRecord.RowForgotten((int) number, (char) Varint.read(in), time);
+            : new JournalRecord.RowForgotten((int) number, time);
     if (in.hasRemaining()) {
       throw new NewerVersionException("a deleted row has unknown fields");
     }

@@ -3,118 +3,111 @@ package gotourl.store.embedded;
 import gotourl.link.DeletedRow;
 import gotourl.store.embedded.JournalRecord.RowDeleted;
 import gotourl.store.embedded.JournalRecord.RowForgotten;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberIndex;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The deleted rows, in an off-heap hash table with 32 bytes for each. That is about what the link
- * took in the indexes. One thread writes it (first recovery, then the save loop), and any thread
- * may read it.
+ * The deleted rows by number and by hash, in about 35 bytes each off the heap. One thread writes it
+ * (first recovery, then the save loop), and any thread may read it.
  *
- * <p>The first words point to the newest entry of each bucket, and the entries follow. An entry
- * never moves, and is complete before anything points to it, so readers need no lock.
+ * <p>A row's number selects three words. The last one is set after the others and cleared before
+ * them, so readers need no lock.
  *
  * <pre>
- * entry   hash | created | number, or 0 once it is forgotten | the bucket's previous entry
+ * row   hash | created | 1 unless it is forgotten
  * </pre>
  */
 final class DeletedRowTable {
 
-  /** With a million rows, a lookup reads 15 entries. */
-  private static final int BUCKETS = 1 << Character.SIZE;
-
+  private static final int HASH = 0;
   private static final int CREATED = 1;
-  private static final int NUMBER = 2;
-  private static final int PREVIOUS = 3;
-  private static final int ENTRY_WORDS = 4;
+  private static final int IS_PRESENT = 2;
+  private static final long ROW_WORDS = 3;
 
   private static final int CHECKPOINT_ROW_BYTES = Integer.BYTES + 2 * Long.BYTES;
   private static final int CHECKPOINT_BLOCK_BYTES = 4_096 * CHECKPOINT_ROW_BYTES;
 
   private final NumberIndex words = new NumberIndex();
-  private volatile long end = BUCKETS;
-
-  /** Only the writing thread uses this field. */
-  private int lastNumber;
-
-  static char bucket(long hash) {
-    return (char) (hash >>> (Long.SIZE - Character.SIZE));
-  }
+  private final LinkKeyIndex numbersByHash = new LinkKeyIndex();
+  private volatile int lastNumber;
 
   /** Returns an unused number for a new row. Only the writer may call this. */
   int takeNumber() {
-    return ++lastNumber;
+    int number = lastNumber + 1;
+    lastNumber = number;
+    return number;
   }
 
   List<RowDeleted> find(long hash) {
     List<RowDeleted> found = new ArrayList<>();
-    for (long at = words.get(bucket(hash)); at != 0; at = words.get(at + PREVIOUS)) {
-      if (words.get(at) == hash && words.get(at + NUMBER) != 0) {
-        found.add(read(at));
-      }
-    }
+    long _ =
+        numbersByHash.find(
+            hash,
+            number -> {
+              read((int) number).filter(each -> each.row().hash() == hash).ifPresent(found::add);
+              return false;
+            });
     return found;
   }
 
   /** Streams the rows. One that is added or forgotten meanwhile may be missing. */
   Stream<RowDeleted> all() {
-    long until = end;
-    return LongStream.iterate(BUCKETS, at -> at < until, at -> at + ENTRY_WORDS)
-        .mapToObj(this::read)
-        .filter(record -> record.number() != 0);
+    return IntStream.rangeClosed(1, lastNumber).mapToObj(this::read).flatMap(Optional::stream);
   }
 
-  private RowDeleted read(long at) {
-    DeletedRow row = new DeletedRow(words.get(at), words.get(at + CREATED));
-    return new RowDeleted((int) words.get(at + NUMBER), row, JournalRecord.NO_TIME);
+  private Optional<RowDeleted> read(int number) {
+    long at = number * ROW_WORDS;
+    if (words.get(at + IS_PRESENT) == 0) {
+      return Optional.empty();
+    }
+    DeletedRow row = new DeletedRow(words.get(at + HASH), words.get(at + CREATED));
+    return words.get(at + IS_PRESENT) == 0
+        ? Optional.empty()
+        : Optional.of(new RowDeleted(number, row, JournalRecord.NO_TIME));
   }
 
   /** Applies a record. A checkpoint may already include it. */
   void apply(JournalRecord.OfDeletedRow record) {
     switch (record) {
-      case RowDeleted deleted -> {
-        if (!isNeeded(deleted)) {
-          add(deleted.number(), deleted.row());
-        }
-      }
-      case RowForgotten(int number, char bucket, _) -> {
-        for (long at = words.get(bucket); at != 0; at = words.get(at + PREVIOUS)) {
-          if (words.get(at + NUMBER) == number) {
-            words.put(at + NUMBER, 0);
-          }
-        }
-      }
+      case RowDeleted(int number, DeletedRow row, _) -> put(number, row);
+      case RowForgotten(int number, _) -> forget(number);
     }
   }
 
-  private void add(int number, DeletedRow row) {
-    long at = end;
-    words.put(at, row.hash());
+  private void put(int number, DeletedRow row) {
+    forget(number);
+    long at = number * ROW_WORDS;
+    words.put(at + HASH, row.hash());
     words.put(at + CREATED, row.created());
-    words.put(at + NUMBER, number);
-    words.put(at + PREVIOUS, words.get(bucket(row.hash())));
-    words.put(bucket(row.hash()), at);
-    end = at + ENTRY_WORDS;
-    lastNumber = Math.max(lastNumber, number);
+    words.put(at + IS_PRESENT, 1);
+    numbersByHash.add(row.hash(), number);
+    if (number > lastNumber) {
+      lastNumber = number;
+    }
+  }
+
+  private void forget(int number) {
+    long at = number * ROW_WORDS;
+    if (words.get(at + IS_PRESENT) != 0) {
+      boolean _ = numbersByHash.remove(words.get(at + HASH), number);
+      words.put(at + IS_PRESENT, 0);
+      words.put(at + CREATED, 0);
+      words.put(at + HASH, 0);
+    }
   }
 
   /** Returns whether compaction must keep this record, which it must unless the row is gone. */
   boolean isNeeded(JournalRecord.OfDeletedRow record) {
-    if (!(record instanceof RowDeleted(int number, DeletedRow row, _))) {
-      return true;
-    }
-    for (RowDeleted each : find(row.hash())) {
-      if (each.number() == number) {
-        return true;
-      }
-    }
-    return false;
+    return !(record instanceof RowDeleted(int number, DeletedRow row, _))
+        || read(number).filter(present -> present.row().equals(row)).isPresent();
   }
 
   /** Writes the rows to a checkpoint while they may still change. */
@@ -136,7 +129,7 @@ final class DeletedRowTable {
       if (block.shard() == CheckpointMap.Block.DELETED_ROWS) {
         ByteBuffer in = file.block(block).asByteBuffer();
         while (in.remaining() >= CHECKPOINT_ROW_BYTES) {
-          add(in.getInt(), new DeletedRow(in.getLong(), in.getLong()));
+          put(in.getInt(), new DeletedRow(in.getLong(), in.getLong()));
         }
       }
     }

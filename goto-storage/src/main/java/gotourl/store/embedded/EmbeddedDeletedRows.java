@@ -68,12 +68,11 @@ public final class EmbeddedDeletedRows implements DeletedRowStore {
   @Override
   public CompletionStage<Optional<Unsaved>> remove(DeletedRow row) {
     List<RowDeleted> copies = copies(row);
-    char bucket = DeletedRowTable.bucket(row.hash());
     return save(
             copies.size(),
             batch ->
                 copies.forEach(each ->
-                    frames.append(batch, new RowForgotten(each.number(), bucket, now.get()))))
+                    frames.append(batch, new RowForgotten(each.number(), now.get()))))
         .submitTo(saveLoop);
   }
 

@@ -148,11 +148,8 @@ sealed interface JournalRecord {
   /** A new {@link DeletedRow}. No other row in the table has its number. */
   record RowDeleted(int number, DeletedRow row, Instant time) implements OfDeletedRow {}
 
-  /**
-   * Removes a {@link DeletedRow}. This record stays forever, so it has only the part of the hash
-   * that finds the row in the {@link DeletedRowTable}.
-   */
-  record RowForgotten(int number, char bucket, Instant time) implements OfDeletedRow {}
+  /** Removes a {@link DeletedRow}. This record stays forever, so it says nothing about the row. */
+  record RowForgotten(int number, Instant time) implements OfDeletedRow {}
 
   sealed interface OfDomain extends Auxiliary {
 

@@ -185,7 +185,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
         case JournalRecord.RowDeleted(int number, var row, Instant time) ->
             "row-deleted number=%d time=%s hash=%016x created=%d"
                 .formatted(number, Timestamp.of(time), row.hash(), row.created());
-        case JournalRecord.RowForgotten(int number, char _, Instant time) ->
+        case JournalRecord.RowForgotten(int number, Instant time) ->
             "row-forgotten number=%d time=%s".formatted(number, Timestamp.of(time));
         case JournalRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
         case JournalRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->

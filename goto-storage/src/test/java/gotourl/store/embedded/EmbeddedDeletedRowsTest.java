@@ -80,7 +80,7 @@ class EmbeddedDeletedRowsTest {
     table.apply(deleted);
     assertThat(table.isNeeded(deleted)).isTrue();
 
-    table.apply(new RowForgotten(1, DeletedRowTable.bucket(-1), JournalRecord.NO_TIME));
+    table.apply(new RowForgotten(1, JournalRecord.NO_TIME));
 
     assertThat(table.isNeeded(deleted)).isFalse();
   }
