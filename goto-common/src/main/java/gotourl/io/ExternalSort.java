@@ -33,7 +33,7 @@ public final class ExternalSort implements AutoCloseable {
   /** The overhead of one record: the array header and the list slot. */
   private static final int RECORD_BYTES = 24;
 
-  private static final int END_OF_RUN = -1;
+  private static final int END_OF_RUN = 0;
 
   /** The runs of a merge share this memory for their buffers, so that they need few reads. */
   private static final int MERGE_BYTES = 1 << 20;
@@ -184,12 +184,22 @@ public final class ExternalSort implements AutoCloseable {
     return level;
   }
 
+  /**
+   * Writes a run. Each record is its length plus one, the length of the prefix that it shares with
+   * the previous record, and its other bytes.
+   */
   private static void write(Records records, DataOutputStream out) throws IOException {
+    byte[] lengths = new byte[2 * Varint.MAX_INT_BYTES];
+    byte[] previous = {};
     for (byte[] record = records.next(); record != null; record = records.next()) {
-      out.writeInt(record.length);
-      out.write(record);
+      int mismatch = Arrays.mismatch(previous, record);
+      int shared = mismatch < 0 ? record.length : mismatch;
+      out.write(
+          lengths, 0, Varint.write(lengths, Varint.write(lengths, 0, record.length + 1L), shared));
+      out.write(record, shared, record.length - shared);
+      previous = record;
     }
-    out.writeInt(END_OF_RUN);
+    out.write(END_OF_RUN);
     out.flush();
   }
 
@@ -200,14 +210,20 @@ public final class ExternalSort implements AutoCloseable {
             ? stored
             : new DataInputStream(
                 new BufferedInputStream(new InflaterInputStream(stored), format.fileBufferBytes));
-    return () -> {
-      int length = in.readInt();
-      if (length == END_OF_RUN) {
-        return null;
+    return new Records() {
+      private byte[] previous = {};
+
+      @Override
+      public byte @Nullable [] next() throws IOException {
+        int head = (int) Varint.read(in::readByte);
+        if (head == END_OF_RUN) {
+          return null;
+        }
+        int shared = (int) Varint.read(in::readByte);
+        previous = Arrays.copyOf(previous, head - 1);
+        in.readFully(previous, shared, previous.length - shared);
+        return previous;
       }
-      byte[] record = new byte[length];
-      in.readFully(record);
-      return record;
     };
   }
 

@@ -1,7 +1,6 @@
 package gotourl.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import gotourl.click.Click;
 import gotourl.click.Click.Campaign;
@@ -9,19 +8,22 @@ import gotourl.click.FirstClick;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Encodes all properties of a click except for its link and time, for temporary files. Equal
  * properties have equal bytes, which only the same instance can decode. Not thread-safe.
  *
- * <p>Most strings recur in many clicks, so each is replaced by its slot in a hash table. A slot
- * keeps its first string. If it is taken, or the table is full, the string is written out.
+ * <p>Most strings recur in many clicks, so each property numbers its values until the memory for
+ * them is used up. The flags say which values follow, and the others are 0 or empty.
  *
  * <pre>
- * properties  target u16 | flags u8 | visitor i32 | string ...
- * string      slot u16     or     0xffff | length varint | UTF-8
+ * properties  flags varint | visitor i32 | target varint | string ...
+ * string      number varint     or     0 | length varint | UTF-8
  * </pre>
  */
 final class ClickCodec {
@@ -29,101 +31,129 @@ final class ClickCodec {
   private static final int QR = 2;
   private static final int FIRST_ON_LINK = 4;
   private static final int FIRST_TODAY = 8;
+  private static final int HAS_VISITOR = 16;
+  private static final int HAS_TARGET = 32;
 
-  private static final char NO_SLOT = 0xffff;
+  /** The flag of the first string. Those of the others follow. */
+  private static final int HAS_STRING = 64;
 
-  /** The size of the properties if all strings have slots. */
-  private static final int MIN_BYTES = 7 + 14 * Character.BYTES;
+  private static final int STRINGS = 14;
+  private static final int NO_NUMBER = 0;
 
-  /** The heap that is allowed for each slot. It suffices for a typical host and path. */
-  private static final int SLOT_BYTES = 64;
+  /** The size limit of the properties if all strings have numbers. */
+  private static final int MAX_NUMBERED_BYTES = (3 + STRINGS) * Varint.MAX_INT_BYTES;
 
-  /** The heap overhead of a string. */
-  private static final int STRING_BYTES = 48;
+  /** The heap overhead of a string with its number. */
+  private static final int STRING_BYTES = 96;
 
-  private final @Nullable String[] slots;
+  /** The values of one property. A value's number is its index plus one. */
+  private record Dictionary(Map<String, Integer> numbers, List<String> values) {}
+
+  private final Dictionary[] dictionaries = new Dictionary[STRINGS];
   private int freeBytes;
-  private ByteBuffer out = ByteBuffer.allocate(MIN_BYTES);
+  private ByteBuffer out = ByteBuffer.allocate(MAX_NUMBERED_BYTES);
 
-  /** The number of slots must be a power of two, up to 32,768. One slot holds the empty string. */
-  ClickCodec(int slotCount) {
-    slots = new String[slotCount];
-    slots[0] = "";
-    freeBytes = SLOT_BYTES * slotCount;
+  /** Creates a codec that keeps about this many bytes of strings on the heap. */
+  ClickCodec(int dictionaryBytes) {
+    Arrays.setAll(dictionaries, _ -> new Dictionary(new HashMap<>(), new ArrayList<>()));
+    freeBytes = dictionaryBytes;
   }
 
   @SuppressWarnings("ByteBufferBackingArray") // The buffer comes from allocate().
   byte[] encode(Click click) {
+    String[] strings = {
+      click.referrer(),
+      click.referrerPage(),
+      click.country(),
+      click.language(),
+      click.browser(),
+      click.system(),
+      click.device(),
+      click.rule(),
+      click.campaign().source(),
+      click.campaign().medium(),
+      click.campaign().name(),
+      click.region(),
+      click.city(),
+      click.path()
+    };
     int flags =
         (click.isBot() ? BOT : 0)
             | (click.isQr() ? QR : 0)
             | (click.first() == FirstClick.ON_LINK ? FIRST_ON_LINK : 0)
-            | (click.first() == FirstClick.TODAY ? FIRST_TODAY : 0);
-    out.clear().putChar((char) click.target()).put((byte) flags).putInt(click.visitor());
-    write(click.referrer());
-    write(click.referrerPage());
-    write(click.country());
-    write(click.language());
-    write(click.browser());
-    write(click.system());
-    write(click.device());
-    write(click.rule());
-    write(click.campaign().source());
-    write(click.campaign().medium());
-    write(click.campaign().name());
-    write(click.region());
-    write(click.city());
-    write(click.path());
+            | (click.first() == FirstClick.TODAY ? FIRST_TODAY : 0)
+            | (click.visitor() != 0 ? HAS_VISITOR : 0)
+            | (click.target() != 0 ? HAS_TARGET : 0);
+    for (int i = 0; i < STRINGS; i++) {
+      flags |= strings[i].isEmpty() ? 0 : HAS_STRING << i;
+    }
+    Varint.write(out.clear(), flags);
+    if (click.visitor() != 0) {
+      out.putInt(click.visitor());
+    }
+    if (click.target() != 0) {
+      Varint.write(out, click.target());
+    }
+    for (int i = 0; i < STRINGS; i++) {
+      if (!strings[i].isEmpty()) {
+        write(dictionaries[i], strings[i]);
+      }
+    }
     return Arrays.copyOf(out.array(), out.position());
   }
 
   Click decode(long link, Instant time, ByteBuffer in) {
-    int target = in.getChar();
-    int flags = in.get();
+    int flags = (int) Varint.read(in);
     return Click.at(link, time)
-        .target(target)
         .isBot((flags & BOT) != 0)
         .isQr((flags & QR) != 0)
         .first(FirstClick.of((flags & FIRST_ON_LINK) != 0, (flags & FIRST_TODAY) != 0))
-        .visitor(in.getInt())
-        .referrer(read(in))
-        .referrerPage(read(in))
-        .country(read(in))
-        .language(read(in))
-        .browser(read(in))
-        .system(read(in))
-        .device(read(in))
-        .storedRule(read(in))
-        .campaign(new Campaign(read(in), read(in), read(in)))
-        .region(read(in))
-        .city(read(in))
-        .path(read(in))
+        .visitor((flags & HAS_VISITOR) != 0 ? in.getInt() : 0)
+        .target((flags & HAS_TARGET) != 0 ? (int) Varint.read(in) : 0)
+        .referrer(read(0, flags, in))
+        .referrerPage(read(1, flags, in))
+        .country(read(2, flags, in))
+        .language(read(3, flags, in))
+        .browser(read(4, flags, in))
+        .system(read(5, flags, in))
+        .device(read(6, flags, in))
+        .storedRule(read(7, flags, in))
+        .campaign(new Campaign(read(8, flags, in), read(9, flags, in), read(10, flags, in)))
+        .region(read(11, flags, in))
+        .city(read(12, flags, in))
+        .path(read(13, flags, in))
         .build();
   }
 
-  private void write(String text) {
-    int slot = text.hashCode() & (slots.length - 1);
-    if (slots[slot] == null && freeBytes > 0) {
-      slots[slot] = text;
+  private void write(Dictionary dictionary, String text) {
+    int number = dictionary.numbers.getOrDefault(text, NO_NUMBER);
+    if (number == NO_NUMBER && freeBytes > 0) {
       freeBytes -= STRING_BYTES + Character.BYTES * text.length();
+      dictionary.values.add(text);
+      number = dictionary.values.size();
+      dictionary.numbers.put(text, number);
     }
-    if (text.equals(slots[slot])) {
-      out.putChar((char) slot);
-    } else {
+    Varint.write(out, number);
+    if (number == NO_NUMBER) {
       writeInFull(text.getBytes(UTF_8));
     }
   }
 
   private void writeInFull(byte[] text) {
-    int bytes = Varint.MAX_INT_BYTES + text.length + MIN_BYTES;
+    int bytes = text.length + MAX_NUMBERED_BYTES;
     if (out.remaining() < bytes) {
       out = ByteBuffer.allocate(out.position() + bytes).put(out.flip());
     }
-    Varint.writeText(out.putChar(NO_SLOT), text);
+    Varint.writeText(out, text);
   }
 
-  private String read(ByteBuffer in) {
-    char slot = in.getChar();
-    return slot == NO_SLOT ? Varint.readText(in) : requireNonNull(slots[slot]);
+  private String read(int property, int flags, ByteBuffer in) {
+    if ((flags & (HAS_STRING << property)) == 0) {
+      return "";
+    }
+    int number = (int) Varint.read(in);
+    return number == NO_NUMBER
+        ? Varint.readText(in)
+        : dictionaries[property].values.get(number - 1);
   }
 }

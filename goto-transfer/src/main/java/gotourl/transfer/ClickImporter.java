@@ -50,8 +50,8 @@ final class ClickImporter implements ChangeListener, Closeable {
   /** The sort buffer is enough for about 25,000 clicks and fits into a small heap. */
   private static final int SORT_BUFFER_BYTES = 1 << 21;
 
-  /** The strings in these slots take up to 2 MB. */
-  private static final int TEXT_SLOTS = 1 << 15;
+  /** The memory for recurring strings, such as cities, which holds about 25,000 of them. */
+  private static final int DICTIONARY_BYTES = 3 << 20;
 
   /** The tolerance for clock differences. Clicks further in the future are rejected. */
   private static final Duration MAX_AHEAD = Duration.ofDays(1);
@@ -76,7 +76,7 @@ final class ClickImporter implements ChangeListener, Closeable {
   private final ImportPipeline pipeline;
   private final Instant end = Instant.now().plus(MAX_AHEAD);
   private final ExternalSort sort = new ExternalSort(RunFormat.PLAIN, SORT_BUFFER_BYTES);
-  private final ClickRecord records = new ClickRecord(new ClickCodec(TEXT_SLOTS));
+  private final ClickRecord records = new ClickRecord(new ClickCodec(DICTIONARY_BYTES));
   private final VisitCounts visits = new VisitCounts();
 
   /** The announced links whose outcome is still pending. */

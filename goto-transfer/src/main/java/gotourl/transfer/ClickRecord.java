@@ -16,7 +16,7 @@ import java.util.Arrays;
  * <pre>
  * name    owner number | code | 0     the {@link Name}
  * holder  name | 0 | link number      the link's number, {@link #TAKEN} or {@link #DELETED}
- * click   name | 1 | second number | row number | past visit u8 | see {@link ClickCodec}
+ * click   name | 1 | second number | 2 × row + past visit number | see {@link ClickCodec}
  * number  length u8 | big-endian bytes without leading zeros
  * </pre>
  */
@@ -65,10 +65,9 @@ final class ClickRecord {
   byte[] click(Name name, Click click, long row, boolean isPastVisit) {
     long second = click.time().getEpochSecond();
     byte[] properties = codec.encode(click);
-    ByteBuffer out = begin(name, CLICK, size(second) + size(row) + 1 + properties.length);
-    putNumber(out, second);
-    putNumber(out, row);
-    return out.put((byte) (isPastVisit ? 1 : 0)).put(properties).array();
+    long origin = 2 * row + (isPastVisit ? 1 : 0);
+    ByteBuffer out = begin(name, CLICK, size(second) + size(origin) + properties.length);
+    return putNumber(putNumber(out, second), origin).put(properties).array();
   }
 
   private static int size(long number) {
@@ -127,24 +126,21 @@ final class ClickRecord {
     return numberEnd(click, contentAt(click));
   }
 
-  private static int pastVisitAt(byte[] click) {
-    return numberEnd(click, rowAt(click));
-  }
-
   static long link(byte[] holder) {
     return number(holder, contentAt(holder));
   }
 
   static long row(byte[] click) {
-    return number(click, rowAt(click));
+    return number(click, rowAt(click)) / 2;
   }
 
   static boolean isPastVisit(byte[] click) {
-    return click[pastVisitAt(click)] != 0;
+    return number(click, rowAt(click)) % 2 != 0;
   }
 
   Click read(byte[] click, long link) {
     Instant time = Instant.ofEpochSecond(number(click, contentAt(click)));
-    return codec.decode(link, time, ByteBuffer.wrap(click).position(pastVisitAt(click) + 1));
+    return codec.decode(
+        link, time, ByteBuffer.wrap(click).position(numberEnd(click, rowAt(click))));
   }
 }

@@ -34,7 +34,7 @@ final class ClickSort implements Closeable {
   private final BitSet quarters = new BitSet();
 
   /** Writes all strings in full, because the keys of different sorts are compared. */
-  private final ClickCodec codec = new ClickCodec(1);
+  private final ClickCodec codec = new ClickCodec(0);
 
   ClickSort(int gaps) {
     this.gaps = gaps;

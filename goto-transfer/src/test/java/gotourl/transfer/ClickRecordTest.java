@@ -20,9 +20,9 @@ class ClickRecordTest {
   private static final Name NAME = new Name(-3, "größe");
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 64, 1 << 15})
-  void clicksKeepTheirPropertiesAndBytesWhileTheSlotsFillUp(int slots) {
-    ClickRecord records = new ClickRecord(new ClickCodec(slots));
+  @ValueSource(ints = {0, 4_096, 1 << 20})
+  void clicksKeepTheirPropertiesAndBytesWhileTheDictionariesFillUp(int bytes) {
+    ClickRecord records = new ClickRecord(new ClickCodec(bytes));
     List<Click> clicks = IntStream.range(0, 500).mapToObj(ClickRecordTest::click).toList();
 
     List<byte[]> encoded = clicks.stream().map(it -> records.click(NAME, it, 300, true)).toList();
@@ -39,7 +39,7 @@ class ClickRecordTest {
 
   @Test
   void recordsSortByOwnerCodeKindTimeAndRow() {
-    ClickRecord records = new ClickRecord(new ClickCodec(1));
+    ClickRecord records = new ClickRecord(new ClickCodec(0));
     Name name = new Name(0, "a");
 
     Stream<byte[]> inOrder =
