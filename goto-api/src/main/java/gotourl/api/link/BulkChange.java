@@ -175,7 +175,8 @@ final class BulkChange {
       faults.throwIfAny();
       Affected link = access.links().peekAffected(key);
       if (way.equals(BIN)) {
-        return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
+        return new Work(
+            List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {

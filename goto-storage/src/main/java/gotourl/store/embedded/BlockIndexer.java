@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Fills the columns of a block from its links' frames. It decodes only the links that have settings
  * or several codes. Not thread-safe.
  */
-@SuppressWarnings("EnumOrdinal") // The index is never stored.
+@SuppressWarnings("EnumOrdinal") // A stored block is used only with the same constants.
 final class BlockIndexer {
   private final LinkTable table;
   private final NumberedLinks links;

@@ -72,14 +72,15 @@ record CheckpointMap(
    * A range of the checkpoint file with its own checksum.
    *
    * @param shard the key index shard that the block holds, {@link #NUMBERS} for a block of the
-   *     number index, or {@link #DELETED_ROWS}. The blocks with -2 in the checkpoints of releases
-   *     up to 0.8.0 are skipped.
+   *     number index, {@link #DELETED_ROWS} or {@link #LINK_INDEX}. The blocks with -2 in the
+   *     checkpoints of releases up to 0.8.0 are skipped.
    * @param first the first link number whose entry the block holds
    */
   record Block(int shard, long first, int words, long offset, int bytes, int check) {
     static final int NUMBERS = -1;
 
     static final int DELETED_ROWS = -3;
+    static final int LINK_INDEX = -4;
 
     /** The first shard of the {@link ExternalIdIndex}, whose other shards follow. */
     static final int EXTERNAL_IDS = 1 << 16;

@@ -102,7 +102,9 @@ final class Checkpointing implements Maintenance.Task {
 
   /** Writes a checkpoint after the journal was closed, so that the next start replays nothing. */
   void atStop() throws IOException {
-    if (isPossible() && unsaved() >= Math.max(1, minBytes / AT_STOP_DIVISOR)) {
+    if (isPossible()
+        && (unsaved() >= Math.max(1, minBytes / AT_STOP_DIVISOR)
+            || tables.links().searchIndex().needsCheckpoint())) {
       write(journal.end(), tables.state(), false);
     }
   }
@@ -146,6 +148,12 @@ final class Checkpointing implements Maintenance.Task {
       long numbersEnd = tables.links().write(writer);
       tables.auxiliary().deletedRows().write(writer);
       tables.secondary().externalIds().write(writer);
+      // Recovery skips the changes that the blocks above have, so the save loop must first finish
+      // reporting them to the search index.
+      if (running && !new SaveLoopTask() {}.run(saveLoop)) {
+        return;
+      }
+      tables.links().searchIndex().write(writer);
       if (running && !new SyncTask().run(saveLoop)) {
         return;
       }

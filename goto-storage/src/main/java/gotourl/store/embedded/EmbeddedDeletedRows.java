@@ -71,8 +71,8 @@ public final class EmbeddedDeletedRows implements DeletedRowStore {
     return save(
             copies.size(),
             batch ->
-                copies.forEach(each ->
-                    frames.append(batch, new RowForgotten(each.number(), now.get()))))
+                copies.forEach(
+                    each -> frames.append(batch, new RowForgotten(each.number(), now.get()))))
         .submitTo(saveLoop);
   }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * What the {@link LinkIndex} knows about {@link #ROWS} consecutive link numbers, as columns. A row
  * is a link number minus the first one. Not thread-safe.
  */
-@SuppressWarnings("EnumOrdinal") // The index is never stored.
+@SuppressWarnings("EnumOrdinal") // A stored block is used only with the same constants.
 final class IndexBlock {
   /** Indexing a block takes 0.1 to 0.7 ms, and replacing a few of its rows about 0.05 ms. */
   static final int ROWS = 1024;

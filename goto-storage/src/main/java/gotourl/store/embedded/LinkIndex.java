@@ -2,8 +2,10 @@ package gotourl.store.embedded;
 
 import static gotourl.store.embedded.IndexBlock.ROWS;
 
+import gotourl.journal.Disk;
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.index.WordHeap;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The writer never updates a block, and never waits for a reader. It only notes which link has
  * changed, and the next reader indexes that link again. Adding a link costs nothing, because it
- * only makes the last block longer than its cached copy.
+ * only makes the last block longer than its cached copy. The blocks of a checkpoint have revision
+ * 0, so replaying the journal outdates their rows in the same way.
  */
 final class LinkIndex {
   /**
@@ -64,6 +67,16 @@ final class LinkIndex {
     }
   }
 
+  /** The values of an {@link Entry}, with its words on the heap. */
+  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
+  record Content(
+      long first,
+      int count,
+      long oldestMillis,
+      long newestMillis,
+      long[] words,
+      boolean isSqueezed) {}
+
   private final NumberIndex numbers;
   private final Supplier<BlockIndexer> indexers;
   private final BlockRevisions revisions = new BlockRevisions();
@@ -71,6 +84,12 @@ final class LinkIndex {
   private volatile WordHeap heap = new WordHeap();
   private final Reader outdatedBlocks = new Reader();
   private @Nullable BlockIndexer indexer;
+
+  /** The disk whose checkpoint has blocks that are yet to be loaded. */
+  private @Nullable Disk unloaded;
+
+  /** How many numbers were in blocks that had to be built since the last checkpoint. */
+  private long unsavedNumbers;
 
   /** The link number at which {@link #warmUp} continues. */
   private long warmEnd;
@@ -88,6 +107,59 @@ final class LinkIndex {
   /** Invalidates a link's row. Only the writer may call this, after the change is visible. */
   void changed(long number) {
     revisions.add(number);
+  }
+
+  /** Uses the blocks of the checkpoint. Every change since then must have been reported. */
+  synchronized void resumeFrom(Disk disk) {
+    unloaded = disk;
+  }
+
+  private synchronized void load() {
+    Disk disk = unloaded;
+    if (disk != null) {
+      unloaded = null;
+      StoredLinkIndex.read(
+          disk,
+          block -> {
+            if (numbers.skipUnallocated(block.first) == block.first) {
+              group(block.first)[slot(block.first)] = add(block, 0);
+            }
+          });
+    }
+  }
+
+  /** Returns whether the first list after a start would be slow without a new checkpoint. */
+  synchronized boolean needsCheckpoint() {
+    return unsavedNumbers > MAX_COLD_NUMBERS;
+  }
+
+  /** Updates the blocks that have been built, and writes them to a checkpoint. */
+  void write(CheckpointWriter writer) throws IOException {
+    load();
+    long end = numbers.end();
+    for (long first = numbers.skipUnallocated(0);
+        first < end;
+        first = numbers.skipUnallocated(first + ROWS)) {
+      Optional<Content> block = contentIfBuilt(first);
+      if (block.isPresent()) {
+        StoredLinkIndex.write(block.get(), writer);
+      }
+    }
+    synchronized (this) {
+      unsavedNumbers = 0;
+    }
+  }
+
+  private synchronized Optional<Content> contentIfBuilt(long first) {
+    if (group(first)[slot(first)] == null) {
+      return Optional.empty();
+    }
+    Entry entry = current(first);
+    long[] words = new long[entry.words];
+    heap.read(entry.address, entry.words, words);
+    return Optional.of(
+        new Content(
+            first, entry.count, entry.oldestMillis, entry.newestMillis, words, entry.isSqueezed));
   }
 
   /** Returns the off-heap size. */
@@ -206,6 +278,7 @@ final class LinkIndex {
   }
 
   private @Nullable Entry cached(long first) {
+    load();
     Entry entry = group(first)[slot(first)];
     return entry != null && entry.revision == revisions.of(first) && entry.count == count(first)
         ? entry
@@ -253,20 +326,34 @@ final class LinkIndex {
     IndexBlock.Packed block =
         indexer.index(first, rows, old == null ? null : outdatedBlocks.copy(old));
     Optional<long[]> squeezed = ZeroWords.squeeze(block.words());
-    long[] words = squeezed.orElse(block.words());
-    long address = heap.add(words);
+    Entry entry =
+        add(
+            new Content(
+                first,
+                count,
+                block.oldestMillis(),
+                block.newestMillis(),
+                squeezed.orElse(block.words()),
+                squeezed.isPresent()),
+            revision);
     if (old != null) {
       heap.free(old.address, old.words);
+    } else {
+      unsavedNumbers += ROWS;
     }
+    return entry;
+  }
+
+  private Entry add(Content block, int revision) {
     return new Entry(
-        first,
-        count,
+        block.first,
+        block.count,
         revision,
-        block.oldestMillis(),
-        block.newestMillis(),
-        address,
-        words.length,
-        squeezed.isPresent());
+        block.oldestMillis,
+        block.newestMillis,
+        heap.add(block.words),
+        block.words.length,
+        block.isSqueezed);
   }
 
   private int count(long first) {

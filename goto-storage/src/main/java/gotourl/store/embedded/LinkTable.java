@@ -224,7 +224,17 @@ final class LinkTable {
    */
   private void invalidate(long number, long oldPosition) {
     searchIndex.changed(number);
-    if (reader.read(oldPosition) && outdated.of(reader).mayBeOtherCode()) {
+    invalidateLinkOf(oldPosition);
+  }
+
+  /** Returns whether a frame may be an alias or a previous code. Only the writer may call this. */
+  boolean mayBeOtherCode(long position) {
+    return reader.read(position) && outdated.of(reader).mayBeOtherCode();
+  }
+
+  /** Invalidates the link that this superseded frame was an alias or a previous code of. */
+  void invalidateLinkOf(long oldPosition) {
+    if (mayBeOtherCode(oldPosition)) {
       Optional.ofNullable(outdated.linkIfUnderstood(outdated.key(), tags))
           .flatMap(Link::successor)
           .map(this::servedFrame)

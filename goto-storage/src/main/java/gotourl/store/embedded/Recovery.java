@@ -235,6 +235,11 @@ final class Recovery implements ReplayListener {
     }
   }
 
+  /** Returns whether the search index of the loaded checkpoint can be used. */
+  boolean keepsSearchIndex() {
+    return recovery.keepsSearchIndex();
+  }
+
   long frames() {
     return frames;
   }

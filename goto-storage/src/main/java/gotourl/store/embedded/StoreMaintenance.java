@@ -78,8 +78,8 @@ public final class StoreMaintenance {
 
   private void fillCaches() {
     if (fillsCaches) {
-      indexing.perform();
       links.searchIndex().warmUp();
+      indexing.perform();
     }
   }
 

@@ -171,6 +171,9 @@ public final class StoreOpener {
       segments.close();
       throw e;
     }
+    if (recovery.keepsSearchIndex()) {
+      tables.links().searchIndex().resumeFrom(parts.disk);
+    }
     try {
       SaveLoop saveLoop =
           new SaveLoop(

@@ -9,6 +9,7 @@ import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,12 @@ final class TableRecovery {
   private final FrameReader reader;
   private final LinkFrame known = new LinkFrame();
 
+  /** Whether the checkpoint's search index is used, which is told about each replayed change. */
+  private boolean keepsSearchIndex;
+
+  /** Superseded aliases and previous codes. Their links can be looked up only after the replay. */
+  private final List<Long> changedOtherCodes = new ArrayList<>();
+
   TableRecovery(
       StoreTables tables,
       LinkKeyIndex index,
@@ -57,6 +64,13 @@ final class TableRecovery {
   /** Continues from a loaded checkpoint, which may refer to segments that no longer exist. */
   void resume(boolean hasMissingSegments) {
     tagCounts.resume(hasMissingSegments);
+    // Compaction may have dropped every frame of a change.
+    keepsSearchIndex = !hasMissingSegments;
+  }
+
+  /** Returns whether the checkpoint's search index can be used. Call it after {@link #finish}. */
+  boolean keepsSearchIndex() {
+    return keepsSearchIndex && links.isIntact();
   }
 
   /** Applies a link's frame. The {@code key} parameter is the hash of its short code. */
@@ -90,6 +104,12 @@ final class TableRecovery {
       tagCounts.remove(from);
       forgetExternalId(from);
     }
+    if (from != LinkKeyIndex.NONE && keepsSearchIndex) {
+      links.searchIndex().changed(number);
+      if (links.mayBeOtherCode(from)) {
+        changedOtherCodes.add(from);
+      }
+    }
     tagCounts.add(frame);
     indexFields(frame, fields);
     takeFromOther(key, number);
@@ -112,7 +132,6 @@ final class TableRecovery {
    * outdated, but all later frames are replayed, and the last one wins.
    */
   private void indexFields(LinkFrame frame, LinkFrameCodec fields) {
-
     ExternalId.of(frame.domain(), fields.metadata())
         .ifPresent(id -> tables.secondary().externalIds().add(id, frame.number()));
     boolean isCrawlable = fields.settings().crawlable();
@@ -268,6 +287,9 @@ final class TableRecovery {
       }
     }
     numbers.shrink();
+    if (keepsSearchIndex()) {
+      changedOtherCodes.forEach(links::invalidateLinkOf);
+    }
     tagCounts.finish(numbers);
     links
         .newer()

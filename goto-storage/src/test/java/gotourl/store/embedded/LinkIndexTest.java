@@ -79,6 +79,48 @@ class LinkIndexTest {
     LinkIndexCheck.assertExact(store);
   }
 
+  @Test
+  void theFirstListAfterAStartIndexesOnlyTheBlocksThatTheCheckpointLacks() throws Exception {
+    for (int i = 0; i < 300; i++) {
+      save(store.add(key("k" + i), content()));
+      skipNumbers();
+    }
+    LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
+    assertThat(store.tables().links().searchIndex().needsCheckpoint()).isTrue();
+    store.close();
+    store = open();
+    save(store.add(key("new"), content()));
+
+    LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
+
+    assertThat(store.tables().links().searchIndex().needsCheckpoint()).isFalse();
+  }
+
+  @Test
+  void changesAfterTheCheckpointOutdateItsRows() throws Exception {
+    LinkContent plain = LinkContent.to("https://example.org/");
+    save(store.add(key("link"), withAlias(plain, "alias")));
+    skipNumbers();
+    save(store.add(key("alias"), plain.movedTo("link", true)));
+    save(store.add(key("secret"), plain));
+    save(store.add(key("deleted"), plain));
+    LinkIndexCheck.assertExact(store);
+    store.maintenance().maintainOnce();
+
+    save(store.replace(key("alias"), LinkStore.ANY_VERSION, plain));
+    save(
+        store.replace(
+            key("secret"),
+            LinkStore.ANY_VERSION,
+            plain.withSettings(plain.settings().withPrivate(true))));
+    save(store.remove(key("deleted"), LinkStore.ANY_VERSION));
+    disk.crash();
+    store = open();
+
+    LinkIndexCheck.assertExact(
+        store, List.of(LinkFilter.ALL, LinkFilter.of(new LinkFilter.Shareable())));
+  }
+
   @ParameterizedTest
   @ValueSource(
       ints = {1, BlockRevisions.KEPT - 1, BlockRevisions.KEPT, 3 * BlockRevisions.KEPT + 1})
