@@ -3,10 +3,8 @@ package gotourl.link;
 import static gotourl.concurrent.Blocking.await;
 
 import gotourl.concurrent.BatchRunner;
-import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.LinkKey;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;

@@ -20,10 +20,10 @@ public final class Aliases {
 
   /** Nothing was changed. {@code reason} continues a sentence that starts with "The aliases". */
   public record Refused(String reason)
-      implements Checked, Shortener.Shortened, LinkChangeService.Edited {}
+      implements Checked, Shortened, Edited {}
 
   /** Nothing was changed, because the code belongs to another link. */
-  public record Taken(LinkKey alias) implements Shortener.Shortened, LinkChangeService.Edited {}
+  public record Taken(LinkKey alias) implements Shortened, Edited {}
 
   private Aliases() {}
 

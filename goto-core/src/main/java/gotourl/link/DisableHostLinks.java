@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.link.HostDisabling.Disabled;
 import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
@@ -30,12 +31,6 @@ public final class DisableHostLinks {
    */
   private static final int BATCH_SIZE = 250;
 
-  /** The result of disabling links. A failure is returned only if no link was changed. */
-  public sealed interface Outcome permits Disabled, Unlisted, Unsaved {}
-
-  /** The number of links that this call disabled, and where to continue (empty when finished). */
-  public record Disabled(long count, Optional<Cursor> next) implements Outcome {}
-
   private final LinkStore store;
   private final LinkWrites writes;
   private final LongSupplier nanos;
@@ -53,7 +48,7 @@ public final class DisableHostLinks {
    * @param author the number of the credential making the change
    * @param isWanted whether the caller is still waiting
    */
-  public Outcome disable(TargetHost host, Cursor from, int author, BooleanSupplier isWanted) {
+  public HostDisabling disable(TargetHost host, Cursor from, int author, BooleanSupplier isWanted) {
     long begin = nanos.getAsLong();
     // Aliases and previous codes redirect through their link, so they stop with it.
     LinkFilter hostFilter = LinkFilter.of(new TargetHostFilter(host)).and(LinkFilter.PRIMARY_CODES);

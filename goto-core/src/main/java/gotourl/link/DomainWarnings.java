@@ -16,9 +16,6 @@ import java.util.Set;
  */
 public final class DomainWarnings {
 
-  /** A warning with a code that never changes. The message is ASCII without quotation marks. */
-  public record Warning(String code, String message) {}
-
   /** The limits of the search for a public link. If it reaches them, one is assumed to exist. */
   private static final int MAX_PAGES = 10;
 

@@ -1,7 +1,6 @@
 package gotourl.link;
 
 import gotourl.concurrent.BatchRunner;
-import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Page;
@@ -64,7 +63,7 @@ public final class Handover {
   public Outcome run(BooleanSupplier isWanted) {
     var refusal = links.ownerRules().checkNewOwner(to);
     if (refusal.isPresent()) {
-      return new Failed(new LinkChangeService.OwnerRefused(to, refusal.get()));
+      return new Failed(new Edited.OwnerRefused(to, refusal.get()));
     }
     LinkFilter owned = LinkFilter.of(new LinkFilter.OwnedBy(Set.of(from)));
     LinkWalk walk = links.walk(owned).withOtherCodes().pageSize(BATCH_SIZE);

@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static gotourl.concurrent.Blocking.await;
 
+import gotourl.link.CreationStart.InProgress;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Recalled;
 import gotourl.link.LinkStore.Unlisted;
@@ -17,15 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class IdempotentCreation {
 
-  /**
-   * Outcome of {@link #begin}. After {@link Recalled.Unknown}, the caller must call {@link #end}
-   * when its request finishes.
-   */
-  public sealed interface Begun permits Recalled, Unlisted, InProgress {}
-
-  /** A request with this key is in progress. */
-  public record InProgress() implements Begun {}
-
   private final LinkStore store;
 
   /**
@@ -38,7 +30,7 @@ public final class IdempotentCreation {
     this.store = store;
   }
 
-  public Begun begin(IdempotencyKey key) {
+  public CreationStart begin(IdempotencyKey key) {
     if (!inProgress.add(key.name())) {
       return new InProgress();
     }
@@ -65,7 +57,7 @@ public final class IdempotentCreation {
   }
 
   /** Returns the first version of the link, or the current one if the first is no longer stored. */
-  private Begun first(Link link) {
+  private CreationStart first(Link link) {
     return switch (await(store.earlier(Map.of(link.key(), 1)))) {
       case Page page ->
           new Recalled.Created(

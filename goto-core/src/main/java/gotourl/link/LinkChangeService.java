@@ -3,6 +3,17 @@ package gotourl.link;
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.concurrent.Blocking.awaiting;
 
+import gotourl.link.Edited.TooManyConflicts;
+import gotourl.link.Edited.NoSuchVersion;
+import gotourl.link.Edited.TooDeepForPaths;
+import gotourl.link.Edited.NeverValid;
+import gotourl.link.Edited.OwnerRefused;
+import gotourl.link.Edited.NotOwner;
+import gotourl.link.Edited.WouldLoseAccess;
+import gotourl.link.Edited.DomainRefused;
+import gotourl.link.Edited.HasMoved;
+import gotourl.link.Edited.InTrash;
+import gotourl.link.Edited.TargetRefused;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
@@ -30,64 +41,6 @@ import java.util.stream.IntStream;
  * <p>Its methods block until the change is as durable as the store is configured to make it.
  */
 public final class LinkChangeService {
-
-  /** Outcome of {@link #edit}: the store's result, or a validation failure. */
-  public sealed interface Edited
-      permits LinkStore.Replaced,
-          LinkStore.Moved,
-          LinkStore.Unlisted,
-          Shortener.CodeRefused,
-          Aliases.Refused,
-          Aliases.Taken,
-          HasMoved,
-          DomainRefused,
-          TargetRefused,
-          InTrash,
-          WouldLoseAccess,
-          NotOwner,
-          OwnerRefused,
-          NeverValid,
-          TooDeepForPaths,
-          NoSuchVersion,
-          TooManyConflicts {}
-
-  public sealed interface Removed permits LinkStore.Removed, NotOwner, TooManyConflicts {}
-
-  /** The URL is not allowed as a target; {@code reason} is a message for users. */
-  public record TargetRefused(String reason) implements Edited, Shortener.Shortened {}
-
-  /** The link was not changed, because it must be restored from the trash first. */
-  public record InTrash(Link link) implements Edited {}
-
-  /**
-   * The edit was rejected because it addressed the link by a previous code. It is allowed only
-   * under the link's current code.
-   */
-  public record HasMoved(Link previous) implements Edited {}
-
-  /** The link cannot move to the new domain; {@code reason} is a message for users. */
-  public record DomainRefused(String reason) implements Edited {}
-
-  /** Nothing was changed, because the caller would no longer have access to the edited link. */
-  public record WouldLoseAccess() implements Edited {}
-
-  /** Nothing was changed, because the caller may change only their own links. */
-  public record NotOwner() implements Edited, Removed {}
-
-  /** Nothing was changed, because the link cannot be given to this owner. */
-  public record OwnerRefused(Owner owner, OwnerRules.Refusal reason) implements Edited {}
-
-  /** Nothing was changed, because the link would expire before it becomes valid. */
-  public record NeverValid() implements Edited {}
-
-  /** Nothing was changed, because the code has too many segments for a link that takes paths. */
-  public record TooDeepForPaths() implements Edited {}
-
-  /** The requested version of the link is no longer stored, or never existed. */
-  public record NoSuchVersion() implements Edited {}
-
-  /** The change was abandoned, because every attempt conflicted with a concurrent change. */
-  public record TooManyConflicts() implements Edited, Removed {}
 
   /** The maximum number of attempts when a change conflicts with concurrent changes. */
   static final int MAX_ATTEMPTS = 32;
@@ -253,7 +206,7 @@ public final class LinkChangeService {
       String text = wanted.code().orElseGet(() -> DomainMoveRules.keptCode(link, from, domain));
       switch (LinkKey.parse(domain, text)) {
         case LinkKey.Invalid(LinkKey.Fault fault) -> {
-          return new Shortener.CodeRefused(fault);
+          return new Shortened.CodeRefused(fault);
         }
         case LinkKey.Valid(LinkKey parsed) ->
             code = Optional.of(parsed).filter(to -> !to.equals(link.key()));
@@ -414,21 +367,21 @@ public final class LinkChangeService {
    * Permanently deletes the link if its current version is one of {@code versions}, freeing its
    * code.
    */
-  public Removed remove(LinkKey key, VersionMatch versions) {
+  public Removal remove(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writer::remove);
   }
 
   /** Permanently deletes the link and all its earlier versions. */
-  public Removed purge(LinkKey key, VersionMatch versions) {
+  public Removal purge(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writer::purge);
   }
 
-  private Removed remove(
+  private Removal remove(
       LinkKey key, VersionMatch versions, BiFunction<Link, Integer, LinkStore.Removed> removal) {
     // Restricted callers always need a version check.
     boolean isAny = versions.any() && access.filter().isEmpty() && !access.owners().isLimited();
     return change(
-        Removed.class,
+        Removal.class,
         key,
         versions,
         link -> removal.apply(link, isAny ? LinkStore.ANY_VERSION : link.version()));
@@ -437,7 +390,7 @@ public final class LinkChangeService {
   /**
    * Runs a write on the latest version of a link, and repeats it after a concurrent change.
    *
-   * @param type {@link Edited} or {@link Removed}, which share the failures that this adds
+   * @param type {@link Edited} or {@link Removal}, which share the failures that this adds
    */
   private <O> O change(Class<O> type, LinkKey key, VersionMatch versions, Function<Link, O> write) {
     return withLatest(

@@ -5,14 +5,12 @@ import static gotourl.concurrent.Blocking.awaiting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.concurrent.Blocking;
-import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Moved;
 import gotourl.link.LinkStore.Removed;
 import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.LinkKey;
 import gotourl.link.rule.RulesReader;
 import java.nio.charset.StandardCharsets;

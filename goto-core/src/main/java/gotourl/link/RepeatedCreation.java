@@ -6,7 +6,6 @@ import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.ExternalIdTaken;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.link.Shortened.CodeRefused;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.code.CodeAlphabet;
@@ -64,20 +65,6 @@ public final class Shortener implements AutoCloseable {
     }
   }
 
-  /** Outcome of {@link #shorten}: the store's result, or a validation failure. */
-  public sealed interface Shortened
-      permits LinkStore.Added,
-          LinkChangeService.TargetRefused,
-          Aliases.Refused,
-          Aliases.Taken,
-          CodeRefused,
-          NoFreeCode {}
-
-  public record CodeRefused(LinkKey.Fault fault) implements Shortened, LinkChangeService.Edited {}
-
-  /** No free code was found, because too many generated codes collided or none are left. */
-  public record NoFreeCode() implements Shortened {}
-
   /**
    * How long {@link #close} waits for the store to take back unused sequence numbers. If the wait
    * times out, those numbers are never used.
@@ -116,7 +103,7 @@ public final class Shortener implements AutoCloseable {
   public CompletionStage<Shortened> shorten(LinkContent requested, CodeFormat format) {
     return switch (policy.check(requested.target())) {
       case Refused refused ->
-          completedFuture(new LinkChangeService.TargetRefused(refused.reason()));
+          completedFuture(new Edited.TargetRefused(refused.reason()));
       case Accepted(String target) ->
           shortenAccepted(
               store.domain(),
@@ -198,7 +185,7 @@ public final class Shortener implements AutoCloseable {
   public CompletionStage<Shortened> shorten(LinkContent requested, String code) {
     return switch (policy.check(requested.target())) {
       case Refused refused ->
-          completedFuture(new LinkChangeService.TargetRefused(refused.reason()));
+          completedFuture(new Edited.TargetRefused(refused.reason()));
       case Accepted(String target) ->
           shortenAccepted(
               store.domain(),

@@ -5,11 +5,8 @@ import static gotourl.concurrent.Blocking.awaiting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.concurrent.Blocking;
-import gotourl.link.DomainWarnings.Warning;
-import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -392,8 +389,8 @@ public final class UrlGuard {
         .map("the link would redirect to itself; change its target %s first"::formatted)
         .map(reason ->
             moves
-                ? new LinkChangeService.DomainRefused(reason)
-                : new LinkChangeService.TargetRefused(reason));
+                ? new Edited.DomainRefused(reason)
+                : new Edited.TargetRefused(reason));
   }
 
   /** Refuses a new code that another link has. */

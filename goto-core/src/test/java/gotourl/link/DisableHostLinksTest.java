@@ -3,7 +3,7 @@ package gotourl.link;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.DisableHostLinks.Disabled;
+import gotourl.link.HostDisabling.Disabled;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest.Order;
@@ -95,7 +95,7 @@ class DisableHostLinksTest {
     assertThat(disable(0)).isEqualTo(new Disabled(1, Optional.empty()));
   }
 
-  private DisableHostLinks.Outcome disable(long from) {
+  private HostDisabling disable(long from) {
     return disabling.disable(host(), new Cursor(Order.OLDEST, from), AUTHOR, () -> true);
   }
 

@@ -2,8 +2,8 @@ package gotourl.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.LinkChangeService.TargetRefused;
-import gotourl.link.LinkChangeService.TooManyConflicts;
+import gotourl.link.Edited.TargetRefused;
+import gotourl.link.Edited.TooManyConflicts;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Peek;
@@ -170,7 +170,7 @@ class LinkServiceTest {
     now(store.add(KEY, A));
     links.changes().moveToTrash(KEY, VersionMatch.ANY, 1);
     assertThat(links.changes().edit(KEY, VersionMatch.ANY, to(B)))
-        .isInstanceOf(LinkChangeService.InTrash.class);
+        .isInstanceOf(Edited.InTrash.class);
     assertThat(links.changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B)))
         .isInstanceOf(Stale.class);
     assertThat(links.changes().edit(KEY, VersionMatch.ANY, LinkEdit.NONE))

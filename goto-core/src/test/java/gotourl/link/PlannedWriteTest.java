@@ -52,7 +52,7 @@ class PlannedWriteTest {
     return new UrlGuard(indexing, BaseUrl.parse("go.example"), visible, false);
   }
 
-  private CompletionStage<Shortener.Shortened> createMenu(UrlGuard guard) {
+  private CompletionStage<Shortened> createMenu(UrlGuard guard) {
     return guard.create(
         "http://a/",
         "menu",

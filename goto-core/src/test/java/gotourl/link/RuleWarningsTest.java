@@ -2,7 +2,6 @@ package gotourl.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.KnownPlaces;
 import gotourl.link.rule.Rule.RuleText;

@@ -4,14 +4,13 @@ import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.link.LinkChangeService.TargetRefused;
+import gotourl.link.Edited.TargetRefused;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Shortener.CodeRefused;
-import gotourl.link.Shortener.NoFreeCode;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened.CodeRefused;
+import gotourl.link.Shortened.NoFreeCode;
 import gotourl.link.code.CodeAlphabet;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.CodeGenerator;

@@ -155,7 +155,7 @@ class TakeoverTest {
         LinkSettings.NONE.withTemplate(Optional.of(UrlTemplate.of(PLAIN.target() + path))));
   }
 
-  private CompletionStage<Shortener.Shortened> saveMenu() {
+  private CompletionStage<Shortened> saveMenu() {
     return store.add(Keys.key("menu"), PLAIN).thenApply(added -> added);
   }
 

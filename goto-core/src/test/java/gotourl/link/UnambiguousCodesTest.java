@@ -6,7 +6,6 @@ import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkStore.Saved;
-import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.CodeAlphabet;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.CodeGenerator;

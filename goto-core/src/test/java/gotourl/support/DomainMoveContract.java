@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Domains;
 import gotourl.link.Link;
-import gotourl.link.LinkChangeService.DomainRefused;
-import gotourl.link.LinkChangeService.Edited;
-import gotourl.link.LinkChangeService.WouldLoseAccess;
+import gotourl.link.Edited.DomainRefused;
+import gotourl.link.Edited;
+import gotourl.link.Edited.WouldLoseAccess;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkFilter;

@@ -3,13 +3,14 @@ package gotourl.support;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.Removal;
 import gotourl.link.AbTestStage;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
-import gotourl.link.LinkChangeService.Edited;
-import gotourl.link.LinkChangeService.NoSuchVersion;
+import gotourl.link.Edited;
+import gotourl.link.Edited.NoSuchVersion;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkSettings;
@@ -99,7 +100,7 @@ public abstract class IdentityContract extends DomainMoveContract {
     for (int i = 0; i < Lineage.MAX_DELETED_CODES + 2; i++) {
       doors.add(rename("door" + i, "door" + (i + 1)));
       LinkChangeService changes = links().changes();
-      LinkChangeService.Removed removed =
+      Removal removed =
           i % 2 == 0
               ? changes.remove(key("door" + i), VersionMatch.ANY)
               : changes.purge(key("door" + i), VersionMatch.ANY);

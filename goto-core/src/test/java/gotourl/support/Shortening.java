@@ -2,7 +2,7 @@ package gotourl.support;
 
 import gotourl.link.LinkContent;
 import gotourl.link.Shortener;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened;
 import gotourl.link.code.CodeFormat;
 import java.util.concurrent.CompletionStage;
 

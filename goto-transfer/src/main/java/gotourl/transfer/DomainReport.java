@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.link.Warning;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Blocking;
 import gotourl.link.DomainWarnings;
@@ -89,7 +90,7 @@ final class DomainReport {
         .ifPresent(warning -> pipeline.warn(place, warning.message(), diagnostic(warning, name)));
   }
 
-  private static Diagnostic diagnostic(DomainWarnings.Warning warning, String name) {
+  private static Diagnostic diagnostic(Warning warning, String name) {
     boolean isDefault = warning.code().equals(Code.HIDES_DEFAULT_LINKS.word());
     return (isDefault ? Code.HIDES_DEFAULT_LINKS : Code.HIDES_PARENT_LINKS).of(name);
   }

@@ -13,7 +13,7 @@ import gotourl.api.message.RequestField.Spec;
 import gotourl.click.ClickFilter;
 import gotourl.click.Dimension;
 import gotourl.json.JsonType;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;

@@ -2,6 +2,7 @@ package gotourl.api.domain;
 
 import static gotourl.concurrent.Blocking.await;
 
+import gotourl.link.Warning;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -184,7 +185,7 @@ final class DomainsResource {
     };
   }
 
-  private static ApiResponse warn(ApiResponse response, Optional<DomainWarnings.Warning> warning) {
+  private static ApiResponse warn(ApiResponse response, Optional<Warning> warning) {
     return warning.map(each -> response.withWarning(each.code(), each.message())).orElse(response);
   }
 

@@ -24,7 +24,7 @@ import gotourl.link.Passwords;
 import gotourl.link.RepeatedCreation;
 import gotourl.link.ReuseRule;
 import gotourl.link.Shortener;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened;
 import gotourl.link.TagName;
 import gotourl.link.UrlGuard;
 import gotourl.link.code.CodeFormat;

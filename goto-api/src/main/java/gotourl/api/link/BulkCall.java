@@ -10,7 +10,7 @@ import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Retry;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;

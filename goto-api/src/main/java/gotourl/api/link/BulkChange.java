@@ -22,11 +22,11 @@ import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
-import gotourl.link.LinkChangeService.Edited;
-import gotourl.link.LinkChangeService.Removed;
+import gotourl.link.Edited;
+import gotourl.link.Removal;
 import gotourl.link.LinkService.Affected;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
@@ -199,7 +199,7 @@ final class BulkChange {
 
     private RowResult delete(LinkKey key, boolean purges) {
       LinkChangeService changes = access.links().changes();
-      Removed removed =
+      Removal removed =
           settled(
               purges
                   ? changes.purge(key, VersionMatch.ANY)
@@ -237,9 +237,9 @@ final class BulkChange {
         : outcome;
   }
 
-  private static Removed settled(Removed outcome) {
+  private static Removal settled(Removal outcome) {
     return outcome instanceof Unsaved unsaved
-        ? await(unsaved.<Removed>settle(Deleted::new, still -> still))
+        ? await(unsaved.<Removal>settle(Deleted::new, still -> still))
         : outcome;
   }
 

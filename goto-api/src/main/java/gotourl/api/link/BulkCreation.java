@@ -13,7 +13,7 @@ import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened;
 import gotourl.link.UrlGuard;
 import java.io.IOException;
 import java.util.List;

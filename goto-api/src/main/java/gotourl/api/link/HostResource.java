@@ -2,6 +2,7 @@ package gotourl.api.link;
 
 import static gotourl.json.JsonType.COUNT;
 
+import gotourl.link.HostDisabling;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -41,16 +42,16 @@ final class HostResource {
     call.whenGivenUp(() -> wanted.set(false));
     TargetHost host = ((TargetHost.Valid) parsed).host();
     return switch (disabling.disable(host, from, call.credential().number(), wanted::get)) {
-      case DisableHostLinks.Disabled disabled -> ApiResponse.json(200, Json.DISABLED, disabled);
+      case HostDisabling.Disabled disabled -> ApiResponse.json(200, Json.DISABLED, disabled);
       case Unlisted unlisted -> StoreFailures.of(unlisted);
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
   static final class Json {
-    static final JsonObject<DisableHostLinks.Disabled> DISABLED =
-        new JsonObject<DisableHostLinks.Disabled>()
-            .field("disabled", COUNT, DisableHostLinks.Disabled::count)
+    static final JsonObject<HostDisabling.Disabled> DISABLED =
+        new JsonObject<HostDisabling.Disabled>()
+            .field("disabled", COUNT, HostDisabling.Disabled::count)
             .doc("The number of links that this request disabled.")
             .field(ApiTypes.NEXT, disabled -> disabled.next().map(Cursor::text).orElse(null))
             .named("DisabledLinks");

@@ -16,7 +16,7 @@ import gotourl.link.Passwords;
 import gotourl.link.RepeatedCreation;
 import gotourl.link.ReuseRule;
 import gotourl.link.SeparatorRules;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened;
 import gotourl.link.UrlGuard;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;

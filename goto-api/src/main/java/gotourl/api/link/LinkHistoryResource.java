@@ -1,5 +1,6 @@
 package gotourl.api.link;
 
+import gotourl.link.Edited;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
@@ -59,7 +60,7 @@ final class LinkHistoryResource {
     }
     Optional<Link> before = access.links().findUncached(key);
     UrlGuard guard = access.guard(false);
-    LinkChangeService.Edited restored =
+    Edited restored =
         access
             .links()
             .changes(guard)

@@ -1,5 +1,7 @@
 package gotourl.api.link;
 
+import gotourl.link.Removal;
+import gotourl.link.Edited;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.LinkJson.Purpose;
@@ -87,7 +89,7 @@ final class LinkResource {
             faults);
     faults.throwIfAny();
     UrlGuard guard = access.guard(CreationQuery.isDryRun(call));
-    LinkChangeService.Edited edited =
+    Edited edited =
         access.links().changes(guard).edit(key, versions, input.edit(access.author()));
     return mapper.of(edited, guard, access);
   }
@@ -102,7 +104,7 @@ final class LinkResource {
     boolean purges = wanted.contains(RemoveParameter.PURGE);
     if (purges || wanted.contains(RemoveParameter.RELEASE)) {
       LinkChangeService changes = access.links().changes();
-      LinkChangeService.Removed removed =
+      Removal removed =
           purges ? changes.purge(key, versions) : changes.remove(key, versions);
       ApiResponse response = mapper.of(removed, mayRead);
       return removed instanceof LinkStore.Deleted deleted
@@ -117,7 +119,7 @@ final class LinkResource {
   ApiResponse setDismissed(RoutedCall call, boolean isDismissed) throws ApiException {
     CallerAccess access = call.access();
     // An empty edit finds the link, and checks that the caller may change it.
-    LinkChangeService.Edited found =
+    Edited found =
         access
             .links()
             .changes()
@@ -140,7 +142,7 @@ final class LinkResource {
     CallerAccess access = call.access();
     LinkKey key = access.key(call.link());
     UrlGuard guard = access.guard(false);
-    LinkChangeService.Edited restored =
+    Edited restored =
         access
             .links()
             .changes(guard)

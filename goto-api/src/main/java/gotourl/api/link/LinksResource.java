@@ -2,6 +2,8 @@ package gotourl.api.link;
 
 import static gotourl.concurrent.Blocking.await;
 
+import gotourl.link.CreationStart;
+import gotourl.link.Shortened;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.ResultMapper.PageExtras;
@@ -162,14 +164,14 @@ final class LinksResource {
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     UrlGuard guard = call.access().guard(CreationQuery.isDryRun(call));
     LinkCreation.Validated request = creation.validate(body, faults, call.access(), options);
-    Shortener.Shortened shortened = await(creation.begin(request, call, guard));
+    Shortened shortened = await(creation.begin(request, call, guard));
     creation.settle(shortened, call);
     return mapper.of(shortened, guard, call.access());
   }
 
   private ApiResponse createIdempotently(RoutedCall call, AddOptions options, IdempotencyKey retry)
       throws ApiException {
-    IdempotentCreation.Begun begun = retries.begin(retry);
+    CreationStart begun = retries.begin(retry);
     if (begun instanceof Recalled.Created(Link link) && call.access().hasLost(link)) {
       return AccessDenied.noSuchLink();
     }

@@ -4,6 +4,7 @@ import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.FLAG;
 import static gotourl.json.JsonType.TEXT;
 
+import gotourl.link.Edited;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failures maps a failed change to its response
  */
-record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResponse> failures) {
+record OwnersResource(BiFunction<Edited, CallerAccess, ApiResponse> failures) {
 
   private static final int DEFAULT_LIMIT = 20;
 
@@ -93,9 +94,9 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
                   "owner-lacks-domain",
                   "The new owner is limited to other domains, and cannot see some of these links. An admin can add the domains to the user.");
       case Handover.Step step -> withShares(step, parties, access);
-      case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
+      case Handover.Failed(Edited.OwnerRefused refused) ->
           OwnerText.error(Json.TO.name(), to, refused.reason()).response();
-      case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, access);
+      case Handover.Failed(Edited reason) -> failures.apply(reason, access);
     };
   }
 

@@ -2,6 +2,10 @@ package gotourl.api.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.link.CreationStart;
+import gotourl.link.Removal;
+import gotourl.link.Edited;
+import gotourl.link.Shortened;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
@@ -19,7 +23,7 @@ import gotourl.link.Aliases;
 import gotourl.link.BrokenLinks;
 import gotourl.link.CodeNames;
 import gotourl.link.Cursor;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
@@ -119,19 +123,19 @@ final class ResultMapper {
   }
 
   /** Returns the response to a request to create a link. */
-  ApiResponse of(Shortener.Shortened shortened, CallerAccess access) {
+  ApiResponse of(Shortened shortened, CallerAccess access) {
     return switch (shortened) {
       case Saved(Link link) -> created(link, access);
       case Existing(Link link) -> shown(200, link, access).with("Location", location(link));
-      case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
-      case Shortener.CodeRefused(LinkKey.Fault fault) ->
+      case Edited.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
+      case Shortened.CodeRefused(LinkKey.Fault fault) ->
           refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, access);
       case Reserved(LinkKey key) -> reserved(key);
       case LinkStore.ExternalIdTaken(Link holder) -> externalIdTaken(holder, access);
       case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
       case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
-      case Shortener.NoFreeCode _ ->
+      case Shortened.NoFreeCode _ ->
           Problem.later(
               Problem.NO_FREE_CODE,
               "No unused short code was found. Try again, or request a longer code.",
@@ -210,12 +214,12 @@ final class ResultMapper {
   }
 
   /** Returns the response to a retried request. The caller handles {@link Recalled.Unknown}. */
-  ApiResponse of(IdempotentCreation.Begun begun, CallerAccess access) {
+  ApiResponse of(CreationStart begun, CallerAccess access) {
     return switch (begun) {
       case Recalled.Unknown _ ->
           throw new IllegalArgumentException("a new request has no stored response");
       case Recalled.Created(Link link) -> created(link, access).with("Idempotent-Replayed", "true");
-      case IdempotentCreation.InProgress _ ->
+      case CreationStart.InProgress _ ->
           Problem.later(
               Problem.RETRY_IN_HAND,
               "A request with this Idempotency-Key is still in progress. Try again in a moment.",
@@ -233,13 +237,13 @@ final class ResultMapper {
     };
   }
 
-  ApiResponse of(LinkChangeService.Edited edited, CallerAccess access) {
+  ApiResponse of(Edited edited, CallerAccess access) {
     boolean mayRead = access.mayRead();
     return switch (edited) {
       case Saved(Link link) ->
           mayRead ? shown(200, link, access) : ApiResponse.empty(204).uncached();
-      case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
-      case Shortener.CodeRefused(LinkKey.Fault fault) ->
+      case Edited.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
+      case Shortened.CodeRefused(LinkKey.Fault fault) ->
           refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, access);
       case Reserved(LinkKey key) -> reserved(key);
@@ -252,38 +256,38 @@ final class ResultMapper {
               "cannot be changed, because the link has "
                   + LinkMetadata.MAX_PREVIOUS_CODES
                   + " previous codes and aliases; permanently delete one of them first");
-      case LinkChangeService.HasMoved(Link previous) ->
+      case Edited.HasMoved(Link previous) ->
           Problem.of(
               Problem.MOVED,
               "The link's short code is now "
                   + codeNames(access).movedTo(previous).orElseThrow()
                   + ". Use that code to edit the link.");
-      case LinkChangeService.DomainRefused(String reason) -> refused(LinkField.NEW_DOMAIN, reason);
+      case Edited.DomainRefused(String reason) -> refused(LinkField.NEW_DOMAIN, reason);
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> AccessDenied.noSuchLink();
-      case LinkChangeService.NoSuchVersion _ ->
+      case Edited.NoSuchVersion _ ->
           Problem.of(
               Problem.NOT_FOUND, "This version of the link does not exist or is no longer stored.");
       case Unlisted unlisted -> StoreFailures.of(unlisted);
-      case LinkChangeService.InTrash _ ->
+      case Edited.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
-      case LinkChangeService.WouldLoseAccess _ -> access.tags().missingTag().response();
-      case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
-      case LinkChangeService.OwnerRefused refused ->
+      case Edited.WouldLoseAccess _ -> access.tags().missingTag().response();
+      case Edited.NotOwner _ -> AccessDenied.notOwner(mayRead);
+      case Edited.OwnerRefused refused ->
           OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
-      case LinkChangeService.NeverValid _ -> {
+      case Edited.NeverValid _ -> {
         FieldErrors faults = new FieldErrors();
         LinkJson.addTimeFaults(faults);
         yield faults.response();
       }
-      case LinkChangeService.TooDeepForPaths _ -> faulty(LinkField.SHORT_CODE, LinkJson.TOO_DEEP);
-      case LinkChangeService.TooManyConflicts _ -> outrun();
+      case Edited.TooDeepForPaths _ -> faulty(LinkField.SHORT_CODE, LinkJson.TOO_DEEP);
+      case Edited.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
   /** Returns the response to a guarded creation. */
-  ApiResponse of(Shortener.Shortened shortened, UrlGuard guard, CallerAccess access) {
+  ApiResponse of(Shortened shortened, UrlGuard guard, CallerAccess access) {
     ApiResponse response =
         guard.hasDraft() && shortened instanceof Existing(Link draft)
             ? preview(draft, access)
@@ -307,7 +311,7 @@ final class ResultMapper {
   }
 
   /** Returns the response to a guarded edit. */
-  ApiResponse of(LinkChangeService.Edited edited, UrlGuard guard, CallerAccess access) {
+  ApiResponse of(Edited edited, UrlGuard guard, CallerAccess access) {
     ApiResponse response = guard.isDryRun() ? binned(edited, access) : of(edited, access);
     return response.withWarnings(warnings(guard));
   }
@@ -316,7 +320,7 @@ final class ResultMapper {
     return guard.warnings(places);
   }
 
-  ApiResponse binned(LinkChangeService.Edited edited, CallerAccess access) {
+  ApiResponse binned(Edited edited, CallerAccess access) {
     return edited instanceof Saved ? ApiResponse.empty(204).uncached() : of(edited, access);
   }
 
@@ -325,13 +329,13 @@ final class ResultMapper {
    *
    * @param mayRead whether the client may see the link
    */
-  ApiResponse of(LinkChangeService.Removed removed, boolean mayRead) {
+  ApiResponse of(Removal removed, boolean mayRead) {
     return switch (removed) {
       case Deleted _ -> ApiResponse.empty(204).uncached();
-      case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
+      case Edited.NotOwner _ -> AccessDenied.notOwner(mayRead);
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> AccessDenied.noSuchLink();
-      case LinkChangeService.TooManyConflicts _ -> outrun();
+      case Edited.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }

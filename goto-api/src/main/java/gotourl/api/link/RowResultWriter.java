@@ -11,7 +11,7 @@ import gotourl.api.message.Problem;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.JsonWriter;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -1,7 +1,7 @@
 package gotourl.api.message;
 
 import gotourl.json.JsonType;
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import java.util.ArrayList;
 import java.util.List;
 

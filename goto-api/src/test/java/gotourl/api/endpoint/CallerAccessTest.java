@@ -4,6 +4,7 @@ import static gotourl.concurrent.Blocking.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import gotourl.link.Shortened;
 import gotourl.access.AccessServices;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -148,7 +149,7 @@ class CallerAccessTest {
     return callers.of(new Credential(1, "key", Set.of(scope), limits));
   }
 
-  private Shortener.Shortened create(CallerAccess caller, Owner owner) {
+  private Shortened create(CallerAccess caller, Owner owner) {
     LinkContent content = LinkContent.to(TARGET).withMetadata(LinkMetadata.EMPTY.withOwner(owner));
     return await(
         caller.create(store.domain(), content, "code", CodeFormat.DEFAULT, AddOptions.DEFAULT));

@@ -12,7 +12,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.Shortener;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;

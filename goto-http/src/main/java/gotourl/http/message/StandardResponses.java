@@ -1,16 +1,16 @@
 package gotourl.http.message;
 
 import gotourl.link.Aliases;
-import gotourl.link.LinkChangeService.TargetRefused;
+import gotourl.link.Edited.TargetRefused;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Reserved;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Shortener.CodeRefused;
-import gotourl.link.Shortener.NoFreeCode;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened.CodeRefused;
+import gotourl.link.Shortened.NoFreeCode;
+import gotourl.link.Shortened;
 import gotourl.text.Plural;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

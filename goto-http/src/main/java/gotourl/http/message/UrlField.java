@@ -2,7 +2,7 @@ package gotourl.http.message;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import gotourl.link.DomainWarnings.Warning;
+import gotourl.link.Warning;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -7,6 +7,8 @@ import static gotourl.support.Shortening.shortenUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.Edited;
+import gotourl.link.Shortened;
 import gotourl.link.AddOptions;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
@@ -278,7 +280,7 @@ class TitleFetcherTest {
   void repeatingARequestWithReuseFindsTheSameLink() {
     store.reuse(LinkStore.Reuse.READY);
     LinkContent content = content("/page");
-    List<Supplier<CompletionStage<Shortener.Shortened>>> requests =
+    List<Supplier<CompletionStage<Shortened>>> requests =
         List.of(
             () -> shortener.shortenAccepted(store.domain(), content, "docs", REUSE),
             () ->
@@ -341,7 +343,7 @@ class TitleFetcherTest {
     assertThat(join(shortener.shorten(content, KEY.code()))).isInstanceOf(Saved.class);
   }
 
-  private LinkChangeService.Edited edit(VersionMatch versions, LinkEdit change) {
+  private Edited edit(VersionMatch versions, LinkEdit change) {
     return links.changes().edit(KEY, versions, change);
   }
 

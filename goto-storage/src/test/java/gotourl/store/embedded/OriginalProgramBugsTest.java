@@ -4,12 +4,12 @@ import static gotourl.support.Keys.key;
 import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.LinkChangeService.TargetRefused;
+import gotourl.link.Edited.TargetRefused;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener;
-import gotourl.link.Shortener.Shortened;
+import gotourl.link.Shortened;
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
