@@ -1,5 +1,6 @@
 package gotourl.cli;
 
+import java.util.Locale;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
 import java.util.ArrayList;
@@ -46,6 +47,16 @@ final class Columns {
 
   private static String cell(Map<String, @Nullable Object> object, String name) {
     return name.endsWith("At") ? date(object.get(name)) : JsonTree.text(object, name);
+  }
+
+  /** Aligns a text to the right. */
+  static String right(String text, int width) {
+    return " ".repeat(width - text.length()) + text;
+  }
+
+  /** Formats a number with commas between its thousands. */
+  static String grouped(long count) {
+    return String.format(Locale.ROOT, "%,d", count);
   }
 
   static String date(@Nullable Object time) {

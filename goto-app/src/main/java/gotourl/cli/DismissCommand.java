@@ -14,7 +14,7 @@ final class DismissCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return clientInfo("dismiss LINK", "Dismisses the mark of a broken link.", GetCommand.LINK);
+    return clientInfo("dismiss LINK", "Dismisses the mark of a broken link.", LinkResolver.HELP);
   }
 
   @Override

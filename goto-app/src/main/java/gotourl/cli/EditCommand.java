@@ -23,7 +23,7 @@ final class EditCommand extends RemoteCommand {
     return clientInfo(
         "edit LINK",
         "Changes fields of a link and prints the link.",
-        GetCommand.LINK,
+        LinkResolver.HELP,
         RemoveCommand.MANY,
         "In a terminal, it prints only the short URL and the fields that you set.",
         "Fields that you omit stay unchanged. Use null to clear a field, as in -title null.",

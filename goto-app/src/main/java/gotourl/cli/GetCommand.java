@@ -20,18 +20,13 @@ import java.nio.charset.StandardCharsets;
  */
 final class GetCommand extends RemoteCommand {
 
-  /** The help text for the LINK argument, shared by all commands that take it. */
-  static final String LINK =
-      "LINK is a short code (docs), a short URL (go.example/docs), or an external ID "
-          + "(id:cust_42 or go.example/id:cust_42).";
-
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
         "get LINK",
         Setting.Use.CLIENT,
         "Prints a link without following it.",
-        LINK,
+        LinkResolver.HELP,
         "With an API key (GOTO_SECRET_FILE or GOTO_SECRET), all fields are printed. "
             + "Otherwise only the target is printed.",
         EXIT_CODES);

@@ -25,7 +25,7 @@ final class HistoryCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return clientInfo("history LINK", "Prints the change history of a link.", GetCommand.LINK);
+    return clientInfo("history LINK", "Prints the change history of a link.", LinkResolver.HELP);
   }
 
   @Override

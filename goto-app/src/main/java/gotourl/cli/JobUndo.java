@@ -30,7 +30,7 @@ record JobUndo(ApiClient api, ResultPrinter results) {
               .formatted(id, JsonTree.text(job, "what"), JsonTree.text(job, "message")));
     }
     results.print(
-        ended, _ -> List.of(JsonTree.text(job, "what") + ": " + JobsCommand.summary(job)));
+        ended, _ -> List.of(JsonTree.text(job, "what") + ": " + JobText.summary(job)));
     RemoteCommand.requireNoneSkipped(undone(job).left(), isDryRun);
   }
 
@@ -38,7 +38,7 @@ record JobUndo(ApiClient api, ResultPrinter results) {
   HttpReply await(HttpReply begun) throws CommandException {
     String path = "jobs/" + JsonTree.text(begun.object(), "id");
     HttpReply ended = ended(path, begun);
-    api.download(path + "/report", body -> JobsCommand.printRows(body, results.forRows()));
+    api.download(path + "/report", body -> JobText.printRows(body, results.forRows()));
     return ended;
   }
 

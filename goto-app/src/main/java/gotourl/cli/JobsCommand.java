@@ -92,7 +92,7 @@ final class JobsCommand extends RemoteCommand {
             if (results.json()) {
               body.transferTo(terminal.stream());
             } else {
-              printRows(body, terminal);
+              JobText.printRows(body, terminal);
             }
           });
       return;
@@ -112,60 +112,8 @@ final class JobsCommand extends RemoteCommand {
                   JsonTree.text(job, "what"),
                   JsonTree.text(job, "state"),
                   JsonTree.text(job, "begunAt"),
-                  summary(job)));
+                  JobText.summary(job)));
     }
     return lines;
-  }
-
-  static String summary(Map<String, @Nullable Object> job) {
-    String done = JsonTree.text(job, "done");
-    String counts =
-        switch (JsonTree.text(job, "kind")) {
-          case "import" -> ImportResult.report(job).summary();
-          case "replace" -> {
-            Report links = ImportResult.report(job);
-            yield Plural.of(links.replaced(), "link") + " changed, " + links.refused() + " skipped";
-          }
-          case "backup" -> done + " bytes copied";
-          case "undo" -> JobUndo.undone(job).summary();
-          default -> Plural.of(JsonTree.count(job, "done"), isOfClicks(job) ? "click" : "link");
-        };
-    return job.get("message") == null ? counts : counts + "; " + JsonTree.text(job, "message");
-  }
-
-  private static boolean isOfClicks(Map<String, @Nullable Object> job) {
-    return ExportFormat.named(JsonTree.text(job, "what"))
-        .filter(ExportFormat::containsClicks)
-        .isPresent();
-  }
-
-  /** Prints a job report: rejected rows to standard error, all other rows to standard output. */
-  static void printRows(InputStream report, Terminal terminal)
-      throws IOException, CommandException {
-    forEachRow(report, row -> printRow(row, terminal));
-  }
-
-  /** Reads a job report, which has one JSON object per line. */
-  static void forEachRow(InputStream report, Consumer<Map<String, @Nullable Object>> action)
-      throws IOException, CommandException {
-    BufferedReader lines =
-        new BufferedReader(new InputStreamReader(report, StandardCharsets.UTF_8));
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      if (JsonInput.parse(line) instanceof Map<?, ?> members) {
-        action.accept(JsonTree.members(members));
-      }
-    }
-  }
-
-  static void printRow(Map<String, @Nullable Object> row, Terminal terminal) {
-    String summary = JsonTree.text(row, "words");
-    String number = JsonTree.text(row, "row");
-    String place = number.isEmpty() ? "" : number + ": ";
-    String outcome = JsonTree.text(row, "outcome");
-    switch (outcome) {
-      case "taken", "refused" -> terminal.printError(place + summary);
-      case "" -> terminal.printError(summary);
-      default -> terminal.println(place + outcome + ": " + summary);
-    }
   }
 }

@@ -29,6 +29,11 @@ import java.util.regex.Pattern;
  */
 final class LinkResolver {
 
+  /** The help text for the LINK argument, shared by all commands that take it. */
+  static final String HELP =
+      "LINK is a short code (docs), a short URL (go.example/docs), or an external ID "
+          + "(id:cust_42 or go.example/id:cust_42).";
+
   /** An external ID with an optional host. No short code contains a colon. */
   private static final Pattern EXTERNAL_ID = Pattern.compile("(?:((?:https?://)?[^/]+)/)??id:(.*)");
 

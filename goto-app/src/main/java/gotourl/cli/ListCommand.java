@@ -37,119 +37,20 @@ final class ListCommand extends RemoteCommand {
   /** The server's maximum page size. */
   private static final int MAX_PAGE = 1_000;
 
+  private static final String BY_CLICKS = "clicks";
+  private static final String BY_VISITS = "visits";
+
   private static final CommandOption LIMIT =
       new CommandOption(
           "limit",
           "COUNT",
           "maximum number of links, or \"all\" (default: 100 for a table on a terminal, otherwise all)");
 
-  static final CommandOption GROUP_CODES =
-      CommandOption.flag(
-          "group-codes",
-          "list and count each link once (default); add \"off\" to include each alias and previous code");
-
-  /**
-   * The query parameter that selects a page. Its value is the {@code next} field of the previous
-   * page.
-   */
-  private static final String CURSOR = "cursor";
-
-  private static final CommandOption CREATED_AFTER =
-      new CommandOption(
-          "created-after",
-          "TIME",
-          "only links created at or after this time: 2027-06-30, \"2027-06-30 18:00\", or"
-              + " an age such as 12h or 30d");
-
-  private static final CommandOption CREATED_BEFORE =
-      new CommandOption("created-before", "TIME", "only links created before this time");
-
-  private static final String BY_CLICKS = "clicks";
-  private static final String BY_VISITS = "visits";
-
-  private static final CommandOption ORDER =
-      new CommandOption(
-          "order",
-          "ORDER",
-          "sort order: newest (last added first; default), oldest, created (by creation date, which imported "
-              + "links keep), clicks (most clicks first, excluding bots), or visits (like clicks, "
-              + "but including imported visits)");
-
-  private static final CommandOption STATE =
-      new CommandOption(
-          "state",
-          "LIST",
-          "only links in these comma-separated states: active, disabled, scheduled, "
-              + "expired, used-up, moved or trash");
-
   private static final CommandOption COUNT =
       CommandOption.flag("count", "print only the number of matching links");
 
   private static final CommandOption URLS =
       CommandOption.flag("urls", "print only the short URLs, as input for goto edit -");
-
-  private static final CommandOption BROKEN =
-      CommandOption.flag("broken", "only links whose target has failed several checks");
-
-  private static final CommandOption ARCHIVED =
-      CommandOption.flag("archived", "only archived links; add \"off\" for all other links");
-
-  private static final CommandOption ANONYMOUS =
-      CommandOption.flag(
-          "anonymous",
-          "only unedited links that were created at /add without an API key or account; add \"off\" for all other links");
-
-  private static final CommandOption AUTHOR =
-      new CommandOption(
-          "author",
-          "AUTHOR",
-          "only links last changed by this user or API key, given by number, name or email "
-              + "address. Only a number works without the admin scope");
-
-  private static final CommandOption OWNER =
-      new CommandOption(
-          "owner",
-          "OWNER",
-          "only links of this owner: an email address, group:NAME, user:ID, me, or none");
-
-  private static final CommandOption MINE =
-      CommandOption.flag(
-          "mine", "only links that you or your groups own; needs a personal API key");
-
-  private static List<CommandOption> filters() {
-    return List.of(
-        new CommandOption(
-            "search",
-            "TEXT",
-            "only links whose short code, target, title, note, external ID or tags contain all of these words"),
-        new CommandOption(
-            "external-id-prefix",
-            "ID",
-            "only links whose external ID is ID, or begins with ID and a colon"),
-        STATE,
-        new CommandOption(
-            "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),
-        new CommandOption(
-            "target-host",
-            "HOST",
-            "only links with a target, rule, template or expired URL on this host or its subdomains. A URL stands for its host"),
-        new CommandOption("tag", "TAG", "only links with this tag. Can be repeated"),
-        new CommandOption(
-            "tags-mode", "MODE", "whether links must have any (default) or all of the given tags"),
-        OWNER,
-        CREATED_AFTER,
-        CREATED_BEFORE,
-        ORDER,
-        new CommandOption(
-            "cursor", "TEXT", "continue from the \"next\" value of a previous -json result"));
-  }
-
-  /** Returns the options of {@link #parameters} that select links, without sorting or paging. */
-  static List<CommandOption> selection() {
-    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED, ANONYMOUS))
-        .filter(option -> !option.equals(ORDER) && !option.name().equals(CURSOR))
-        .toList();
-  }
 
   @Override
   public CommandInfo info() {
@@ -159,8 +60,7 @@ final class ListCommand extends RemoteCommand {
   @Override
   public List<CommandOption> ownOptions() {
     return Stream.concat(
-            filters().stream(),
-            Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED, ANONYMOUS, LIMIT, COUNT, URLS, GROUP_CODES))
+            ListOptions.all().stream(), Stream.of(LIMIT, COUNT, URLS, ListOptions.GROUP_CODES))
         .toList();
   }
 
@@ -169,13 +69,13 @@ final class ListCommand extends RemoteCommand {
       throws CommandException {
     boolean isForPeople = results.isTextOnTerminal() && !input.isOn(URLS);
     int limit = LimitOption.read(input, LIMIT, isForPeople);
-    Map<String, List<String>> parameters = parameters(api, input, results.terminal());
+    Map<String, List<String>> parameters = ListOptions.parameters(api, input, results.terminal());
     // A command that reads the URLs from the trash would fail on the codes of a link that it has
     // already deleted.
-    if (input.isOn(URLS) && input.last(STATE).filter(list -> list.contains("moved")).isEmpty()) {
-      parameters.put(GROUP_CODES.apiName(), List.of("true"));
+    if (input.isOn(URLS) && input.last(ListOptions.STATE).filter(list -> list.contains("moved")).isEmpty()) {
+      parameters.put(ListOptions.GROUP_CODES.apiName(), List.of("true"));
     }
-    parameters.putAll(grouping(input));
+    parameters.putAll(ListOptions.grouping(input));
     if (isForPeople) {
       parameters.put("partialUrl", List.of("true"));
     }
@@ -186,47 +86,12 @@ final class ListCommand extends RemoteCommand {
     }
   }
 
-  /** Returns the query parameter for {@link #GROUP_CODES}, or none if the option is not given. */
-  static Map<String, List<String>> grouping(CommandInput input) throws CommandException {
-    return input.has(GROUP_CODES)
-        ? Map.of(GROUP_CODES.apiName(), List.of(String.valueOf(input.isOn(GROUP_CODES))))
-        : Map.of();
-  }
-
-  static Map<String, List<String>> parameters(ApiClient api, CommandInput input, Terminal terminal)
-      throws CommandException {
-    Map<String, List<String>> parameters = input.query(filters());
-    parameters.computeIfPresent(
-        "state",
-        (_, lists) -> lists.stream().map(list -> list.replace("trash", "binned")).toList());
-    for (CommandOption time : List.of(CREATED_AFTER, CREATED_BEFORE)) {
-      TimeParser.read(input, time, TimeParser.Meaning.PAST, terminal)
-          .ifPresent(value -> parameters.put(time.apiName(), List.of(value)));
-    }
-    if (input.isOn(MINE) && parameters.putIfAbsent(OWNER.name(), List.of("mine")) != null) {
-      throw CommandException.usageError("-mine cannot be used with -owner");
-    }
-    if (input.isOn(BROKEN)) {
-      parameters.put(BROKEN.name(), List.of("true"));
-    }
-    for (CommandOption flag : List.of(ARCHIVED, ANONYMOUS)) {
-      if (input.has(flag)) {
-        parameters.put(flag.name(), List.of(String.valueOf(input.isOn(flag))));
-      }
-    }
-    Optional<String> author = input.last(AUTHOR);
-    if (author.isPresent()) {
-      parameters.put("author", List.of(authors(api, author.get(), terminal)));
-    }
-    return parameters;
-  }
-
   private static void printCount(
       ApiClient api, Map<String, List<String>> parameters, ResultPrinter results)
       throws CommandException {
     // The count depends on neither, and some orders are slow in a cluster.
-    parameters.remove(ORDER.name());
-    parameters.remove(CURSOR);
+    parameters.remove(ListOptions.ORDER.name());
+    parameters.remove(ListOptions.CURSOR);
     parameters.put("limit", List.of("1"));
     parameters.put("total", List.of("true"));
     Map<String, @Nullable Object> page = api.get("links" + ApiClient.query(parameters)).object();
@@ -249,7 +114,7 @@ final class ListCommand extends RemoteCommand {
       int limit,
       ResultPrinter results)
       throws CommandException {
-    String order = input.last(ORDER).orElse("");
+    String order = input.last(ListOptions.ORDER).orElse("");
     boolean printsUrls = input.isOn(URLS);
     // Scripts rely on a single code in the first column.
     boolean namesOtherCodes = results.isTextOnTerminal();
@@ -313,26 +178,6 @@ final class ListCommand extends RemoteCommand {
   }
 
   /**
-   * Resolves a name or an email address to comma-separated author numbers, since several users and
-   * API keys may have the same name.
-   */
-  private static String authors(ApiClient api, String wanted, Terminal terminal)
-      throws CommandException {
-    if (wanted.matches("[0-9]{1,10}")) {
-      return wanted;
-    }
-    Map<String, String> authors = LinkAuthors.named(api, wanted);
-    if (authors.isEmpty()) {
-      throw new CommandException(
-          "no user or API key is named \""
-              + wanted
-              + "\"; list them with \"goto users\", \"goto secrets\" or \"goto secrets -revoked\"");
-    }
-    terminal.printError("-author: " + String.join(", ", authors.values()));
-    return String.join(",", authors.keySet());
-  }
-
-  /**
    * Builds the table. A leading click column is added only when sorting by clicks or visits,
    * because scripts rely on the default columns.
    */
@@ -352,7 +197,7 @@ final class ListCommand extends RemoteCommand {
               JsonTree.text(link, "title"));
       Stream<String> clicks =
           hasClicks(order)
-              ? Stream.of(StatsReport.right(clicks(link, order), widest))
+              ? Stream.of(Columns.right(clicks(link, order), widest))
               : Stream.empty();
       columns.add(Stream.concat(clicks, cells.stream()).toArray(String[]::new));
     }
@@ -388,14 +233,10 @@ final class ListCommand extends RemoteCommand {
     }
     long people = JsonTree.count(counts, "total") - JsonTree.count(counts, "bots");
     long imported = order.equals(BY_VISITS) ? importedVisits(link) : 0;
-    return StatsReport.grouped(people + Math.min(imported, Long.MAX_VALUE - people));
+    return Columns.grouped(people + Math.min(imported, Long.MAX_VALUE - people));
   }
 
-  /**
-   * Returns the imported visits of a link in a response, or 0 if the server is too old to report
-   * them.
-   */
-  static long importedVisits(Map<String, @Nullable Object> link) {
+  private static long importedVisits(Map<String, @Nullable Object> link) {
     return JsonTree.count(link, "importedVisits");
   }
 }

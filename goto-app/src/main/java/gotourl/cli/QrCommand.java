@@ -65,7 +65,7 @@ final class QrCommand extends RemoteCommand {
     return clientInfo(
         "qr LINK",
         "Shows a link's QR code or saves it to a file.",
-        GetCommand.LINK,
+        LinkResolver.HELP,
         "With -zip, LINK can be - to read one link per line from standard input, such as the output of \"goto list -urls\".");
   }
 

@@ -51,7 +51,7 @@ record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter re
     try {
       api.download(
           "jobs/" + ApiClient.segment(job) + "/report",
-          report -> JobsCommand.printRows(report, results.terminal()));
+          report -> JobText.printRows(report, results.terminal()));
     } catch (CommandException e) {
       results
           .terminal()

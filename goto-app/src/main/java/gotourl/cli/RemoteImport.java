@@ -79,10 +79,10 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
       api.download(
           "jobs/" + JsonTree.text(job, "id") + "/report",
           body ->
-              JobsCommand.forEachRow(
+              JobText.forEachRow(
                   body,
                   row -> {
-                    JobsCommand.printRow(row, rowsTo);
+                    JobText.printRow(row, rowsTo);
                     rejected.take(JsonTree.text(row, "outcome"), JsonTree.text(row, "code"));
                   }));
       ImportResult.print(
@@ -103,7 +103,7 @@ record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) 
     try {
       api.download(
           "jobs/" + ApiClient.segment(job) + "/report",
-          body -> JobsCommand.printRows(body, errors));
+          body -> JobText.printRows(body, errors));
     } catch (CommandException e) {
       terminal.printError("cannot read the report of job " + job + ": " + e.getMessage());
     }

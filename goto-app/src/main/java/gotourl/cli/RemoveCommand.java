@@ -32,7 +32,7 @@ final class RemoveCommand extends RemoteCommand {
     return clientInfo(
         "rm|delete|remove LINK",
         "Moves a link to the trash or permanently deletes it.",
-        GetCommand.LINK,
+        LinkResolver.HELP,
         MANY);
   }
 

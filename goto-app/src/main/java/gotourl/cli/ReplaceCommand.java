@@ -42,7 +42,7 @@ final class ReplaceCommand extends RemoteCommand {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(Stream.of(SUBDOMAINS, DRY_RUN, ROWS), ListCommand.selection().stream())
+    return Stream.concat(Stream.of(SUBDOMAINS, DRY_RUN, ROWS), ListOptions.selection().stream())
         .toList();
   }
 
@@ -53,7 +53,7 @@ final class ReplaceCommand extends RemoteCommand {
       throw CommandException.usageError(
           "MODE must be host, prefix or text, not \"" + input.first() + "\"");
     }
-    Map<String, List<String>> filters = ListCommand.parameters(api, input, results.terminal());
+    Map<String, List<String>> filters = ListOptions.parameters(api, input, results.terminal());
     Map<String, @Nullable Object> body = new LinkedHashMap<>();
     body.put("mode", input.first());
     body.put("find", input.at(1));
@@ -67,7 +67,7 @@ final class ReplaceCommand extends RemoteCommand {
     HttpReply begun = api.post("replacements" + ApiClient.query(filters), body);
     HttpReply ended = new JobUndo(api, results).await(begun);
     Map<String, @Nullable Object> job = ended.object();
-    String line = "job " + JsonTree.text(job, "id") + ": " + JobsCommand.summary(job);
+    String line = "job " + JsonTree.text(job, "id") + ": " + JobText.summary(job);
     if (!"done".equals(job.get("state"))) {
       throw new CommandException(line);
     }

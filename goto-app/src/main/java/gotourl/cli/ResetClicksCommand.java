@@ -21,7 +21,7 @@ final class ResetClicksCommand extends RemoteCommand {
     return clientInfo(
         "reset-clicks LINK",
         "Permanently deletes all clicks of a link.",
-        GetCommand.LINK,
+        LinkResolver.HELP,
         "The clicks on the link's aliases and previous codes are deleted too, but LINK must be its"
             + " current short code. An imported click total stays, and so do the visits that have"
             + " counted toward a visit limit.");
@@ -56,7 +56,7 @@ final class ResetClicksCommand extends RemoteCommand {
     long imported = JsonTree.count(fields, "importedVisits");
     if (imported > 0) {
       results.note(
-          "The link's imported click total of " + StatsReport.grouped(imported) + " stays.");
+          "The link's imported click total of " + Columns.grouped(imported) + " stays.");
     }
     if (fields.get("maxVisits") != null) {
       results.note("Earlier visits still count toward the link's visit limit.");

@@ -31,7 +31,7 @@ final class RestoreCommand extends RemoteCommand {
         "restore [LINK] [VERSION]",
         Setting.Use.IMPORT,
         "Restores a link from the trash, its history or a backup.",
-        GetCommand.LINK,
+        LinkResolver.HELP,
         "Restoring a version never removes the link's password, and never makes a private link public.",
         "-from DIR restores links to their state in a backup created by goto "
             + "backup, or in a replica such as s3://bucket/prefix. Select them with LINK, -domain, -tag or -all. Deleted links are "

@@ -28,7 +28,7 @@ final class RestoreReport {
   }
 
   void takeRows(InputStream report) throws IOException, CommandException {
-    JobsCommand.forEachRow(
+    JobText.forEachRow(
         report,
         row ->
             take(

@@ -68,7 +68,7 @@ record ShareTable(String title, List<Row> rows, long total) {
   }
 
   private static String count(Row row) {
-    return StatsReport.grouped(row.count());
+    return Columns.grouped(row.count());
   }
 
   /** Formats the table. {@code fullBar} is the bar for the highest count, or empty for no bars. */
@@ -93,7 +93,7 @@ record ShareTable(String title, List<Row> rows, long total) {
                   + count
                   + " ".repeat(SHARE_WIDTH - share.length())
                   + share
-                  + StatsReport.right(row.change(), changeWidth)
+                  + Columns.right(row.change(), changeWidth)
                   + barAndNote.stripTrailing(),
               width));
     }

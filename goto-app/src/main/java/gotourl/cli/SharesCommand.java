@@ -187,21 +187,4 @@ final class SharesCommand extends RemoteCommandGroup {
   private static String first(Map<String, @Nullable Object> share, String name, String fallback) {
     return share.get(name) instanceof String value ? value : JsonTree.text(share, fallback);
   }
-
-  /**
-   * Returns a reminder of the shares that a user has created, if there are any. Call it before the
-   * user loses access, because the user may be the caller.
-   */
-  static Optional<String> reminder(ApiClient api, UserLookup.Account user) throws CommandException {
-    List<String> ids =
-        api.get(PATH).list(PATH).stream()
-            .filter(share -> JsonTree.text(user.json(), "id").equals(share.get("createdBy")))
-            .map(share -> JsonTree.text(share, "id"))
-            .toList();
-    return ids.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "the statistics that this user has shared stay public until you run \"goto shares revoke ID\": "
-                + String.join(", ", ids));
-  }
 }

@@ -1,5 +1,6 @@
 package gotourl.cli;
 
+import gotourl.json.JsonTree;
 import gotourl.cli.ColumnChart.Characters;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.command.CommandInfo;
@@ -87,7 +88,7 @@ final class StatsCommand extends RemoteCommand {
     return clientInfo(
         "stats [LINK]",
         "Shows click statistics for one link or all links.",
-        GetCommand.LINK,
+        LinkResolver.HELP,
         "Without LINK, it shows the clicks on all links and lists the top links.",
         "Days use the local time zone (TZ). \"Before\" refers to the previous "
             + "period. Changes compare equal elapsed times. "
@@ -131,11 +132,11 @@ final class StatsCommand extends RemoteCommand {
             lines.add("The counts may be too low, because a day had more than 256 campaigns.");
           }
           // Imported visits have no dates, so they cannot be part of any time range.
-          long imported = ListCommand.importedVisits(link);
+          long imported = JsonTree.count(link, "importedVisits");
           if (imported > 0) {
             lines.add("");
             lines.add(
-                "Not included: " + StatsReport.grouped(imported) + " recorded before the import");
+                "Not included: " + Columns.grouped(imported) + " recorded before the import");
           }
           return lines;
         });

@@ -160,16 +160,16 @@ record StatsReport(
   }
 
   private static List<String> table(List<Total> totals, Function<Total, String> last) {
-    int widest = widest(totals.stream().map(total -> grouped(total.now)).toList());
+    int widest = widest(totals.stream().map(total -> Columns.grouped(total.now)).toList());
     int widestChange = widest(totals.stream().map(Total::change).toList());
     int widestLast = widest(totals.stream().map(last).toList());
     Columns columns = new Columns();
     for (Total total : totals) {
       columns.add(
-          right(grouped(total.now), widest),
+          Columns.right(Columns.grouped(total.now), widest),
           total.now == 1 ? total.name.replaceFirst("s\\b", "") : total.name,
-          right(total.change(), widestChange),
-          right(last.apply(total), widestLast));
+          Columns.right(total.change(), widestChange),
+          Columns.right(last.apply(total), widestLast));
     }
     return columns.lines();
   }
@@ -180,8 +180,8 @@ record StatsReport(
      * Returns the previous count, and the count that it is compared with unless that is the total.
      */
     String wasBefore() {
-      String part = compared == now ? "" : grouped(compared) + " vs. ";
-      return before.map(count -> part + grouped(count) + " before").orElse("");
+      String part = compared == now ? "" : Columns.grouped(compared) + " vs. ";
+      return before.map(count -> part + Columns.grouped(count) + " before").orElse("");
     }
 
     /** Returns the change in percent, or an empty string if the previous count was zero. */
@@ -195,7 +195,7 @@ record StatsReport(
 
   private static String percentChange(long now, long before) {
     long percent = Math.round(100.0 * (now - before) / before);
-    return (percent < 0 ? "" : "+") + grouped(percent) + "%";
+    return (percent < 0 ? "" : "+") + Columns.grouped(percent) + "%";
   }
 
   private static String change(StatsResponse.Change change) {
@@ -208,14 +208,6 @@ record StatsReport(
 
   private static int widest(List<String> texts) {
     return texts.stream().mapToInt(String::length).max().orElse(0);
-  }
-
-  static String right(String text, int width) {
-    return " ".repeat(width - text.length()) + text;
-  }
-
-  static String grouped(long count) {
-    return String.format(Locale.ROOT, "%,d", count);
   }
 
   private void chart(StatsResponse response, List<String> lines) {
@@ -236,7 +228,7 @@ record StatsReport(
         "Peak %s: %s (%s)"
             .formatted(
                 response.interval(),
-                grouped(best.get().clicks()),
+                Columns.grouped(best.get().clicks()),
                 (label == Label.HOUR ? TIME : DAY).format(best.get().from())));
   }
 
@@ -296,7 +288,7 @@ record StatsReport(
         "Each visitor is counted once per UTC day."
             + (visitors.isEstimated() ? " The counts are estimates." : ""));
     if (visitors.clicksWithout() > 0) {
-      lines.add("Clicks without a visitor ID: " + grouped(visitors.clicksWithout()));
+      lines.add("Clicks without a visitor ID: " + Columns.grouped(visitors.clicksWithout()));
     }
   }
 

@@ -82,7 +82,7 @@ record StatsRequest(ApiClient api, ResultPrinter results, boolean isExact, LongC
       api.download(
           JOB + query,
           body ->
-              JobsCommand.forEachRow(
+              JobText.forEachRow(
                   body,
                   line -> {
                     latest.putAll(line);
@@ -109,7 +109,7 @@ record StatsRequest(ApiClient api, ResultPrinter results, boolean isExact, LongC
     long done = JsonTree.count(step, "done");
     long total = JsonTree.count(step, "total");
     String links =
-        StatsReport.grouped(done) + (total == 0 ? "" : " of " + StatsReport.grouped(total));
+        Columns.grouped(done) + (total == 0 ? "" : " of " + Columns.grouped(total));
     String text = (pass == 0 ? "Links found: " : "Links read: ") + links;
     progress.step(pass > 1 ? text + " (pass " + pass + ")" : text, done, total);
   }

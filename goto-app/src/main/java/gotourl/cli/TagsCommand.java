@@ -22,7 +22,7 @@ final class TagsCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(ListCommand.GROUP_CODES);
+    return List.of(ListOptions.GROUP_CODES);
   }
 
   @Override
@@ -56,7 +56,7 @@ final class TagsCommand extends RemoteCommandGroup {
         api.readPages(
             "tags",
             "tags",
-            ListCommand.grouping(input),
+            ListOptions.grouping(input),
             PAGE_SIZE,
             Integer.MAX_VALUE,
             page ->

@@ -201,7 +201,7 @@ final class UsersCommand extends RemoteCommandGroup {
   private static RemoteAction setDisabled(boolean isDisabled) {
     return (api, input, results) -> {
       Account user = user(api, input);
-      Optional<String> shares = isDisabled ? SharesCommand.reminder(api, user) : Optional.empty();
+      Optional<String> shares = isDisabled ? shareReminder(api, user) : Optional.empty();
       String done = (isDisabled ? "disabled " : "enabled ") + user.description();
       results.print(
           api.patch(user.path(), Map.of("disabled", isDisabled), ""),
@@ -260,7 +260,7 @@ final class UsersCommand extends RemoteCommandGroup {
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     Account user = user(api, input);
-    Optional<String> shares = SharesCommand.reminder(api, user);
+    Optional<String> shares = shareReminder(api, user);
     var _ = api.delete(user.path(), "");
     results.print(
         Map.of("removed", new Numeral(user.number())),
@@ -358,5 +358,22 @@ final class UsersCommand extends RemoteCommandGroup {
 
   private static void printDetails(HttpReply reply, ResultPrinter results) throws CommandException {
     results.print(reply, _ -> UserReport.details(new Account(reply.object())));
+  }
+
+  /**
+   * Returns a reminder of the shares that a user has created, if there are any. Call it before the
+   * user loses access, because the user may be the caller.
+   */
+  private static Optional<String> shareReminder(ApiClient api, Account user) throws CommandException {
+    List<String> ids =
+        api.get("shares").list("shares").stream()
+            .filter(share -> JsonTree.text(user.json(), "id").equals(share.get("createdBy")))
+            .map(share -> JsonTree.text(share, "id"))
+            .toList();
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the statistics that this user has shared stay public until you run \"goto shares revoke ID\": "
+                + String.join(", ", ids));
   }
 }
