@@ -65,7 +65,7 @@ public final class LinkLookup {
     List<Link> listed =
         found.stream().filter(link -> text.isMetBy(link) || !withCodes.isMetBy(link)).toList();
     return text.withResolved(
-        listed, completesUrls && found.isEmpty() ? asUrlStart(text) : Optional.empty());
+        listed, completesUrls && found.isEmpty() ? asUrlStart(text).map(path -> new TextFilter.UrlStart(path.domain().number(), path.path())) : Optional.empty());
   }
 
   /**

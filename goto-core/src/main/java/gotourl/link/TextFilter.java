@@ -134,13 +134,13 @@ public final class TextFilter implements LinkFilter.Condition {
   }
 
   /** Returns a filter that also matches these links, and those whose short URL starts like this. */
-  TextFilter withResolved(List<Link> links, Optional<TypedPath> start) {
+  TextFilter withResolved(List<Link> links, Optional<UrlStart> start) {
     return new TextFilter(
         phrase,
         words,
         otherCodes,
         links.stream().collect(Collectors.toUnmodifiableMap(Link::number, Link::key)),
-        start.map(path -> new UrlStart(path.domain().number(), path.path())));
+        start);
   }
 
   String given() {

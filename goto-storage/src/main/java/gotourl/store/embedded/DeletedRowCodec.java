@@ -17,6 +17,7 @@ import java.time.Instant;
 final class DeletedRowCodec {
 
   static final int MAX_BYTES = 10 + 5 + 10 + 10;
+  static final int MAX_FRAME_BYTES = MAX_BYTES + RecordCodec.FRAME_OVERHEAD_BYTES;
 
   private static final int DELETED = 22;
   private static final int FORGOTTEN = 23;

@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  */
 public final class EmbeddedDeletedRows implements DeletedRowStore {
 
-  static final int FRAME_BYTES = DeletedRowCodec.MAX_BYTES + RecordCodec.FRAME_OVERHEAD_BYTES;
-
   private final StoreTables tables;
   private final DeletedRowTable table;
   private final SaveLoop saveLoop;
@@ -85,7 +83,7 @@ public final class EmbeddedDeletedRows implements DeletedRowStore {
   private StoreSave<Optional<Unsaved>> save(int maxFrames, Consumer<Batch> write) {
     return new AuxiliarySave<Optional<Unsaved>>(
         tables,
-        maxFrames * FRAME_BYTES,
+        maxFrames * DeletedRowCodec.MAX_FRAME_BYTES,
         frames,
         batch -> {
           write.accept(batch);

@@ -74,7 +74,7 @@ final class RemoveSave extends StoreSave<Removed> {
     super(
         tables,
         maxBytes(key.key(), "")
-            + rows.size() * EmbeddedDeletedRows.FRAME_BYTES
+            + rows.size() * DeletedRowCodec.MAX_FRAME_BYTES
             + (purges ? RecordCodec.FRAME_OVERHEAD_BYTES : 0)
             + (otherCodes == OtherCodes.CHANGED ? MoveSave.MAX_OTHERS_BYTES : 0),
         key);

@@ -29,22 +29,6 @@ import java.util.stream.Stream;
  */
 public final class CsvLinkWriter implements FormatWriter {
 
-  /** The value of the state column for links in the trash. */
-  static final String BINNED = LinkState.BINNED.label();
-
-  /** The columns. The clicks follow {@code private}, so that later fields do not move them. */
-  static final List<LinkField> COLUMNS =
-      LinkField.ALL.stream()
-          .filter(field -> !field.access().isWriteOnly())
-          .filter(field -> field != LinkField.AUTHOR && field != LinkField.CLICKS)
-          .filter(field -> field != LinkField.RULE_IDS && field != LinkField.ALL_FORMER_CODES)
-          .flatMap(field ->
-              field == LinkField.PRIVATE ? Stream.of(field, LinkField.CLICKS) : Stream.of(field))
-          .toList();
-
-  /** An import skips this column, because it includes {@code importedVisits}. */
-  static final String CLICKS = LinkField.CLICKS.label();
-
   private final OutputStream out;
   private final Function<Link, OptionalLong> clicks;
   private final LinkValues values;
@@ -71,7 +55,7 @@ public final class CsvLinkWriter implements FormatWriter {
   public long write(ExportedLinks links) throws IOException {
     long[] count = {0};
     SpreadsheetWriter rows = new SpreadsheetWriter(out);
-    rows.write(COLUMNS.stream().map(LinkField::label).toList());
+    rows.write(ExportedColumns.ALL.stream().map(LinkField::label).toList());
 
     links.forEach((link, domain) -> {
       write(rows, link, domain.isPrivate());
@@ -83,7 +67,7 @@ public final class CsvLinkWriter implements FormatWriter {
 
   private void write(SpreadsheetWriter rows, Link link, boolean isInPrivateDomain)
       throws IOException {
-    rows.write(COLUMNS.stream().map(column -> cell(column, link, isInPrivateDomain)).toList());
+    rows.write(ExportedColumns.ALL.stream().map(column -> cell(column, link, isInPrivateDomain)).toList());
     if (link.isCurrentCode() && link.settings().password().isPresent()) {
       omissions.accept(named(link) + "its password was not exported");
     }

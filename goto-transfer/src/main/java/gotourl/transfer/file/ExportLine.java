@@ -239,7 +239,7 @@ final class ExportLine {
       case UNDONE -> isUndone = values.flag(member);
       case ExportNames.FIELDS -> stated = StatedFields.only(values.texts(member));
       case STATE ->
-          settings = settings.withTrashed(values.text(member).equals(CsvLinkWriter.BINNED));
+          settings = settings.withTrashed(values.text(member).equals(ExportedColumns.BINNED));
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
       case RULE_IDS -> in.skipChildren(); // Ignored, because the IDs are derived from the rules.
       case OWNER -> owner(values.text(member));

@@ -100,9 +100,9 @@ final class SqlDump implements Source {
       case Row.Read(RowPosition place, SourceLink link)
           when !Utf16.isWellFormed(link.title()) || !Utf16.isWellFormed(link.note()) ->
           askForCharset(
-                  place, QuotedText.code(link.code()) + ": " + TextReader.INVALID_BYTES + "UTF-8")
+                  place, QuotedText.code(link.code()) + ": " + Table.INVALID_BYTES + "UTF-8")
               .about(link);
-      case Row.Unreadable refused when refused.reason().contains(TextReader.INVALID_BYTES) ->
+      case Row.Unreadable refused when refused.reason().contains(Table.INVALID_BYTES) ->
           askForCharset(refused.position(), refused.reason());
       case null, default -> row;
     };

@@ -102,7 +102,7 @@ final class StatedCells {
       String name = head.name(cell.getValue());
       String plain = ColumnName.normalize(name);
       Optional<LinkField> field =
-          CsvLinkWriter.COLUMNS.stream()
+          ExportedColumns.ALL.stream()
               .filter(it ->
                   head.isOurs() ? it.label().equalsIgnoreCase(plain) : it.label().equals(name))
               .findAny();

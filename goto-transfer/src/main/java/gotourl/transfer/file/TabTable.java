@@ -49,6 +49,11 @@ final class TabTable implements Table {
   }
 
   @Override
+  public boolean hasTabs() {
+    return true;
+  }
+
+  @Override
   public @Nullable TableRow next() throws IOException {
     for (Line line = first(); line != null; line = first()) {
       if (line.text.isEmpty()) {

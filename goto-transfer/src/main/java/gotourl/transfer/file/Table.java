@@ -16,11 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 interface Table extends Closeable {
 
+  /** The start of the message for a row whose only fault is its encoding. */
+  String INVALID_BYTES = "the row contains bytes that are not valid ";
+
   /** Returns the next row that has cells, or {@code null} at the end. */
   @Nullable TableRow next() throws IOException;
 
   /** Returns whether the last row had no line break, which suggests a truncated file. */
   default boolean endedWithinRow() {
+    return false;
+  }
+
+  /** Returns whether tabs separate the cells, as they can in a {@code _redirects} file. */
+  default boolean hasTabs() {
     return false;
   }
 
@@ -105,7 +113,7 @@ interface Table extends Closeable {
      * here, because at worst they make a column name unrecognizable.
      */
     boolean isMalformed() {
-      return isDamaged() && !damage.startsWith(TextReader.INVALID_BYTES);
+      return isDamaged() && !damage.startsWith(INVALID_BYTES);
     }
 
     boolean isBlank() {

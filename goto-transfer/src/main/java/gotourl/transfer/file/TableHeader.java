@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param indexes the cell index of each column
  * @param names all column names, or an empty list if the table has no header
  * @param rows the number of rows before the first link
- * @param isOurs whether {@link CsvLinkWriter} wrote the file
+ * @param isOurs whether Goto's CSV export wrote the file
  */
 record TableHeader(
     Map<TableColumn, Integer> indexes, List<String> names, int rows, boolean isOurs) {
@@ -389,7 +389,7 @@ record TableHeader(
       Optional<TableColumn> column = TableColumn.named(name, isOurs);
       if (column.filter(TableColumn.REPEATABLE::contains).isPresent()) {
         cells.add(Map.entry(column.get(), i));
-      } else if (!(isOurs && name.equalsIgnoreCase(CsvLinkWriter.CLICKS))) {
+      } else if (!(isOurs && name.equalsIgnoreCase(ExportedColumns.CLICKS))) {
         ignored.add(i);
       }
     }

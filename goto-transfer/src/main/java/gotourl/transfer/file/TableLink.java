@@ -294,7 +294,7 @@ final class TableLink {
    */
   void state(String cell) throws InvalidRowException {
     String word = Whitespace.trim(cell);
-    settings = settings.withTrashed(word.equals(CsvLinkWriter.BINNED));
+    settings = settings.withTrashed(word.equals(ExportedColumns.BINNED));
     boolean isDerived =
         switch (word) {
           case "binned", "scheduled", "used-up", "moved" -> true;

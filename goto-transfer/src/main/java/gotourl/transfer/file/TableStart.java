@@ -105,7 +105,7 @@ final class TableStart {
       if (!header.hasHeader()
           && numbered.isEmpty()
           && header.indexes().containsKey(TableColumn.SHORT_URL)) {
-        pairs = new UrlPairs(header, body, table instanceof TabTable, options);
+        pairs = new UrlPairs(header, body, table.hasTabs(), options);
         header = pairs.header();
       }
     }

@@ -14,9 +14,6 @@ import java.nio.charset.Charset;
  */
 final class TextReader {
 
-  /** The start of the message for a row whose only fault is its encoding. */
-  static final String INVALID_BYTES = "the row contains bytes that are not valid ";
-
   /** Maximum lookahead: the longest keyword that begins an SQL statement. */
   static final int MAX_AHEAD = 32;
 
@@ -103,6 +100,6 @@ final class TextReader {
   }
 
   String invalidBytes() {
-    return INVALID_BYTES + charset.name();
+    return Table.INVALID_BYTES + charset.name();
   }
 }
