@@ -14,7 +14,7 @@ import { shownOnce } from './shown-once.js';
 
 /** @typedef {import('../api/api-keys.js').CreatedApiKey} CreatedApiKey */
 
-/** Returns a curl command that stays within the key's scopes and restrictions. A personal key has those of its user. */
+/** Returns a curl command that stays within the key's scopes and restrictions. A personal key inherits its user's. */
 function exampleCall(/** @type {CreatedApiKey} */ { secret, scopes = [], tags, domains }, /** @type {string} */ api) {
   const command = (/** @type {string} */ path, /** @type {string[]} */ ...options) =>
     [`curl ${quoted(`${api}/v1/${path}`)}`, `-H 'Authorization: Bearer ${secret}'`, ...options].join(' \\\n  ');

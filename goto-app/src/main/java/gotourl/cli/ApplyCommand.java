@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code goto apply}: makes the links with a tag equal to a file. */
+/** {@code goto apply}: syncs the links that have a tag with a file. */
 final class ApplyCommand extends RemoteCommand {
   private static final CommandOption TAG =
       new CommandOption("tag", "NAME", "the tag of the links that the file manages (required)");
@@ -39,7 +39,7 @@ final class ApplyCommand extends RemoteCommand {
   public CommandInfo info() {
     return clientInfo(
         "apply FILE",
-        "Makes the links with a tag equal to a YAML or JSON file.",
+        "Syncs the links that have a tag with a YAML or JSON file.",
         "FILE is a list of links, which is read as JSON if its name ends with .json. A link that "
             + "has left the file goes to the trash, and links without the tag are never changed. "
             + "If the file has an error, nothing is changed. See docs/use/links-in-git.md.",

@@ -140,7 +140,7 @@ final class LinkResolver {
       return new LinkPath(JsonTree.text(link.object(), "shortCode"), domain);
     }
 
-    /** Reads the host before an external ID as that of a short URL. */
+    /** Resolves the host before an external ID in the same way as a short URL's host. */
     private Optional<String> domainOf(String host) throws CommandException {
       LinkPath link = LinkResolver.resolve(this, host + basePath().text() + "/id");
       if (!link.code().equals("id")) {

@@ -138,7 +138,7 @@ final class EventSchemas {
         required("domain", TEXT.orNull().describe("Null for the default domain.")),
         required("longUrl", TEXT),
         required("externalId", TEXT.orNull()),
-        required("count", POSITIVE.describe("The number of clicks, including those of bots.")),
+        required("count", POSITIVE.describe("The number of clicks, including bot clicks.")),
         required("time", TIME),
         required("bots", COUNT));
   }

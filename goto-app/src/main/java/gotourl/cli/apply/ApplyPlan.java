@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The changes that make the links with a tag equal to a file. The server has validated them. */
+/** The changes that sync the tagged links with a file. The server has validated them. */
 public final class ApplyPlan {
   /** A change as it is printed. */
   public record Item(

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the changes that make the tagged links equal to a file. */
+/** Finds the changes that sync the tagged links with a file. */
 final class ApplyPlanner {
   private final TaggedLinks server;
   private final LineErrors errors;

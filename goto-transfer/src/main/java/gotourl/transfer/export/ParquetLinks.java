@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * this file to get the codes.
  *
  * <p>For an alias or a previous code, {@code current_link}, {@code owner}, {@code external_id}, the
- * target and the settings are those of its link. {@code visibility} is {@code public} or {@code
+ * target and the settings come from its link. {@code visibility} is {@code public} or {@code
  * private}.
  */
 final class ParquetLinks implements FormatWriter {

@@ -4,8 +4,8 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Tells which link numbers are gone for good, so that other tables can free their memory too. A
- * number is released if it has no entry and lies in a <i>thinned</i> range, which has at most a
+ * Tells which link numbers are permanently deleted, so that other tables can free their memory too.
+ * A number is released if it has no entry and lies in a <i>thinned</i> range, which has at most a
  * quarter of its entries left. Thread-safe.
  */
 public interface ReleasedNumbers {
