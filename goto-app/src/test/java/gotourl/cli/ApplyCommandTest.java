@@ -433,6 +433,46 @@ class ApplyCommandTest {
   }
 
   @Test
+  void externalIdsMoveAndSwapInOneRun() throws IOException {
+    converge(links("a externalId: 1", "b externalId: 2", "c"));
+
+    converge(links("a externalId: 2", "b externalId: 1", "c"));
+    assertThat(field("a", "externalId")).isEqualTo("2");
+
+    converge(links("c externalId: 2", "new externalId: 1", "a", "b"));
+    assertThat(field("c", "externalId")).isEqualTo("2");
+    assertThat(field("new", "externalId")).isEqualTo("1");
+  }
+
+  @Test
+  void aLinkThatLeavesTheFileGivesUpOnlyAnExternalIdThatIsWanted() throws IOException {
+    converge(links("a externalId: 1", "b externalId: 2", "c"));
+
+    assertThat(converge(links("c externalId: 1")))
+        .containsExactly(
+            "update c",
+            "  externalId: null -> \"1\"",
+            "update a",
+            "  externalId: \"1\" -> null",
+            "trash a",
+            "trash b");
+    assertThat(field("b", "externalId")).isEqualTo("2");
+  }
+
+  @Test
+  void aLinkInTheTrashKeepsItsExternalIdUnlessItReturns() throws IOException {
+    converge(links("a externalId: 1", "b externalId: 2"));
+    converge(links("b externalId: 2"));
+    List<String> before = everything();
+
+    assertThat(apply(links("b externalId: 1")).err().getLast()).contains("line 1");
+    assertThat(everything()).isEqualTo(before);
+
+    converge(links("a externalId: 2", "b externalId: 1"));
+    assertThat(field("a", "externalId")).isEqualTo("2");
+  }
+
+  @Test
   void aLinkNeverBecomesTheAliasOfAnotherExistingLink() throws IOException {
     converge(links("a", "b"));
 
@@ -458,14 +498,19 @@ class ApplyCommandTest {
   @Test
   @Tag("slow")
   void theNextRunCompletesOneThatWasInterruptedAtAnyWrite() throws Exception {
-    String before = links("a@ aliases: [x@, z@]", "b@ aliases: [y@]", "old@", "gone@");
+    String before =
+        links(
+            "a@ aliases: [x@, z@], externalId: a@",
+            "b@ aliases: [y@], externalId: b@",
+            "old@",
+            "gone@ externalId: g@");
     String after =
         links(
-            "a@ aliases: [y@]",
-            "b@ aliases: [x@]",
+            "a@ aliases: [y@], externalId: b@",
+            "b@ aliases: [x@], externalId: a@",
             "z@",
             "new@ aliases: [old@, v@]",
-            "back@ note: n");
+            "back@ note: n, externalId: g@");
     AtomicInteger writesLeft = new AtomicInteger();
     HttpServer proxy =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -473,8 +518,9 @@ class ApplyCommandTest {
       proxy.createContext("/", exchange -> forward(exchange, client, writesLeft));
       proxy.start();
       String url = "http://127.0.0.1:" + proxy.getAddress().getPort();
-      // One restore, three releases, four edits, a rename, a creation and a move to the trash.
-      for (int writes = 0; writes <= 11; writes++) {
+      // One restore, three releases, three cleared IDs, four edits, a rename, a creation and a move
+      // to the trash.
+      for (int writes = 0; writes <= 14; writes++) {
         String run = Integer.toString(writes);
         converge((before + links("back@")).replace("@", run));
         converge(before.replace("@", run));
@@ -485,7 +531,7 @@ class ApplyCommandTest {
         Output interrupted =
             CliTestServer.runAgainst(url, key, "", "apply", file.toString(), "-tag=git");
 
-        assertThat(interrupted.code()).as(interrupted.toString()).isEqualTo(writes < 11 ? 3 : 0);
+        assertThat(interrupted.code()).as(interrupted.toString()).isEqualTo(writes < 14 ? 3 : 0);
         assertThat(apply(file).code()).isZero();
         assertThat(apply(file, "-check").line()).isEqualTo(summary("no changes"));
         assertThat(field("new" + run, "createdAt")).isEqualTo(created);

@@ -1,11 +1,13 @@
 package gotourl.cli.apply;
 
 import static gotourl.cli.apply.PlannedChange.only;
+import static gotourl.link.field.LinkField.EXTERNAL_ID;
 import static gotourl.link.field.LinkField.HAS_PASSWORD;
 import static gotourl.link.field.LinkField.PASSWORD;
 import static gotourl.link.field.LinkField.PRIVATE;
 import static gotourl.link.field.LinkField.SHORT_CODE;
 
+import gotourl.cli.apply.PlannedChange.ClearExternalId;
 import gotourl.cli.apply.PlannedChange.Create;
 import gotourl.cli.apply.PlannedChange.Release;
 import gotourl.cli.apply.PlannedChange.SendPassword;
@@ -97,6 +99,10 @@ public final class ApplyPlan {
       case Release(FullCode code, Stored link) ->
           Stream.of(
               item("release", code, List.of(new Value("movedTo", link.code().toString(), null))));
+      case ClearExternalId(Stored link, boolean isLeaving) -> {
+        Value cleared = new Value(EXTERNAL_ID.label(), link.get(EXTERNAL_ID), null);
+        yield isLeaving ? Stream.of(item("update", link.code(), List.of(cleared))) : Stream.empty();
+      }
       case SendPassword _ -> Stream.empty();
       case Trash(Stored link) -> Stream.of(item("trash", link.code(), List.of()));
       case Update update -> {

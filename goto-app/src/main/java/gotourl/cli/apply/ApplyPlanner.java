@@ -8,6 +8,7 @@ import static gotourl.link.field.LinkField.PASSWORD;
 import static gotourl.link.field.LinkField.TITLE;
 import static gotourl.link.field.LinkField.VALID_UNTIL;
 
+import gotourl.cli.apply.PlannedChange.ClearExternalId;
 import gotourl.cli.apply.PlannedChange.Create;
 import gotourl.cli.apply.PlannedChange.Release;
 import gotourl.cli.apply.PlannedChange.SendPassword;
@@ -24,7 +25,6 @@ import gotourl.transfer.model.QuotedText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +47,8 @@ final class ApplyPlanner {
   /** The line of each external ID, with its domain. */
   private final Map<List<String>, Integer> externalIds = new HashMap<>();
 
-  /** The current codes of the links that stay. */
-  private final Set<FullCode> kept = new HashSet<>();
+  /** The entry of each link that stays, by the link's current code. */
+  private final Map<FullCode, WantedLink> kept = new HashMap<>();
 
   private final List<PlannedChange> changes = new ArrayList<>();
 
@@ -67,8 +67,9 @@ final class ApplyPlanner {
     for (WantedLink wanted : planner.file) {
       planner.plan(wanted);
     }
+    planner.file.forEach(planner::freeExternalId);
     server.all().stream()
-        .filter(link -> !link.isInTrash() && !planner.kept.contains(link.code()))
+        .filter(link -> !link.isInTrash() && !planner.kept.containsKey(link.code()))
         .forEach(link -> planner.changes.add(new Trash(link)));
     return planner.changes;
   }
@@ -119,7 +120,7 @@ final class ApplyPlanner {
 
   private void plan(WantedLink wanted) throws CommandException {
     Optional<Stored> link = match(wanted);
-    link.ifPresent(found -> kept.add(found.code()));
+    link.ifPresent(found -> kept.put(found.code(), wanted));
     for (FullCode code : wanted.codes()) {
       if (server.link(code).isPresent() && !server.link(code).equals(link)) {
         errors.add(
@@ -167,7 +168,22 @@ final class ApplyPlanner {
   }
 
   private boolean hasLeftFile(Stored link) {
-    return !claims.containsKey(link.code()) && !kept.contains(link.code());
+    return !claims.containsKey(link.code()) && !kept.containsKey(link.code());
+  }
+
+  /** Takes the entry's external ID from another link, unless that link stays in the trash. */
+  private void freeExternalId(WantedLink wanted) {
+    Stored holder =
+        server
+            .withExternalId(wanted.code().domain(), wanted.values().get(EXTERNAL_ID))
+            .orElse(null);
+    if (holder == null) {
+      return;
+    }
+    WantedLink entry = kept.get(holder.code());
+    if (entry == null ? !holder.isInTrash() : !entry.code().equals(wanted.code())) {
+      changes.add(new ClearExternalId(holder, entry == null));
+    }
   }
 
   private void update(WantedLink wanted, Stored link) throws CommandException {

@@ -2,6 +2,7 @@ package gotourl.cli.apply;
 
 import static gotourl.cli.apply.PlannedChange.only;
 import static gotourl.link.field.LinkField.ALIASES;
+import static gotourl.link.field.LinkField.EXTERNAL_ID;
 import static gotourl.link.field.LinkField.LONG_URL;
 import static gotourl.link.field.LinkField.PASSWORD;
 import static gotourl.link.field.LinkField.SHORT_CODE;
@@ -11,7 +12,9 @@ import static gotourl.link.field.LinkField.VALID_SINCE;
 import static gotourl.link.field.LinkField.VALID_UNTIL;
 import static gotourl.link.field.LinkField.VERSION;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
+import gotourl.cli.apply.PlannedChange.ClearExternalId;
 import gotourl.cli.apply.PlannedChange.Create;
 import gotourl.cli.apply.PlannedChange.Release;
 import gotourl.cli.apply.PlannedChange.SendPassword;
@@ -29,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -48,7 +52,7 @@ record PlanRequests(ApiClient api, TaggedLinks server, List<PlannedChange> chang
       this(code, entry, code.row());
     }
 
-    Row with(String name, Object value) {
+    Row with(String name, @Nullable Object value) {
       json.put(name, value);
       return this;
     }
@@ -76,6 +80,7 @@ record PlanRequests(ApiClient api, TaggedLinks server, List<PlannedChange> chang
         // An empty edit shows whether the caller may change the link.
         case Release release -> edits.add(new Row(release.link().code(), null));
         case Trash(Stored link) -> edits.add(new Row(link.code(), null));
+        case ClearExternalId _ -> {} // The link also has an Update or a Trash.
         case SendPassword _ -> {} // The planner has checked its length.
         case Update update when update.link().isInTrash() -> {
           edits.add(new Row(update.link().code(), update.wanted().entry()));
@@ -91,8 +96,22 @@ record PlanRequests(ApiClient api, TaggedLinks server, List<PlannedChange> chang
         }
       }
     }
+    omitFreedIds(Stream.concat(creations.stream(), edits.stream()));
     send(LINKS + "?dryRun=true", creations, errors, warnings);
     send(CHANGES + "?dryRun=true", edits, errors, warnings);
+  }
+
+  /** Leaves out the external IDs that the plan clears before their use. */
+  private void omitFreedIds(Stream<Row> rows) {
+    Set<FullCode> holders =
+        only(ClearExternalId.class, changes).stream()
+            .map(clear -> clear.link().code())
+            .collect(toSet());
+    rows.forEach(row ->
+        server
+            .withExternalId(row.code.domain(), row.json.get(EXTERNAL_ID.label()))
+            .filter(holder -> holders.contains(holder.code()))
+            .ifPresent(_ -> row.json.remove(EXTERNAL_ID.label())));
   }
 
   /** Leaves out the new codes that a tagged link has now. The plan frees them before their use. */
@@ -163,6 +182,10 @@ record PlanRequests(ApiClient api, TaggedLinks server, List<PlannedChange> chang
     for (Release release : only(Release.class, changes)) {
       release(release.code());
     }
+    save(
+        CHANGES,
+        only(ClearExternalId.class, changes).stream()
+            .map(clear -> new Row(clear.link().code(), null).with(EXTERNAL_ID.label(), null)));
     save(CHANGES, edits.stream());
     save(CHANGES, updates.stream().filter(Update::renames).map(PlanRequests::rename));
     save(LINKS, only(Create.class, changes).stream().map(PlanRequests::creation));

@@ -29,6 +29,13 @@ sealed interface PlannedChange {
   /** Deletes an alias or previous code of a link, because the file gives it to another one. */
   record Release(FullCode code, Stored link) implements PlannedChange {}
 
+  /**
+   * Clears the external ID of a link, because the file gives it to another one.
+   *
+   * @param isLeaving whether the link goes to the trash. Otherwise it has an {@link Update}.
+   */
+  record ClearExternalId(Stored link, boolean isLeaving) implements PlannedChange {}
+
   /** Sends the file's password to a link that has one. The server saves it only if it differs. */
   record SendPassword(WantedLink wanted) implements PlannedChange {}
 
