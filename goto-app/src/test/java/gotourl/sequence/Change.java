@@ -40,6 +40,12 @@ record Change(String field, @Nullable Object value, UnaryOperator<Content> effec
         "maxVisits", visits == 0 ? null : visits, content -> content.withMaxVisits(visits));
   }
 
+  /** Sets the external ID, or clears it if {@code id} is empty. */
+  static Change externalId(String id) {
+    return new Change(
+        "externalId", id.isEmpty() ? null : id, content -> content.withExternalId(id));
+  }
+
   /** Starts an A/B test, or ends it if {@code url} is empty. */
   static Change variant(String url) {
     Json half = Json.of("type", "share").with("value", "50");

@@ -35,6 +35,9 @@ final class CodeOperations {
       if (!link.url.equals(url.stored()) || link.isTrashed() || !mayClaim(model, link, wanted)) {
         return false;
       }
+      if (isMove() && model.withExternalId(to.domain(), link.content().externalId()).isPresent()) {
+        return false;
+      }
       boolean leavesPrivateDomain = model.isPrivate(url.domain()) && !model.isPrivate(to.domain());
       link.addVersion(leavesPrivateDomain ? link.content().withPrivate(true) : link.content());
       link.otherCodes.remove(wanted);

@@ -10,6 +10,7 @@ import java.util.TreeSet;
  *
  * @param maxVisits the visit limit, or 0 if there is none
  * @param variant the target for half of the visitors, or an empty string without an A/B test
+ * @param externalId the external ID, or an empty string if there is none
  */
 record Content(
     String target,
@@ -20,10 +21,11 @@ record Content(
     boolean isPrivate,
     int maxVisits,
     String variant,
-    boolean isArchived) {
+    boolean isArchived,
+    String externalId) {
 
   static Content to(String target) {
-    return new Content(target, "", Set.of(), true, Trash.NO, false, 0, "", false);
+    return new Content(target, "", Set.of(), true, Trash.NO, false, 0, "", false, "");
   }
 
   /** Reads the content of a link or a version in an API response. */
@@ -38,60 +40,104 @@ record Content(
         link.isTrue("private"),
         link.number("maxVisits"),
         rules.isEmpty() ? "" : rules.getFirst().text("longUrl"),
-        link.isTrue("archived"));
+        link.isTrue("archived"),
+        link.text("externalId"));
   }
 
   Content withTarget(String other) {
     return new Content(
-        other, title, tags, isEnabled, trash, isPrivate, maxVisits, variant, isArchived);
+        other,
+        title,
+        tags,
+        isEnabled,
+        trash,
+        isPrivate,
+        maxVisits,
+        variant,
+        isArchived,
+        externalId);
   }
 
   Content withTitle(String other) {
     return new Content(
-        target, other, tags, isEnabled, trash, isPrivate, maxVisits, variant, isArchived);
+        target,
+        other,
+        tags,
+        isEnabled,
+        trash,
+        isPrivate,
+        maxVisits,
+        variant,
+        isArchived,
+        externalId);
   }
 
   Content withTags(Collection<String> others) {
     Set<String> sorted = new TreeSet<>(others);
     return new Content(
-        target, title, sorted, isEnabled, trash, isPrivate, maxVisits, variant, isArchived);
+        target,
+        title,
+        sorted,
+        isEnabled,
+        trash,
+        isPrivate,
+        maxVisits,
+        variant,
+        isArchived,
+        externalId);
   }
 
   Content withEnabled(boolean other) {
     return new Content(
-        target, title, tags, other, trash, isPrivate, maxVisits, variant, isArchived);
+        target, title, tags, other, trash, isPrivate, maxVisits, variant, isArchived, externalId);
   }
 
   Content withTrash(Trash other) {
     return new Content(
-        target, title, tags, isEnabled, other, isPrivate, maxVisits, variant, isArchived);
+        target,
+        title,
+        tags,
+        isEnabled,
+        other,
+        isPrivate,
+        maxVisits,
+        variant,
+        isArchived,
+        externalId);
   }
 
   Content withPrivate(boolean other) {
     return new Content(
-        target, title, tags, isEnabled, trash, other, maxVisits, variant, isArchived);
+        target, title, tags, isEnabled, trash, other, maxVisits, variant, isArchived, externalId);
   }
 
   Content withMaxVisits(int other) {
     return new Content(
-        target, title, tags, isEnabled, trash, isPrivate, other, variant, isArchived);
+        target, title, tags, isEnabled, trash, isPrivate, other, variant, isArchived, externalId);
   }
 
   Content withVariant(String other) {
     return new Content(
-        target, title, tags, isEnabled, trash, isPrivate, maxVisits, other, isArchived);
+        target, title, tags, isEnabled, trash, isPrivate, maxVisits, other, isArchived, externalId);
   }
 
   Content withArchived(boolean other) {
-    return new Content(target, title, tags, isEnabled, trash, isPrivate, maxVisits, variant, other);
+    return new Content(
+        target, title, tags, isEnabled, trash, isPrivate, maxVisits, variant, other, externalId);
+  }
+
+  Content withExternalId(String other) {
+    return new Content(
+        target, title, tags, isEnabled, trash, isPrivate, maxVisits, variant, isArchived, other);
   }
 
   /**
    * Returns the content that results when this content overwrites {@code current}. A private link
-   * stays private, so that restoring old content never makes it public.
+   * stays private, so that restoring old content never makes it public. The link also keeps its
+   * external ID.
    */
   Content replacing(Content current) {
-    return withPrivate(isPrivate || current.isPrivate);
+    return withPrivate(isPrivate || current.isPrivate).withExternalId(current.externalId);
   }
 
   /**

@@ -17,6 +17,7 @@ import gotourl.sequence.LinkOperations.CreateAsLimitedUser;
 import gotourl.sequence.LinkOperations.Edit;
 import gotourl.sequence.LinkOperations.Release;
 import gotourl.sequence.LinkOperations.RestoreVersion;
+import gotourl.sequence.LinkOperations.SetExternalId;
 import gotourl.sequence.LinkOperations.SetTrashed;
 import gotourl.sequence.LinkOperations.Share;
 import gotourl.sequence.ModelImport.OnConflict;
@@ -52,6 +53,10 @@ final class Generator {
           .toList();
 
   static final List<String> TARGET_HOSTS = List.of("old.example", "new.example");
+
+  /** External IDs are case-sensitive, even in a domain whose codes are not. */
+  static final List<String> EXTERNAL_IDS = List.of("order:1", "Order:1");
+
   private static final List<String> TAGS = List.of("red", "green", "blue");
   private static final int STEPS = 25;
 
@@ -67,11 +72,21 @@ final class Generator {
   /** The rows of the latest spreadsheet, which is the source of later updates. */
   private List<Row> sheet = List.of();
 
+  /**
+   * Whether links get external IDs, as they do for every third seed. The model does not know how an
+   * import merges IDs, so these sequences import neither exports nor single links from a backup.
+   */
+  private final boolean usesExternalIds;
+
   private int counter;
 
   private Generator(long seed, Engine engine) {
     random = new SplittableRandom(seed);
+    usesExternalIds = seed % 3 == 0;
     add(6, this::create);
+    if (usesExternalIds) {
+      choices.addAll(Collections.nCopies(15, this::setExternalId));
+    }
     add(5, () -> new CreateAsLimitedUser(usedUrl().code(), target()));
     add(8, () -> new Edit(usedUrl(), change()));
     add(2, () -> new MakePrivate(usedUrl()));
@@ -89,7 +104,9 @@ final class Generator {
     add(1, () -> new DeleteTag(pick(TAGS)));
     add(4, this::setDomainOption);
     add(2, this::replaceHost);
-    add(10, this::exportOrImport);
+    if (!usesExternalIds) {
+      add(10, this::exportOrImport);
+    }
     add(5, this::importRows);
     add(8, this::updateRows);
     add(5, () -> new Undo(chance(4) ? random.nextInt(3) : 0));
@@ -126,6 +143,7 @@ final class Generator {
       if (operation.apply(model)
           || isImport
           || operation instanceof CreateAsLimitedUser
+          || operation instanceof SetExternalId
           || chance(6)) {
         return operation;
       }
@@ -133,7 +151,15 @@ final class Generator {
   }
 
   private Operation create() {
-    return new Create(anyUrl(), target(), some(2, this::change), some(2, this::code));
+    return new Create(anyUrl(), target(), some(2, this::initialValue), some(2, this::code));
+  }
+
+  private Change initialValue() {
+    return usesExternalIds && chance(2) ? Change.externalId(pick(EXTERNAL_IDS)) : change();
+  }
+
+  private Operation setExternalId() {
+    return new SetExternalId(usedUrl(), chance(4) ? "" : pick(EXTERNAL_IDS));
   }
 
   private Operation rename() {
@@ -163,7 +189,9 @@ final class Generator {
     if (model.backup == null || chance(5)) {
       return new BackUp();
     }
-    return chance(4) ? new RestoreEverything() : new RestoreFromBackup(usedUrl());
+    return usesExternalIds || chance(4)
+        ? new RestoreEverything()
+        : new RestoreFromBackup(usedUrl());
   }
 
   private Operation importRows() {

@@ -29,6 +29,7 @@ record LinkChecks(Server server, Model model) {
   void check(Predicate<ModelLink> withHistory) {
     checkUrls();
     checkCodes();
+    checkExternalIds();
     model.links.stream().filter(withHistory).forEach(this::checkVersions);
     checkShares();
   }
@@ -147,6 +148,20 @@ record LinkChecks(Server server, Model model) {
             "version " + number + " of " + link,
             Optional.ofNullable(listed.get(number)),
             Optional.of(link.history.get(index).shown())));
+  }
+
+  /** Looks up each external ID in each domain, including the IDs that no link has. */
+  private void checkExternalIds() {
+    for (Domain domain : Domain.values()) {
+      for (String id : Generator.EXTERNAL_IDS) {
+        Server.Reply reply =
+            server.send("GET", "external-ids/" + id + "?domain=" + domain.apiName());
+        expect(
+            "the link with the external ID %s on %s".formatted(id, domain.host),
+            reply.isAccepted() ? reply.json().text("shortUrl") : String.valueOf(reply.status()),
+            model.withExternalId(domain, id).map(link -> link.url.shortUrl()).orElse("404"));
+      }
+    }
   }
 
   private void checkShares() {

@@ -37,6 +37,10 @@ final class LinkOperations {
       for (Change change : changes) {
         content = change.effect().apply(content);
       }
+      // No two targets are equal, so this is never a repetition of the request that took the ID.
+      if (model.withExternalId(url.domain(), content.externalId()).isPresent()) {
+        return false;
+      }
       ModelLink link = model.create(url, content);
       others.forEach(alias -> link.saveCode(alias, OtherCode.ALIAS));
       return true;
@@ -114,6 +118,26 @@ final class LinkOperations {
     @Override
     public String toString() {
       return "edit the link of " + url + ": " + change;
+    }
+  }
+
+  /** Sets or clears the external ID of a link. It cannot take an ID that another link has. */
+  record SetExternalId(Url url, String id) implements Operation {
+    @Override
+    public boolean send(Server server, Model model) {
+      return new Edit(url, Change.externalId(id)).send(server, model);
+    }
+
+    @Override
+    public boolean apply(Model model) {
+      Optional<ModelLink> holder = model.withExternalId(model.current(url).domain(), id);
+      return (holder.isEmpty() || holder.equals(model.find(url)))
+          && new Edit(url, Change.externalId(id)).apply(model);
+    }
+
+    @Override
+    public String toString() {
+      return new Edit(url, Change.externalId(id)).toString();
     }
   }
 

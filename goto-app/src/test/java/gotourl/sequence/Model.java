@@ -103,6 +103,14 @@ final class Model {
     return links.stream().filter(link -> link.has(stored)).findFirst();
   }
 
+  /** Finds the link that has an external ID in a domain, even if it is in the trash. */
+  Optional<ModelLink> withExternalId(Domain domain, String id) {
+    return links.stream()
+        .filter(link -> link.url.domain() == domain)
+        .filter(link -> !id.isEmpty() && link.content().externalId().equals(id))
+        .findFirst();
+  }
+
   Optional<ModelLink> withId(int id) {
     return links.stream().filter(link -> link.id == id).findFirst();
   }
