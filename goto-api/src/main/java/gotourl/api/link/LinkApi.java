@@ -236,7 +236,7 @@ public final class LinkApi {
           .returns(200, "RowResults")
           .problems(Problem.TOO_LARGE)
           .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.runArray(call, stream));
-      route("GET", LINK, "getLink", "Get a link")
+      linkRead(LINK, "getLink", "Get a link")
           .describe(
               """
               The ETag is the link's version, and weak ETags never match. State, visits, clicks \
@@ -245,12 +245,6 @@ public final class LinkApi {
               broken links. An alias or a previous code is returned with movedTo and with its link's \
               current target and redirect settings, and never returns 304.\
               """)
-          .needs(READ)
-          .query(ListParameter.DAYS, ListParameter.ZONE)
-          .headers(IF_MATCH, IF_NONE_MATCH)
-          .returns(200, "Link", ETAG)
-          .returns(304, ETAG)
-          .problems(Problem.OUTDATED)
           .handler((api, call) -> api.link.show(call));
       linkChange("PATCH", LINK, "updateLink", "Update a link")
           .describe(
@@ -326,14 +320,8 @@ public final class LinkApi {
 
     private void byExternalId() {
       String path = "/external-ids/{externalId...}";
-      route("GET", path, "getLinkByExternalId", "Get a link by its external ID")
+      linkRead(path, "getLinkByExternalId", "Get a link by its external ID")
           .describe("This also finds a link in the trash.")
-          .needs(READ)
-          .query(ListParameter.DAYS, ListParameter.ZONE)
-          .headers(IF_MATCH, IF_NONE_MATCH)
-          .returns(200, "Link", ETAG)
-          .returns(304, ETAG)
-          .problems(Problem.OUTDATED)
           .handler((api, call) -> api.link.show(call));
       linkChange("PATCH", path, "updateLinkByExternalId", "Update a link by its external ID")
           .query(CreationQuery.DRY_RUN)
@@ -460,6 +448,17 @@ public final class LinkApi {
           .returns(200, List.of(Content.file(ExportFormat.CSV.type())), CONTENT_DISPOSITION)
           .problems(Problem.REFUSED, Problem.TOO_LARGE)
           .streams(Streaming.FILE, (api, call, stream) -> api.csv.write(call, stream));
+    }
+
+    /** Adds a route that returns one link, and supports conditional requests. */
+    private ApiRoute<LinkApi> linkRead(String path, String operationId, String summary) {
+      return route("GET", path, operationId, summary)
+          .needs(READ)
+          .query(ListParameter.DAYS, ListParameter.ZONE)
+          .headers(IF_MATCH, IF_NONE_MATCH)
+          .returns(200, "Link", ETAG)
+          .returns(304, ETAG)
+          .problems(Problem.OUTDATED);
     }
 
     /** Adds a route that changes one link. A caller without read access gets 204 on success. */
