@@ -12,18 +12,27 @@ const SHOWN = 10;
 export const isTakeover = (/** @type {Warning} */ { code }) => code.startsWith('hides-');
 
 /**
- * Sends a request as a dry run.
+ * Sends a request as a dry run, and returns its takeovers. Throws a Problem if the server would refuse the request.
  *
  * @param {'POST' | 'PATCH'} method
  * @param {'links' | Api.Path<'links/{shortCode}'>} where
  * @param {{query?: {domain: string | null}, body: object}} request
- * @returns {Promise<Warning[] | null>} null if the dry run failed, in which case the real request reports the error
+ * @returns {Promise<Warning[]>}
  */
-export async function findTakeovers(method, where, { query, body }) {
+export async function dryRun(method, where, { query, body }) {
+  const response = await call(method, where, { query: { ...query, dryRun: true }, body, hidesWarnings: true });
+  await response.text(); // An unread body would keep the request open.
+  return warningsOf(response).filter(isTakeover);
+}
+
+/**
+ * Returns the takeovers of a request, or null if its dry run failed, in which case the real request reports the error.
+ *
+ * @param {Parameters<typeof dryRun>} request
+ */
+export async function findTakeovers(...request) {
   try {
-    const response = await call(method, where, { query: { ...query, dryRun: true }, body, hidesWarnings: true });
-    await response.text(); // An unread body would keep the request open.
-    return warningsOf(response).filter(isTakeover);
+    return await dryRun(...request);
   } catch (error) {
     if (error instanceof Problem) {
       return null;

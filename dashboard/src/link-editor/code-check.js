@@ -1,11 +1,11 @@
 // Checks the short codes in the link form while the user types them. The server has the final say when it saves them.
 
-import { call, get, path, Problem, warningsOf } from '../api/client.js';
+import { get, path, Problem } from '../api/client.js';
 import { hasCode } from '../api/code-reference.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
 import { currentUser, may } from '../api/session.js';
-import { describeTakeover, isTakeover } from '../api/takeovers.js';
+import { describeTakeover, dryRun } from '../api/takeovers.js';
 import { t } from '../texts.js';
 
 /**
@@ -152,13 +152,11 @@ async function lookUp({ link, isNew, hasRandomCode, values: { newDomain }, urls 
     }
     // The dry run also fails for a code that is taken by a link that the user may not see.
     const tags = currentUser()?.tags.slice(0, 1) ?? [];
-    const response = await call(isNew ? 'POST' : 'PATCH', isNew ? 'links' : path('links/{shortCode}', link.shortCode), {
-      query: { dryRun: true, ...(!isNew && { domain: link.domain }) },
+    const where = isNew ? 'links' : path('links/{shortCode}', link.shortCode);
+    const [takeover] = await dryRun(isNew ? 'POST' : 'PATCH', where, {
+      ...(!isNew && { query: { domain: link.domain } }),
       body: isNew ? { longUrl: urls[0] ?? 'https://example.com/', shortCode, domain, tags } : { shortCode, newDomain },
-      hidesWarnings: true,
     });
-    await response.text(); // An unread body would keep the request open.
-    const takeover = warningsOf(response).find(isTakeover);
     return { isAvailable: true, ...(takeover && { warning: describeTakeover(takeover) }) };
   } catch (error) {
     if (!(error instanceof Problem)) {
