@@ -204,12 +204,12 @@ browserTest('a member is told why a campaign cannot be shared', async ({ page })
   await page.getByRole('dialog').getByText('Members can share only their own links').waitFor();
 });
 
-browserTest('the settings show who created a share, and whether it is inactive', async ({ page, server }) => {
+browserTest('the settings show who owns a share, and whether it is inactive', async ({ page, server }) => {
   await server.add({ longUrl: 'https://example.org/', shortCode: 'gone' });
   const { createdByName } = await server.call('POST', 'shares', { shortCode: 'gone' });
   await server.call('DELETE', 'links/gone?release=true');
   await page.goto('/-/#/settings?part=shares');
   const share = page.getByRole('listitem').filter({ hasText: 'gone' });
   await share.getByText('Inactive').waitFor();
-  await share.getByText(`Created by: ${createdByName}`).waitFor();
+  await share.getByText(`Owner: ${createdByName}`).waitFor();
 });

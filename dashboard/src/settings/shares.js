@@ -54,7 +54,7 @@ function row(/** @type {Share} */ share, /** @type {number} */ index) {
   const href = code ? share.shortUrl && link('link', { code, domain }) : link('statistics', { utmCampaign, domain });
   const linkTitle = href ? html`<a href=${href}>${label}</a>` : label;
   const reason = code ? texts.inactiveHint : tag || utmCampaign ? '' : t.statistics.limits.private;
-  const creator = share.createdByName ?? (share.createdBy && texts.apiKey);
+  const owner = share.createdByName ?? (share.createdBy && texts.apiKey);
   return item({
     picture: iconTile(tag ? 'tag' : utmCampaign ? 'campaign' : code ? 'links' : 'globe'),
     title: html`${share.name ? html`<strong><bdi>${share.name}</bdi></strong>` : nothing}
@@ -65,7 +65,7 @@ function row(/** @type {Share} */ share, /** @type {number} */ index) {
       share.period && sharedPeriodName(share.period),
       share.hasPassword && t.statistics.sharing.hasPassword,
       texts.created(day(share.createdAt)),
-      creator && texts.createdBy(creator),
+      owner && texts.owner(owner),
       texts.zone(share.zone.replaceAll('_', ' ')),
     ),
     actions: html`<button type="button" class="quiet" aria-label=${texts.copyOne(name)} @click=${() => copy(share.url, texts.copied)}

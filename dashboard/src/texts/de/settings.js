@@ -411,7 +411,7 @@ export const settings = {
       noneText:
         'Öffnen Sie die Statistik eines Links, eines Tags, einer Kampagne oder einer Domain und wählen Sie „Teilen“.',
       created: (day) => `Geteilt am ${day}`,
-      createdBy: (name) => `Erstellt von: ${name}`,
+      owner: (name) => `Eigentümer: ${name}`,
       apiKey: 'API-Schlüssel',
       hiddenLink: 'Gelöschter oder verschobener Link',
       inactive: 'Inaktiv',

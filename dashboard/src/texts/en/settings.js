@@ -402,7 +402,7 @@ export const settings = {
       none: 'No shared statistics yet',
       noneText: 'Open the statistics of a link, tag, campaign or domain, and select Share.',
       created: (/** @type {string} */ day) => `Shared on ${day}`,
-      createdBy: (/** @type {string} */ name) => `Created by: ${name}`,
+      owner: (/** @type {string} */ name) => `Owner: ${name}`,
       apiKey: 'API key',
       hiddenLink: 'Deleted or moved link',
       inactive: 'Inactive',

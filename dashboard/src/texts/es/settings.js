@@ -391,7 +391,7 @@ export const settings = {
       none: 'Aún no hay estadísticas compartidas',
       noneText: 'Abre las estadísticas de un enlace, una etiqueta, una campaña o un dominio y selecciona Compartir.',
       created: (day) => `Compartida el ${day}`,
-      createdBy: (name) => `Creada por: ${name}`,
+      owner: (name) => `Propietario: ${name}`,
       apiKey: 'Clave de API',
       hiddenLink: 'Enlace eliminado o movido',
       inactive: 'Inactiva',

@@ -394,7 +394,7 @@ export const settings = {
       noneText:
         'Ouvrez les statistiques d’un lien, d’un tag, d’une campagne ou d’un domaine, puis sélectionnez Partager.',
       created: (day) => `Partagé le ${day}`,
-      createdBy: (name) => `Créé par : ${name}`,
+      owner: (name) => `Propriétaire : ${name}`,
       apiKey: 'Clé API',
       hiddenLink: 'Lien supprimé ou déplacé',
       inactive: 'Inactif',

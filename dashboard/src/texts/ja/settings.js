@@ -384,7 +384,7 @@ export const settings = {
       none: '共有中の統計はまだありません',
       noneText: 'リンク、タグ、キャンペーン、ドメインの統計を開いて、「共有」を選択してください。',
       created: (day) => `${day}に共有`,
-      createdBy: (name) => `作成者：${name}`,
+      owner: (name) => `所有者：${name}`,
       apiKey: 'APIキー',
       hiddenLink: '削除または移動されたリンク',
       inactive: '停止中',

@@ -372,7 +372,7 @@ export const settings = {
       none: '还没有分享的统计数据',
       noneText: '打开链接、标签、广告系列或域名的统计数据，然后点击“分享”。',
       created: (day) => `分享于 ${day}`,
-      createdBy: (name) => `创建者：${name}`,
+      owner: (name) => `所有者：${name}`,
       apiKey: 'API 密钥',
       hiddenLink: '已删除或已移动的链接',
       inactive: '未生效',
