@@ -69,8 +69,12 @@ class AccessRevocationTest {
       Setup.USUAL.proxies("127.0.0.1,::1,unix").signingIn("Remote-User", "Remote-Groups");
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
+
+  /** The first thread that has polled the access of a call. Each call has its own. */
+  private final CompletableFuture<Thread> firstPoller = new CompletableFuture<>();
+
   private final ApiKeyService secrets =
-      new AccessServices(new MemoryCredentials(), () -> now, new SecureRandom()).keys();
+      new AccessServices(new MemoryCredentials(), this::readClock, new SecureRandom()).keys();
   private final String admin = createKey(Duration.ofDays(1)).secret().reveal();
   private final Created key = createKey(Duration.ofHours(1));
   private final String bearer = "Bearer " + key.secret().reveal();
@@ -93,6 +97,13 @@ class AccessRevocationTest {
   @AfterEach
   void close() {
     server.close();
+  }
+
+  private Instant readClock() {
+    if (Thread.currentThread().getName().equals("goto-access")) {
+      firstPoller.complete(Thread.currentThread());
+    }
+    return now;
   }
 
   private Created createKey(Duration life) {
@@ -198,8 +209,17 @@ class AccessRevocationTest {
   }
 
   /**
-   * Revokes the API key and waits until the server has noticed. To detect that moment, this method
-   * first opens a live stream with the key, and then waits for the server to end the stream.
+   * Lets the API key expire, and waits until the test's only call has noticed. Its poller must read
+   * the clock to see the expiry, and ends after it has told the call.
+   */
+  private void expireKeyAndAwaitPoller() throws Exception {
+    now = now.plus(Duration.ofHours(1));
+    firstPoller.get().join();
+  }
+
+  /**
+   * Opens a live stream with the API key, revokes the key, and waits for the stream to end. Other
+   * calls have their own pollers, so they may not have noticed yet.
    */
   private void revokeKeyAndWait() throws IOException {
     try (RawClient live = open("GET", "stats/live", authorization)) {
@@ -294,7 +314,7 @@ class AccessRevocationTest {
     try (RawClient client = server.connect()) {
       client.send(TestServer.post(LINKS, ROWS, row("a") + row("b"), authorization));
       held.get();
-      revokeKeyAndWait();
+      expireKeyAndAwaitPoller();
       resume.complete(null);
       assertThat(statuses(client.read().body())).containsExactly("1 201", "2 401");
     }
@@ -332,7 +352,7 @@ class AccessRevocationTest {
     try (RawClient client = server.connect()) {
       client.send(TestServer.post(API + "import", "application/gzip", body, authorization));
       held.get();
-      revokeKeyAndWait();
+      expireKeyAndAwaitPoller();
       resume.complete(null);
       assertThat(client.read().status()).isEqualTo(401);
     }
