@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.SourceFile;
-import gotourl.transfer.file.TextOptions;
+import gotourl.transfer.file.table.TextOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

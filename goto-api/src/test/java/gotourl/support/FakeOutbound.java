@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
-import gotourl.link.SiteIcons;
+import gotourl.link.service.SiteIcons;
 import gotourl.link.url.TargetHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,7 @@
 package gotourl.cli;
 
+import gotourl.cli.output.Columns;
+import gotourl.cli.output.ResultPrinter;
 import gotourl.json.JsonTree;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,6 +7,9 @@ import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
+import gotourl.cli.output.ResultPrinter;
+import gotourl.cli.remote.RemoteAction;
+import gotourl.cli.remote.RemoteCommandGroup;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import java.util.LinkedHashMap;
@@ -76,7 +79,7 @@ final class WebhooksCommand extends RemoteCommandGroup {
   }
 
   @Override
-  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+  public Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
     return table
         .paragraph("This command requires an API key with the admin scope.")
         .add("[list]: lists the webhooks with their state.", this::list)

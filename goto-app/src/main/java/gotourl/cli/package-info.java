@@ -1,6 +1,7 @@
 /**
- * The commands. {@code cli.command} parses command lines, and {@code cli.client} calls a server's
- * API.
+ * Starts the server or another command. Most commands are in {@code links}, {@code stats}, {@code
+ * access} and {@code data}. The package {@code command} parses command lines, and {@code client}
+ * calls a server's API.
  *
  * <p>The entry point is {@link gotourl.cli.Main}. A {@code RemoteCommand} needs a running server,
  * which validates its input. The commands for a data directory, such as backup, import and export,

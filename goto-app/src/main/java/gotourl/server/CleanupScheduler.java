@@ -6,7 +6,7 @@ import gotourl.concurrent.StopSignal;
 import gotourl.journal.TrustedClock;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWrites;
-import gotourl.link.TrashCleanup;
+import gotourl.link.service.TrashCleanup;
 import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -214,7 +214,7 @@ public final class CliTestServer implements AutoCloseable {
   }
 
   /** Visits a short link without following its redirect, and returns the status. */
-  int visitStatus(String code) throws IOException, InterruptedException {
+  public int visitStatus(String code) throws IOException, InterruptedException {
     try (HttpClient visitor = HttpClient.newHttpClient()) {
       return visitor
           .send(

@@ -2,10 +2,15 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.cli.access.ApiKeysCommand;
 import gotourl.cli.command.Command;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandLineParser;
 import gotourl.cli.command.CommandOption;
+import gotourl.cli.data.ImportCommand;
+import gotourl.cli.links.ListCommand;
+import gotourl.cli.links.RemoveCommand;
+import gotourl.cli.remote.RemoteCommand;
 import gotourl.config.Setting;
 import java.util.ArrayList;
 import java.util.List;

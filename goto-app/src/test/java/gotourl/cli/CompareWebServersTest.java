@@ -1,6 +1,6 @@
 package gotourl.cli;
 
-import static gotourl.cli.CompareCommandTest.findings;
+import static gotourl.cli.compare.CompareCommandTest.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.cli.CliTestServer.Output;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gotourl.cli.CliTestServer.Output;
+import gotourl.cli.compare.CompareCommandTest;
 import gotourl.support.FakeKutt;
 import gotourl.support.JsonTree;
 import java.io.IOException;

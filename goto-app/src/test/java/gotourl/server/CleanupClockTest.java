@@ -6,7 +6,7 @@ import gotourl.journal.TrustedClock;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.TrashCleanup;
+import gotourl.link.service.TrashCleanup;
 import gotourl.support.Keys;
 import gotourl.support.LogLines;
 import gotourl.support.MemoryStore;

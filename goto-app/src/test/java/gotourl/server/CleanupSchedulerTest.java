@@ -2,7 +2,7 @@ package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.TrashCleanup;
+import gotourl.link.service.TrashCleanup;
 import gotourl.support.MemoryStore;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -106,7 +106,7 @@ class OutboundEndToEndTest {
       assertThat(server.terminate().exitCode()).isZero();
     }
     assertThat(Files.readAllLines(dir.resolve("classes.log")))
-        .anyMatch(line -> line.contains("gotourl.link.Shortener"))
+        .anyMatch(line -> line.contains("gotourl.link.service.Shortener"))
         .noneMatch(
             line -> line.matches(".* (gotourl\\.outbound|org\\.jsoup|org\\.apache\\.hc)\\..*"));
     assertThat(site.requests()).isEmpty();

@@ -33,7 +33,7 @@ public record AddOptions(
     return new AddOptions(Optional.empty(), Optional.empty(), origin, false);
   }
 
-  AddOptions forGeneratedCode() {
+  public AddOptions forGeneratedCode() {
     return new AddOptions(idempotencyKey, reuse, origin, true);
   }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * The rules for a link's aliases, which are further codes in the same domain. Like a previous code
  * ({@link CodeChangeRules}), each alias is stored as a link of its own that points to the current
- * code. It redirects only while that link lists it. {@link AliasWriter} saves the changes.
+ * code. It redirects only while that link lists it. {@code AliasWriter} saves the changes.
  */
 public final class Aliases {
 
@@ -19,8 +19,7 @@ public final class Aliases {
   public record Valid(LinkContent content) implements Checked {}
 
   /** Nothing was changed. {@code reason} continues a sentence that starts with "The aliases". */
-  public record Refused(String reason)
-      implements Checked, Shortened, Edited {}
+  public record Refused(String reason) implements Checked, Shortened, Edited {}
 
   /** Nothing was changed, because the code belongs to another link. */
   public record Taken(LinkKey alias) implements Shortened, Edited {}
@@ -65,7 +64,7 @@ public final class Aliases {
    * cannot also change the aliases, because no single write would decide the outcome of both. It
    * can make an alias the link's code, though.
    */
-  static Checked checkEdit(
+  public static Checked checkEdit(
       DomainKey domain, Link link, LinkKey to, LinkContent edited, List<String> requested) {
     Checked checked = check(domain, link.key().code(), edited, requested);
     if (to.equals(link.key()) || !(checked instanceof Valid(LinkContent content))) {

@@ -124,7 +124,7 @@ public final class CodeChangeRules {
   }
 
   /** Returns whether deleting this code displaces the oldest deleted code of its link. */
-  static boolean displacesOldest(Link link, Link code) {
+  public static boolean displacesOldest(Link link, Link code) {
     return link.isSuccessorOf(code)
         && inherits(link, code)
         && link.lineage().deletedCodes().size() >= Lineage.MAX_DELETED_CODES;
@@ -140,7 +140,7 @@ public final class CodeChangeRules {
         next(link, link.content().withMetadata(rest), _ -> Optional.of(deleted), now));
   }
 
-  static LinkContent pointingTo(LinkKey to, Link previousCode) {
+  public static LinkContent pointingTo(LinkKey to, Link previousCode) {
     Optional<String> reference = Optional.of(previousCode.key().referenceTo(to));
     return previousCode.content().withSettings(previousCode.settings().withMovedTo(reference));
   }

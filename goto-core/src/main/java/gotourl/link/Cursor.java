@@ -56,7 +56,7 @@ public record Cursor(Order order, long number, long createdMillis) {
   }
 
   /** Returns the position of the page that follows this link. */
-  static Cursor after(Order order, Link link) {
+  public static Cursor after(Order order, Link link) {
     return switch (order) {
       case NEWEST -> new Cursor(order, link.number());
       case OLDEST -> new Cursor(order, link.number() + 1);

@@ -15,7 +15,7 @@ public record DeletedRow(long hash, long created) {
   public static final long NO_TIME = -1;
 
   /** Returns whether this is the same row, which only two clearly different times rule out. */
-  boolean matches(Optional<Instant> time) {
+  public boolean matches(Optional<Instant> time) {
     return created == NO_TIME
         || time.map(at -> ImportOrigin.areSimilar(at, Instant.ofEpochMilli(created))).orElse(true);
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The storage interface for {@link DeletedRows}. It is a set, which grows with the deleted links
+ * The storage interface for {@code DeletedRows}. It is a set, which grows with the deleted links
  * and therefore stays off the heap. It is covered by {@code LinkStoreContract}.
  */
 public interface DeletedRowStore {

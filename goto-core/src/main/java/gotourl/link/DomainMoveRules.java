@@ -16,7 +16,7 @@ public final class DomainMoveRules {
    * Returns the code of a link that moves without being given a new one. A link that returns from a
    * case-insensitive domain gets its earlier spelling back.
    */
-  static String keptCode(Link link, DomainKey from, DomainKey to) {
+  public static String keptCode(Link link, DomainKey from, DomainKey to) {
     LinkKey.Parsed current = new LinkKey.Valid(link.key());
     return link.otherKeys().reversed().stream()
         .filter(key -> key.domain() == to.number() && to.number() != from.number())
@@ -39,7 +39,7 @@ public final class DomainMoveRules {
   }
 
   /** Returns why the link cannot move to this key, or empty if it can. */
-  static Optional<String> obstacle(Link link, LinkKey to) {
+  public static Optional<String> obstacle(Link link, LinkKey to) {
     return to.domain() != link.key().domain()
             && link.allKeys().anyMatch(key -> isTooLong(key.code()))
         ? Optional.of(

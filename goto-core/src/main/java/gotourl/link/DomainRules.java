@@ -125,7 +125,7 @@ public final class DomainRules {
   }
 
   /** Returns the key that hides this one of the default domain {@link #atMainHost}. */
-  static Optional<LinkKey> keyAtMainHost(DomainList domains, BaseUrl base, LinkKey key) {
+  public static Optional<LinkKey> keyAtMainHost(DomainList domains, BaseUrl base, LinkKey key) {
     return atMainHost(domains, base)
         .filter(_ -> key.domain() == DomainKey.DEFAULT_NUMBER)
         .map(main ->

@@ -4,7 +4,24 @@ import gotourl.owner.Owner;
 import gotourl.owner.OwnerRules;
 
 /** The outcome of editing a link: the store's result, or a validation failure. */
-public sealed interface Edited permits LinkStore.Replaced, LinkStore.Moved, LinkStore.Unlisted, Shortened.CodeRefused, Aliases.Refused, Aliases.Taken, Edited.TargetRefused, Edited.InTrash, Edited.HasMoved, Edited.DomainRefused, Edited.WouldLoseAccess, Edited.NotOwner, Edited.OwnerRefused, Edited.NeverValid, Edited.TooDeepForPaths, Edited.NoSuchVersion, Edited.TooManyConflicts {
+public sealed interface Edited
+    permits LinkStore.Replaced,
+        LinkStore.Moved,
+        LinkStore.Unlisted,
+        Shortened.CodeRefused,
+        Aliases.Refused,
+        Aliases.Taken,
+        Edited.TargetRefused,
+        Edited.InTrash,
+        Edited.HasMoved,
+        Edited.DomainRefused,
+        Edited.WouldLoseAccess,
+        Edited.NotOwner,
+        Edited.OwnerRefused,
+        Edited.NeverValid,
+        Edited.TooDeepForPaths,
+        Edited.NoSuchVersion,
+        Edited.TooManyConflicts {
 
   /** The URL is not allowed as a target; {@code reason} is a message for users. */
   record TargetRefused(String reason) implements Edited, Shortened {}

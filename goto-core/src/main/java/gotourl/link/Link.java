@@ -143,11 +143,11 @@ public record Link(
     return new Link(number, version, other, content(), created, changed).withLineage(lineage);
   }
 
-  Link withOwner(Owner other) {
+  public Link withOwner(Owner other) {
     return withContent(content().withMetadata(metadata.withOwner(other)));
   }
 
-  Link withTags(Tags other) {
+  public Link withTags(Tags other) {
     return withContent(content().withMetadata(metadata.withTags(other)));
   }
 

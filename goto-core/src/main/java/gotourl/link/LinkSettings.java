@@ -197,7 +197,7 @@ public record LinkSettings(
     return extraPath == other.extraPath && template.equals(other.template);
   }
 
-  boolean hasSameValidityAs(LinkSettings other) {
+  public boolean hasSameValidityAs(LinkSettings other) {
     return validSince.equals(other.validSince) && validUntil.equals(other.validUntil);
   }
 

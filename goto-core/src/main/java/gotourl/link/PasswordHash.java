@@ -27,7 +27,7 @@ public record PasswordHash(String text) {
   /**
    * The PBKDF2 iteration count for new hashes. A hash takes 45 to 60 ms on the benchmark machine.
    */
-  static final int ROUNDS = 210_000;
+  public static final int ROUNDS = 210_000;
 
   /** The highest iteration count accepted from a stored hash. */
   static final int MAX_ROUNDS = 2_100_000;
@@ -60,7 +60,7 @@ public record PasswordHash(String text) {
   }
 
   /** Hashes a password. This is slow, so it must not run on an event loop. */
-  static PasswordHash of(String password, SecureRandom random, int rounds) {
+  public static PasswordHash of(String password, SecureRandom random, int rounds) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
     byte[] hash = hash(password, salt, rounds);
@@ -74,7 +74,7 @@ public record PasswordHash(String text) {
   }
 
   /** Returns whether the password matches this hash. This is as slow as hashing. */
-  boolean matches(String password) {
+  public boolean matches(String password) {
     Matcher parts = FORM.matcher(text);
     if (!isPassword(password)
         || !parts.matches()

@@ -26,7 +26,7 @@ public final class PendingPage extends CompletableFuture<Listed> {
    * Returns a page that a blocking step derives from this one, on a thread of its own. Canceling it
    * stops this search. The step also gets the new page, to notice if that is canceled.
    */
-  PendingPage derive(BiFunction<Page, PendingPage, Listed> step) {
+  public PendingPage derive(BiFunction<Page, PendingPage, Listed> step) {
     PendingPage next = new PendingPage();
     next.alsoCancel(this);
     var _ =
@@ -44,7 +44,7 @@ public final class PendingPage extends CompletableFuture<Listed> {
   }
 
   /** Stops another search when this one is canceled. */
-  void alsoCancel(PendingPage other) {
+  public void alsoCancel(PendingPage other) {
     var _ = whenComplete((_, _) -> other.cancel(true));
   }
 

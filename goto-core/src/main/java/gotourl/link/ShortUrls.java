@@ -69,7 +69,7 @@ public record ShortUrls(BaseUrl base, Domains domains) {
    * Returns the domain that serves a target, or empty if the target is not on this server. The
    * {@code www.} of a domain is often another machine, so it does not count.
    */
-  Optional<NamedDomain> domainOfTarget(LinkReference target) {
+  public Optional<NamedDomain> domainOfTarget(LinkReference target) {
     return target
         .site()
         .filter(this::isServed)
@@ -77,7 +77,7 @@ public record ShortUrls(BaseUrl base, Domains domains) {
   }
 
   /** Returns the domain of a host that a user has typed, with an optional scheme and port. */
-  Optional<NamedDomain> domainAt(String origin) {
+  public Optional<NamedDomain> domainAt(String origin) {
     Optional<BaseUrl> site =
         LinkReference.parse(origin + base.path().resolve("x"), base.path()).site();
     return site.flatMap(this::domain)

@@ -3,7 +3,13 @@ package gotourl.link;
 import gotourl.link.code.LinkKey;
 
 /** The outcome of creating a link: the store's result, or a validation failure. */
-public sealed interface Shortened permits LinkStore.Added, Edited.TargetRefused, Aliases.Refused, Aliases.Taken, Shortened.CodeRefused, Shortened.NoFreeCode {
+public sealed interface Shortened
+    permits LinkStore.Added,
+        Edited.TargetRefused,
+        Aliases.Refused,
+        Aliases.Taken,
+        Shortened.CodeRefused,
+        Shortened.NoFreeCode {
 
   record CodeRefused(LinkKey.Fault fault) implements Shortened, Edited {}
 

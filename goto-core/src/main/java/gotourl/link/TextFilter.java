@@ -134,7 +134,7 @@ public final class TextFilter implements LinkFilter.Condition {
   }
 
   /** Returns a filter that also matches these links, and those whose short URL starts like this. */
-  TextFilter withResolved(List<Link> links, Optional<UrlStart> start) {
+  public TextFilter withResolved(List<Link> links, Optional<UrlStart> start) {
     return new TextFilter(
         phrase,
         words,
@@ -143,7 +143,7 @@ public final class TextFilter implements LinkFilter.Condition {
         start);
   }
 
-  String given() {
+  public String given() {
     return phrase.given();
   }
 

@@ -1,13 +1,9 @@
 /**
- * The domain model: links and the business rules about them.
+ * The domain model: links, the filters that select them, and the interfaces of their stores.
  *
- * <p>The entry points are {@link gotourl.link.Shortener}, which creates links, and {@link
- * gotourl.link.redirect.Redirector}, which decides how to respond to a visit. The storage engines
- * implement {@link gotourl.link.LinkStore}.
- *
- * <p>The rules are blocking code, and wait for the stores. Methods that return a future never
- * block: they belong to the stores, to redirects, or to the creation of a link. This package does
- * no I/O and depends only on utility packages.
+ * <p>The storage engines implement {@link gotourl.link.LinkStore}. {@code link.service} has the
+ * operations on links, and {@code link.redirect} decides how to respond to a visit. These packages
+ * do no I/O and depend only on utility packages.
  *
  * <p>Changing a code creates a new link with a new number, and turns the old link into a pointer to
  * it. The two refer to each other, so a code that is released and given to another link never

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
  * reserves a range of numbers for generated codes. The store records the ranges that are claimed
  * and released.
  */
-final class BlockingStore extends ForwardingStore {
+public final class BlockingStore extends ForwardingStore {
 
   private final MemoryStore memory;
   private final Queue<Runnable> held = new ArrayDeque<>();
@@ -24,10 +24,10 @@ final class BlockingStore extends ForwardingStore {
   private boolean holdingAdds;
   private boolean elsewhere;
   private boolean broken;
-  final List<Range> claims = new ArrayList<>();
-  final List<Range> releases = new ArrayList<>();
+  public final List<Range> claims = new ArrayList<>();
+  public final List<Range> releases = new ArrayList<>();
 
-  BlockingStore() {
+  public BlockingStore() {
     this(new MemoryStore());
   }
 
@@ -36,16 +36,16 @@ final class BlockingStore extends ForwardingStore {
     this.memory = memory;
   }
 
-  MemoryStore memory() {
+  public MemoryStore memory() {
     return memory;
   }
 
   /** Delays all later claims until {@link #resumeClaims} is called. */
-  synchronized void hold() {
+  public synchronized void hold() {
     holding = true;
   }
 
-  void resumeClaims() {
+  public void resumeClaims() {
     List<Runnable> now;
     synchronized (this) {
       holding = false;
@@ -56,11 +56,11 @@ final class BlockingStore extends ForwardingStore {
   }
 
   /** Delays all later adds until {@link #resumeAdds} is called. */
-  synchronized void holdAdds() {
+  public synchronized void holdAdds() {
     holdingAdds = true;
   }
 
-  void resumeAdds() {
+  public void resumeAdds() {
     List<Runnable> now;
     synchronized (this) {
       holdingAdds = false;
@@ -70,15 +70,15 @@ final class BlockingStore extends ForwardingStore {
     now.forEach(Runnable::run);
   }
 
-  synchronized int heldClaims() {
+  public synchronized int heldClaims() {
     return held.size();
   }
 
-  synchronized void hideIndex() {
+  public synchronized void hideIndex() {
     elsewhere = true;
   }
 
-  synchronized void breakClaims() {
+  public synchronized void breakClaims() {
     broken = true;
   }
 

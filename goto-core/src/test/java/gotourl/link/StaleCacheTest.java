@@ -7,6 +7,8 @@ import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.LinkService;
+import gotourl.link.service.VersionMatch;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.ForwardingStore;

@@ -1,9 +1,9 @@
 package gotourl.support;
 
 import gotourl.link.LinkContent;
-import gotourl.link.Shortener;
 import gotourl.link.Shortened;
 import gotourl.link.code.CodeFormat;
+import gotourl.link.service.Shortener;
 import java.util.concurrent.CompletionStage;
 
 /** Creates links that have only a target. */

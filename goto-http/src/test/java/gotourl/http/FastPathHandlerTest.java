@@ -11,7 +11,7 @@ import gotourl.http.proxy.Peer;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.http.proxy.TrustedProxiesTest;
 import gotourl.http.proxy.UntrustedProxyWarning;
-import gotourl.link.Shortener;
+import gotourl.link.service.Shortener;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;

@@ -13,7 +13,7 @@ import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.Status;
 import gotourl.http.proxy.Peer;
 import gotourl.http.proxy.TrustedProxies;
-import gotourl.link.Shortener;
+import gotourl.link.service.Shortener;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;

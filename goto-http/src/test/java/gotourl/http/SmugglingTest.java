@@ -9,7 +9,7 @@ import gotourl.http.handler.Router;
 import gotourl.http.handler.TestRouter;
 import gotourl.http.message.RequestHandler;
 import gotourl.http.message.Status;
-import gotourl.link.Shortener;
+import gotourl.link.service.Shortener;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;

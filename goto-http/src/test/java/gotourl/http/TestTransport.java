@@ -13,7 +13,7 @@ import gotourl.http.redirect.RedirectServices;
 import gotourl.http.tls.Certificate.CertificateFiles;
 import gotourl.http.tls.Tls;
 import gotourl.link.LinkStore;
-import gotourl.link.Shortener;
+import gotourl.link.service.Shortener;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;

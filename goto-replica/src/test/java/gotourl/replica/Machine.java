@@ -10,7 +10,7 @@ import gotourl.link.LinkWrites;
 import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreOpener;
-import gotourl.store.embedded.Verification;
+import gotourl.store.embedded.repair.Verification;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package gotourl.transfer;
 
-import gotourl.link.CodeHolder;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.Restriction;
+import gotourl.link.service.CodeHolder;
 import gotourl.transfer.model.BlockingReads;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,12 @@
 package gotourl.transfer;
 
-import gotourl.link.CodeHolder;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.Restriction;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.CodeHolder;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;

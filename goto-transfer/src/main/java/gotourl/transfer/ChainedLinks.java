@@ -2,14 +2,14 @@ package gotourl.transfer;
 
 import static gotourl.concurrent.Blocking.await;
 
-import gotourl.link.CodeResolver;
-import gotourl.link.CodeResolver.Match;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule;
+import gotourl.link.service.CodeResolver;
+import gotourl.link.service.CodeResolver.Match;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlPolicy;

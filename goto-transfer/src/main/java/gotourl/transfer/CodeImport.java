@@ -1,6 +1,5 @@
 package gotourl.transfer;
 
-import gotourl.link.CodeHolder;
 import gotourl.link.DomainMoveRules;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
@@ -8,8 +7,9 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.LinkWriter;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.CodeHolder;
+import gotourl.link.service.LinkWriter;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic;

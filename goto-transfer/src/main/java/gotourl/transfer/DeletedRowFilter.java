@@ -1,11 +1,11 @@
 package gotourl.transfer;
 
-import gotourl.link.CodeHolder;
-import gotourl.link.DeletedRows;
 import gotourl.link.Link;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.CodeHolder;
+import gotourl.link.service.DeletedRows;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic.Code;

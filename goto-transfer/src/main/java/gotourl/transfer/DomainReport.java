@@ -1,16 +1,16 @@
 package gotourl.transfer;
 
-import gotourl.link.Warning;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Blocking;
-import gotourl.link.DomainWarnings;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
-import gotourl.link.UrlGuard;
+import gotourl.link.Warning;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.service.DomainWarnings;
+import gotourl.link.service.UrlGuard;
 import gotourl.link.url.BaseUrl;
 import gotourl.transfer.HostOptions.Mode;
 import gotourl.transfer.model.Diagnostic;

@@ -2,9 +2,9 @@ package gotourl.transfer;
 
 import gotourl.link.code.DomainKey;
 import gotourl.transfer.file.ImportFormat;
-import gotourl.transfer.file.OwnUrls;
-import gotourl.transfer.file.TableOptions;
-import gotourl.transfer.file.TextOptions;
+import gotourl.transfer.file.table.OwnUrls;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.redirects.TargetSite;
 import java.nio.charset.Charset;

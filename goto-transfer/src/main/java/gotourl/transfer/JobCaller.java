@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.link.LinkService;
+import gotourl.link.service.LinkService;
 import gotourl.owner.Owner;
 import gotourl.transfer.model.TransferException;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package gotourl.transfer;
 
 import gotourl.concurrent.BackgroundLoop;
-import gotourl.link.LinkReplacement;
 import gotourl.link.UnreachableException;
+import gotourl.link.service.LinkReplacement;
 import gotourl.owner.Owner;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;

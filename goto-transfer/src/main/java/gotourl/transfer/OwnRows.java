@@ -1,8 +1,8 @@
 package gotourl.transfer;
 
-import gotourl.link.CodeHolder;
 import gotourl.link.Link;
 import gotourl.link.LinkMetadata;
+import gotourl.link.service.CodeHolder;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.InvalidRowException;

@@ -2,13 +2,13 @@ package gotourl.transfer;
 
 import gotourl.link.Cursor;
 import gotourl.link.Link;
-import gotourl.link.LinkReplacement;
-import gotourl.link.LinkReplacement.Change;
-import gotourl.link.LinkReplacement.Refusal;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.link.service.LinkReplacement;
+import gotourl.link.service.LinkReplacement.Change;
+import gotourl.link.service.LinkReplacement.Refusal;
 import gotourl.owner.Owner;
 import gotourl.transfer.Jobs.Job;
 import gotourl.transfer.model.BlockingReads;

@@ -1,6 +1,5 @@
 package gotourl.transfer;
 
-import gotourl.link.CodeHolder;
 import gotourl.link.ImportBaseline;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -8,11 +7,12 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.Restriction;
-import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkField;
+import gotourl.link.service.CodeHolder;
+import gotourl.link.service.SeparatorRules;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic.Code;

@@ -3,12 +3,12 @@ package gotourl.transfer;
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.concurrent.Blocking.awaiting;
 
-import gotourl.link.CodeHolder;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.CodeHolder;
+import gotourl.link.service.SeparatorRules;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;

@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.link.Takeover;
+import gotourl.link.service.Takeover;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;

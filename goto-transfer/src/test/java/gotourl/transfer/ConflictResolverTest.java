@@ -15,7 +15,7 @@ import gotourl.support.Listings;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
-import gotourl.transfer.file.TableOptions;
+import gotourl.transfer.file.table.TableOptions;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.TransferException;

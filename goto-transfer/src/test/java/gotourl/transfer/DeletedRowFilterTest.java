@@ -8,12 +8,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
-import gotourl.link.LinkChangeService;
-import gotourl.link.LinkEdit;
-import gotourl.link.LinkService;
-import gotourl.link.TrashCleanup;
-import gotourl.link.VersionMatch;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.LinkChangeService;
+import gotourl.link.service.LinkEdit;
+import gotourl.link.service.LinkService;
+import gotourl.link.service.TrashCleanup;
+import gotourl.link.service.VersionMatch;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;

@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.fuzz.FuzzTarget;
-import gotourl.link.UrlsInText;
+import gotourl.link.service.UrlsInText;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;

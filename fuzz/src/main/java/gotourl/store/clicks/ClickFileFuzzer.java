@@ -3,6 +3,12 @@ package gotourl.store.clicks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.store.clicks.column.Month;
+import gotourl.store.clicks.column.Counter;
+import gotourl.store.clicks.column.MonthSummary;
+import gotourl.store.clicks.column.MappedFile;
+import gotourl.store.clicks.column.RecentClicks;
+import gotourl.store.clicks.column.MonthFileId;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;

@@ -1,5 +1,7 @@
 package gotourl.store.embedded;
 
+import gotourl.store.embedded.repair.SegmentsTarget;
+import gotourl.store.embedded.record.RecordTarget;
 import gotourl.fuzz.CombinedTarget;
 import gotourl.store.audit.AuditTarget;
 import gotourl.store.webhook.EventFramesTarget;

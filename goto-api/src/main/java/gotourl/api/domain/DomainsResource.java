@@ -2,7 +2,6 @@ package gotourl.api.domain;
 
 import static gotourl.concurrent.Blocking.await;
 
-import gotourl.link.Warning;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -12,15 +11,16 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
-import gotourl.link.DomainWarnings;
 import gotourl.link.Domains;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
+import gotourl.link.Warning;
 import gotourl.link.code.DomainKey;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.service.DomainWarnings;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;

@@ -14,7 +14,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortened;
-import gotourl.link.UrlGuard;
+import gotourl.link.service.UrlGuard;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -5,7 +5,7 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.Problem;
 import gotourl.link.Link;
-import gotourl.link.VersionMatch;
+import gotourl.link.service.VersionMatch;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -2,7 +2,6 @@ package gotourl.api.link;
 
 import static gotourl.json.JsonType.COUNT;
 
-import gotourl.link.HostDisabling;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -12,10 +11,11 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.StoreFailures;
 import gotourl.json.JsonObject;
 import gotourl.link.Cursor;
-import gotourl.link.DisableHostLinks;
+import gotourl.link.HostDisabling;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.service.DisableHostLinks;
 import gotourl.link.url.TargetHost;
 import java.util.concurrent.atomic.AtomicBoolean;
 

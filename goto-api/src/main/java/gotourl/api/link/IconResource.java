@@ -5,9 +5,9 @@ import static gotourl.concurrent.Blocking.await;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
-import gotourl.link.SiteIcons;
-import gotourl.link.SiteIcons.Icon;
-import gotourl.link.SiteIcons.NoIcon;
+import gotourl.link.service.SiteIcons;
+import gotourl.link.service.SiteIcons.Icon;
+import gotourl.link.service.SiteIcons.NoIcon;
 import gotourl.link.url.TargetHost;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package gotourl.api.link;
 
-import gotourl.link.Edited;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
@@ -9,13 +8,13 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
+import gotourl.link.Edited;
 import gotourl.link.Link;
-import gotourl.link.LinkChangeService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
 import gotourl.link.Restriction;
-import gotourl.link.UrlGuard;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.UrlGuard;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package gotourl.api.link;
 
 import gotourl.link.ExternalId;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkEdit;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.Tags;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.service.LinkEdit;
 import gotourl.owner.Owner;
 import java.util.List;
 import java.util.Objects;

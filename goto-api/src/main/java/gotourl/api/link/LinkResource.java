@@ -1,7 +1,5 @@
 package gotourl.api.link;
 
-import gotourl.link.Removal;
-import gotourl.link.Edited;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.LinkJson.Purpose;
@@ -13,16 +11,18 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
 import gotourl.link.BrokenLinks;
+import gotourl.link.Edited;
 import gotourl.link.Link;
-import gotourl.link.LinkChangeService;
-import gotourl.link.LinkEdit;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Passwords;
-import gotourl.link.UrlGuard;
-import gotourl.link.VersionMatch;
+import gotourl.link.Removal;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.LinkChangeService;
+import gotourl.link.service.LinkEdit;
+import gotourl.link.service.Passwords;
+import gotourl.link.service.UrlGuard;
+import gotourl.link.service.VersionMatch;
 import gotourl.owner.OwnerDirectory;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -89,8 +89,7 @@ final class LinkResource {
             faults);
     faults.throwIfAny();
     UrlGuard guard = access.guard(CreationQuery.isDryRun(call));
-    Edited edited =
-        access.links().changes(guard).edit(key, versions, input.edit(access.author()));
+    Edited edited = access.links().changes(guard).edit(key, versions, input.edit(access.author()));
     return mapper.of(edited, guard, access);
   }
 
@@ -104,8 +103,7 @@ final class LinkResource {
     boolean purges = wanted.contains(RemoveParameter.PURGE);
     if (purges || wanted.contains(RemoveParameter.RELEASE)) {
       LinkChangeService changes = access.links().changes();
-      Removal removed =
-          purges ? changes.purge(key, versions) : changes.remove(key, versions);
+      Removal removed = purges ? changes.purge(key, versions) : changes.remove(key, versions);
       ApiResponse response = mapper.of(removed, mayRead);
       return removed instanceof LinkStore.Deleted deleted
           ? response.withWarnings(deleted.warnings(purges))

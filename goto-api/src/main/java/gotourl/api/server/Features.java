@@ -1,7 +1,7 @@
 package gotourl.api.server;
 
-import gotourl.link.SiteIcons;
 import gotourl.link.rule.KnownPlaces;
+import gotourl.link.service.SiteIcons;
 import gotourl.visitor.CountryLookup;
 
 /**

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.api.TestCall;
 import gotourl.api.message.ApiException;
-import gotourl.link.VersionMatch;
+import gotourl.link.service.VersionMatch;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

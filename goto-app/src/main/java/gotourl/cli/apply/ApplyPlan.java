@@ -30,13 +30,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that sync the tagged links with a file. The server has validated them. */
-public final class ApplyPlan {
+final class ApplyPlan {
   /** A change as it is printed. */
-  public record Item(
-      String action, String link, Map<String, @Nullable Object> code, List<Value> values) {}
+  record Item(String action, String link, Map<String, @Nullable Object> code, List<Value> values) {}
 
   /** The old and new JSON values of a field, with passwords hidden. */
-  public record Value(String field, @Nullable Object before, @Nullable Object after) {}
+  record Value(String field, @Nullable Object before, @Nullable Object after) {}
 
   private static final String HIDDEN = "(hidden)";
 
@@ -49,12 +48,12 @@ public final class ApplyPlan {
   }
 
   /** Returns the names of the fields that a file can have. */
-  public static List<String> fieldNames() {
+  static List<String> fieldNames() {
     return LinkListFile.FIELDS.stream().map(LinkField::label).toList();
   }
 
   /** Compares the file with the server, and changes nothing. Throws if the file has any error. */
-  public static ApplyPlan of(ApiClient api, Path file, TagName tag, Consumer<String> warnings)
+  static ApplyPlan of(ApiClient api, Path file, TagName tag, Consumer<String> warnings)
       throws CommandException {
     LineErrors errors = new LineErrors();
     List<LinkListFile.Entry> entries = LinkListFile.read(file, errors);
@@ -67,7 +66,7 @@ public final class ApplyPlan {
   }
 
   /** Returns why the plan looks like an accident, such as a truncated or wrong file. */
-  public Optional<String> massRemoval() {
+  Optional<String> massRemoval() {
     long links = requests.server().all().stream().filter(link -> !link.isInTrash()).count();
     int removed = only(Trash.class, requests.changes()).size();
     if (isFileEmpty) {
@@ -81,14 +80,14 @@ public final class ApplyPlan {
   }
 
   /** Applies the plan, and returns the changes of passwords, which it could not foresee. */
-  public List<Item> save() throws CommandException {
+  List<Item> save() throws CommandException {
     requests.save();
     return requests.savePasswords().stream()
         .map(code -> item("update", code, List.of(new Value(PASSWORD.label(), HIDDEN, HIDDEN))))
         .toList();
   }
 
-  public List<Item> items() {
+  List<Item> items() {
     return requests.changes().stream().flatMap(ApplyPlan::items).toList();
   }
 

@@ -28,11 +28,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the links with a tag as a file whose plan is empty. */
-public final class LinkListWriter {
+final class LinkListWriter {
   private LinkListWriter() {}
 
   /** Creates the file, and returns the number of links in it. */
-  public static int write(ApiClient api, Path file, TagName tag) throws CommandException {
+  static int write(ApiClient api, Path file, TagName tag) throws CommandException {
     TaggedLinks server = TaggedLinks.read(api, tag);
     List<Map<String, @Nullable Object>> entries = new ArrayList<>();
     for (Stored link : server.all()) {

@@ -11,6 +11,7 @@ import gotourl.click.Orphan;
 import gotourl.click.QueryBudget;
 import gotourl.readers.DuckDb;
 import gotourl.readers.ParquetReader;
+import gotourl.store.clicks.column.ClickColumn;
 import gotourl.support.Seed;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -13,6 +13,7 @@ import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.ReplicaPlacement;
 import gotourl.store.cassandra.session.SessionGate;
 import gotourl.store.cassandra.session.SessionGate.Stage;
+import gotourl.store.cassandra.table.CassandraDomains;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 

@@ -2,6 +2,7 @@ package gotourl.store.cassandra;
 
 import gotourl.store.cassandra.CounterTables.Head;
 import gotourl.store.cassandra.CounterTables.Sums;
+import gotourl.store.cassandra.table.LinkPartition;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;

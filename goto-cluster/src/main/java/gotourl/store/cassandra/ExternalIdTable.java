@@ -14,6 +14,8 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.table.CleanUp;
+import gotourl.store.cassandra.table.LinkPartition;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -9,6 +9,7 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.table.LinkPartition;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import gotourl.store.cassandra.CounterTables.Head;
 import gotourl.store.cassandra.CounterTables.Intent;
 import gotourl.store.cassandra.CounterTables.Sums;
+import gotourl.store.cassandra.table.LinkPartition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,6 +6,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.LinkKey;
+import gotourl.store.cassandra.table.LinkKeyState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -11,6 +11,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.ReuseClaims.Holder;
 import gotourl.store.cassandra.VersionWriter.Precondition;
 import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.table.LinkPartition;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -6,6 +6,9 @@ import gotourl.link.LinkStore;
 import gotourl.store.cassandra.session.CachedTable;
 import gotourl.store.cassandra.session.CachedTable.Change;
 import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.table.CassandraDomains;
+import gotourl.store.cassandra.table.CassandraSequences;
+import gotourl.store.cassandra.table.NumberedTagSet;
 import java.util.List;
 
 /**

@@ -15,6 +15,7 @@ import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.table.CleanUp;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * derived from number and version, so writes may arrive in any order, and if two links share a
  * slot, the newer one keeps it.
  */
-final class ReuseTable {
+public final class ReuseTable {
 
   private static final int SHARDS = 16;
   private static final int SLOTS = 256;
@@ -60,8 +61,8 @@ final class ReuseTable {
   private final PreparedQuery delete;
   private final PreparedQuery read;
 
-  /** Creates the table, whose write timestamps include the {@link CassandraSequences#epoch}. */
-  ReuseTable(CassandraSession session, LongSupplier epoch) {
+  /** Creates the table, whose write timestamps include the {@code CassandraSequences.epoch}. */
+  public ReuseTable(CassandraSession session, LongSupplier epoch) {
     this.epoch = epoch;
     this.session = session;
     answers = new ReuseAnswers(session);
@@ -91,7 +92,7 @@ final class ReuseTable {
    * title, the note and the imported visits are left out, so that a link can be found without
    * knowing them.
    */
-  static UUID hash(int domain, LinkContent content) {
+  public static UUID hash(int domain, LinkContent content) {
     LinkSettings settings = content.settings();
     String fields =
         Stream.of(
@@ -144,7 +145,7 @@ final class ReuseTable {
         .toList();
   }
 
-  CompletionStage<AsyncResultSet> insertAsync(Link link) {
+  public CompletionStage<AsyncResultSet> insertAsync(Link link) {
     return session.start(
         bind(insert, hash(link), link.number(), 2L * link.version())
             .setLong("number", link.number()));

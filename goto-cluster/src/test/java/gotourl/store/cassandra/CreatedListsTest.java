@@ -11,6 +11,8 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
+import gotourl.store.cassandra.list.CreatedLists;
+import gotourl.store.cassandra.list.LinkLists;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.StatementLog;
 import gotourl.support.CassandraKeyspaces;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.store.cassandra.CounterTables.Head;
 import gotourl.store.cassandra.CounterTables.Sums;
+import gotourl.store.cassandra.list.LinkCategory;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.time.Instant;
 import java.util.HashMap;

@@ -18,6 +18,8 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.store.cassandra.IndexRebuild.Rebuilt;
+import gotourl.store.cassandra.list.Buckets;
+import gotourl.store.cassandra.list.Labels;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;

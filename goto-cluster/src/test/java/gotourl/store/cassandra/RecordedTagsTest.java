@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.TagName;
 import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.cassandra.table.CassandraTags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -19,7 +19,7 @@ public final class TestStores {
   }
 
   /** Opens a store whose searches read only the newest {@code window} links in full. */
-  static CassandraStore open(ClusterAddress address, int window) throws ClusterException {
+  public static CassandraStore open(ClusterAddress address, int window) throws ClusterException {
     return CassandraStore.open(TestSessions.open(address), options(address, 1), window);
   }
 
@@ -33,7 +33,7 @@ public final class TestStores {
    * Returns the options for a test store. For links with a visit limit, the store reserves {@code
    * visitLease} visits at a time.
    */
-  static CassandraStore.Options options(ClusterAddress address, int visitLease) {
+  public static CassandraStore.Options options(ClusterAddress address, int visitLease) {
     return new CassandraStore.Options(
         address, Duration.ofSeconds(5), 1 << 24, Duration.ofDays(90), 100, visitLease);
   }

@@ -25,6 +25,7 @@ import gotourl.parquet.ParquetFile;
 import gotourl.parquet.RowGroup;
 import gotourl.store.cassandra.click.ClusterServer;
 import gotourl.store.cassandra.click.MemoryBlocks;
+import gotourl.store.clicks.column.ClickColumn;
 import gotourl.support.MemoryClicks;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;

@@ -2,9 +2,9 @@ package gotourl.link.ranking;
 
 import gotourl.click.QueryBudget;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkService;
 import gotourl.link.PendingPage;
 import gotourl.link.ranking.LinkRanking.Outcome;
+import gotourl.link.service.LinkService;
 import java.util.function.Consumer;
 
 /** Lists links by their clicks or visits, in the way that a storage engine allows. Thread-safe. */

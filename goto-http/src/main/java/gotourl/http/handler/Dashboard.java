@@ -18,7 +18,7 @@ import gotourl.http.page.OfficeCheck;
 import gotourl.http.page.PageCache;
 import gotourl.http.page.Site;
 import gotourl.json.JsonWriter;
-import gotourl.link.UrlsInText;
+import gotourl.link.service.UrlsInText;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.text.Html;
 import java.io.ByteArrayOutputStream;

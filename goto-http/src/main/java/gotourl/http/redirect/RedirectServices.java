@@ -1,7 +1,7 @@
 package gotourl.http.redirect;
 
-import gotourl.link.Passwords;
 import gotourl.link.redirect.Redirector;
+import gotourl.link.service.Passwords;
 import gotourl.visitor.VisitorFactory;
 
 /**

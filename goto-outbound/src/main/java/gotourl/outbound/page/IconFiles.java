@@ -2,7 +2,7 @@ package gotourl.outbound.page;
 
 import gotourl.concurrent.Intervals;
 import gotourl.io.AtomicFile;
-import gotourl.link.SiteIcons.Icon;
+import gotourl.link.service.SiteIcons.Icon;
 import gotourl.outbound.Fingerprint;
 import java.io.IOException;
 import java.io.InputStream;

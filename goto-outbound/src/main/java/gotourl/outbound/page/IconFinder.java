@@ -1,6 +1,6 @@
 package gotourl.outbound.page;
 
-import gotourl.link.SiteIcons.Icon;
+import gotourl.link.service.SiteIcons.Icon;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundException;
 import gotourl.outbound.OutboundResponse;

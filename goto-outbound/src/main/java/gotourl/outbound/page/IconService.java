@@ -3,7 +3,7 @@ package gotourl.outbound.page;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.concurrent.Blocking;
-import gotourl.link.SiteIcons;
+import gotourl.link.service.SiteIcons;
 import gotourl.link.url.RequestUrl;
 import gotourl.link.url.TargetHost;
 import gotourl.outbound.OutboundException;

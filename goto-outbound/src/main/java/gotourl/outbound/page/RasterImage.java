@@ -1,6 +1,6 @@
 package gotourl.outbound.page;
 
-import gotourl.link.SiteIcons.Icon;
+import gotourl.link.service.SiteIcons.Icon;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;

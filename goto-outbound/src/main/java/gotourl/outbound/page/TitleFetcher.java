@@ -3,13 +3,13 @@ package gotourl.outbound.page;
 import static gotourl.concurrent.Blocking.await;
 
 import gotourl.concurrent.BackgroundLoop;
-import gotourl.link.AutoTitles;
 import gotourl.link.FetchedTitle;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.LinkWriter;
 import gotourl.link.LinkWrites;
+import gotourl.link.service.AutoTitles;
+import gotourl.link.service.LinkWriter;
 import gotourl.link.url.RequestUrl;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;

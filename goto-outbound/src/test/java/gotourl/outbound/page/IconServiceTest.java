@@ -6,9 +6,9 @@ import static gotourl.support.LoopbackSite.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.SiteIcons.Icon;
-import gotourl.link.SiteIcons.NoIcon;
-import gotourl.link.SiteIcons.Result;
+import gotourl.link.service.SiteIcons.Icon;
+import gotourl.link.service.SiteIcons.NoIcon;
+import gotourl.link.service.SiteIcons.Result;
 import gotourl.link.url.RequestUrl;
 import gotourl.link.url.TargetHost;
 import gotourl.outbound.OutboundClient;

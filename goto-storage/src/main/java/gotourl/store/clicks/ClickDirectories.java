@@ -2,6 +2,8 @@ package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
+import gotourl.store.clicks.column.MappedFile;
+import gotourl.store.clicks.column.MonthFileId;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -4,8 +4,14 @@ import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toSet;
 
 import gotourl.journal.Disk;
-import gotourl.store.clicks.ClickSnapshot.Part;
-import gotourl.store.clicks.StoredClicks.TotalVisitor;
+import gotourl.store.clicks.column.ClickSnapshot;
+import gotourl.store.clicks.column.ClickSnapshot.Part;
+import gotourl.store.clicks.column.DamagedClicksException;
+import gotourl.store.clicks.column.MappedFile;
+import gotourl.store.clicks.column.MonthFileId;
+import gotourl.store.clicks.column.RecentClicks;
+import gotourl.store.clicks.column.StoredClicks;
+import gotourl.store.clicks.column.StoredClicks.TotalVisitor;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import gotourl.store.clicks.column.RecentClicks;
 import java.io.IOException;
 
 /**

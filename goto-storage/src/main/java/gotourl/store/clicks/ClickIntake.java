@@ -7,6 +7,7 @@ import gotourl.click.LinkCounts;
 import gotourl.click.RecordedClick;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
+import gotourl.store.clicks.column.RecentClicks;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

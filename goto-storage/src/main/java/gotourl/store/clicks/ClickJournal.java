@@ -2,6 +2,7 @@ package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
+import gotourl.store.clicks.column.RecentClicks;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,6 +1,8 @@
 package gotourl.store.clicks;
 
 import gotourl.click.Orphan;
+import gotourl.store.clicks.column.ClickTotals;
+import gotourl.store.clicks.column.RecentClicks;
 
 /** Makes the clicks of a {@link ClickIntake} visible to queries and adds them to the totals. */
 final class IntakeListener implements ClickIntake.Listener {

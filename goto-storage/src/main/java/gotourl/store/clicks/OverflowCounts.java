@@ -2,6 +2,7 @@ package gotourl.store.clicks;
 
 import gotourl.click.Click;
 import gotourl.click.Orphan;
+import gotourl.store.clicks.column.ClickTotals;
 import java.lang.foreign.Arena;
 import java.time.Instant;
 import java.util.function.Consumer;

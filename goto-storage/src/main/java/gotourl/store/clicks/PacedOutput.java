@@ -2,6 +2,7 @@ package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
+import gotourl.store.clicks.column.AbortCheck;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;

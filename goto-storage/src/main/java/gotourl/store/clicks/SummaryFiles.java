@@ -1,11 +1,17 @@
 package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
-import gotourl.store.clicks.ClickSnapshot.Part;
+import gotourl.store.clicks.column.AbortCheck;
+import gotourl.store.clicks.column.ClickSnapshot;
+import gotourl.store.clicks.column.ClickSnapshot.Part;
+import gotourl.store.clicks.column.Month;
+import gotourl.store.clicks.column.MonthFileId;
+import gotourl.store.clicks.column.StoredClicks;
+import gotourl.store.clicks.summary.SummaryWriter;
 import java.io.IOException;
 import java.util.function.LongUnaryOperator;
 
-/** Keeps a {@link MonthSummary} next to each large monthly file. Not thread-safe. */
+/** Keeps a {@code MonthSummary} next to each large monthly file. Not thread-safe. */
 record SummaryFiles(ClickFiles files, AbortCheck stop) {
 
   /**

@@ -13,11 +13,12 @@
  *   <li>{@code ClickJournal}: the write-ahead log that makes recent clicks durable.
  *   <li>{@code ClickFiles}: the monthly files, and the delta files that have not been merged into
  *       them yet.
- *   <li>{@code ClickBlock}: columnar access to recent and stored clicks, for queries and merges.
- *   <li>{@code MonthSummary}: answers unfiltered queries without reading the clicks. It counts by
- *       15-minute interval, so it is exact in every time zone. It is a cache: if it is missing,
- *       stale or damaged, queries scan the month until it has been rebuilt.
- *   <li>{@code StatisticsScan}: queries, which are plain loops over the blocks of a {@code
+ *   <li>{@code column.ClickBlock}: columnar access to recent and stored clicks, for queries and
+ *       merges.
+ *   <li>{@code column.MonthSummary}: answers unfiltered queries without reading the clicks. It
+ *       counts by 15-minute interval, so it is exact in every time zone. It is a cache: if it is
+ *       missing, stale or damaged, queries scan the month until it has been rebuilt.
+ *   <li>{@code query.StatisticsScan}: queries, which are plain loops over the blocks of a {@code
  *       ClickSnapshot}.
  * </ul>
  *

@@ -6,6 +6,7 @@ import gotourl.journal.Journal;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.OverlayDisk;
 import gotourl.journal.SyncPolicy;
+import gotourl.store.embedded.record.RecordCodec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

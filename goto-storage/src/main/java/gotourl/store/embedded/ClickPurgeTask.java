@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
+import gotourl.store.embedded.table.LinkTable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Set;

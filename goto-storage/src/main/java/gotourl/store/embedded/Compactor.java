@@ -9,6 +9,7 @@ import gotourl.journal.Segments;
 import gotourl.journal.SyncPolicy;
 import gotourl.metrics.ThreadCounters;
 import gotourl.store.embedded.SaveLoopTask.SyncTask;
+import gotourl.store.embedded.table.StoreTables;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.CopyDetector;
 import gotourl.journal.Disk;
+import gotourl.store.embedded.table.StoreTables;
 import java.io.IOException;
 
 /**

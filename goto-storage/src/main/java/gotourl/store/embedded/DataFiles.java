@@ -8,6 +8,7 @@ import gotourl.journal.StoreFiles;
 import gotourl.store.audit.AuditBackupFiles;
 import gotourl.store.clicks.ClickBackupFiles;
 import gotourl.store.clicks.ClickDisks;
+import gotourl.store.embedded.table.CheckpointFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

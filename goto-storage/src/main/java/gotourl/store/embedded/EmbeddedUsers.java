@@ -6,6 +6,11 @@ import gotourl.access.UserStore;
 import gotourl.access.UserTable;
 import gotourl.journal.Batch;
 import gotourl.journal.SaveLoop;
+import gotourl.store.embedded.record.RecordCodec;
+import gotourl.store.embedded.record.UserCodec;
+import gotourl.store.embedded.table.StoreTables;
+import gotourl.store.embedded.write.AuxiliarySave;
+import gotourl.store.embedded.write.UserRecordWriter;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 

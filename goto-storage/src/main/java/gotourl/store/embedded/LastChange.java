@@ -6,6 +6,8 @@ import gotourl.journal.Journal;
 import gotourl.journal.ReplayListener.DamagedRange;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.SegmentInspector;
+import gotourl.store.embedded.record.JournalRecord;
+import gotourl.store.embedded.record.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

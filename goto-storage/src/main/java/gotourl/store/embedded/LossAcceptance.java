@@ -2,6 +2,10 @@ package gotourl.store.embedded;
 
 import gotourl.journal.SaveLoop;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.record.JournalRecord;
+import gotourl.store.embedded.table.StoreTables;
+import gotourl.store.embedded.table.VisitTable;
+import gotourl.store.embedded.write.LinkRecordWriter;
 import java.util.List;
 
 /** Writes the records that let a store continue safely after journal segments were lost. */

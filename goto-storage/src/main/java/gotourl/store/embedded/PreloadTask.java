@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import gotourl.journal.ReplayListener.DamagedRange;
 import gotourl.journal.SegmentPreloader;
 import gotourl.journal.Segments;
+import gotourl.store.embedded.table.LinkTable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;

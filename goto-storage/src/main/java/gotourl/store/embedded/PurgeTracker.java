@@ -5,6 +5,7 @@ import gotourl.journal.Position;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.store.embedded.index.NumberEntry;
+import gotourl.store.embedded.table.LinkTable;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -5,6 +5,8 @@ import gotourl.journal.Position;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.journal.Segments;
+import gotourl.store.embedded.record.LinkFrame;
+import gotourl.store.embedded.table.LinkTable;
 import java.io.IOException;
 
 /**

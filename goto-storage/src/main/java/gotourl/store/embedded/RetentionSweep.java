@@ -6,6 +6,7 @@ import gotourl.journal.DiskFiles;
 import gotourl.journal.Journal;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.SealedSegments.SealedSegment;
+import gotourl.store.embedded.table.CheckpointFile;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

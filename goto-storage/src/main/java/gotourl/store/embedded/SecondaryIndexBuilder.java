@@ -4,6 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.Link;
 import gotourl.link.StillIndexingException;
+import gotourl.store.embedded.table.NumberedLinks;
+import gotourl.store.embedded.table.ReuseIndex;
+import gotourl.store.embedded.table.SimilarCodes;
+import gotourl.store.embedded.table.StoreTables;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Position;
 import gotourl.journal.SealedSegments.SealedSegment;
+import gotourl.store.embedded.table.SupersededBytes;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;

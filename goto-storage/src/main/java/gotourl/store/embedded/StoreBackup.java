@@ -12,6 +12,7 @@ import gotourl.journal.Journal;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.store.clicks.ClickDisk;
+import gotourl.store.embedded.record.RecordCodec;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -146,14 +147,14 @@ public record StoreBackup(long bytes, int segments, Instant time) {
     return copy;
   }
 
-  static FileDisk source(Path source) throws OpenException {
+  public static FileDisk source(Path source) throws OpenException {
     if (!Files.isDirectory(source)) {
       throw new OpenException(source + " is not a directory");
     }
     return FileDisk.openExisting(source);
   }
 
-  static void requireDistinct(Path source, Path target) throws IOException, OpenException {
+  public static void requireDistinct(Path source, Path target) throws IOException, OpenException {
     if (Files.isRegularFile(target)) {
       throw new OpenException(target + " is a file, not a directory");
     }

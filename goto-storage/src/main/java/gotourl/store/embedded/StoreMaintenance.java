@@ -4,6 +4,8 @@ import gotourl.click.ClickStore;
 import gotourl.journal.Segments;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
+import gotourl.store.embedded.table.LinkTable;
+import gotourl.store.embedded.table.StoreTables;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

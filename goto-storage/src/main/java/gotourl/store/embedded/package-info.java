@@ -6,20 +6,18 @@
  * thread-safe, takes no lock and never reads from disk. {@code list} is thread-safe and does not
  * block, because filtered searches run on the scan thread.
  *
- * <p>The parts share the store's tables and byte layouts, which no other package can see. Start
- * reading here:
+ * <p>This package opens the store, implements its interfaces and makes backups. {@code
+ * StoreMaintenance} runs checkpoints, compaction, purges and preloading on a low-priority thread.
+ * The subpackages are internal, apart from {@code index} and {@code repair}:
  *
  * <ul>
- *   <li>{@code StoreSave}: the writes that run on the save loop, such as adding and editing links.
- *   <li>{@code RecordCodec}: the byte layouts of records (docs/internals/journal.md).
- *   <li>{@code StoreTables}: the in-memory tables, their recovery from the journal, and
- *       checkpoints.
- *   <li>{@code LinkSearches}: searches for links and earlier versions, which one thread runs in
- *       turn.
- *   <li>{@code StoreMaintenance}: checkpoints, compaction, purges and preloading, on a low-priority
- *       thread.
- *   <li>{@code StoreBackup}, {@code StoreStandby}, {@code Repair}, {@code Verification} and {@code
- *       SegmentDump}: tools that copy or check a data directory, with or without a running server.
+ *   <li>{@code record}: the byte layouts of records.
+ *   <li>{@code index}: the data structures outside the heap.
+ *   <li>{@code table}: the in-memory tables, and their recovery from the checkpoint and the
+ *       journal.
+ *   <li>{@code write}: the writes that run on the save loop, such as adding and editing links.
+ *   <li>{@code search}: searches for links and earlier versions, which one thread runs in turn.
+ *   <li>{@code repair}: tools that check or repair a data directory.
  * </ul>
  *
  * <p><b>One journal.</b> API keys, users, tags, domains and visits are frames in the same journal
@@ -43,8 +41,8 @@
  * <p><b>Search.</b> Lists, counts, rankings and selections all find their links with {@code
  * BlockScan}. {@code LinkFilter} alone defines what matches, and {@code LinkIndex} has the columns
  * that decide most of its conditions. Columns take less memory than a set of numbers for each tag
- * and owner, and also give a link's tags and visits to a ranking. The checkpoint keeps them, and
- * a large store builds the missing ones in the background. A text is searched for in raw frames,
+ * and owner, and also give a link's tags and visits to a ranking. The checkpoint keeps them, and a
+ * large store builds the missing ones in the background. A text is searched for in raw frames,
  * because a trigram index would take more memory than everything else combined. The byte patterns
  * that rule links out are derived from the normalization of {@code TextFilter}. {@code
  * AccentSearch} compares only around the accented letters of a frame. Edited links are scattered,

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.Click;
 import gotourl.parquet.ParquetColumn;
+import gotourl.store.clicks.column.ClickColumn;
+import gotourl.store.clicks.column.RecentClicks;
 import gotourl.support.FormatDoc;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,6 +7,7 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickRing;
 import gotourl.click.RecordedClick;
+import gotourl.store.clicks.column.RecentClicks;
 import gotourl.support.LogLines;
 import java.io.IOException;
 import java.io.InterruptedIOException;

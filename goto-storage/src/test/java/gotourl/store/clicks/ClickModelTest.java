@@ -18,6 +18,7 @@ import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
+import gotourl.store.clicks.column.ClickBlock;
 import gotourl.support.MemoryClicks;
 import gotourl.support.RandomClicks;
 import gotourl.support.Seed;

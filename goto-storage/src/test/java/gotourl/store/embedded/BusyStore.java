@@ -4,6 +4,7 @@ import gotourl.journal.DirectoryLock;
 import gotourl.journal.FileDisk;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
+import gotourl.store.embedded.record.RecordCodec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

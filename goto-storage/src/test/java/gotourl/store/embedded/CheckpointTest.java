@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.journal.Journal;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.EveryByte;
 import gotourl.support.LogLines;
 import gotourl.support.SimDisk;

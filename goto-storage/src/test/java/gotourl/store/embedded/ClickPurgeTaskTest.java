@@ -8,6 +8,8 @@ import gotourl.click.Click;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.MemoryClicks;
 import gotourl.support.SimDisk;
 import java.time.Duration;

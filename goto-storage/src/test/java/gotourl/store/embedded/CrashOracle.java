@@ -25,6 +25,8 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CrawlableIndexCheck;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.TagCounts;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.access.CredentialStore;
 import gotourl.journal.SyncPolicy;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.CredentialStoreContract;
 import gotourl.support.SimDisk;
 import java.util.concurrent.CompletionStage;

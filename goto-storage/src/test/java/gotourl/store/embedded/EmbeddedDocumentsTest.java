@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.SimDisk;
 import java.time.Duration;
 import java.util.Map;

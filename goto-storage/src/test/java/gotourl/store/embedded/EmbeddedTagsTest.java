@@ -12,6 +12,8 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.Tags;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.SimDisk;
 import gotourl.support.TagCounts;
 import java.util.ArrayList;

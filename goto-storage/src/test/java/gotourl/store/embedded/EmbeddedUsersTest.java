@@ -16,6 +16,8 @@ import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.SimDisk;
 import gotourl.support.TestUsers;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@ package gotourl.store.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.Keys;
 import gotourl.support.SimDisk;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.SearchRow;
 import gotourl.link.TagName;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.Listings;
 import gotourl.support.RandomLinkContent;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Checks what a store finds with its index against its decoded links. */
-final class LinkIndexCheck {
+public final class LinkIndexCheck {
   private record Row(
       long number,
       List<Long> otherNumbers,
@@ -34,7 +35,7 @@ final class LinkIndexCheck {
   private LinkIndexCheck() {}
 
   /** Checks every row, and the links of each owner. */
-  static void assertExact(EmbeddedStore store) {
+  public static void assertExact(EmbeddedStore store) {
     assertExact(
         store,
         Stream.concat(
@@ -44,7 +45,7 @@ final class LinkIndexCheck {
             .toList());
   }
 
-  static void assertExact(EmbeddedStore store, List<LinkFilter> filters) {
+  public static void assertExact(EmbeddedStore store, List<LinkFilter> filters) {
     List<Link> links = SimStore.links(store);
     for (LinkFilter filter : filters) {
       List<Link> passing = links.stream().filter(filter::passes).toList();

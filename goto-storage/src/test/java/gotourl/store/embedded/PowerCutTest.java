@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

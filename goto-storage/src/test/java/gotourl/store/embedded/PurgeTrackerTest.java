@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.SimDisk;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;

@@ -11,6 +11,8 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.TextFilter;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.Listings;
 import gotourl.support.Seed;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore.Claimed;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Saved;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.SimDisk;
 import java.io.IOException;
 import java.time.Duration;

@@ -9,6 +9,8 @@ import gotourl.journal.DiskFiles;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.LogLines;
 import gotourl.support.SimDisk;
 import gotourl.support.TestUsers;

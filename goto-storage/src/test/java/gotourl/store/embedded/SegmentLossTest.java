@@ -9,6 +9,8 @@ import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
+import gotourl.store.embedded.repair.Verification;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

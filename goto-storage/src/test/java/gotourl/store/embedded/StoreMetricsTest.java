@@ -7,6 +7,8 @@ import gotourl.journal.SaveLoop;
 import gotourl.link.LinkStore;
 import gotourl.metrics.Metrics;
 import gotourl.store.embedded.EmbeddedStore.StoreStatus;
+import gotourl.store.embedded.search.SimStore;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.LogLines;
 import gotourl.support.Scrape;
 import gotourl.support.SimDisk;

@@ -8,6 +8,8 @@ import gotourl.journal.JournalCopy.Companion;
 import gotourl.link.LinkStore.Continued;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.repair.Repair;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

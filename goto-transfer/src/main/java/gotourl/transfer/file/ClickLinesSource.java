@@ -2,6 +2,8 @@ package gotourl.transfer.file;
 
 import gotourl.transfer.click.ClickFields;
 import gotourl.transfer.click.ClickFileColumn;
+import gotourl.transfer.file.table.AssumedZone;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonFault;

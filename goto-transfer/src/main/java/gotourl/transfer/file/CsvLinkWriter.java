@@ -1,9 +1,9 @@
 package gotourl.transfer.file;
 
 import gotourl.link.Link;
-import gotourl.link.LinkState;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
+import gotourl.transfer.file.table.ExportedColumns;
 import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.FormatWriter;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
@@ -11,11 +11,9 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SpreadsheetWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Writes links as CSV (RFC 4180) for spreadsheets. Columns are named after the API's fields. {@link
@@ -67,7 +65,8 @@ public final class CsvLinkWriter implements FormatWriter {
 
   private void write(SpreadsheetWriter rows, Link link, boolean isInPrivateDomain)
       throws IOException {
-    rows.write(ExportedColumns.ALL.stream().map(column -> cell(column, link, isInPrivateDomain)).toList());
+    rows.write(
+        ExportedColumns.ALL.stream().map(column -> cell(column, link, isInPrivateDomain)).toList());
     if (link.isCurrentCode() && link.settings().password().isPresent()) {
       omissions.accept(named(link) + "its password was not exported");
     }

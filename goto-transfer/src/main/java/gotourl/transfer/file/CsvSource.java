@@ -1,7 +1,16 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.file.ColumnCheck.Fit;
-import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.table.ColumnCheck.Fit;
+import gotourl.transfer.file.table.HeaderFinder;
+import gotourl.transfer.file.table.HeaderlessTable;
+import gotourl.transfer.file.table.Table;
+import gotourl.transfer.file.table.Table.TableRow;
+import gotourl.transfer.file.table.TableColumn;
+import gotourl.transfer.file.table.TableHeader;
+import gotourl.transfer.file.table.TableSource;
+import gotourl.transfer.file.table.TableStart;
+import gotourl.transfer.file.table.TextOptions;
+import gotourl.transfer.file.table.UnknownTable;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;

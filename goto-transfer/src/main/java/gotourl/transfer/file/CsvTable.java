@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.file.table.Table;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

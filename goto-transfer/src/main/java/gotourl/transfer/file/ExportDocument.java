@@ -6,6 +6,7 @@ import static gotourl.transfer.model.ExportNames.TYPE;
 
 import gotourl.json.JsonReader;
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
+import gotourl.transfer.file.table.TableOptions;
 import gotourl.transfer.model.ExportNames;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonFault;

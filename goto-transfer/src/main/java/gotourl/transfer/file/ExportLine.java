@@ -32,6 +32,8 @@ import gotourl.owner.Owner;
 import gotourl.text.Utf16;
 import gotourl.transfer.click.ClickFields;
 import gotourl.transfer.click.ClickFileColumn;
+import gotourl.transfer.file.table.ExportedColumns;
+import gotourl.transfer.file.table.JsonRules;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.ExportNames;
 import gotourl.transfer.model.ExportedCells;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.link.code.DomainKey;
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
+import gotourl.transfer.file.table.TableColumn;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.ExportNames;
 import gotourl.transfer.model.Source;

@@ -7,7 +7,12 @@ import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.text.Plural;
 import gotourl.transfer.file.JsonShape.Node;
-import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.table.ColumnCorrections;
+import gotourl.transfer.file.table.IgnoredColumns;
+import gotourl.transfer.file.table.Table.TableRow;
+import gotourl.transfer.file.table.TableColumn;
+import gotourl.transfer.file.table.TableHeader;
+import gotourl.transfer.file.table.TableOptions;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
@@ -58,7 +63,7 @@ final class JsonRows {
   private final int correctedCodeColumn;
   private final int targetColumn;
 
-  /** The column that {@link ColumnCheck} may use instead of {@link #codeColumn}. */
+  /** The column that {@code ColumnCheck} may use instead of {@link #codeColumn}. */
   private final int sourceColumn;
 
   /** The first few keys that were not imported, because their links have another code. */

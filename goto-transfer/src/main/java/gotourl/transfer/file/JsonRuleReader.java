@@ -3,6 +3,7 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.JsonFault;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;

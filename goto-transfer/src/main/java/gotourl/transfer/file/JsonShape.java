@@ -1,10 +1,15 @@
 package gotourl.transfer.file;
 
-import static gotourl.transfer.file.TableColumn.PASSWORD;
-import static gotourl.transfer.file.TableColumn.TAGS;
-import static gotourl.transfer.file.TableColumn.TARGET;
+import static gotourl.transfer.file.table.TableColumn.PASSWORD;
+import static gotourl.transfer.file.table.TableColumn.TAGS;
+import static gotourl.transfer.file.table.TableColumn.TARGET;
 
-import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.table.HeaderFinder;
+import gotourl.transfer.file.table.StatedCells;
+import gotourl.transfer.file.table.Table.TableRow;
+import gotourl.transfer.file.table.TableColumn;
+import gotourl.transfer.file.table.TableHeader;
+import gotourl.transfer.file.table.TableOptions;
 import gotourl.transfer.redirects.JsonMaps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,11 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.file.table.NumberedColumns;
+import gotourl.transfer.file.table.Table;
+import gotourl.transfer.file.table.TableColumn;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TableSource;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.JsonFault;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.redirects.JsonMaps;

@@ -1,6 +1,7 @@
 package gotourl.transfer.file;
 
 import gotourl.transfer.file.JsonShape.Node;
+import gotourl.transfer.file.table.ColumnName;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;

@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.file.table.Table;
 import gotourl.transfer.workbook.SheetCell;
 import gotourl.transfer.workbook.SheetReader;
 import gotourl.transfer.workbook.SheetReader.SheetRow;

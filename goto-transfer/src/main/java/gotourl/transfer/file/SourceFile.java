@@ -3,6 +3,9 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import gotourl.transfer.file.table.NumberedColumns;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;

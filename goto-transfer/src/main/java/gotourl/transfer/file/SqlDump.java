@@ -4,8 +4,14 @@ import gotourl.text.Utf16;
 import gotourl.transfer.click.PastVisits;
 import gotourl.transfer.file.SqlRows.SqlRow;
 import gotourl.transfer.file.SqlRows.SqlTable;
-import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.file.YourlsRow.YourlsColumn;
+import gotourl.transfer.file.table.AssumedZone;
+import gotourl.transfer.file.table.SpooledRows;
+import gotourl.transfer.file.table.Table;
+import gotourl.transfer.file.table.Table.TableRow;
+import gotourl.transfer.file.table.TableColumn;
+import gotourl.transfer.file.table.TableSource;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidTextException;
 import gotourl.transfer.model.QuotedText;
@@ -99,8 +105,7 @@ final class SqlDump implements Source {
     return switch (row) {
       case Row.Read(RowPosition place, SourceLink link)
           when !Utf16.isWellFormed(link.title()) || !Utf16.isWellFormed(link.note()) ->
-          askForCharset(
-                  place, QuotedText.code(link.code()) + ": " + Table.INVALID_BYTES + "UTF-8")
+          askForCharset(place, QuotedText.code(link.code()) + ": " + Table.INVALID_BYTES + "UTF-8")
               .about(link);
       case Row.Unreadable refused when refused.reason().contains(Table.INVALID_BYTES) ->
           askForCharset(refused.position(), refused.reason());

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.text.Utf16;
 import gotourl.transfer.file.SqlTokens.Kind;
+import gotourl.transfer.file.table.HeaderFinder;
+import gotourl.transfer.file.table.TextOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.table.Table;
+import gotourl.transfer.file.table.Table.TableRow;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -2,6 +2,7 @@ package gotourl.transfer.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.transfer.file.table.Table;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;

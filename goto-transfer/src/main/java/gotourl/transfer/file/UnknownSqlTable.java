@@ -1,7 +1,10 @@
 package gotourl.transfer.file;
 
 import gotourl.transfer.file.SqlRows.SqlTable;
-import gotourl.transfer.file.Table.TableRow;
+import gotourl.transfer.file.table.HeaderFinder;
+import gotourl.transfer.file.table.SpooledRows;
+import gotourl.transfer.file.table.Table.TableRow;
+import gotourl.transfer.file.table.UnknownTable;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package gotourl.transfer.file;
 
+import gotourl.transfer.file.table.TableSource;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.AmbiguousColumnsException;
 import gotourl.transfer.model.AmbiguousDateException;
 import gotourl.transfer.model.Diagnostic;

@@ -4,6 +4,7 @@ import gotourl.text.Plural;
 import gotourl.transfer.click.PastVisits;
 import gotourl.transfer.file.SqlRows.SqlRow;
 import gotourl.transfer.file.SqlRows.SqlTable;
+import gotourl.transfer.file.table.TableColumn;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.OptionalValues;
 import gotourl.transfer.model.QuotedText;

@@ -25,6 +25,7 @@ import gotourl.transfer.Transfer;
 import gotourl.transfer.UndoOptions;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.Report;
 import java.io.ByteArrayInputStream;

@@ -2,6 +2,7 @@ package gotourl.transfer.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.RowText;
 import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
@@ -10,19 +11,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads a file in the same way as an import without options, which detects the file's format. */
-final class AnyFile {
+public final class AnyFile {
 
   private AnyFile() {}
 
-  static List<String> rows(String text) throws IOException {
+  public static List<String> rows(String text) throws IOException {
     return rows(text.getBytes(UTF_8));
   }
 
-  static List<String> rows(byte[] bytes) throws IOException {
+  public static List<String> rows(byte[] bytes) throws IOException {
     return rows(bytes, TextOptions.DEFAULT);
   }
 
-  static List<String> rows(byte[] bytes, TextOptions options) throws IOException {
+  public static List<String> rows(byte[] bytes, TextOptions options) throws IOException {
     SourceFile file = SourceFile.of(new ByteArrayInputStream(bytes));
     Optional<ImportFormat> format = file.format(options);
     if (format.isEmpty()) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.transfer.ImportOption;
 import gotourl.transfer.ImportOptionsParser;
 import gotourl.transfer.ImportOptionsParser.Valid;
+import gotourl.transfer.file.table.OwnUrls;
+import gotourl.transfer.file.table.TextOptions;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,9 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which columns are read if their names could mean several things. */
-class ColumnChoiceTest {
+public class ColumnChoiceTest {
 
-  static List<String> rows(String file, String columns) throws IOException {
+  public static List<String> rows(String file, String columns) throws IOException {
     ImportOptionsParser parser = new ImportOptionsParser();
     parser.set(ImportOption.COLUMNS, columns);
     TextOptions options = ((Valid) parser.parse(false)).options().textOptions(OwnUrls.NONE);

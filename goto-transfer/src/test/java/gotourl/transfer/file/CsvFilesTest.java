@@ -2,6 +2,8 @@ package gotourl.transfer.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.RowText;
 import java.io.IOException;

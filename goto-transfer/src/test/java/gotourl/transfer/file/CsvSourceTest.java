@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
+import gotourl.transfer.file.table.HeaderFinder;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;

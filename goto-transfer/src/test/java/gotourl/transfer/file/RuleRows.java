@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkSettings.ExtraPath;
-import gotourl.transfer.file.TableOptions.Inactive;
+import gotourl.transfer.file.table.OwnUrls;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TableOptions.Inactive;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.RowText;
 import gotourl.transfer.model.Rows;

@@ -9,7 +9,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import gotourl.transfer.file.TableOptions.Inactive;
+import gotourl.transfer.file.table.TableOptions.Inactive;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Rows;
 import gotourl.transfer.model.SourceLink;
 import java.io.IOException;

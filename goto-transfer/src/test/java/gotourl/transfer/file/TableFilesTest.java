@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.support.Seed;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DateOrder;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;

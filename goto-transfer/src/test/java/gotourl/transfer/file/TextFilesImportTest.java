@@ -28,6 +28,7 @@ import gotourl.support.MemoryStore;
 import gotourl.support.SampleDomains;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.Transfer;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
 import gotourl.transfer.model.RedirectCounts;

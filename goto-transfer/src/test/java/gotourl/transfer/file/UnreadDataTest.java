@@ -3,7 +3,10 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.file.TableOptions.Inactive;
+import gotourl.transfer.file.table.OwnUrls;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TableOptions.Inactive;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Row;
 import java.io.IOException;
 import java.time.ZoneOffset;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.support.Xlsx;
 import gotourl.support.Xlsx.Linked;
 import gotourl.support.Xlsx.Raw;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
 import java.io.IOException;

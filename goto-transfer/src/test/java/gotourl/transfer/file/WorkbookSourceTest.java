@@ -9,6 +9,7 @@ import gotourl.support.Eventually;
 import gotourl.support.Seed;
 import gotourl.support.Xlsx;
 import gotourl.support.Xlsx.Styled;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

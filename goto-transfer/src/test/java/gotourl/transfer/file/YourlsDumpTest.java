@@ -3,6 +3,7 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.InvalidTextException;
 import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;

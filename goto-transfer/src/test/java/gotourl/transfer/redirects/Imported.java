@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.transfer.file.SourceFile;
-import gotourl.transfer.file.TextOptions;
+import gotourl.transfer.file.table.TextOptions;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Rows;

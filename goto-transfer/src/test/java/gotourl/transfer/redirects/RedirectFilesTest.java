@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.file.TextOptions;
+import gotourl.transfer.file.table.TextOptions;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;

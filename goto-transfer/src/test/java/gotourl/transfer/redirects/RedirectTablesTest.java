@@ -3,9 +3,9 @@ package gotourl.transfer.redirects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.file.ColumnCorrections;
-import gotourl.transfer.file.TableOptions;
-import gotourl.transfer.file.TextOptions;
+import gotourl.transfer.file.table.ColumnCorrections;
+import gotourl.transfer.file.table.TableOptions;
+import gotourl.transfer.file.table.TextOptions;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;

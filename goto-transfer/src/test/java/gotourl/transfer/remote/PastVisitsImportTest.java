@@ -12,7 +12,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
-import gotourl.link.LinkWriter;
+import gotourl.link.service.LinkWriter;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.FakeApi.Fault;

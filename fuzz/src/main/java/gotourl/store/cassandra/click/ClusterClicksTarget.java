@@ -16,7 +16,7 @@ import gotourl.io.MalformedRecordException;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.click.BlockStore.Summary;
-import gotourl.store.clicks.Breakdowns;
+import gotourl.store.clicks.query.Breakdowns;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;

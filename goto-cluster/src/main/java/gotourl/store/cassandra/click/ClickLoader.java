@@ -6,7 +6,7 @@ import gotourl.journal.Journal;
 import gotourl.store.clicks.ClickJournal;
 import gotourl.store.clicks.JournalContent;
 import gotourl.store.clicks.JournalContent.JournalClick;
-import gotourl.store.clicks.RecentClicks;
+import gotourl.store.clicks.column.RecentClicks;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -13,7 +13,7 @@ import gotourl.click.QueryBudget.QueryTooLargeException;
 import gotourl.io.Varint;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.Summary;
-import gotourl.store.clicks.FirstVisits;
+import gotourl.store.clicks.query.FirstVisits;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

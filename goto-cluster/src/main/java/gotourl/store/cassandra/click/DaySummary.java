@@ -6,7 +6,7 @@ import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
 import gotourl.io.Varint;
 import gotourl.store.cassandra.click.BlockStore.Summary;
-import gotourl.store.clicks.Breakdowns;
+import gotourl.store.clicks.query.Breakdowns;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumMap;

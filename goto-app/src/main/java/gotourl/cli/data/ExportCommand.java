@@ -1,0 +1,172 @@
+package gotourl.cli.data;
+
+import gotourl.cli.client.ServerAccess;
+import gotourl.cli.client.ServerLocator;
+import gotourl.cli.command.Command;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.cli.output.OutputFile;
+import gotourl.cli.output.Progress;
+import gotourl.cli.output.ResultPrinter;
+import gotourl.cli.remote.RemoteCommand;
+import gotourl.config.Configuration;
+import gotourl.config.Setting;
+import gotourl.console.CommandException;
+import gotourl.console.ExitCode;
+import gotourl.console.Terminal;
+import gotourl.link.LinkFilter;
+import gotourl.link.UnreachableException;
+import gotourl.link.url.UrlPolicy;
+import gotourl.server.ServerAssembly;
+import gotourl.transfer.Transfer;
+import gotourl.transfer.export.ExportFormat;
+import gotourl.transfer.export.ExportFormat.ExportOptions;
+import gotourl.transfer.export.ExportOption;
+import gotourl.transfer.export.ExportTask;
+import gotourl.transfer.model.TransferException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code goto export FILE}: exports the data of a data directory or a running server. */
+public final class ExportCommand implements Command {
+
+  @Override
+  public CommandInfo info() {
+    return CommandInfo.of(
+        "export FILE",
+        Setting.Use.EXPORT,
+        "Exports all links or all clicks to a file.",
+        "An existing FILE is replaced once the export is complete. Use a .gz name to "
+            + "compress it, or - for standard output. A name with another format's extension, such "
+            + "as links.csv, requires -to. See docs/use/export.md for the formats.",
+        "goto import can read the formats goto, csv, clicks and clicks-csv. The last two "
+            + "contain only clicks, so import the links first. Without -sensitive, "
+            + "password-protected links and API keys cannot be imported again.",
+        "The parquet format contains the link data to join with the click files in SQL.",
+        "The formats nginx-map, netlify and html-dir keep links working without a Goto "
+            + "server. Links that they cannot fully represent are listed on standard error. For"
+            + " html-dir, FILE is a new or empty directory, or a .zip file.",
+        "The source is the server (-server), the cluster (-store) or the data directory "
+            + "(-file, via its server if one is running). If goto-data does not exist, the default is"
+            + " the server of the last goto login. A server requires an"
+            + " API key, with the admin scope for -sensitive.",
+        RemoteCommand.EXIT_CODES);
+  }
+
+  @Override
+  public List<CommandOption> options() {
+    return Stream.concat(
+            ExportOption.ALL.stream().map(CommandOption::of), Stream.of(ResultPrinter.JSON))
+        .toList();
+  }
+
+  private static ExportOptions options(CommandInput input) throws CommandException {
+    boolean isSensitive = input.isOn(CommandOption.of(ExportOption.SENSITIVE));
+    String word = input.last(ExportOption.FORM.flag()).orElse(ExportFormat.GOTO.word());
+    ExportFormat form =
+        ExportFormat.named(word)
+            .orElseThrow(() ->
+                CommandException.usageError(
+                    "-to: \"" + word + "\" must be one of " + ExportFormat.names()));
+    if (isSensitive && form != ExportFormat.GOTO) {
+      throw CommandException.usageError("-sensitive requires -to goto");
+    }
+    if (input.last(ExportOption.FORM.flag()).isEmpty()) {
+      refuseNameOfOtherFormat(input.first(), isSensitive);
+    }
+    return new ExportOptions(form, isSensitive);
+  }
+
+  private static void refuseNameOfOtherFormat(String name, boolean isSensitive)
+      throws CommandException {
+    List<ExportFormat> formats = ExportFormat.ofFile(name);
+    if (!formats.isEmpty() && !formats.contains(ExportFormat.GOTO)) {
+      String choices =
+          formats.stream()
+              .map(each ->
+                  "-to " + each.word() + (each.containsClicks() ? " for clicks" : " for links"))
+              .collect(Collectors.joining(", "));
+      throw CommandException.usageError(
+          "the name \"%s\" does not match the default format, NDJSON; %s -to goto to write NDJSON anyway"
+              .formatted(
+                  name,
+                  isSensitive ? "use the extension .ndjson, or add" : "add " + choices + ", or"));
+    }
+  }
+
+  @Override
+  public int run(Configuration configuration, CommandInput input, Terminal terminal)
+      throws CommandException {
+    ExportOptions options = options(input);
+    String name = input.first();
+    Optional<ServerAccess> server = new ServerLocator(configuration).findForExport();
+    if (server.isPresent()) {
+      new RemoteExport(server.get(), options, ResultPrinter.of(terminal, input)).run(name);
+      return ExitCode.DONE;
+    }
+    try (OfflineData data = OfflineData.openExisting(configuration)) {
+      UrlPolicy policy = new UrlPolicy(configuration.policy());
+      var _ = ServerAssembly.hostLists(configuration, policy);
+      Transfer transfer =
+          new Transfer(
+                  data.store(),
+                  data.credentials(),
+                  policy,
+                  configuration.base(),
+                  configuration.http().redirectStatus())
+              .withClicks(data.clicks())
+              .withAudit(data.audit());
+      ExportTask exporting = transfer.exporting(LinkFilter.ALL);
+      boolean hasReplaced = false;
+      try (Progress progress = Progress.of(terminal, exporting::links)) {
+        progress.ofRows(exporting.totalLinks());
+        if (options.format() == ExportFormat.HTML_DIR && !isZip(name)) {
+          exporting.run(CommandInput.path(name), terminal::printError);
+        } else {
+          hasReplaced = write(exporting, options, name, terminal);
+        }
+        progress.end();
+      }
+      ExportResult.print(
+          ResultPrinter.of(terminal, input),
+          name,
+          hasReplaced,
+          options.format(),
+          OptionalLong.of(exporting.links()),
+          data.where());
+      return ExitCode.DONE;
+    } catch (UnreachableException e) {
+      throw CommandException.temporary("the export failed: " + e.getMessage(), e);
+    } catch (TransferException | IOException e) {
+      throw failed(e);
+    }
+  }
+
+  static boolean isZip(String name) {
+    return name.equals("-") || ExportFormat.ofFile(name).contains(ExportFormat.HTML_DIR);
+  }
+
+  /** Writes the export, and returns whether it replaced an existing file. */
+  private static boolean write(
+      ExportTask exporting, ExportOptions options, String name, Terminal terminal)
+      throws IOException, CommandException {
+    Optional<String> obstacle = exporting.obstacle(options);
+    if (obstacle.isPresent()) {
+      throw new CommandException(obstacle.get());
+    }
+    try (OutputFile out = OutputFile.of(name, terminal)) {
+      exporting.run(out.stream(), options, terminal::printError);
+      out.finish();
+      return out.hasReplaced();
+    }
+  }
+
+  static CommandException failed(Exception e) {
+    return new CommandException("the export failed: " + e.getMessage(), e);
+  }
+}

@@ -1,0 +1,5 @@
+/** The commands that show, share and reset click statistics. */
+@NullMarked
+package gotourl.cli.stats;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,106 @@
+package gotourl.store.cassandra.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.uuid.Uuids;
+import gotourl.link.Domains;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.PendingPage;
+import gotourl.link.domain.DomainOption;
+import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.NamedDomain;
+import gotourl.store.cassandra.TestKeyspace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests domains during an unfinished deletion or upgrade. */
+@Tag("cluster")
+class CassandraDomainsTest {
+
+  private static TestKeyspace keyspace;
+
+  @BeforeAll
+  static void connect() throws Exception {
+    keyspace = new TestKeyspace();
+  }
+
+  @AfterAll
+  static void disconnect() {
+    keyspace.close();
+  }
+
+  private static CassandraDomains open() {
+    return open(true);
+  }
+
+  private static CassandraDomains open(boolean isUpgraded) {
+    CassandraDomains domains =
+        new CassandraDomains(keyspace.session, keyspace.calls, () -> false, () -> isUpgraded);
+    domains.refresh();
+    domains.searchBy(_ -> PendingPage.of(new LinkStore.Page(List.of(), Optional.empty())));
+    return domains;
+  }
+
+  private static <T> T join(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+
+  private static int domainClosedBefore(String name, Duration age) {
+    NamedDomain made = ((Domains.Saved) join(open().create(name, false, Fallbacks.NONE))).domain();
+    keyspace.session.run(
+        SimpleStatement.newInstance(
+            "UPDATE domains SET closed = ? WHERE scope = 0 AND id = ?",
+            Uuids.startOf(Instant.now().minus(age).toEpochMilli()),
+            made.number()));
+    return made.number();
+  }
+
+  @Test
+  void aDomainReopensIfTheServerDeletingItHasFailed() {
+    int number = domainClosedBefore("old.example", Duration.ofMinutes(2));
+    CassandraDomains domains = open();
+    assertThat(domains.acceptsLinks(number)).isTrue();
+    assertThat(join(domains.remove(number))).isInstanceOf(Domains.Gone.class);
+    assertThat(open().current().of(number)).isEmpty();
+  }
+
+  @Test
+  void aDomainAcceptsNoLinksWhileItIsBeingDeleted() {
+    int number = domainClosedBefore("new.example", Duration.ofSeconds(5));
+    CassandraDomains domains = open();
+    assertThat(domains.acceptsLinks(number)).isFalse();
+    assertThat(join(domains.remove(number)))
+        .isInstanceOfSatisfying(
+            Unsaved.class,
+            refusal -> assertThat(refusal.cause()).isEqualTo(Unsaved.Cause.DOUBLE_REMOVAL));
+  }
+
+  @Test
+  void expiredDaysAreRefusedUntilTheUpgradeIsComplete() {
+    UnaryOperator<NamedDomain> never = domain -> DomainOption.EXPIRED_DAYS.set(domain, "0");
+    DomainOptions options = never.apply(NamedDomain.BLANK).options();
+    CassandraDomains upgrading = open(false);
+
+    assertThat(
+            List.<Object>of(
+                join(upgrading.update(0, never)),
+                join(upgrading.create("kept.example", false, Fallbacks.NONE, options))))
+        .allSatisfy(
+            outcome -> assertThat(((Unsaved) outcome).cause()).isEqualTo(Unsaved.Cause.UPGRADING));
+    assertThat(open().current().ofDefault().options()).isEqualTo(DomainOptions.NONE);
+
+    assertThat(join(open().update(0, never))).isInstanceOf(Domains.Saved.class);
+    assertThat(open().current().ofDefault().options()).isEqualTo(options);
+  }
+}

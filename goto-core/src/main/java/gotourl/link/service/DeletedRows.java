@@ -1,0 +1,162 @@
+package gotourl.link.service;
+
+import static gotourl.concurrent.Blocking.await;
+
+import gotourl.crypto.Sha256;
+import gotourl.link.DeletedRow;
+import gotourl.link.ImportBaseline;
+import gotourl.link.ImportOrigin;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.LinkKey;
+import gotourl.link.domain.NamedDomain;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the imported links and aliases that users have deleted, so that an updating import does
+ * not publish them again. A deletion is recorded before it happens, and the record can outlive a
+ * later import of the same row. It therefore counts only while that link or alias does not exist.
+ *
+ * <p>All methods block, and may throw {@code UnreachableException}. Those that write return the
+ * failure if there is one.
+ */
+public record DeletedRows(LinkStore store) {
+
+  /** The suffix that an import adds to a code that is taken. */
+  private static final Pattern SUFFIX = Pattern.compile("(?<=.)-[1-9][0-9]?$");
+
+  /** The kinds have separate hashes, because an alias may have been added in Goto. */
+  private static final String LINK = "link";
+
+  private static final String ALIAS = "alias";
+
+  /** Returns whether a user has deleted the link of the row with this code and creation time. */
+  public boolean hasLink(LinkKey key, Optional<Instant> created) {
+    return find(LINK, key).anyMatch(row -> row.matches(created));
+  }
+
+  /** Works like {@link #hasLink}, but also finds a deleted alias or previous code. */
+  public boolean hasCode(LinkKey key, Optional<Instant> created) {
+    return find(ALIAS, key).anyMatch(row -> row.matches(created)) || hasLink(key, created);
+  }
+
+  /**
+   * Returns the rows to store with the deletion of a link or one of its other codes. What an undo
+   * or the cleanup of expired links has moved to the trash is not a user's deletion.
+   *
+   * @param record the record that is deleted, which may be {@code link} itself
+   */
+  List<DeletedRow> of(Link link, Link record) {
+    if (!isImported(link, record) || record.wasTrashedForExpiry()) {
+      return List.of();
+    }
+    ImportedRow row = ImportedRow.of(link);
+    return rows(row, record.isCurrentCode() ? row.keys : List.of(record.key()));
+  }
+
+  /** Erases the earlier deletions of a link that is deleted because it has expired. */
+  Optional<Unsaved> beforeRemoving(Link link, Link record) {
+    return isImported(link, record) && record.wasTrashedForExpiry()
+        ? forget(link, ImportedRow.of(link).keys)
+        : Optional.empty();
+  }
+
+  private static boolean isImported(Link link, Link record) {
+    return !link.metadata().baseline().isNone()
+        && !link.settings().isUndone()
+        && !record.settings().isUndone();
+  }
+
+  /** Prepares an edit that removes these aliases from a link. */
+  Optional<Unsaved> beforeUnlisting(Link link, List<String> aliases) {
+    if (link.metadata().baseline().isNone() || aliases.isEmpty()) {
+      return Optional.empty();
+    }
+    return rows(ImportedRow.of(link), aliases.stream().map(link.key()::withCode).toList()).stream()
+        .flatMap(row -> await(store.deletedRows().add(row)).stream())
+        .findFirst();
+  }
+
+  /** Erases the earlier deletions of a link, or of one of its other codes, that has come back. */
+  Optional<Unsaved> beforePurging(Link link, Link record) {
+    return forget(
+        link, record.isCurrentCode() ? List.copyOf(possibleKeys(link)) : List.of(record.key()));
+  }
+
+  private List<DeletedRow> rows(ImportedRow row, List<LinkKey> keys) {
+    long created = row.created.map(Instant::toEpochMilli).orElse(DeletedRow.NO_TIME);
+    List<DeletedRow> rows = new ArrayList<>();
+    for (LinkKey key : keys) {
+      rows.add(new DeletedRow(hash(row.keys.contains(key) ? LINK : ALIAS, key), created));
+    }
+    return rows;
+  }
+
+  /** A link without a baseline may have been restored, but then has the same creation time. */
+  private Optional<Unsaved> forget(Link link, List<LinkKey> keys) {
+    Optional<Instant> created = ImportedRow.of(link).created;
+    return keys.stream()
+        .flatMap(key -> Stream.concat(find(LINK, key), find(ALIAS, key)))
+        .filter(row ->
+            link.metadata().baseline().isNone()
+                ? row.created() == link.created().toEpochMilli()
+                : row.matches(created))
+        .flatMap(row -> await(store.deletedRows().remove(row)).stream())
+        .findFirst();
+  }
+
+  /** Returns every key that the link's row may have had. */
+  private static Set<LinkKey> possibleKeys(Link link) {
+    Set<LinkKey> keys = new LinkedHashSet<>();
+    keys.add(link.key());
+    keys.addAll(link.otherKeys());
+    for (LinkKey key : List.copyOf(keys)) {
+      if (key.code().contains("-")) {
+        keys.add(key.withCode(SUFFIX.matcher(key.code()).replaceFirst("")));
+      }
+    }
+    return keys;
+  }
+
+  /**
+   * The row that a link was imported from.
+   *
+   * @param keys the row's key, or several if the link has moved between domains
+   * @param created the creation time, if the row stated one
+   */
+  private record ImportedRow(List<LinkKey> keys, Optional<Instant> created) {
+
+    static ImportedRow of(Link link) {
+      ImportBaseline baseline = link.metadata().baseline();
+      ImportOrigin timed = ImportOrigin.at(link.created());
+      List<LinkKey> keys = new ArrayList<>();
+      boolean hasTime = false;
+      for (LinkKey key : possibleKeys(link)) {
+        boolean isTimed = baseline.isOfRow(key, timed);
+        if (isTimed || baseline.isOfRow(key, ImportOrigin.LOCAL)) {
+          keys.add(key);
+        }
+        hasTime |= isTimed;
+      }
+      return new ImportedRow(keys, hasTime ? timed.created() : Optional.empty());
+    }
+  }
+
+  private Stream<DeletedRow> find(String kind, LinkKey key) {
+    return await(store.deletedRows().find(hash(kind, key))).stream();
+  }
+
+  /** Uses the domain's name, because its number changes when a server moves to a cluster. */
+  private long hash(String kind, LinkKey key) {
+    String domain = store.domains().current().of(key.domain()).map(NamedDomain::name).orElse("");
+    return Sha256.prefixOf(kind + " " + domain + "/" + key.code());
+  }
+}
