@@ -26,15 +26,16 @@ import gotourl.api.endpoint.CallerShares;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Blocking;
 import gotourl.concurrent.LinuxThread;
-import gotourl.link.LinkChangeService;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkService;
-import gotourl.link.Shortener;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
+import gotourl.link.service.LinkChangeService;
+import gotourl.link.service.LinkService;
+import gotourl.link.service.Shortener;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -68,6 +69,35 @@ class LayersTest {
   @Test
   void packagesFormNoCycle() {
     slices().matching("gotourl.(**)").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  /** The types of these packages are public only so that their siblings can use them. */
+  @Test
+  void internalPackagesStayInsideTheirParents() {
+    for (String name : List.of("record", "table", "search", "write")) {
+      stays("gotourl.store.embedded." + name, "gotourl.store.embedded..");
+    }
+    for (String name : List.of("merge", "summary")) {
+      stays("gotourl.store.clicks." + name, "gotourl.store.clicks..");
+    }
+    for (String name : List.of("column", "query")) {
+      stays(
+          "gotourl.store.clicks." + name,
+          "gotourl.store.clicks..",
+          "gotourl.store.cassandra.click");
+    }
+    for (String name : List.of("table", "list")) {
+      stays("gotourl.store.cassandra." + name, "gotourl.store.cassandra..");
+    }
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("gotourl.transfer.file..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("gotourl.transfer.file.table")
+                .and(not(nameMatching(".*\\.(TextOptions|TableOptions|OwnUrls)(\\$.*)?"))))
+        .check(CLASSES);
+    stays("gotourl.cli..", "gotourl.cli..");
   }
 
   @Test
@@ -235,13 +265,13 @@ class LayersTest {
         .and(not(nameMatching(".*\\.(" + exceptions + ")(\\$.*)?")));
   }
 
-  private static void stays(String thirdParty, String... packages) {
+  private static void stays(String used, String... packages) {
     noClasses()
         .that()
         .resideOutsideOfPackages(packages)
         .should()
         .dependOnClassesThat()
-        .resideInAPackage(thirdParty)
+        .resideInAPackage(used)
         .check(CLASSES);
   }
 }
