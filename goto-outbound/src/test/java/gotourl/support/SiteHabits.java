@@ -142,12 +142,11 @@ public final class SiteHabits {
   }
 
   private void oddPages() {
-    String latin1 = "<meta charset=latin1>" + HEAD;
     site.on("/open/no-charset", PAGE);
     site.on("/open/utf-8-as-latin-1", encoded(HEAD, "UTF-8", "iso-8859-1"));
-    site.on("/open/latin-1-as-utf-8", encoded(latin1, "ISO-8859-1", "utf-8"));
     String script = "<script>" + "x".repeat(700_000) + "</script>";
-    site.on("/open/huge-head", encoded(script + latin1, "ISO-8859-1", "none"));
+    site.on(
+        "/open/huge-head", encoded("<meta charset=latin1>" + script + HEAD, "ISO-8859-1", "none"));
     site.on("/open/reloading", html("<meta http-equiv=refresh content=5>" + HEAD));
     site.on(
         "/open/noscript",

@@ -1,6 +1,8 @@
 package gotourl.outbound.page;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundResponse;
@@ -10,13 +12,18 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.jsoup.parser.StreamParser;
@@ -42,12 +49,22 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
   /** The number of icons whose URLs are resolved. Each URL can take 8 kB. */
   private static final int MAX_ICONS = 8;
 
+  /** The start of a page in which jsoup looks for a declaration of the character set. */
+  private static final int DECLARATION_BYTES = 5 << 10;
+
+  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+
+  /** The character sets that browsers read as Windows-1252. */
+  private static final Set<Charset> LATIN_1 = Set.of(US_ASCII, ISO_8859_1, WINDOWS_1252);
+
   private static final Object PARSING = new Object();
 
   private static final byte[] UTF_8_BOM = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
   private static final Pattern HTML =
       Pattern.compile("(?i)(text/html|application/xhtml\\+xml)\\s*(;.*)?");
+  private static final Pattern CHARSET =
+      Pattern.compile("(?i)charset\\s*=[\\s\"']*([a-z0-9][\\w.:-]*)");
   private static final Pattern ICON = Pattern.compile("(?i)(^|\\s)(apple-touch-)?icon(\\s|$)");
   private static final Pattern WIDTH = Pattern.compile("([0-9]{1,4})[xX]");
 
@@ -86,7 +103,8 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
         : head;
   }
 
-  private static PageHead parse(byte[] page, String contentType, RequestUrl url) {
+  private static PageHead parse(byte[] page, String contentType, RequestUrl url)
+      throws IOException {
     // The tree of a crafted page takes many times the page's size, so only one exists at a time.
     synchronized (PARSING) {
       List<Element> elements = read(page, charset(page, contentType));
@@ -130,17 +148,27 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
     }
   }
 
-  private static Charset charset(byte[] page, String contentType) {
-    return PageCharset.of(
-        page,
-        contentType,
-        read(page, ISO_8859_1).stream()
-            .filter(element -> is(element, "meta"))
-            .filter(meta -> meta.hasAttr("charset") || meta.hasAttr("http-equiv"))
-            .map(meta ->
-                meta.hasAttr("charset")
-                    ? "charset=" + meta.attr("charset")
-                    : meta.attr("content")));
+  /**
+   * Lets jsoup choose the character set. Latin-1 is the last choice even if it is declared, because
+   * servers announce it by default, and it turns any other encoding into wrong letters.
+   */
+  private static Charset charset(byte[] page, String contentType) throws IOException {
+    Matcher label = CHARSET.matcher(contentType);
+    Charset header = label.find() ? Charset.forName(label.group(1), null) : null;
+    boolean isLatin1 = header != null && LATIN_1.contains(header);
+    InputStream start = new ByteArrayInputStream(page, 0, DECLARATION_BYTES);
+    Charset chosen =
+        Jsoup.parse(start, header == null || isLatin1 ? null : header.name(), "").charset();
+    if (LATIN_1.contains(chosen) || (isLatin1 && chosen.equals(UTF_8))) {
+      return isUtf8(page) ? UTF_8 : WINDOWS_1252;
+    }
+    return chosen;
+  }
+
+  /** Allows an incomplete last character, because only the start of a page is downloaded. */
+  private static boolean isUtf8(byte[] page) {
+    CharBuffer text = CharBuffer.allocate(page.length);
+    return !UTF_8.newDecoder().decode(ByteBuffer.wrap(page), text, false).isError();
   }
 
   /** Prefers the Open Graph title, which usually lacks suffixes such as the site's name. */

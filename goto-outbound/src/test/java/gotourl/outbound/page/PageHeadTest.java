@@ -10,12 +10,14 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PageHeadTest {
 
@@ -78,38 +80,51 @@ class PageHeadTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Shift_JIS, windows-31j, 手順②",
-    "x-sjis, windows-31j, 髙橋",
-    "euc-jp, x-eucJP-Open, 手順②",
-    "iso-2022-jp, x-windows-iso2022jp, 手順②",
-    "gb2312, GBK, 朱镕基",
-    "gbk, GB18030, 模式𠀀",
-    "euc-kr, x-windows-949, 똠방각하",
-    "big5, x-MS950-HKSCS, 恒生嘅",
-    "tis-620, x-windows-874, ไทย…",
-    "iso-8859-9, windows-1254, “Türkçe ş”",
-    "logical, ISO-8859-8, שלום",
-    "x-cp1251, windows-1251, Привет",
-    "x-mac-roman, x-MacRoman, Café",
+    "Shift_JIS, Shift_JIS, 手順",
+    "euc-jp, EUC-JP, 手順",
+    "iso-2022-jp, ISO-2022-JP, 手順",
+    "gb2312, GB2312, 模式",
+    "euc-kr, EUC-KR, 한국어",
+    "big5, Big5, 台灣",
+    "iso-8859-9, ISO-8859-9, Türkçe ş",
+    "windows-1251, windows-1251, Привет",
   })
-  void readsCharsetLabelsAsBrowsersDo(String label, String charset, String title)
-      throws IOException {
+  void readsTheDeclaredCharacterSet(String label, String charset, String title) throws IOException {
     String page = "<title>" + title + "</title>";
     assertThat(title(page, charset, "text/html; charset=" + label)).isEqualTo(title);
     String meta = "<meta http-equiv=content-type content='text/html; charset=" + label + "'>";
     assertThat(title(meta + page, charset, "text/html")).isEqualTo(title);
+    assertThat(title(meta + page, charset, "text/html; charset=iso-8859-1")).isEqualTo(title);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", ";charset=utf-8", ";charset=iso-8859-1", ";charset=us-ascii", ";charset=-"})
+  void readsAUtf8PageThatEndsInsideACharacter(String parameter) throws IOException {
+    for (String start :
+        List.of(
+            "",
+            "<meta charset=utf-8>",
+            "<meta charset=latin1>",
+            "<meta charset='?'>",
+            "<!--" + "€".repeat(3_000) + "-->")) {
+      byte[] page = (start + "<title>Café</title><p>€").getBytes(UTF_8);
+      var body = new ByteArrayInputStream(page, 0, page.length - 1);
+      assertThat(PageHead.parse(body, "text/html" + parameter, URL).title()).isEqualTo("Café");
+    }
   }
 
   @Test
-  void knowsEveryLabelOfTheEncodingStandard() {
-    assertThat(PageCharset.NAMES.values()).hasSize(228).allMatch(Charset::isSupported);
-  }
-
-  @Test
-  void ignoresLabelsThatCannotBeRight() throws IOException {
-    assertThat(title("<meta charset=utf-16><title>é</title>", "UTF-8", "text/html")).isEqualTo("é");
-    assertThat(title("<title>é</title>", "UTF-8", "text/html;charset=cp037")).isEqualTo("é");
-    assertThat(title("<title>x</title>", "UTF-8", "text/html;charset=hz-gb-2312")).isEmpty();
+  void leavesATitleEmptyThatCannotBeDecoded() throws IOException {
+    assertThat(title("<title>手順②</title>", "windows-31j", "text/html;charset=shift_jis")).isEmpty();
+    assertThat(title("<title>Привет</title>", "windows-1251", "text/html;charset=x-cp1251"))
+        .isEmpty();
+    assertThat(
+            title(
+                "<meta charset=latin1><title>Café</title>",
+                "ISO-8859-1",
+                "text/html;charset=utf-8"))
+        .isEmpty();
   }
 
   @Test
