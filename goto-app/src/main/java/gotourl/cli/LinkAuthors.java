@@ -7,7 +7,6 @@ import gotourl.console.CommandException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,19 +44,10 @@ final class LinkAuthors {
   static Map<String, String> named(ApiClient api, String name) throws CommandException {
     Map<String, String> authors = new LinkedHashMap<>();
     ApiKeyNames.of(api).withName(name).forEach(key -> authors.put(key.number(), key.description()));
-    usersNamed(api, name).forEach(user -> authors.put(user.number(), user.description()));
+    new UserLookup(api)
+        .withNameOrEmail(name)
+        .forEach(user -> authors.put(user.number(), user.description()));
     return authors;
-  }
-
-  private static List<Account> usersNamed(ApiClient api, String name) throws CommandException {
-    try {
-      return new UserLookup(api).withNameOrEmail(name);
-    } catch (CommandException failure) {
-      if (failure.httpStatus() == 404) {
-        return List.of(); // The server runs a release without user accounts.
-      }
-      throw failure;
-    }
   }
 
   /** Returns "user" or "secret", or "author" if the caller cannot find out which it is. */
