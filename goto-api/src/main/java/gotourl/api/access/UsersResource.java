@@ -90,10 +90,7 @@ record UsersResource(UserService users, DocumentStore documents, BaseUrl base) {
   ApiResponse list(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> query = RequestField.texts(call, PARAMETERS, faults);
-    int limit = PositiveInteger.parse(query.getOrDefault(LIMIT, "" + DEFAULT_LIMIT)).orElse(0);
-    if (limit < 1 || limit > MAX_LIMIT) {
-      faults.add(FieldError.shape(LIMIT.name(), "must be a number from 1 to " + MAX_LIMIT));
-    }
+    int limit = RequestField.integer(query, LIMIT, faults);
     String cursor = query.get(CURSOR);
     int after = cursor == null ? 0 : PositiveInteger.parse(cursor).orElse(-1);
     if (after < 0) {

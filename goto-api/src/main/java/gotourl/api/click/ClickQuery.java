@@ -1,6 +1,5 @@
 package gotourl.api.click;
 
-import static gotourl.api.message.ClickDays.positiveInteger;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -17,7 +16,6 @@ import gotourl.click.Dimension;
 import gotourl.click.ExpiredVisits;
 import gotourl.click.Interval;
 import gotourl.click.Periods;
-import gotourl.click.StatisticsQuery;
 import gotourl.json.InvalidValueException;
 import gotourl.link.TagName;
 import gotourl.link.ranking.TagClicks;
@@ -208,10 +206,7 @@ final class ClickQuery {
         by.stream().flatMap(name -> Dimension.fromApiName(name).stream()).collect(toSet()),
         by.contains(TagClicks.API_NAME),
         by.contains(ExpiredVisits.API_NAME),
-        value(
-            ClickParameter.TOP,
-            DEFAULT_TOP,
-            text -> positiveInteger(text, StatisticsQuery.MAX_TOP)),
+        value(ClickParameter.TOP, DEFAULT_TOP, ClickParameter.TOP::integer),
         value(ClickParameter.COMPARE, false, ClickQuery::flag));
   }
 
@@ -319,7 +314,7 @@ final class ClickQuery {
   }
 
   int limit() {
-    return value(ClickParameter.LIMIT, DEFAULT_LIMIT, text -> positiveInteger(text, MAX_LIMIT));
+    return value(ClickParameter.LIMIT, DEFAULT_LIMIT, ClickParameter.LIMIT::integer);
   }
 
   ClickCursor cursor() {

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 enum ListParameter implements RequestField.OfQuery<ListQuery> {
   LIMIT(
       "limit",
-      (text, query) -> query.limit = ClickDays.positiveInteger(text, ListRequest.MAX_LIMIT),
+      ListParameter::readLimit,
       "The maximum number of results per page.",
       JsonType.integer(1, ListRequest.MAX_LIMIT).withDefault(ListParameter.DEFAULT_LIMIT)),
   CURSOR("cursor", (text, query) -> query.cursor = text, CURSOR_DESCRIPTION, JsonType.TEXT),
@@ -98,7 +98,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       JsonType.TIME),
   DAYS(
       "days",
-      (text, query) -> query.days = ClickDays.positiveInteger(text, ClickDays.MAX_DAYS),
+      ListParameter::readDays,
       "Adds the daily click counts, without bots, for this many days up to and including today.",
       JsonType.integer(1, ClickDays.MAX_DAYS)),
   ZONE(
@@ -193,6 +193,14 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
   @Override
   public Setter<ListQuery> setter() {
     return setter;
+  }
+
+  private static void readLimit(String text, ListQuery query) throws InvalidValueException {
+    query.limit = LIMIT.integer(text);
+  }
+
+  private static void readDays(String text, ListQuery query) throws InvalidValueException {
+    query.days = DAYS.integer(text);
   }
 
   private static void readOrder(String text, ListQuery query) throws InvalidValueException {

@@ -9,14 +9,12 @@ import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
-import gotourl.api.message.ClickDays;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.api.message.StoreFailures;
-import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code owners}: finds users and groups, and hands an owner's links over to another.
@@ -59,19 +56,10 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
     String search = RequestField.filter(given, SEARCH, faults);
-    int limit = limit(given.get(LIMIT), faults);
+    int limit = RequestField.integer(given, LIMIT, faults);
     faults.throwIfAny();
     List<OwnerDirectory.Entry> found = call.access().directory().search(search, limit);
     return ApiResponse.json(200, Json.LIST, found);
-  }
-
-  private static int limit(@Nullable String text, FieldErrors faults) {
-    try {
-      return text == null ? DEFAULT_LIMIT : ClickDays.positiveInteger(text, MAX_LIMIT);
-    } catch (InvalidValueException reason) {
-      reason.addTo(LIMIT.label(), faults);
-      return DEFAULT_LIMIT;
-    }
   }
 
   ApiResponse handOver(ApiRequest call, CallerAccess access) throws ApiException {

@@ -23,16 +23,6 @@ public record ClickDays(int days, ZoneId zone) {
   public static final String ZONE_DESCRIPTION =
       "The time zone in which days begin and end, such as Europe/Berlin.";
 
-  public static int positiveInteger(String text, int max) throws InvalidValueException {
-    if (text.matches("[0-9]{1,9}")) {
-      int number = Integer.parseInt(text);
-      if (number >= 1 && number <= max) {
-        return number;
-      }
-    }
-    throw InvalidValueException.shape("must be an integer from 1 to " + max);
-  }
-
   public static ZoneId zone(String text) throws InvalidValueException {
     try {
       return ZoneId.of(text);

@@ -3,7 +3,7 @@ package gotourl.api.message;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/** Parses the IDs, versions and limits in paths, query parameters and entity tags. */
+/** Parses the IDs and versions in paths, query parameters and entity tags. */
 public final class PositiveInteger {
 
   /** Matches the canonical form, so that "03" and "+3" are not other names for 3. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,38 @@ public interface RequestField {
 
   default String label() {
     return spec().name();
+  }
+
+  /** Parses the value of an integer parameter, whose schema must have a minimum and a maximum. */
+  default int integer(String text) throws InvalidValueException {
+    int min = keyword("minimum");
+    int max = keyword("maximum");
+    if (text.matches("[0-9]{1,9}")) {
+      int number = Integer.parseInt(text);
+      if (number >= min && number <= max) {
+        return number;
+      }
+    }
+    throw InvalidValueException.shape("must be an integer from " + min + " to " + max);
+  }
+
+  /** Returns the value of an integer parameter, or the default in its schema. */
+  static <P extends RequestField> int integer(
+      Map<P, String> texts, P parameter, FieldErrors faults) {
+    RequestField field = parameter;
+    String text = texts.get(parameter);
+    if (text != null) {
+      try {
+        return field.integer(text);
+      } catch (InvalidValueException reason) {
+        reason.addTo(field.label(), faults);
+      }
+    }
+    return field.keyword("default");
+  }
+
+  private int keyword(String name) {
+    return ((Number) Objects.requireNonNull(spec().type().schema().get(name), name)).intValue();
   }
 
   /** Reads the known query parameters, and collects errors for invalid and unknown ones. */

@@ -8,7 +8,6 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ApiTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
-import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.audit.AuditAction;
@@ -61,10 +60,7 @@ record AuditLogResource(AuditLog audit) {
   private static AuditQuery query(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> query = RequestField.texts(call, PARAMETERS, faults);
-    int limit = PositiveInteger.parse(query.getOrDefault(LIMIT, "" + DEFAULT_LIMIT)).orElse(0);
-    if (limit < 1 || limit > MAX_LIMIT) {
-      faults.add(FieldError.shape(LIMIT.name(), "must be a number from 1 to " + MAX_LIMIT));
-    }
+    int limit = RequestField.integer(query, LIMIT, faults);
     String cursor = query.getOrDefault(CURSOR, AuditIds.MAX);
     if (!AuditIds.isValid(cursor)) {
       faults.add(
