@@ -43,7 +43,8 @@ class RemoteUsersTest {
     assertThat(number(ADA)).isEqualTo(number);
     assertThat(number(new RemoteUser("bob", Set.of()))).isNotEqualTo(number);
     assertThat(users.find(ADA).map(Credential::number)).contains(number);
-    assertThat(store.all()).hasSize(2);
+    assertThat(store.users().table().size()).isEqualTo(2);
+    assertThat(store.all()).as("API keys").isEmpty();
   }
 
   /**
@@ -98,23 +99,23 @@ class RemoteUsersTest {
 
   @Test
   void twoConcurrentRequestsCreateOneUser() {
-    CompletableFuture<CredentialStore.Added> saved = new CompletableFuture<>();
-    int[] adds = {0};
+    CompletableFuture<Boolean> saved = new CompletableFuture<>();
+    int[] claims = {0};
     MemoryCredentials slow =
         new MemoryCredentials() {
           @Override
-          public synchronized CompletionStage<Added> add(NewCredential grant, SecretHash hash) {
-            adds[0]++;
-            return saved.thenCompose(_ -> super.add(grant, hash));
+          public synchronized CompletionStage<Claim> claimNumber() {
+            claims[0]++;
+            return saved.thenCompose(_ -> super.claimNumber());
           }
         };
     RemoteUsers late =
         new AccessServices(slow, InstantSource.system(), new SecureRandom()).remoteUsers();
     CompletionStage<Outcome> first = late.signIn(ADA);
     CompletionStage<Outcome> second = late.signIn(ADA);
-    saved.complete(new CredentialStore.Full());
+    saved.complete(true);
     assertThat(outcome(first)).isEqualTo(outcome(second)).isInstanceOf(SignedIn.class);
-    assertThat(adds[0]).isEqualTo(1);
+    assertThat(claims[0]).isEqualTo(1);
   }
 
   @Test
@@ -137,7 +138,7 @@ class RemoteUsersTest {
       assertThat(log.lines()).hasSize(3).allMatch(line -> line.length() < 400);
       assertThat(log.lines().getFirst()).contains("\"eve, ada\", which contains a comma");
     }
-    assertThat(store.all()).isEmpty();
+    assertThat(store.users().table().size()).isZero();
   }
 
   @Test
@@ -157,12 +158,39 @@ class RemoteUsersTest {
 
   @Test
   void newUserKeepsTheFirstSpellingOfTheAddress() {
-    assertThat(number(user("Eve@Example.org"))).isEqualTo(number(user("EVE@example.org")));
-    assertThat(store.all())
-        .singleElement()
-        .matches(StoredCredential::isRemoteUser)
-        .matches(stored -> stored.credential().name().equals("Eve@Example.org"));
+    int eve = number(user("Eve@Example.org"));
+    assertThat(number(user("EVE@example.org"))).isEqualTo(eve);
+    assertThat(stored(eve).profile().name()).isEqualTo("Eve@Example.org");
     assertThat(number(user("Ada"))).as("not an address").isNotEqualTo(number(ADA));
+  }
+
+  @Test
+  void anEntryWithoutAUserBecomesThatUser() {
+    int entry = storeAsEarlierVersion("ada");
+    assertThat(number(user("bob"))).isNotEqualTo(entry);
+
+    assertThat(number(ADA)).isEqualTo(entry);
+    assertThat(stored(entry).profile().name()).isEqualTo("ada");
+    assertThat(stored(entry).identity()).contains(ExternalIdentity.ofProxyUser("ada"));
+  }
+
+  @Test
+  void anEntryShowsTheCurrentScopesOfItsUser() {
+    storeAsEarlierVersion("ada");
+    number(new RemoteUser("ada", Set.of("staff")));
+    users.permit(TestScopes.of("@staff = admin"));
+    assertThat(services.keys().list().getFirst().credential().scopes()).contains(Scope.ADMIN);
+    users.permit(TestScopes.of("ada = none"));
+    assertThat(services.keys().list().getFirst().credential().scopes()).isEmpty();
+  }
+
+  @Test
+  void revokingAnEntryDeletesItsUserButKeepsTheName() {
+    int entry = storeAsEarlierVersion("ada");
+    number(ADA);
+    var _ = services.keys().revoke(entry).toCompletableFuture().join();
+    assertThat(services.keys().revoked().getFirst().name()).isEqualTo("ada");
+    assertThat(number(ADA)).isNotEqualTo(entry);
   }
 
   @Test
@@ -223,6 +251,7 @@ class RemoteUsersTest {
 
   @Test
   void findDoesNotCountAsAUse() {
+    storeAsEarlierVersion("ada");
     number(ADA);
     Instant signedIn = now;
     now = now.plusSeconds(600);
@@ -235,8 +264,6 @@ class RemoteUsersTest {
   }
 
   private int storeAsEarlierVersion(String name) {
-    var user = new NewCredential(name, Set.of(Scope.READ), CredentialLimits.NONE, null);
-    var added = store.add(user, SecretHash.ofUser(name)).toCompletableFuture().join();
-    return ((CredentialStore.New) added).stored().credential().number();
+    return ProxyEntries.add(store, name);
   }
 }

@@ -12,6 +12,7 @@ import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.Passkey;
+import gotourl.access.ProxyEntries;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
 import gotourl.access.User;
@@ -314,6 +315,7 @@ class UserImportTest {
 
   @Test
   void aProxyUserMovesWithTheirEntry() throws IOException {
+    ProxyEntries.add(source.credentials, "dora");
     source.signInThroughProxy("dora");
     String export = source.export(true);
 

@@ -43,8 +43,8 @@
  * <p><b>Search.</b> Lists, counts, rankings and selections all find their links with {@code
  * BlockScan}. {@code LinkFilter} alone defines what matches, and {@code LinkIndex} has the columns
  * that decide most of its conditions. Columns take less memory than a set of numbers for each tag
- * and owner, and also give a link's tags and visits to a ranking. The checkpoint keeps them, and
- * a large store builds the missing ones in the background. A text is searched for in raw frames,
+ * and owner, and also give a link's tags and visits to a ranking. The checkpoint keeps them, and a
+ * large store builds the missing ones in the background. A text is searched for in raw frames,
  * because a trigram index would take more memory than everything else combined. The byte patterns
  * that rule links out are derived from the normalization of {@code TextFilter}. {@code
  * AccentSearch} compares only around the accented letters of a frame. Edited links are scattered,

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.access.AccessServices;
 import gotourl.access.PackedUser;
+import gotourl.access.ProxyEntries;
 import gotourl.access.RemoteUser;
 import gotourl.access.User;
 import gotourl.access.UserTable;
@@ -89,6 +90,7 @@ class UserCopyTest {
   @Test
   void aProxyUserGetsTheNumberOfTheirEntry() {
     MemoryCredentials source = new MemoryCredentials();
+    ProxyEntries.add(source, "dora");
     new AccessServices(source, InstantSource.system(), new Random(1))
         .remoteUsers()
         .signIn(new RemoteUser("dora", Set.of("staff")))

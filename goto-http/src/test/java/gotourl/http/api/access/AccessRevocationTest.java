@@ -87,7 +87,7 @@ class AccessRevocationTest {
     USER_SET_TO_NONE,
     USER_LOSES_A_SCOPE,
     USER_DISABLED,
-    USER_REVOKED
+    USER_DELETED
   }
 
   @AfterEach
@@ -120,7 +120,7 @@ class AccessRevocationTest {
                 TestServer.post(API + "session", "application/json", body, SAME_ORIGIN));
         yield "Cookie: " + created.one("Set-Cookie").replaceFirst(";.*", "");
       }
-      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_REVOKED -> {
+      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_DELETED -> {
         server.remoteUsers().permit(TestScopes.of("ada = editor"));
         yield "Remote-User: ada";
       }
@@ -146,7 +146,7 @@ class AccessRevocationTest {
                     .status())
             .isEqualTo(200);
       }
-      case USER_REVOKED -> delete("secrets/1", "Authorization: Bearer " + admin);
+      case USER_DELETED -> delete("users/1", "Authorization: Bearer " + admin);
     }
   }
 
