@@ -151,7 +151,9 @@ final class Server implements AutoCloseable {
     restart();
   }
 
-  /** Runs {@code goto restore}, and returns whether it has succeeded. */
+  /**
+   * Runs {@code goto restore}, and returns whether it has restored the codes that were not taken.
+   */
   boolean restoreFromBackup(Url url) {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream printed = new PrintStream(output, true, UTF_8);
@@ -169,7 +171,7 @@ final class Server implements AutoCloseable {
       jobs.add(latestJob());
     }
     lastReply = output.toString(UTF_8).strip();
-    return exitCode == 0;
+    return exitCode == 0 || (lastReply.contains(" taken") && !lastReply.contains(" rejected"));
   }
 
   /**

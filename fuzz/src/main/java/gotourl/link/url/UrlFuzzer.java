@@ -7,10 +7,10 @@ import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.fuzz.FuzzTarget;
-import gotourl.link.service.UrlsInText;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;
+import gotourl.link.service.UrlsInText;
 import gotourl.link.url.UrlPolicy.Accepted;
 import gotourl.link.url.UrlReplacement.HostAndPort;
 import gotourl.visitor.QueryParameters;

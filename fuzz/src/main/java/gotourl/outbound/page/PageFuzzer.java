@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.fuzz.FuzzTarget;
 import gotourl.fuzz.InputParts;
-import gotourl.link.service.SiteIcons.Icon;
 import gotourl.link.domain.InvalidOptionException;
 import gotourl.link.domain.LogoImage;
+import gotourl.link.service.SiteIcons.Icon;
 import gotourl.link.url.RequestUrl;
 import gotourl.qr.QrLogoChecks;
 import gotourl.qr.TestLogos;

@@ -1,9 +1,9 @@
 package gotourl.store.embedded;
 
-import gotourl.store.embedded.repair.SegmentsTarget;
-import gotourl.store.embedded.record.RecordTarget;
 import gotourl.fuzz.CombinedTarget;
 import gotourl.store.audit.AuditTarget;
+import gotourl.store.embedded.record.RecordTarget;
+import gotourl.store.embedded.repair.SegmentsTarget;
 import gotourl.store.webhook.EventFramesTarget;
 import gotourl.webhook.EventRecordTarget;
 

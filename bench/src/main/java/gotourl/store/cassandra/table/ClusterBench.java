@@ -2,10 +2,6 @@ package gotourl.store.cassandra.table;
 
 import static gotourl.support.Shortening.shortenUrl;
 
-import gotourl.store.cassandra.ReuseTable;
-import gotourl.store.cassandra.list.LinkHints;
-import gotourl.store.cassandra.list.LinkDirectory;
-import gotourl.store.cassandra.CassandraStore;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -20,11 +16,15 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.service.Shortener;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.Shortener;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.ReuseTable;
+import gotourl.store.cassandra.list.LinkDirectory;
+import gotourl.store.cassandra.list.LinkHints;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;

@@ -3,8 +3,6 @@ package gotourl.store.embedded.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.store.embedded.table.AuxiliaryTables;
-import gotourl.store.embedded.repair.SegmentsTarget;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.PackedUser;
 import gotourl.access.User;
@@ -24,6 +22,8 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
+import gotourl.store.embedded.repair.SegmentsTarget;
+import gotourl.store.embedded.table.AuxiliaryTables;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.SampleDomains;
 import gotourl.support.SampleLinkFields;

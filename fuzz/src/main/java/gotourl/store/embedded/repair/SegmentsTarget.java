@@ -2,10 +2,6 @@ package gotourl.store.embedded.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.store.embedded.OpenException;
-import gotourl.store.embedded.record.LinkFrame;
-import gotourl.store.embedded.search.SimStore;
-import gotourl.store.embedded.EmbeddedStore;
 import gotourl.fuzz.FuzzTarget;
 import gotourl.io.EmptyDirectory;
 import gotourl.io.MalformedRecordException;
@@ -16,7 +12,11 @@ import gotourl.journal.ReplayListener;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.SegmentInspector;
 import gotourl.link.Link;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.index.NumberIndex;
+import gotourl.store.embedded.record.LinkFrame;
+import gotourl.store.embedded.search.SimStore;
 import gotourl.support.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +30,8 @@ import java.util.TreeSet;
 
 /** A journal is either refused, or the server starts with the links that verification finds. */
 public final class SegmentsTarget implements FuzzTarget {
-  public static final InstantSource CLOCK = InstantSource.fixed(Instant.parse("2027-01-01T00:00:00Z"));
+  public static final InstantSource CLOCK =
+      InstantSource.fixed(Instant.parse("2027-01-01T00:00:00Z"));
 
   private static final Path GOLDEN = Path.of("goto-storage/src/test/resources/golden");
 

@@ -3,7 +3,6 @@ package gotourl.transfer.file.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.file.ImportFormat;
 import gotourl.fuzz.FuzzTarget;
 import gotourl.transfer.ImportChecks;
 import gotourl.transfer.ImportInputs;
@@ -11,6 +10,7 @@ import gotourl.transfer.ImportOptions;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.click.ClickFiles;
 import gotourl.transfer.export.ExportFormat;
+import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Rows;
 import gotourl.transfer.model.SourceLink;
