@@ -33,6 +33,10 @@ export async function startBalancer(port, serverPorts) {
       agent: false,
     });
     forwarded.on('response', (response) => {
+      if (outgoing.destroyed) {
+        forwarded.destroy(); // The browser has cancelled the request.
+        return;
+      }
       outgoing.writeHead(response.statusCode ?? 502, response.headers).flushHeaders();
       pipeline(response, outgoing, () => forwarded.destroy());
     });
