@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -160,9 +161,21 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
     Charset chosen =
         Jsoup.parse(start, header == null || isLatin1 ? null : header.name(), "").charset();
     if (LATIN_1.contains(chosen) || (isLatin1 && chosen.equals(UTF_8))) {
-      return isUtf8(page) ? UTF_8 : WINDOWS_1252;
+      return isUtf8(page) || declaresAnother(page) ? UTF_8 : WINDOWS_1252;
     }
     return chosen;
+  }
+
+  /**
+   * Finds a declaration that jsoup has missed or does not know. UTF-8 then leaves the title empty,
+   * where Latin-1 would give it wrong letters.
+   */
+  private static boolean declaresAnother(byte[] page) {
+    return read(page, ISO_8859_1).stream()
+        .filter(element -> is(element, "meta"))
+        .flatMap(meta -> CHARSET.matcher(meta.attributes().html()).results())
+        .map(label -> Optional.ofNullable(Charset.forName(label.group(1), null)))
+        .anyMatch(known -> known.filter(it -> LATIN_1.contains(it) || it.equals(UTF_8)).isEmpty());
   }
 
   /** Allows an incomplete last character, because only the start of a page is downloaded. */

@@ -115,6 +115,18 @@ class PageHeadTest {
   }
 
   @Test
+  void doesNotReadAPageAsLatin1ThatDeclaresSomethingElse() throws IOException {
+    String type = "text/html;charset=iso-8859-1";
+    String late =
+        "<!--" + "x".repeat(6_000) + "--><meta charset=windows-1251><title>Привет</title>";
+    assertThat(title(late, "windows-1251", type)).isEmpty();
+    assertThat(title("<meta charset=iso-8859-8-i><title>שלום</title>", "ISO-8859-8", type))
+        .isEmpty();
+    assertThat(title("<meta charset=utf-8><title>Café</title>", "ISO-8859-1", type))
+        .isEqualTo("Café");
+  }
+
+  @Test
   void leavesATitleEmptyThatCannotBeDecoded() throws IOException {
     assertThat(title("<title>手順②</title>", "windows-31j", "text/html;charset=shift_jis")).isEmpty();
     assertThat(title("<title>Привет</title>", "windows-1251", "text/html;charset=x-cp1251"))
