@@ -34,7 +34,7 @@ final class ClickCodec {
   private static final int HAS_VISITOR = 16;
   private static final int HAS_TARGET = 32;
 
-  /** The flag of the first string. Those of the others follow. */
+  /** The flag of the first string. Each further string has the next bit. */
   private static final int HAS_STRING = 64;
 
   private static final int STRINGS = 14;

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fills the columns of a block from its links' frames. It decodes only the links that have settings
  * or several codes. Not thread-safe.
+ *
+ * <p>Checkpoints store these values, so a change to them needs a new {@code
+ * StoredLinkIndex.REVISION}.
  */
 @SuppressWarnings("EnumOrdinal") // A stored block is used only with the same constants.
 final class BlockIndexer {
