@@ -86,7 +86,8 @@ class ParquetExportTest {
                 .withExtraPath(ExtraPath.APPEND)
                 .withTemplate(Optional.of(UrlTemplate.of("https://example.com/{1}"))),
             new LinkMetadata("A \"title\"", "a note", Tags.of(List.of(tag("shop"), tag("é"))))
-                .withOwner(Owner.ofGroup("Sales")));
+                .withOwner(Owner.ofGroup("Sales"))
+                .withExternalId("cust_42"));
     assertThat(reader.rows(export()))
         .containsExactly(
             List.of(
@@ -101,7 +102,8 @@ class ParquetExportTest {
                 "none",
                 "",
                 "",
-                "public"),
+                "public",
+                ""),
             List.of(
                 full.number(),
                 "",
@@ -114,7 +116,8 @@ class ParquetExportTest {
                 "append",
                 "https://example.com/{1}",
                 "group:Sales",
-                "private"));
+                "private",
+                "cust_42"));
   }
 
   @ParameterizedTest
@@ -151,6 +154,7 @@ class ParquetExportTest {
             "extra_path VARCHAR",
             "template VARCHAR",
             "owner VARCHAR",
-            "visibility VARCHAR");
+            "visibility VARCHAR",
+            "external_id VARCHAR");
   }
 }
