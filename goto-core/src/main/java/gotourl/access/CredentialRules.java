@@ -49,7 +49,9 @@ public final class CredentialRules {
   /** See {@link CredentialStore#add}. */
   public Added add(NewCredential request, SecretHash hash) {
     revokeIf(stored -> stored.hash().equals(hash));
-    return tryFreeSlot(false) ? create(request, hash, false) : new Full();
+    return tryFreeSlot(StoredCredential.isRemoteUser(request.name(), hash))
+        ? create(request, hash, false)
+        : new Full();
   }
 
   /** See {@link CredentialStore#replaceAdminSecret}. */

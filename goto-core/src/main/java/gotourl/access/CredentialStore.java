@@ -16,9 +16,9 @@ import java.util.concurrent.CompletionStage;
 public interface CredentialStore {
 
   /**
-   * The maximum number of API keys, not counting the server's own admin key. Stored data can have
-   * as many entries of proxy users again. The limit exists because all credentials are held in
-   * memory and written to each checkpoint.
+   * The maximum number of API keys, not counting the server's own admin key. Proxy users can have
+   * as many entries again. The limit exists because all credentials are held in memory and written
+   * to each checkpoint.
    */
   int MAX_CREDENTIALS = 1_000;
 

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
@@ -19,11 +20,17 @@ import java.util.random.RandomGenerator;
  * Creates proxy users, and saves changes to their role and groups. Thread-safe. Each save runs on a
  * thread of its own, so that callers on an event loop do not block.
  *
- * <p>Releases up to 0.8.0 also stored an <i>entry</i> for a proxy user: a credential with the
- * user's number, placeholder scopes and no API key. The oldest releases stored only the entry, so
- * its user is created with the entry's number.
+ * <p>The first {@link CredentialStore#MAX_CREDENTIALS} proxy users also have an <i>entry</i>: a
+ * credential with the user's number and without an API key. It records when the user was last seen,
+ * and keeps their name in the links' histories after they are deleted.
  */
 final class ProxyUserWriter {
+
+  /**
+   * Placeholder scopes, because a stored credential needs at least one. They must not include
+   * admin, or the next startup would assume that an admin key exists.
+   */
+  private static final Set<Scope> ENTRY_SCOPES = Set.of(Scope.READ);
 
   private final CredentialStore store;
   private final ExternalUserListener listener;
@@ -49,8 +56,8 @@ final class ProxyUserWriter {
   }
 
   /**
-   * Finds a user's entry. It is stored under the hash of either the exact or the normalized name,
-   * and an exact match takes precedence.
+   * Finds a user's entry. New entries are stored under the hash of the normalized name. Earlier
+   * versions hashed the name without normalizing it, so an exact match takes precedence.
    */
   Optional<StoredCredential> findEntry(String name) {
     ExternalIdentity identity = ExternalIdentity.ofProxyUser(name);
@@ -105,11 +112,25 @@ final class ProxyUserWriter {
     return put(Optional.of(user), next.build());
   }
 
+  /** Obtains a number, from the user's entry if they can have one. */
   private Outcome register(String name, Role role, List<String> groups) {
-    Optional<Credential> entry = findEntry(name).map(StoredCredential::credential);
-    if (entry.isPresent()) {
-      return create(entry.get().number(), entry.get().name(), role, groups);
-    }
+    Optional<StoredCredential> existing = findEntry(name);
+    CredentialStore.Added entry =
+        existing.isPresent()
+            ? new CredentialStore.New(existing.get())
+            : await(
+                store.add(
+                    new NewCredential(name, ENTRY_SCOPES, CredentialLimits.NONE, null),
+                    SecretHash.ofUser(RemoteUser.normalize(name))));
+    return switch (entry) {
+      case CredentialStore.New(StoredCredential stored) ->
+          create(stored.credential().number(), stored.credential().name(), role, groups);
+      case CredentialStore.Full _ -> registerWithoutEntry(name, role, groups);
+      case CredentialStore.Unsaved unsaved -> unsaved;
+    };
+  }
+
+  private Outcome registerWithoutEntry(String name, Role role, List<String> groups) {
     if (!store.users().table().hasRoomForUser()) {
       return UserStore.Refused.FULL; // Do not use up a number on every request.
     }

@@ -32,8 +32,12 @@ public record StoredCredential(
 
   /** Returns whether this is the entry of a proxy user; see {@link ProxyUserWriter}. */
   public boolean isRemoteUser() {
-    return hash.equals(SecretHash.ofUser(RemoteUser.normalize(credential.name())))
-        || hash.equals(SecretHash.ofUser(credential.name()));
+    return isRemoteUser(credential.name(), hash);
+  }
+
+  static boolean isRemoteUser(String name, SecretHash hash) {
+    return hash.equals(SecretHash.ofUser(RemoteUser.normalize(name)))
+        || hash.equals(SecretHash.ofUser(name)); // The format of earlier versions.
   }
 
   /** Returns whether this is the entry of the proxy user who has this identity. */

@@ -43,8 +43,7 @@ class RemoteUsersTest {
     assertThat(number(ADA)).isEqualTo(number);
     assertThat(number(new RemoteUser("bob", Set.of()))).isNotEqualTo(number);
     assertThat(users.find(ADA).map(Credential::number)).contains(number);
-    assertThat(store.users().table().size()).isEqualTo(2);
-    assertThat(store.all()).as("API keys").isEmpty();
+    assertThat(store.all()).hasSize(2);
   }
 
   /**
@@ -99,23 +98,23 @@ class RemoteUsersTest {
 
   @Test
   void twoConcurrentRequestsCreateOneUser() {
-    CompletableFuture<Boolean> saved = new CompletableFuture<>();
-    int[] claims = {0};
+    CompletableFuture<CredentialStore.Added> saved = new CompletableFuture<>();
+    int[] adds = {0};
     MemoryCredentials slow =
         new MemoryCredentials() {
           @Override
-          public synchronized CompletionStage<Claim> claimNumber() {
-            claims[0]++;
-            return saved.thenCompose(_ -> super.claimNumber());
+          public synchronized CompletionStage<Added> add(NewCredential grant, SecretHash hash) {
+            adds[0]++;
+            return saved.thenCompose(_ -> super.add(grant, hash));
           }
         };
     RemoteUsers late =
         new AccessServices(slow, InstantSource.system(), new SecureRandom()).remoteUsers();
     CompletionStage<Outcome> first = late.signIn(ADA);
     CompletionStage<Outcome> second = late.signIn(ADA);
-    saved.complete(true);
+    saved.complete(new CredentialStore.Full());
     assertThat(outcome(first)).isEqualTo(outcome(second)).isInstanceOf(SignedIn.class);
-    assertThat(claims[0]).isEqualTo(1);
+    assertThat(adds[0]).isEqualTo(1);
   }
 
   @Test
@@ -138,7 +137,7 @@ class RemoteUsersTest {
       assertThat(log.lines()).hasSize(3).allMatch(line -> line.length() < 400);
       assertThat(log.lines().getFirst()).contains("\"eve, ada\", which contains a comma");
     }
-    assertThat(store.users().table().size()).isZero();
+    assertThat(store.all()).isEmpty();
   }
 
   @Test
@@ -158,39 +157,12 @@ class RemoteUsersTest {
 
   @Test
   void newUserKeepsTheFirstSpellingOfTheAddress() {
-    int eve = number(user("Eve@Example.org"));
-    assertThat(number(user("EVE@example.org"))).isEqualTo(eve);
-    assertThat(stored(eve).profile().name()).isEqualTo("Eve@Example.org");
+    assertThat(number(user("Eve@Example.org"))).isEqualTo(number(user("EVE@example.org")));
+    assertThat(store.all())
+        .singleElement()
+        .matches(StoredCredential::isRemoteUser)
+        .matches(stored -> stored.credential().name().equals("Eve@Example.org"));
     assertThat(number(user("Ada"))).as("not an address").isNotEqualTo(number(ADA));
-  }
-
-  @Test
-  void anEntryWithoutAUserBecomesThatUser() {
-    int entry = storeAsEarlierVersion("ada");
-    assertThat(number(user("bob"))).isNotEqualTo(entry);
-
-    assertThat(number(ADA)).isEqualTo(entry);
-    assertThat(stored(entry).profile().name()).isEqualTo("ada");
-    assertThat(stored(entry).identity()).contains(ExternalIdentity.ofProxyUser("ada"));
-  }
-
-  @Test
-  void anEntryShowsTheCurrentScopesOfItsUser() {
-    storeAsEarlierVersion("ada");
-    number(new RemoteUser("ada", Set.of("staff")));
-    users.permit(TestScopes.of("@staff = admin"));
-    assertThat(services.keys().list().getFirst().credential().scopes()).contains(Scope.ADMIN);
-    users.permit(TestScopes.of("ada = none"));
-    assertThat(services.keys().list().getFirst().credential().scopes()).isEmpty();
-  }
-
-  @Test
-  void revokingAnEntryDeletesItsUserButKeepsTheName() {
-    int entry = storeAsEarlierVersion("ada");
-    number(ADA);
-    var _ = services.keys().revoke(entry).toCompletableFuture().join();
-    assertThat(services.keys().revoked().getFirst().name()).isEqualTo("ada");
-    assertThat(number(ADA)).isNotEqualTo(entry);
   }
 
   @Test
@@ -251,7 +223,6 @@ class RemoteUsersTest {
 
   @Test
   void findDoesNotCountAsAUse() {
-    storeAsEarlierVersion("ada");
     number(ADA);
     Instant signedIn = now;
     now = now.plusSeconds(600);
@@ -264,6 +235,8 @@ class RemoteUsersTest {
   }
 
   private int storeAsEarlierVersion(String name) {
-    return ProxyEntries.add(store, name);
+    var user = new NewCredential(name, Set.of(Scope.READ), CredentialLimits.NONE, null);
+    var added = store.add(user, SecretHash.ofUser(name)).toCompletableFuture().join();
+    return ((CredentialStore.New) added).stored().credential().number();
   }
 }

@@ -12,7 +12,6 @@ import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.Passkey;
-import gotourl.access.ProxyEntries;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
 import gotourl.access.User;
@@ -315,7 +314,6 @@ class UserImportTest {
 
   @Test
   void aProxyUserMovesWithTheirEntry() throws IOException {
-    ProxyEntries.add(source.credentials, "dora");
     source.signInThroughProxy("dora");
     String export = source.export(true);
 

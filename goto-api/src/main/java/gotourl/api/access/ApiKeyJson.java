@@ -97,7 +97,7 @@ final class ApiKeyJson {
               "When the API key was last used, accurate to the minute. Null if it has never been used.")
           .field("proxyUser", FLAG.readOnly(), view -> view.stored.isRemoteUser())
           .doc(
-              "Whether this is the entry of a user who is authenticated by a proxy, and not an API key. Only old data has such entries, so use listUsers to find proxy users. The scopes come from -user-scopes, based on the groups in the user's most recent request. Revoking the entry deletes the user, unless they are disabled or limited to domains.")
+              "Whether this is a user who is authenticated by a proxy and has no API key. The scopes come from -user-scopes, based on the groups in the user's most recent request. Revoking the entry deletes the user, unless they are disabled or limited to domains.")
           .field(ApiKeyRegistration.COMPATIBILITY_ONLY, view -> view.stored.isCompatibilityKey())
           .field(ApiKeyRegistration.TIME_LIMITED_TOKENS, View::acceptsTokens)
           .named("Secret");

@@ -238,9 +238,18 @@ class ProxySignInTest {
   }
 
   @Test
-  void theApiKeyListHasNoProxyUsers() throws IOException {
+  void theApiKeyListShowsTheCurrentScopesOfUsers() throws IOException {
     ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
     assertThat(browser.get(SESSION, ADA).status()).isEqualTo(200);
-    assertThat(admin.get(SECRETS).list("secrets")).isEmpty();
+    assertThat(admin.get(SECRETS).list("secrets"))
+        .extracting(user -> user.get("scopes"))
+        .containsExactly(List.of("create", "read", "write"));
+    permit("ada = none\n@editors = read\n");
+    assertThat(browser.get(SESSION, "Remote-User: bob", "Remote-Groups: editors").status())
+        .isEqualTo(200);
+    permit("ada = none\n@editors = admin\n");
+    assertThat(admin.get(SECRETS).list("secrets"))
+        .extracting(user -> user.get("scopes"))
+        .containsExactly(List.of(), List.of("admin"));
   }
 }

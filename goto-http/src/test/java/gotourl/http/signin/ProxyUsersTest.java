@@ -4,7 +4,6 @@ import static gotourl.http.fixture.TestAccounts.ADA;
 import static gotourl.http.fixture.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.ProxyEntries;
 import gotourl.access.TestScopes;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestAccounts;
@@ -64,7 +63,6 @@ class ProxyUsersTest {
 
   @Test
   void aDisabledUserStaysOutEvenIfTheirEntryIsRevoked() throws IOException {
-    ProxyEntries.add(accounts.server().credentials(), ADA);
     String user = ada.user();
     admin.patch(user, "{'disabled': true}");
     assertThat(admin.delete(user.replace("users", "secrets")).status()).isEqualTo(204);
@@ -77,19 +75,14 @@ class ProxyUsersTest {
   }
 
   @Test
-  void aDeletedUserReturnsWithANewNumber() throws IOException {
+  void aDeletedOrRevokedUserReturnsWithANewNumber() throws IOException {
     String first = ada.user();
     admin.delete(first);
+    String second = ada.user();
+    admin.delete(second.replace("users", "secrets"));
 
-    assertThat(ada.user()).isNotEqualTo(first);
+    assertThat(List.of(first, second, ada.user())).doesNotHaveDuplicates();
     assertThat(admin.get("users").list("users")).hasSize(1);
-  }
-
-  @Test
-  void aHistoryNamesAProxyUser() throws IOException {
-    ada.post("links", "{'shortCode': 'a', 'longUrl': 'https://example.org/'}");
-
-    assertThat(admin.get("links/a/history").response().body()).contains("\"authorName\":\"" + ADA);
   }
 
   @Test

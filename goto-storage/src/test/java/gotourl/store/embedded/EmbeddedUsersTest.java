@@ -135,7 +135,7 @@ class EmbeddedUsersTest {
           .map(CompletableFuture::join)
           .hasOnlyElementsOfType(RemoteUsers.SignedIn.class);
       assertThat(usersIn(store)).hasSize(count);
-      assertThat(services.keys().list()).isEmpty();
+      assertThat(services.keys().list()).hasSize(CredentialStore.MAX_CREDENTIALS);
       var key = new NewCredential("shop", Set.of(Scope.READ), CredentialLimits.NONE, null);
       assertThat(services.keys().create(key).toCompletableFuture().join())
           .isInstanceOf(ApiKeyService.Created.class);

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.access.AccessServices;
 import gotourl.access.PackedUser;
-import gotourl.access.ProxyEntries;
 import gotourl.access.RemoteUser;
 import gotourl.access.User;
 import gotourl.access.UserTable;
@@ -90,7 +89,6 @@ class UserCopyTest {
   @Test
   void aProxyUserGetsTheNumberOfTheirEntry() {
     MemoryCredentials source = new MemoryCredentials();
-    ProxyEntries.add(source, "dora");
     new AccessServices(source, InstantSource.system(), new Random(1))
         .remoteUsers()
         .signIn(new RemoteUser("dora", Set.of("staff")))

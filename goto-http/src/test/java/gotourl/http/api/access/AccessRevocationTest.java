@@ -91,7 +91,7 @@ class AccessRevocationTest {
     USER_SET_TO_NONE,
     USER_LOSES_A_SCOPE,
     USER_DISABLED,
-    USER_DELETED
+    USER_REVOKED
   }
 
   @AfterEach
@@ -131,7 +131,7 @@ class AccessRevocationTest {
                 TestServer.post(API + "session", "application/json", body, SAME_ORIGIN));
         yield "Cookie: " + created.one("Set-Cookie").replaceFirst(";.*", "");
       }
-      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_DELETED -> {
+      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_REVOKED -> {
         server.remoteUsers().permit(TestScopes.of("ada = editor"));
         yield "Remote-User: ada";
       }
@@ -157,7 +157,7 @@ class AccessRevocationTest {
                     .status())
             .isEqualTo(200);
       }
-      case USER_DELETED -> delete("users/1", "Authorization: Bearer " + admin);
+      case USER_REVOKED -> delete("secrets/1", "Authorization: Bearer " + admin);
     }
   }
 

@@ -7,7 +7,6 @@ import static gotourl.http.fixture.TestTeam.nextEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Credential;
-import gotourl.access.ProxyEntries;
 import gotourl.access.TestScopes;
 import gotourl.access.VisitPasses;
 import gotourl.api.ApiRouteList;
@@ -201,7 +200,6 @@ public class LimitedUsersTest {
 
   @Test
   void aProxyUserKeepsTheLimitAndNeverGetsTheAdminScope() throws Exception {
-    ProxyEntries.add(accounts.server().credentials(), "pat");
     String path = accounts.throughProxy("pat", "sales").user();
     ok(limit(path, OURS));
     accounts.server().remoteUsers().permit(TestScopes.of("pat = admin"));
