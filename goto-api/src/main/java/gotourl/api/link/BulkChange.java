@@ -3,6 +3,7 @@ package gotourl.api.link;
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.TEXT;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerAccess.LinkName;
@@ -26,6 +27,7 @@ import gotourl.link.Edited;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Removal;
 import gotourl.link.ShortUrls;
@@ -97,7 +99,7 @@ final class BulkChange {
     }
 
     /**
-     * Each row has a virtual thread, and starting them one by one would wake a carrier for each.
+     * Most rows have a virtual thread, and starting them one by one would wake a carrier for each.
      */
     @Override
     public int groupRows() {
@@ -178,10 +180,12 @@ final class BulkChange {
         return new Work(
             List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
       }
-      boolean purges = way.equals(RemoveParameter.PURGE.label());
-      if (purges || way.equals(RemoveParameter.RELEASE.label())) {
+      if (way.equals(RemoveParameter.RELEASE.label())) {
+        return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), () -> release(key));
+      }
+      if (way.equals(RemoveParameter.PURGE.label())) {
         return new Work(
-            List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> delete(key, purges)));
+            List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> delete(key, true)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
@@ -197,6 +201,21 @@ final class BulkChange {
       return result(key, mapper.binned(settled(binned), access), List.of()).unlessQueueFull(binned);
     }
 
+    /** Avoids a thread if it can, because that takes a third of a deletion's CPU time. */
+    private CompletionStage<RowResult> release(LinkKey key) {
+      Supplier<CompletionStage<RowResult>> blocking = onThread(() -> delete(key, false));
+      return access
+          .links()
+          .changes()
+          .tryStartRemoving(key)
+          .map(started ->
+              started.thenCompose(removed ->
+                  removed instanceof Stale
+                      ? blocking.get()
+                      : completedFuture(result(key, removed, false))))
+          .orElseGet(blocking);
+    }
+
     private RowResult delete(LinkKey key, boolean purges) {
       LinkChangeService changes = access.links().changes();
       Removal removed =
@@ -204,6 +223,10 @@ final class BulkChange {
               purges
                   ? changes.purge(key, VersionMatch.ANY)
                   : changes.remove(key, VersionMatch.ANY));
+      return result(key, removed, purges);
+    }
+
+    private RowResult result(LinkKey key, Removal removed, boolean purges) {
       return result(
               key,
               mapper.of(removed, access.mayRead()),

@@ -42,6 +42,7 @@ import gotourl.link.url.UrlPolicy.Refused;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerRules;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -383,6 +384,19 @@ public final class LinkChangeService {
    */
   public Removal remove(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writer::remove);
+  }
+
+  /**
+   * Starts to {@link #remove} a link if that is possible without blocking, as it is for most links
+   * of a local store. If the result is empty or {@link Stale}, the caller must use that method.
+   */
+  public Optional<CompletionStage<LinkStore.Removed>> tryStartRemoving(LinkKey key) {
+    return store.isLocal()
+        ? await(store.findLatest(key))
+            .flatMap(access::visible)
+            .filter(access::mayChange)
+            .flatMap(writer::tryStartRemoving)
+        : Optional.empty();
   }
 
   /** Permanently deletes the link and all its earlier versions. */

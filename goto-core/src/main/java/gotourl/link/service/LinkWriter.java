@@ -181,6 +181,13 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
         whole -> writes.remove(link.key(), version, rows.of(whole, link)));
   }
 
+  /** Starts to {@link #remove} a link without blocking, unless its deletion has to be prepared. */
+  Optional<CompletionStage<Removed>> tryStartRemoving(Link link) {
+    return link.hasOtherCodes() || link.wasTrashedForExpiry()
+        ? Optional.empty()
+        : Optional.of(writes.remove(link.key(), link.version(), deletedRows().of(link, link)));
+  }
+
   /** Works like {@link #remove}, and also erases a deleted link's versions and clicks. */
   public Removed purge(Link link, int version) {
     return delete(link, deletedRows()::beforePurging, _ -> writes.purge(link.key(), version));

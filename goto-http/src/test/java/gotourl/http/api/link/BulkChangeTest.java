@@ -144,6 +144,32 @@ public class BulkChangeTest {
   }
 
   @Test
+  void aLinkThatIsEditedDuringItsDeletionIsStillDeleted() throws IOException {
+    AtomicInteger deletions = new AtomicInteger();
+    Setup anEditComesFirst =
+        Setup.USUAL.around(store ->
+            new ForwardingStore(store) {
+              @Override
+              public CompletionStage<Removed> remove(
+                  LinkKey key, int version, List<DeletedRow> rows) {
+                return deletions.getAndIncrement() == 0
+                    ? replace(key, ANY_VERSION, LinkContent.to("https://example.org/edited"))
+                        .thenCompose(_ -> super.remove(key, version, rows))
+                    : super.remove(key, version, rows);
+              }
+            });
+    try (TestServer racing = new TestServer(anEditComesFirst, secrets)) {
+      ApiClient admin = new ApiClient(racing, secrets.of(Scope.ADMIN));
+      assertThat(admin.post("{\"shortCode\":\"e\",\"longUrl\":\"https://example.org/\"}").status())
+          .isEqualTo(201);
+
+      assertThat(lines(change(admin, "{\"shortCode\":\"e\",\"remove\":\"release\"}")))
+          .containsExactly("{\"row\":1,\"status\":204,\"shortCode\":\"e\"}");
+      assertThat(admin.get(LINKS + "/e").status()).isEqualTo(404);
+    }
+  }
+
+  @Test
   void rowsWaitForRoomInTheSaveQueue() throws IOException {
     Unsaved full = new Unsaved(Unsaved.Cause.QUEUE_FULL, Duration.ofSeconds(1));
     AtomicInteger saves = new AtomicInteger();
