@@ -82,6 +82,20 @@ public final class PackedLongs {
     return ones;
   }
 
+  /** Returns the index of a value in a sorted column, or -1. */
+  public int binarySearch(long value) {
+    int low = 0;
+    for (int high = size; low < high; ) {
+      int middle = (low + high) >>> 1;
+      if (get(middle) < value) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low < size && get(low) == value ? low : -1;
+  }
+
   /** Removes the indexes whose values fail a test. */
   public void retain(BitSet indexes, LongPredicate test) {
     if (width == 0) {
@@ -131,6 +145,18 @@ public final class PackedLongs {
         values = Arrays.copyOf(values, 2 * size + 1);
       }
       values[size++] = value;
+    }
+
+    public long[] sortedDistinct() {
+      long[] sorted = Arrays.copyOf(values, size);
+      Arrays.sort(sorted);
+      int count = 0;
+      for (long value : sorted) {
+        if (count == 0 || sorted[count - 1] != value) {
+          sorted[count++] = value;
+        }
+      }
+      return Arrays.copyOf(sorted, count);
     }
 
     /** Sets a range of values to those at the same indexes of a column. */

@@ -120,8 +120,8 @@ interface BlockCondition {
   }
 
   private static BlockCondition isOwnedBy(Set<Owner> owners, LinkSource source) {
-    LongPredicate isWanted = oneOf(owners.stream().mapToLong(source::ownerHash));
-    return (block, rows, _) -> block.retainOwners(rows, isWanted);
+    long[] hashes = owners.stream().mapToLong(source::ownerHash).toArray();
+    return (block, rows, _) -> block.retainOwners(rows, hashes);
   }
 
   private static BlockCondition isAnonymous() {

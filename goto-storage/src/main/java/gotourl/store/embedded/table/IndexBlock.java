@@ -2,10 +2,9 @@ package gotourl.store.embedded.table;
 
 import gotourl.link.LinkState;
 import gotourl.store.embedded.index.PackedLongs;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ public final class IndexBlock {
     /** See {@link CodeStart}. */
     CODE_START,
     AUTHOR,
-    /** An index into the block's hashes of owners. */
+    /** An index into the block's sorted hashes of owners. */
     OWNER,
     IMPORTED_VISITS
   }
@@ -133,16 +132,23 @@ public final class IndexBlock {
     return rows;
   }
 
-  /** Removes the rows whose owners' hashes fail a test. */
-  public void retainOwners(BitSet rows, LongPredicate test) {
+  /** Removes the rows whose owners have none of these hashes. */
+  public void retainOwners(BitSet rows, long[] wantedHashes) {
     PackedLongs hashes = columns[OWNERS_AT];
-    BitSet wanted = new BitSet(hashes.size());
-    wanted.set(0, hashes.size());
-    hashes.retain(wanted, test);
-    if (wanted.isEmpty()) {
+    boolean[] isWanted = new boolean[hashes.size()];
+    boolean hasAny = false;
+    for (long hash : wantedHashes) {
+      int owner = hashes.binarySearch(hash);
+      if (owner >= 0) {
+        isWanted[owner] = true;
+        hasAny = true;
+      }
+    }
+    if (hasAny) {
+      column(Column.OWNER).retain(rows, owner -> isWanted[(int) owner]);
+    } else {
       rows.clear();
     }
-    column(Column.OWNER).retain(rows, owner -> wanted.get((int) owner));
   }
 
   /** A block as it is cached. Without links, {@code oldestMillis} is after {@code newestMillis}. */
@@ -226,19 +232,15 @@ public final class IndexBlock {
       return new Packed(PackedLongs.pack(columns), oldest, newest);
     }
 
-    /** Replaces the owners' hashes with indexes into a list of the distinct ones. */
+    /** Replaces the owners' hashes with indexes into a sorted list of the distinct ones. */
     private void numberOwners() {
       PackedLongs.Builder owners = column(Column.OWNER);
-      PackedLongs.Builder hashes = columns.get(OWNERS_AT);
-      Map<Long, Integer> indexes = new HashMap<>();
-      for (int i = 0, index = 0; i < ROWS; i++) {
-        if (i == 0 || hashes.get(index) != owners.get(i)) {
-          index = indexes.computeIfAbsent(owners.get(i), _ -> hashes.size());
-          if (index == hashes.size()) {
-            hashes.add(owners.get(i));
-          }
-        }
-        owners.set(i, index);
+      long[] hashes = owners.sortedDistinct();
+      for (int i = 0; i < ROWS; i++) {
+        owners.set(i, Arrays.binarySearch(hashes, owners.get(i)));
+      }
+      for (long hash : hashes) {
+        columns.get(OWNERS_AT).add(hash);
       }
     }
   }

@@ -25,7 +25,7 @@ final class StoredLinkIndex {
   private static final Logger LOG = System.getLogger(StoredLinkIndex.class.getName());
 
   /** Increase this number if a column gets another meaning or encoding, but keeps its name. */
-  private static final int REVISION = 1;
+  private static final int REVISION = 2;
 
   /** Blocks with another layout are ignored, and their links are indexed again. */
   private static final long LAYOUT =

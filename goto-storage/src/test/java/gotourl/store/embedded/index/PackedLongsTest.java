@@ -45,4 +45,21 @@ class PackedLongsTest {
     assertThat(PackedLongs.pack(List.of(close)).length - PackedLongs.pack(List.of(equal)).length)
         .isEqualTo(640 * 3 / Long.SIZE);
   }
+
+  @Test
+  void aSortedColumnFindsExactlyItsValues() {
+    for (int size = 0; size < 20; size++) {
+      PackedLongs.Builder some = new PackedLongs.Builder();
+      long[] values = random.longs(size, -8, 8).toArray();
+      LongStream.of(values).forEach(some::add);
+      PackedLongs.Builder sorted = new PackedLongs.Builder();
+      LongStream.of(some.sortedDistinct()).forEach(sorted::add);
+      PackedLongs column = PackedLongs.unpack(PackedLongs.pack(List.of(sorted)), 1)[0];
+
+      List<Long> expected = LongStream.of(values).sorted().distinct().boxed().toList();
+      for (long value = -9; value < 9; value++) {
+        assertThat(column.binarySearch(value)).isEqualTo(expected.indexOf(value));
+      }
+    }
+  }
 }
