@@ -55,6 +55,9 @@ final class Checkpointing implements Maintenance.Task {
   /** The total bytes appended and compacted at the time of the last checkpoint. */
   private volatile long writtenBefore;
 
+  /** The bytes that compaction had dropped at the time of the last checkpoint. */
+  private volatile long droppedBefore;
+
   private volatile @Nullable Instant writtenAt;
 
   /** Whether a sweep has deleted the checkpoint, and none has been written since. */
@@ -108,7 +111,10 @@ final class Checkpointing implements Maintenance.Task {
   void atStop() throws IOException {
     if (isPossible()
         && (unsaved() >= Math.max(1, minBytes / AT_STOP_DIVISOR)
-            || tables.links().searchIndex().needsCheckpoint())) {
+            || tables
+                .links()
+                .searchIndex()
+                .needsCheckpoint(compactor.bytesDropped() > droppedBefore))) {
       write(journal.end(), tables.state(), false);
     }
   }
@@ -143,6 +149,7 @@ final class Checkpointing implements Maintenance.Task {
 
   private void write(Mark mark, StoreTables.State state, boolean running) throws IOException {
     long written = bytesWritten();
+    long dropped = compactor.bytesDropped();
     String unfinished = CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX;
     if (disk.list().contains(unfinished)) {
       disk.delete(unfinished);
@@ -187,6 +194,7 @@ final class Checkpointing implements Maintenance.Task {
     isDeleted = false;
     uncoveredBytes = 0;
     writtenBefore = written;
+    droppedBefore = dropped;
     writtenAt = journal.now();
     LOG.log(Level.DEBUG, "wrote a checkpoint up to {0}", mark);
   }

@@ -128,9 +128,13 @@ public final class LinkIndex {
     }
   }
 
-  /** Returns whether the first list after a start would be slow without a new checkpoint. */
-  public synchronized boolean needsCheckpoint() {
-    return unsavedNumbers > MAX_COLD_NUMBERS;
+  /**
+   * Returns whether the first list after a start would be slow without a new checkpoint.
+   *
+   * @param hasCompacted whether a compaction has made the blocks of the last one unusable
+   */
+  public synchronized boolean needsCheckpoint(boolean hasCompacted) {
+    return (hasCompacted ? numbers.end() : unsavedNumbers) > MAX_COLD_NUMBERS;
   }
 
   /** Updates the blocks that have been built, and writes them to a checkpoint. */

@@ -90,14 +90,15 @@ class LinkIndexTest {
       skipNumbers();
     }
     LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
-    assertThat(store.tables().links().searchIndex().needsCheckpoint()).isTrue();
+    assertThat(store.tables().links().searchIndex().needsCheckpoint(false)).isTrue();
     store.close();
     store = open();
     save(store.add(key("new"), content()));
 
     LinkIndexCheck.assertExact(store, List.of(LinkFilter.ALL));
 
-    assertThat(store.tables().links().searchIndex().needsCheckpoint()).isFalse();
+    assertThat(store.tables().links().searchIndex().needsCheckpoint(false)).isFalse();
+    assertThat(store.tables().links().searchIndex().needsCheckpoint(true)).isTrue();
   }
 
   @Test
