@@ -59,7 +59,11 @@ final class MappedStrings extends AbstractList<String> implements RandomAccess {
     for (int skipped = index % STEP; skipped > 0; skipped--) {
       offset = next(offset);
     }
-    byte[] text = new byte[length(offset)];
+    int length = length(offset);
+    if (length == 0) {
+      return "";
+    }
+    byte[] text = new byte[length];
     page.get((int) offset + Integer.BYTES, text);
     return new String(text, UTF_8);
   }

@@ -55,8 +55,11 @@ public final class ChannelGroup {
     return Pattern.compile("(?<![a-z]|no[nt][-_ ])(" + alternatives + ")(?![a-z])");
   }
 
-  static boolean isPaid(Click click) {
-    return AD_SIGNS.stream().anyMatch(sign -> isPaid(sign, sign.of(click)));
+  static String of(Click click) {
+    String channel = Dimension.CHANNEL.of(click);
+    return of(
+        channel,
+        hasAds(channel) && AD_SIGNS.stream().anyMatch(sign -> isPaid(sign, sign.of(click))));
   }
 
   /** Returns whether a value of one of the {@link #AD_SIGNS} names an ad, as {@code cpc} does. */
@@ -64,13 +67,15 @@ public final class ChannelGroup {
     // Words in a host name prove nothing: ad.nl is a newspaper.
     boolean isHost = sign == Dimension.REFERRER || value.contains(".");
     Pattern paid = sign == Dimension.UTM_MEDIUM ? PAID_MEDIUM : isHost ? AD_HOST : PAID_SOURCE;
-    return paid.matcher(value.toLowerCase(Locale.ROOT)).find();
+    return !value.isEmpty() && paid.matcher(value.toLowerCase(Locale.ROOT)).find();
   }
 
   /** Returns the group of a click in the channel with this API name. */
   public static String of(String channel, boolean isPaid) {
-    boolean hasAds =
-        channel.equals(Channel.SEARCH.apiName()) || channel.equals(Channel.SOCIAL.apiName());
-    return isPaid && hasAds ? "paid-" + channel : channel;
+    return isPaid && hasAds(channel) ? "paid-" + channel : channel;
+  }
+
+  private static boolean hasAds(String channel) {
+    return channel.equals(Channel.SEARCH.apiName()) || channel.equals(Channel.SOCIAL.apiName());
   }
 }

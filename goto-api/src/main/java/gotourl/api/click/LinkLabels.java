@@ -137,8 +137,12 @@ record LinkLabels(
 
   /** Returns the domain and code for a click export. A visit that matched no link has no code. */
   LinkName name(long number) {
-    Label label = of(number);
-    return new LinkName(label.domain(), Orphan.isOrphan(number) ? "" : label.value());
+    if (Orphan.isOrphan(number)) {
+      return new LinkName(orphansDomain(number), "");
+    }
+    return link(number)
+        .map(link -> new LinkName(domain(link.key()), link.key().code()))
+        .orElseGet(() -> new LinkName("", ""));
   }
 
   private Optional<Link> link(long number) {
@@ -160,12 +164,11 @@ record LinkLabels(
 
   private Label label(Link link, String title, String utm) {
     LinkKey key = link.key();
-    return new Label(
-        key.code(),
-        urls.isInDefaultDomain(key) ? "" : urls.domainName(key),
-        urls.shortUrl(key),
-        title,
-        utm);
+    return new Label(key.code(), domain(key), urls.shortUrl(key), title, utm);
+  }
+
+  private String domain(LinkKey key) {
+    return urls.isInDefaultDomain(key) ? "" : urls.domainName(key);
   }
 
   private String orphansDomain(long number) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,9 @@ final class ReportColumns {
   /** Visitors can send a new origin with each click. This many take at most a few megabytes. */
   private static final int MAX_ORIGINS = 2_048;
 
+  private static final List<String> TWO_DIGITS =
+      IntStream.range(0, 60).mapToObj(number -> (number < 10 ? "0" : "") + number).toList();
+
   private final ZoneId zone;
 
   /** Deriving the values takes longer than writing the rest of a row. */
@@ -48,7 +52,7 @@ final class ReportColumns {
   }
 
   void addTo(List<String> cells, Click click) {
-    cells.add(text(LocalDateTime.ofInstant(click.time(), zone).withNano(0)));
+    cells.add(text(LocalDateTime.ofInstant(click.time(), zone)));
     if (byOrigin.size() == MAX_ORIGINS) {
       byOrigin.clear();
     }
@@ -60,8 +64,13 @@ final class ReportColumns {
    * DateTimeFormatter} takes several times as long.
    */
   private static String text(LocalDateTime time) {
-    // LocalTime omits the seconds if they are zero.
-    return time.toLocalDate() + " " + time.toLocalTime() + (time.getSecond() == 0 ? ":00" : "");
+    return time.toLocalDate()
+        + " "
+        + TWO_DIGITS.get(time.getHour())
+        + ":"
+        + TWO_DIGITS.get(time.getMinute())
+        + ":"
+        + TWO_DIGITS.get(time.getSecond());
   }
 
   private static List<String> values(List<Dimension> dimensions, Click click) {

@@ -10,8 +10,6 @@ package gotourl.transfer.model;
  */
 public final class FormulaGuard {
 
-  private static final String BEGINNINGS = "=+-@\t\r\n'＝＋－＠";
-
   private FormulaGuard() {}
 
   public static String on(String text) {
@@ -24,6 +22,10 @@ public final class FormulaGuard {
   }
 
   private static boolean begins(String text, int from) {
-    return text.length() > from && BEGINNINGS.indexOf(text.charAt(from)) >= 0;
+    return text.length() > from
+        && switch (text.charAt(from)) {
+          case '=', '+', '-', '@', '\t', '\r', '\n', '\'', '＝', '＋', '－', '＠' -> true;
+          default -> false;
+        };
   }
 }

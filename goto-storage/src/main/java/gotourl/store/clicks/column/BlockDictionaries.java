@@ -12,8 +12,11 @@ public final class BlockDictionaries {
 
   /** Returns a row's string, or an empty string if the block lacks the column. */
   String of(ClickBlock block, ClickColumn column, int row, Batch batch) {
-    return block.has(column)
-        ? columns.computeIfAbsent(column, block::texts).get(block.value(column, row, batch))
-        : "";
+    List<String> texts = columns.get(column);
+    if (texts == null) {
+      texts = block.textsOrEmpty(column);
+      columns.put(column, texts);
+    }
+    return texts.size() == 1 ? texts.getFirst() : texts.get(block.value(column, row, batch));
   }
 }

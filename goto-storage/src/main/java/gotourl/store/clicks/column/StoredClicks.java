@@ -389,6 +389,14 @@ public final class StoredClicks implements ClickBlock {
     }
   }
 
+  /** Copying a range of one row would take several times as long. */
+  @Override
+  public int value(ClickColumn column, int row, Batch batch) {
+    batch.numbers[0] = row;
+    gather(column, batch.numbers, 1, batch);
+    return batch.numbers[0];
+  }
+
   @Override
   public void readMarks(ClickColumn column, Audience audience, int from, int count, Batch batch) {
     read(column, from, count, batch);
