@@ -129,6 +129,8 @@ class PageHeadTest {
   @Test
   void leavesATitleEmptyThatCannotBeDecoded() throws IOException {
     assertThat(title("<title>手順②</title>", "windows-31j", "text/html;charset=shift_jis")).isEmpty();
+    assertThat(title("<title>İzmir’de</title>", "windows-1254", "text/html;charset=iso-8859-9"))
+        .isEmpty();
     assertThat(title("<title>Привет</title>", "windows-1251", "text/html;charset=x-cp1251"))
         .isEmpty();
     assertThat(
