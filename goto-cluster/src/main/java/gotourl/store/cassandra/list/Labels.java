@@ -33,7 +33,6 @@ public final class Labels {
   /** The label that counts all links. */
   public static final String ALL = "all";
 
-  /** The label of archived links. Only servers of version 0.5.0 read its count. */
   static final String ARCHIVED = "archived";
 
   private static final String TAG = "tag:";
@@ -265,7 +264,10 @@ public final class Labels {
     addWords(labels, SearchWords.ofUtmValues(url), MAX_UTM_LABELS);
   }
 
-  /** Adds each word without accents, and also with them, which earlier releases look for. */
+  /**
+   * Adds each word without accents. It also adds it with them, because that is what the servers of
+   * 0.8.0 search for during a rolling upgrade.
+   */
   private static void addWords(Set<String> labels, List<String> words, int limit) {
     words(words).limit(limit).forEach(labels::add);
     words(words.stream().map(Accents::fold).toList()).limit(limit).forEach(labels::add);
@@ -316,9 +318,6 @@ public final class Labels {
       LinkCategory.of(link).map(LinkCategory::label).forEach(labels::add);
     }
     if (!link.settings().trashed()) {
-      if (link.metadata().archived()) {
-        labels.add(ARCHIVED);
-      }
       for (int tag : NumberedTagSet.numbers(link.metadata().tags())) {
         labels.add(tag(tag));
       }
