@@ -163,7 +163,8 @@ record PageHead(String title, List<RequestUrl> icons, boolean isTemporary) {
     if (LATIN_1.contains(chosen) || (isLatin1 && chosen.equals(UTF_8))) {
       return isUtf8(page) || declaresAnother(page) ? UTF_8 : WINDOWS_1252;
     }
-    return chosen;
+    // Turkish pages with this label use the quotation marks of its superset, as browsers allow.
+    return chosen.name().equals("ISO-8859-9") ? Charset.forName("windows-1254") : chosen;
   }
 
   /**

@@ -16,18 +16,17 @@ final class TitleText {
   private static final Pattern REMOVED =
       Pattern.compile("[\\p{Cs}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
-  /** What a decoder returns for bytes that its character set has no letter for. */
-  private static final Pattern UNDECODED = Pattern.compile("[\\x{FFFD}\\x80-\\x9F]");
+  private static final char REPLACEMENT_CHARACTER = 0xFFFD;
 
   private TitleText() {}
 
   /** Returns a single line, or an empty string if the text is blank or was decoded incorrectly. */
   static String clean(String text) {
-    if (UNDECODED.matcher(text).find()) {
-      return "";
-    }
     String line =
         Whitespace.trim(SPACES.matcher(REMOVED.matcher(text).replaceAll("")).replaceAll(" "));
+    if (line.indexOf(REPLACEMENT_CHARACTER) >= 0) {
+      return "";
+    }
     return LinkMetadata.length(line) <= MAX_LENGTH
         ? line
         : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH - 1)).stripTrailing() + "…";

@@ -86,7 +86,7 @@ class PageHeadTest {
     "gb2312, GB2312, 模式",
     "euc-kr, EUC-KR, 한국어",
     "big5, Big5, 台灣",
-    "iso-8859-9, ISO-8859-9, Türkçe ş",
+    "iso-8859-9, windows-1254, İzmir’de ş",
     "windows-1251, windows-1251, Привет",
   })
   void readsTheDeclaredCharacterSet(String label, String charset, String title) throws IOException {
@@ -129,8 +129,6 @@ class PageHeadTest {
   @Test
   void leavesATitleEmptyThatCannotBeDecoded() throws IOException {
     assertThat(title("<title>手順②</title>", "windows-31j", "text/html;charset=shift_jis")).isEmpty();
-    assertThat(title("<title>İzmir’de</title>", "windows-1254", "text/html;charset=iso-8859-9"))
-        .isEmpty();
     assertThat(title("<title>Привет</title>", "windows-1251", "text/html;charset=x-cp1251"))
         .isEmpty();
     assertThat(
