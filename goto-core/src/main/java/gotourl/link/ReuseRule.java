@@ -92,8 +92,8 @@ public record ReuseRule(
 
   /**
    * Returns the first candidate that matches. If that has a fetched title, the caller's own link
-   * without a title comes first, because it is the exact match, and may have been published as
-   * such. However, an imported link never displaces one of the caller's own.
+   * without a title comes first, because it is the exact match, and its short URL may be in use.
+   * However, an imported link never displaces one of the caller's own.
    */
   public Optional<Link> choose(Stream<Link> candidates, LinkContent requested) {
     boolean lacksTitle = equality == Equality.ALL_FIELDS && requested.metadata().title().isEmpty();

@@ -201,7 +201,7 @@ final class BulkChange {
       return result(key, mapper.binned(settled(binned), access), List.of()).unlessQueueFull(binned);
     }
 
-    /** Avoids a thread if it can, because that takes a third of a deletion's CPU time. */
+    /** Avoids a thread if it can, because a thread takes a third of a deletion's CPU time. */
     private CompletionStage<RowResult> release(LinkKey key) {
       Supplier<CompletionStage<RowResult>> blocking = onThread(() -> delete(key, false));
       return access

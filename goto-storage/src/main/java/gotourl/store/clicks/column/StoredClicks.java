@@ -389,7 +389,7 @@ public final class StoredClicks implements ClickBlock {
     }
   }
 
-  /** Copying a range of one row would take several times as long. */
+  /** Uses {@link #gather}, which is faster than {@link #read} for one row. */
   @Override
   public int value(ClickColumn column, int row, Batch batch) {
     batch.numbers[0] = row;

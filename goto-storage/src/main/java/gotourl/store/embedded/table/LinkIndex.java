@@ -131,7 +131,7 @@ public final class LinkIndex {
   /**
    * Returns whether the first list after a start would be slow without a new checkpoint.
    *
-   * @param hasCompacted whether a compaction has made the blocks of the last one unusable
+   * @param hasCompacted whether a compaction has made the blocks of the last checkpoint unusable
    */
   public synchronized boolean needsCheckpoint(boolean hasCompacted) {
     return (hasCompacted ? numbers.end() : unsavedNumbers) > MAX_COLD_NUMBERS;
