@@ -57,7 +57,7 @@ export const CODES = {
       ? `Der Kurzcode steht weiter oben in der Datei (${position(row)}) mit einem anderen Ziel. Ändern Sie ihn in einer der beiden Zeilen.`
       : 'Der Kurzcode steht weiter oben in der Datei mit einem anderen Ziel.',
   'deleted-link': () =>
-    'Dieser Link oder Alias wurde hier gelöscht. Um ihn zurückzuholen, importieren Sie ihn, ohne vorhandene Links zu aktualisieren.',
+    'Dieser Link oder Alias wurde hier gelöscht. Importieren Sie einen Link erneut, ohne vorhandene Links zu aktualisieren. Einen Alias fügen Sie seinem Link wieder hinzu.',
   renamed: (code) => `Der Kurzcode ist bereits vergeben. Der Link erhält den Kurzcode ${quoted(code)}.`,
 
   'separate-link': (code) =>

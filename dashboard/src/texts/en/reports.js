@@ -52,7 +52,7 @@ const CODES = {
       ? `The short code also appears earlier in the file (${row}) with a different destination. Change it in one of the two rows.`
       : 'The short code appears earlier in the file with a different destination.',
   'deleted-link': () =>
-    'This link or alias was deleted here. To get it back, import it without updating the existing links.',
+    'This link or alias was deleted here. To get a link back, import it without updating the existing links. To get an alias back, add it to its link.',
   renamed: (code) => `The short code is already in use. The link gets the short code ${quoted(code)}.`,
 
   'more-public': ([code, ...lost]) =>

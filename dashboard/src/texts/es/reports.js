@@ -54,7 +54,7 @@ export const CODES = {
       ? `El código corto aparece antes en el archivo (${position(row)}) con otro destino. Cámbialo en una de las dos filas.`
       : 'El código corto aparece antes en el archivo con otro destino.',
   'deleted-link': () =>
-    'Este enlace o alias se eliminó aquí. Para recuperarlo, impórtalo sin actualizar los enlaces existentes.',
+    'Este enlace o alias se eliminó aquí. Para recuperar un enlace, impórtalo sin actualizar los existentes. Para recuperar un alias, vuelve a añadirlo a su enlace.',
   renamed: (code) => `El código corto ya está en uso. El enlace recibe el código corto ${quoted(code)}.`,
 
   'second-code': (urls) => `Estos enlaces cortos adicionales no se importan: ${urls.join(', ')}`,

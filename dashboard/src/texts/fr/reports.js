@@ -56,7 +56,7 @@ export const CODES = {
       ? `Le code court figure plus haut dans le fichier (${position(row)}) avec une autre destination. Modifiez-le dans l’une des deux lignes.`
       : 'Le code court figure plus haut dans le fichier avec une autre destination.',
   'deleted-link': () =>
-    'Ce lien ou cet alias a été supprimé ici. Pour le récupérer, importez-le sans mettre à jour les liens existants.',
+    'Ce lien ou cet alias a été supprimé ici. Pour récupérer un lien, importez-le sans mettre à jour les liens existants. Pour récupérer un alias, ajoutez-le de nouveau à son lien.',
   renamed: (code) => `Le code court est déjà utilisé. Le lien reçoit le code court ${quoted(code)}.`,
 
   'second-code': (urls) => `Les liens courts supplémentaires ne sont pas importés : ${urls.join(', ')}`,

@@ -123,8 +123,8 @@ final class DeletedRowFilter implements AutoCloseable {
   private void skip(RowPosition place, String code, LinkKey key, RowLink details) {
     String message =
         QuotedText.code(code)
-            + " was deleted in Goto, so the update skips it; to get it back, import it without"
-            + " -on-conflict update";
+            + " was deleted in Goto, so the update skips it; to get a link back, import it without"
+            + " -on-conflict update, and to get an alias back, add it to its link";
     pipeline.add(place, code, new Done(Outcome.TAKEN, message, Code.DELETED_LINK.of()), details);
     clicks.skip(key);
   }
