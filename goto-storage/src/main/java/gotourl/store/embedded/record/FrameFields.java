@@ -208,7 +208,8 @@ public final class FrameFields {
    * text, ignoring the case of ASCII letters.
    */
   boolean contains(byte[] text) {
-    return contains(targetAt, in.limit(), text)
+    return text.length == 0
+        || contains(targetAt, in.limit(), text)
         || contains(titleAt, titleEnd, text)
         || contains(1, codeEnd, text)
         || contains(noteAt, noteEnd, text)
