@@ -164,12 +164,13 @@ final class ServerStateImport {
     switch (pipeline.saveItem(() -> store.adopt(generator))) {
       case LinkStore.Continued _ -> skipCredentialNumbersBefore(nextSecret);
       case LinkStore.AlreadyInUse _ ->
-          pipeline.refuse(
+          pipeline.warn(
               place,
               "the code generator's secret was not imported, because this server has "
                   + "already generated codes with its own. The codes of links that were deleted"
                   + " from the source may be generated again. To avoid this, import into a new "
-                  + "data directory");
+                  + "data directory",
+              Diagnostic.NONE);
       case Unsaved unsaved -> throw pipeline.stopped(unsaved.message());
     }
   }

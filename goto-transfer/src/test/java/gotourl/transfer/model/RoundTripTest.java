@@ -398,15 +398,16 @@ class RoundTripTest {
   }
 
   @Test
-  void aServerThatHasGeneratedCodesKeepsItsSecretAndReportsIt() throws IOException {
+  void aServerThatHasGeneratedCodesKeepsItsSecretAndWarns() throws IOException {
     Server second = new Server();
     second.store.claim(7, 0, 1);
     byte[] other = second.store.secret();
 
     String export = new String(full().export(true), StandardCharsets.UTF_8);
     String changed = export.replaceFirst("\"secret\":\"....", "\"secret\":\"AAAA");
-    runImport(second, changed.getBytes(StandardCharsets.UTF_8));
+    Report report = runImport(second, changed.getBytes(StandardCharsets.UTF_8));
 
+    assertThat(report.refused()).isZero();
     assertThat(second.store.secret()).isEqualTo(other);
     assertThat(left).singleElement().asString().contains("this server has already generated codes");
     assertThat(second.store.size()).isEqualTo(5);
