@@ -33,7 +33,7 @@ public final class BatchRunner implements AutoCloseable {
   public interface Row<R> {
 
     /** Starts the work. Blocking code needs {@link Blocking#start}. */
-    CompletionStage<R> start();
+    CompletionStage<? extends R> start();
 
     /** Receives the last result, after all earlier rows have finished. It must not add rows. */
     void finish(R result);
@@ -43,7 +43,7 @@ public final class BatchRunner implements AutoCloseable {
       return null;
     }
 
-    default CompletionStage<R> retry(R failed) {
+    default CompletionStage<? extends R> retry(R failed) {
       return start();
     }
 
@@ -250,7 +250,7 @@ public final class BatchRunner implements AutoCloseable {
     private final Row<R> row;
     private final List<?> keys;
     private final int bytes;
-    private @Nullable CompletableFuture<R> attempt;
+    private @Nullable CompletableFuture<? extends R> attempt;
 
     Pending(Row<R> row, List<?> keys, int bytes) {
       this.row = row;

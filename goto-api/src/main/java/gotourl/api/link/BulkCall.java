@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,11 +76,20 @@ final class BulkCall {
    * @param maxConcurrent how many rows may be in progress when it starts, including itself
    * @param storedBytes the heap for the stored links that it loads and saves
    */
-  record Work(
-      List<?> keys,
-      int maxConcurrent,
-      int storedBytes,
-      Supplier<CompletionStage<RowResult>> start) {}
+  record Work(List<?> keys, int maxConcurrent, int storedBytes, Attempt<?> attempt) {
+
+    Work(
+        List<?> keys,
+        int maxConcurrent,
+        int storedBytes,
+        Supplier<CompletionStage<RowResult>> start) {
+      this(keys, maxConcurrent, storedBytes, new Attempt<RowResult>(start, Function.identity()));
+    }
+  }
+
+  /** Starts a row, and turns its outcome into a result on the request's thread. */
+  record Attempt<O>(
+      Supplier<? extends CompletionStage<? extends O>> start, Function<O, RowResult> result) {}
 
   /** The result of a row. It must not retain a link, which can be far larger than the row. */
   interface RowResult {
@@ -93,8 +103,13 @@ final class BulkCall {
     /** Returns this result, which is only final if the outcome is not a full save queue. */
     default RowResult unlessQueueFull(Object outcome) {
       return outcome instanceof Unsaved unsaved && unsaved.cause() == Unsaved.Cause.QUEUE_FULL
-          ? new QueueFull(this)
+          ? provisional()
           : this;
+    }
+
+    /** Returns this result, which is only final if the row cannot be tried again. */
+    default RowResult provisional() {
+      return new Provisional(this);
     }
 
     static RowResult link(int status, LinkKey key, ShortUrls urls, List<Warning> warnings) {
@@ -108,7 +123,7 @@ final class BulkCall {
     }
   }
 
-  private record QueueFull(RowResult refusal) implements RowResult {
+  private record Provisional(RowResult refusal) implements RowResult {
 
     @Override
     public void write(long number, RowResultWriter results) throws IOException {
@@ -118,27 +133,29 @@ final class BulkCall {
 
   private record Finished(long number, RowResult result) {}
 
-  private final class PendingRow implements BatchRunner.Row<RowResult> {
+  private final class PendingRow<O> implements BatchRunner.Row<O> {
     private final long number = rows.number();
-    private final Work row;
+    private final Attempt<O> attempt;
 
-    PendingRow(Work row) {
-      this.row = row;
+    PendingRow(Attempt<O> attempt) {
+      this.attempt = attempt;
     }
 
     @Override
-    public CompletionStage<RowResult> start() {
-      return row.start.get();
+    public CompletionStage<? extends O> start() {
+      return attempt.start.get();
     }
 
     @Override
-    public @Nullable Duration retryDelay(RowResult result) {
-      return result instanceof QueueFull && !call.isAccessLost() ? QUEUE_PAUSE : null;
+    public @Nullable Duration retryDelay(O outcome) {
+      return attempt.result.apply(outcome) instanceof Provisional && !call.isAccessLost()
+          ? QUEUE_PAUSE
+          : null;
     }
 
     @Override
-    public void finish(RowResult result) {
-      finished.add(new Finished(number, result));
+    public void finish(O outcome) {
+      finished.add(new Finished(number, attempt.result.apply(outcome)));
     }
   }
 
@@ -311,7 +328,7 @@ final class BulkCall {
 
   private void add(Work row, int bytes) {
     pending.finishDownTo(row.maxConcurrent - 1);
-    pending.add(row.keys, bytes + row.storedBytes, new PendingRow(row));
+    pending.add(row.keys, bytes + row.storedBytes, new PendingRow<>(row.attempt));
     if (row.maxConcurrent == 1) {
       pending.finishAll(); // The next row must not even be validated before.
     }

@@ -3,11 +3,11 @@ package gotourl.api.link;
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.TEXT;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.link.BulkCall.Attempt;
 import gotourl.api.link.BulkCall.RowResult;
 import gotourl.api.link.BulkCall.Work;
 import gotourl.api.link.LinkJson.Purpose;
@@ -26,6 +26,7 @@ import gotourl.json.JsonType;
 import gotourl.link.Edited;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Deleted;
+import gotourl.link.LinkStore.Removed;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
@@ -180,12 +181,12 @@ final class BulkChange {
         return new Work(
             List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
       }
-      if (way.equals(RemoveParameter.RELEASE.label())) {
-        return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), () -> release(key));
-      }
-      if (way.equals(RemoveParameter.PURGE.label())) {
-        return new Work(
-            List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> delete(key, true)));
+      boolean purges = way.equals(RemoveParameter.PURGE.label());
+      if (purges || way.equals(RemoveParameter.RELEASE.label())) {
+        Attempt<Removal> attempt =
+            new Attempt<>(
+                () -> startDeleting(key, purges), removed -> result(key, removed, purges));
+        return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), attempt);
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
@@ -202,36 +203,29 @@ final class BulkChange {
     }
 
     /** Avoids a thread if it can, because a thread takes a third of a deletion's CPU time. */
-    private CompletionStage<RowResult> release(LinkKey key) {
-      Supplier<CompletionStage<RowResult>> blocking = onThread(() -> delete(key, false));
-      return access
-          .links()
-          .changes()
-          .tryStartRemoving(key)
-          .map(started ->
-              started.thenCompose(removed ->
-                  removed instanceof Stale
-                      ? blocking.get()
-                      : completedFuture(result(key, removed, false))))
-          .orElseGet(blocking);
+    private CompletionStage<? extends Removal> startDeleting(LinkKey key, boolean purges) {
+      Optional<CompletionStage<Removed>> started =
+          purges ? Optional.empty() : access.links().changes().tryStartRemoving(key);
+      return started.isPresent() ? started.get() : Blocking.start(() -> delete(key, purges));
     }
 
-    private RowResult delete(LinkKey key, boolean purges) {
+    private Removal delete(LinkKey key, boolean purges) {
       LinkChangeService changes = access.links().changes();
-      Removal removed =
-          settled(
-              purges
-                  ? changes.purge(key, VersionMatch.ANY)
-                  : changes.remove(key, VersionMatch.ANY));
-      return result(key, removed, purges);
+      try {
+        return settled(
+            purges ? changes.purge(key, VersionMatch.ANY) : changes.remove(key, VersionMatch.ANY));
+      } catch (UnreachableException e) {
+        return Unsaved.unreachable(e);
+      }
     }
 
     private RowResult result(LinkKey key, Removal removed, boolean purges) {
-      return result(
+      RowResult result =
+          result(
               key,
               mapper.of(removed, access.mayRead()),
-              removed instanceof Deleted deleted ? deleted.warnings(purges) : List.of())
-          .unlessQueueFull(removed);
+              removed instanceof Deleted deleted ? deleted.warnings(purges) : List.of());
+      return removed instanceof Stale ? result.provisional() : result.unlessQueueFull(removed);
     }
 
     private static RowResult result(LinkKey key, ApiResponse response, List<Warning> warnings) {

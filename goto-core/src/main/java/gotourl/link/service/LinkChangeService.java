@@ -388,7 +388,7 @@ public final class LinkChangeService {
 
   /**
    * Starts to {@link #remove} a link if that is possible without blocking, as it is for most links
-   * of a local store. If the result is empty or {@link Stale}, the caller must use that method.
+   * of a local store. The outcome is {@link Stale} if another change comes first.
    */
   public Optional<CompletionStage<LinkStore.Removed>> tryStartRemoving(LinkKey key) {
     return store.isLocal()
