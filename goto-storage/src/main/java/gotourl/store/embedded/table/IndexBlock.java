@@ -144,11 +144,7 @@ public final class IndexBlock {
         hasAny = true;
       }
     }
-    if (hasAny) {
-      column(Column.OWNER).retain(rows, owner -> isWanted[(int) owner]);
-    } else {
-      rows.clear();
-    }
+    rows.and(hasAny ? column(Column.OWNER).indexesOf(isWanted) : new BitSet(0));
   }
 
   /** A block as it is cached. Without links, {@code oldestMillis} is after {@code newestMillis}. */
