@@ -48,10 +48,10 @@ final class BulkCall {
   /** The memory limit for rows waiting to be saved, enough for about MAX_PENDING typical rows. */
   private static final int MAX_PENDING_BYTES = 1 << 20;
 
-  /** The retries of a row for which the save queue had no room. They take about ten seconds. */
-  private static final Retry QUEUE_RETRY = new Retry(500, Thread::sleep);
+  /** The retries of a row with a {@link Provisional} result. They take about ten seconds. */
+  private static final Retry RETRY = new Retry(500, Thread::sleep);
 
-  private static final Duration QUEUE_PAUSE = Duration.ofMillis(20);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
   private static final String NO_ROOM =
       "The server has no space left to buffer results. Send this row and the remaining "
@@ -149,7 +149,7 @@ final class BulkCall {
     @Override
     public @Nullable Duration retryDelay(O outcome) {
       return attempt.result.apply(outcome) instanceof Provisional && !call.isAccessLost()
-          ? QUEUE_PAUSE
+          ? RETRY_PAUSE
           : null;
     }
 
@@ -178,7 +178,7 @@ final class BulkCall {
     this.work = work;
     this.pending =
         new BatchRunner(MAX_PENDING, MAX_PENDING_BYTES)
-            .retrying(QUEUE_RETRY)
+            .retrying(RETRY)
             .inGroups(work.groupRows(), () -> {});
     this.results = results;
     this.hasRoom = hasRoom;
