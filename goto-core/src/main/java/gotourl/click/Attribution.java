@@ -58,7 +58,8 @@ public final class Attribution {
     return 31 * SourceTable.BUILT_IN.checksum() + STEPS_VERSION;
   }
 
-  static String derive(List<Step> steps, Click click) {
+  /** Returns the first result that these steps have for a click, or an empty string. */
+  public static String derive(List<Step> steps, Click click) {
     for (Step step : steps) {
       String result = step.result.apply(step.from.of(click));
       if (!result.isEmpty()) {

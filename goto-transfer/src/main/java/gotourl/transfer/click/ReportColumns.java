@@ -1,17 +1,17 @@
 package gotourl.transfer.click;
 
-import gotourl.click.Attribution;
+import static gotourl.click.Attribution.derive;
+
+import gotourl.click.Attribution.Step;
 import gotourl.click.ChannelGroup;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The last columns of a CSV file of clicks, from which a spreadsheet can rebuild a report. They are
@@ -21,31 +21,23 @@ final class ReportColumns {
 
   static final String LOCAL_TIME = "localTime";
 
-  private static final List<Dimension> DERIVED = List.of(Dimension.SOURCE, Dimension.CHANNEL_GROUP);
-
   static final List<String> LABELS =
-      Stream.concat(Stream.of(LOCAL_TIME), DERIVED.stream().map(Dimension::apiName)).toList();
+      List.of(LOCAL_TIME, Dimension.SOURCE.apiName(), Dimension.CHANNEL_GROUP.apiName());
 
-  /** The stored dimensions that decide the source and the channel. */
-  private static final List<Dimension> ORIGIN =
-      Stream.concat(
-              Stream.of(Dimension.SOURCE, Dimension.CHANNEL)
-                  .flatMap(dimension -> dimension.derivation().stream())
-                  .map(Attribution.Step::from),
-              ChannelGroup.AD_SIGNS.stream())
-          .distinct()
-          .toList();
-
-  /** Visitors can send a new origin with each click. This many take at most a few megabytes. */
-  private static final int MAX_ORIGINS = 2_048;
+  /** Visitors can send a new value with each click. This many per step take a few megabytes. */
+  private static final int MAX_VALUES = 2_048;
 
   private static final List<String> TWO_DIGITS =
       IntStream.range(0, 60).mapToObj(number -> (number < 10 ? "0" : "") + number).toList();
 
   private final ZoneId zone;
-
-  /** Deriving the values takes longer than writing the rest of a row. */
-  private final Map<List<String>, List<String>> byOrigin = new HashMap<>();
+  private final List<Step> source = remembering(Dimension.SOURCE.derivation());
+  private final List<Step> channel = remembering(Dimension.CHANNEL.derivation());
+  private final List<Step> paid =
+      remembering(
+          ChannelGroup.AD_SIGNS.stream()
+              .map(sign -> new Step(sign, value -> ChannelGroup.isPaid(sign, value) ? value : ""))
+              .toList());
 
   ReportColumns(ZoneId zone) {
     this.zone = zone;
@@ -53,10 +45,25 @@ final class ReportColumns {
 
   void addTo(List<String> cells, Click click) {
     cells.add(text(LocalDateTime.ofInstant(click.time(), zone)));
-    if (byOrigin.size() == MAX_ORIGINS) {
-      byOrigin.clear();
-    }
-    cells.addAll(byOrigin.computeIfAbsent(values(ORIGIN, click), _ -> values(DERIVED, click)));
+    cells.add(derive(source, click));
+    cells.add(ChannelGroup.of(derive(channel, click), !derive(paid, click).isEmpty()));
+  }
+
+  /** Without this, the steps would take longer than writing the rest of a row. */
+  private static List<Step> remembering(List<Step> steps) {
+    return steps.stream().map(ReportColumns::remembering).toList();
+  }
+
+  private static Step remembering(Step step) {
+    Map<String, String> results = new HashMap<>();
+    return new Step(
+        step.from(),
+        value -> {
+          if (results.size() == MAX_VALUES) {
+            results.clear();
+          }
+          return results.computeIfAbsent(value, step.result());
+        });
   }
 
   /**
@@ -71,13 +78,5 @@ final class ReportColumns {
         + TWO_DIGITS.get(time.getMinute())
         + ":"
         + TWO_DIGITS.get(time.getSecond());
-  }
-
-  private static List<String> values(List<Dimension> dimensions, Click click) {
-    List<String> values = new ArrayList<>(dimensions.size());
-    for (Dimension dimension : dimensions) {
-      values.add(dimension.of(click));
-    }
-    return values;
   }
 }
