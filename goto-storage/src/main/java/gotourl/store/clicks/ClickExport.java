@@ -4,9 +4,9 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore.Sink;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
-import gotourl.store.clicks.column.BlockDictionaries;
 import gotourl.store.clicks.column.ClickBlock;
 import gotourl.store.clicks.column.ClickBlock.Batch;
+import gotourl.store.clicks.column.ClickReader;
 import gotourl.store.clicks.column.ClickSnapshot;
 import gotourl.store.clicks.column.ClickSnapshot.Part;
 import gotourl.store.clicks.column.MonthFileId;
@@ -31,15 +31,15 @@ final class ClickExport {
   static void forEach(ClickFilter filter, ClickSnapshot snapshot, Sink sink) throws IOException {
     for (List<ClickBlock> blocks : fileIds(snapshot).values()) {
       List<MergeInput> inputs = inputs(filter, blocks);
-      List<BlockDictionaries> texts =
-          inputs.stream().map(input -> new BlockDictionaries()).toList();
-      MergeCursor runs = new MergeCursor(inputs);
       Batch batch = new Batch();
+      List<ClickReader> readers =
+          inputs.stream().map(input -> new ClickReader(input.block(), batch)).toList();
+      MergeCursor runs = new MergeCursor(inputs);
       while (runs.hasNext()) {
         runs.next(Integer.MAX_VALUE);
-        ClickBlock block = inputs.get(runs.input()).block();
+        ClickReader reader = readers.get(runs.input());
         for (int row = runs.from(); row < runs.from() + runs.count(); row++) {
-          sink.accept(block.click(row, runs.link(), batch, texts.get(runs.input())));
+          sink.accept(reader.click(row, runs.link()));
         }
       }
     }

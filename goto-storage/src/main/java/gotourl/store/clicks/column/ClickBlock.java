@@ -1,13 +1,9 @@
 package gotourl.store.clicks.column;
 
-import gotourl.click.Click;
-import gotourl.click.ClickBuilder;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
-import gotourl.click.FirstClick;
 import gotourl.click.Periods;
 import gotourl.parquet.Scratch;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -153,22 +149,5 @@ public interface ClickBlock {
   default int value(ClickColumn column, int row, Batch batch) {
     read(column, row, 1, batch);
     return batch.numbers[0];
-  }
-
-  default Click click(int row, long link, Batch batch, BlockDictionaries texts) {
-    int visitor = value(ClickColumn.VISITOR, row, batch);
-    ClickBuilder click =
-        Click.at(link, Instant.ofEpochSecond(second(row, batch)))
-            .target(value(ClickColumn.TARGET, row, batch))
-            .isBot(value(ClickColumn.BOT, row, batch) == 1)
-            .isQr(value(ClickColumn.QR, row, batch) == 1)
-            .visitor(visitor);
-    if (visitor == 0) {
-      click.first(
-          FirstClick.of(
-              value(ClickColumn.FIRST_ON_LINK, row, batch) == 1,
-              value(ClickColumn.FIRST_TODAY, row, batch) == 1));
-    }
-    return ClickColumn.withTexts(click, column -> texts.of(this, column, row, batch)).build();
   }
 }

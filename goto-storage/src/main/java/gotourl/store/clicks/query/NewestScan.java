@@ -9,10 +9,10 @@ import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
-import gotourl.store.clicks.column.BlockDictionaries;
 import gotourl.store.clicks.column.ClickBlock;
 import gotourl.store.clicks.column.ClickBlock.Batch;
 import gotourl.store.clicks.column.ClickBlock.LinkCursor;
+import gotourl.store.clicks.column.ClickReader;
 import gotourl.store.clicks.column.ClickSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -156,7 +156,7 @@ public final class NewestScan {
    * groups can be counted within the page.
    */
   private List<ListedClick> withCursors(List<Candidate> sorted) {
-    IdentityHashMap<ClickBlock, BlockDictionaries> texts = new IdentityHashMap<>();
+    IdentityHashMap<ClickBlock, ClickReader> readers = new IdentityHashMap<>();
     Batch batch = new Batch();
     List<ListedClick> listed = new ArrayList<>();
     for (int start = 0; start < sorted.size(); ) {
@@ -169,14 +169,12 @@ public final class NewestScan {
       for (; start < end; start++) {
         Candidate found = sorted.get(start);
         index--;
+        ClickReader reader =
+            readers.computeIfAbsent(found.block, block -> new ClickReader(block, batch));
         listed.add(
             new ListedClick(
                 new ClickCursor(found.second, found.link, index),
-                found.block.click(
-                    found.row,
-                    found.link,
-                    batch,
-                    texts.computeIfAbsent(found.block, none -> new BlockDictionaries()))));
+                reader.click(found.row, found.link)));
       }
     }
     return listed;

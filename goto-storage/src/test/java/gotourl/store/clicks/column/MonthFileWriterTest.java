@@ -107,11 +107,10 @@ class MonthFileWriterTest {
   }
 
   private static List<Click> read(ClickBlock block) {
-    Batch batch = new Batch();
-    BlockDictionaries texts = new BlockDictionaries();
+    ClickReader reader = new ClickReader(block, new Batch());
     ClickBlock.LinkCursor links = block.links();
     return IntStream.range(0, block.rows())
-        .mapToObj(row -> block.click(row, links.at(row), batch, texts))
+        .mapToObj(row -> reader.click(row, links.at(row)))
         .toList();
   }
 

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.Click;
-import gotourl.store.clicks.column.BlockDictionaries;
 import gotourl.store.clicks.column.ClickBlock.Batch;
+import gotourl.store.clicks.column.ClickReader;
 import gotourl.store.clicks.column.MonthFileId;
 import gotourl.store.clicks.column.RecentClicks;
 import gotourl.support.Seed;
@@ -60,10 +60,9 @@ class ClickSorterTest {
   }
 
   private static List<Click> read(SortedClicks clicks) {
-    Batch batch = new Batch();
-    BlockDictionaries texts = new BlockDictionaries();
+    ClickReader reader = new ClickReader(clicks, new Batch());
     return IntStream.range(0, clicks.rows())
-        .mapToObj(row -> clicks.click(row, clicks.links().at(row), batch, texts))
+        .mapToObj(row -> reader.click(row, clicks.links().at(row)))
         .toList();
   }
 }
