@@ -81,6 +81,7 @@ public final class ClickReader {
         from = row;
         until = row + count;
       } else if (row < from || row > until) {
+        // Empty the buffer, and read ahead only if the next row follows.
         from = row + 1;
         until = from;
         return block.value(name, row, batch);

@@ -98,8 +98,8 @@ public final class PackedLongs {
 
   /**
    * Returns the indexes of the wanted values, in a column whose values are indexes into {@code
-   * isWanted}. Unlike {@link #retain}, it makes no call per value, so it is fast before the JIT has
-   * optimized it.
+   * isWanted}. Unlike {@link #retain}, it calls no predicate, which is slow until the JIT has
+   * inlined it.
    */
   public BitSet indexesOf(boolean[] isWanted) {
     BitSet indexes = new BitSet(size);
