@@ -35,8 +35,14 @@ public final class LinkIndex {
    */
   private static final int GROUP = 256;
 
-  /** The number of links that requests may have to index themselves, in about 0.1 s. */
-  private static final int MAX_COLD_NUMBERS = 256 * ROWS;
+  /**
+   * The number of links that the first request after a start may have to index itself, which takes
+   * about 0.1 s before the code is compiled.
+   */
+  private static final int MAX_COLD_NUMBERS = 16 * ROWS;
+
+  /** The number of links that are added before {@link #warmUp} continues, to keep saves cheap. */
+  private static final int MAX_ADDED_NUMBERS = 256 * ROWS;
 
   /** The number of blocks per call of {@link #warmUp}. */
   private static final int WARM_UP_BLOCKS = 1024;
@@ -216,7 +222,7 @@ public final class LinkIndex {
   /** Indexes some blocks of a large store in advance. Only one thread may call this. */
   public void warmUp() {
     long end = IndexBlock.firstOf(numbers.end());
-    if (end - warmEnd > MAX_COLD_NUMBERS) {
+    if (end - warmEnd > (warmEnd == 0 ? MAX_COLD_NUMBERS : MAX_ADDED_NUMBERS)) {
       for (int i = 0; i < WARM_UP_BLOCKS && warmEnd < end; i++) {
         warmEnd = visit(warmEnd, end, _ -> {});
       }

@@ -85,7 +85,7 @@ class LinkIndexTest {
 
   @Test
   void theFirstListAfterAStartIndexesOnlyTheBlocksThatTheCheckpointLacks() throws Exception {
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 20; i++) {
       save(store.add(key("k" + i), content()));
       skipNumbers();
     }
@@ -99,6 +99,20 @@ class LinkIndexTest {
 
     assertThat(store.tables().links().searchIndex().needsCheckpoint(false)).isFalse();
     assertThat(store.tables().links().searchIndex().needsCheckpoint(true)).isTrue();
+  }
+
+  @Test
+  void aStoreOfTwentyThousandLinkNumbersIsIndexedBeforeItsFirstList() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      save(store.add(key("k" + i), content()));
+      skipNumbers();
+    }
+    LinkIndex index = store.tables().links().searchIndex();
+    assertThat(index.bytes()).isZero();
+
+    index.warmUp();
+
+    assertThat(index.bytes()).isPositive();
   }
 
   @Test
