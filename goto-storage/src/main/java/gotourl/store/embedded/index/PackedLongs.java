@@ -96,25 +96,6 @@ public final class PackedLongs {
     return low < size && get(low) == value ? low : -1;
   }
 
-  /**
-   * Returns the indexes of the wanted values, in a column whose values are indexes into {@code
-   * isWanted}. Unlike {@link #retain}, it calls no predicate, which is slow until the JIT has
-   * inlined it.
-   */
-  public BitSet indexesOf(boolean[] isWanted) {
-    BitSet indexes = new BitSet(size);
-    if (width == 0) {
-      indexes.set(0, size, isWanted[(int) min]);
-      return indexes;
-    }
-    for (int i = 0; i < size; i++) {
-      if (isWanted[(int) get(i)]) {
-        indexes.set(i);
-      }
-    }
-    return indexes;
-  }
-
   /** Removes the indexes whose values fail a test. */
   public void retain(BitSet indexes, LongPredicate test) {
     if (width == 0) {

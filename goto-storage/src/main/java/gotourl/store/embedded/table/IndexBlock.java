@@ -144,7 +144,11 @@ public final class IndexBlock {
         hasAny = true;
       }
     }
-    rows.and(hasAny ? column(Column.OWNER).indexesOf(isWanted) : new BitSet(0));
+    if (hasAny) {
+      column(Column.OWNER).retain(rows, owner -> isWanted[(int) owner]);
+    } else {
+      rows.clear();
+    }
   }
 
   /** A block as it is cached. Without links, {@code oldestMillis} is after {@code newestMillis}. */
