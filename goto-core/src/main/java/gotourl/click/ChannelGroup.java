@@ -1,5 +1,6 @@
 package gotourl.click;
 
+import gotourl.click.Attribution.Step;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -23,6 +24,12 @@ public final class ChannelGroup {
   /** The stored dimensions that can mark a click as an ad. One of them is enough. */
   public static final List<Dimension> AD_SIGNS =
       List.of(Dimension.UTM_MEDIUM, Dimension.UTM_SOURCE, Dimension.REFERRER);
+
+  /** Derives the first value that marks a click as an ad. */
+  public static final List<Step> AD_STEPS =
+      AD_SIGNS.stream()
+          .map(sign -> new Step(sign, value -> isPaid(sign, value) ? value : ""))
+          .toList();
 
   private static final String NETWORKS =
       "google|bing|fb|facebook|meta|ig|instagram|linkedin|tiktok|twitter|youtube";
@@ -55,11 +62,15 @@ public final class ChannelGroup {
     return Pattern.compile("(?<![a-z]|no[nt][-_ ])(" + alternatives + ")(?![a-z])");
   }
 
-  static String of(Click click) {
-    String channel = Dimension.CHANNEL.of(click);
-    return of(
-        channel,
-        hasAds(channel) && AD_SIGNS.stream().anyMatch(sign -> isPaid(sign, sign.of(click))));
+  /**
+   * Returns the group of a click.
+   *
+   * @param channelSteps the derivation of {@link Dimension#CHANNEL}, or equivalent steps
+   * @param adSteps {@link #AD_STEPS}, or equivalent steps
+   */
+  public static String of(Click click, List<Step> channelSteps, List<Step> adSteps) {
+    String channel = Attribution.derive(channelSteps, click);
+    return of(channel, hasAds(channel) && !Attribution.derive(adSteps, click).isEmpty());
   }
 
   /** Returns whether a value of one of the {@link #AD_SIGNS} names an ad, as {@code cpc} does. */

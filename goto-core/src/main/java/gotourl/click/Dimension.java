@@ -77,7 +77,7 @@ public enum Dimension {
       case TARGET -> Integer.toString(click.target());
       case RULE -> click.storedRule();
       case SOURCE, CHANNEL -> Attribution.derive(derivation(), click);
-      case CHANNEL_GROUP -> ChannelGroup.of(click);
+      case CHANNEL_GROUP -> ChannelGroup.of(click, Attribution.CHANNEL, ChannelGroup.AD_STEPS);
       case UTM_SOURCE -> click.campaign().source();
       case UTM_MEDIUM -> click.campaign().medium();
       case UTM_CAMPAIGN -> click.campaign().name();

@@ -1,7 +1,6 @@
 package gotourl.transfer.click;
 
-import static gotourl.click.Attribution.derive;
-
+import gotourl.click.Attribution;
 import gotourl.click.Attribution.Step;
 import gotourl.click.ChannelGroup;
 import gotourl.click.Click;
@@ -33,11 +32,7 @@ final class ReportColumns {
   private final ZoneId zone;
   private final List<Step> source = remembering(Dimension.SOURCE.derivation());
   private final List<Step> channel = remembering(Dimension.CHANNEL.derivation());
-  private final List<Step> paid =
-      remembering(
-          ChannelGroup.AD_SIGNS.stream()
-              .map(sign -> new Step(sign, value -> ChannelGroup.isPaid(sign, value) ? value : ""))
-              .toList());
+  private final List<Step> ad = remembering(ChannelGroup.AD_STEPS);
 
   ReportColumns(ZoneId zone) {
     this.zone = zone;
@@ -45,8 +40,8 @@ final class ReportColumns {
 
   void addTo(List<String> cells, Click click) {
     cells.add(text(LocalDateTime.ofInstant(click.time(), zone)));
-    cells.add(derive(source, click));
-    cells.add(ChannelGroup.of(derive(channel, click), !derive(paid, click).isEmpty()));
+    cells.add(Attribution.derive(source, click));
+    cells.add(ChannelGroup.of(click, channel, ad));
   }
 
   /** Without this, the steps would take longer than writing the rest of a row. */
