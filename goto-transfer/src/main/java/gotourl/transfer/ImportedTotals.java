@@ -17,14 +17,18 @@ import java.util.function.ToLongFunction;
  */
 record ImportedTotals(ToLongFunction<Link> visits, Predicate<String> isOwnHost) {
 
-  /** Returns the {@code importedVisits} that the link has according to the row. */
-  long of(Valid row, RowAge age, Link link) {
+  /**
+   * Returns the {@code importedVisits} that the link has according to the row.
+   *
+   * @param syncs whether the import follows the changes of the link's source
+   */
+  long of(Valid row, RowAge age, Link link, boolean syncs) {
     long known = link.metadata().importedVisits();
     long total = row.content().metadata().importedVisits();
     int listed = row.visitsAsClicks();
     if (listed == 0
         && (!row.stated().states(LinkField.IMPORTED_VISITS, row.content())
-            || isOwnCount(row, age, link))) {
+            || isOwnCount(row, age, link, syncs))) {
       return known;
     }
     // Goto exports a total without the visits that it has as clicks, but other products do not.
@@ -33,7 +37,7 @@ record ImportedTotals(ToLongFunction<Link> visits, Predicate<String> isOwnHost) 
   }
 
   /** Returns whether the row only repeats what this server has counted. */
-  private boolean isOwnCount(Valid row, RowAge age, Link link) {
+  private boolean isOwnCount(Valid row, RowAge age, Link link, boolean syncs) {
     ExportedCells cells = row.stated().cells();
     long known = link.metadata().importedVisits();
     if ((cells.isOurs()
@@ -51,7 +55,9 @@ record ImportedTotals(ToLongFunction<Link> visits, Predicate<String> isOwnHost) 
     }
     long total = row.content().metadata().importedVisits();
     ImportBaseline baseline = link.metadata().baseline();
-    boolean hasTotal = known > 0 || FieldChecksums.pastVisits(baseline) > 0;
+    // A source's total of 0 is not stored, so a sync assumes it.
+    boolean hasTotal =
+        known > 0 || FieldChecksums.pastVisits(baseline) > 0 || (syncs && !baseline.isNone());
     if (isOwnUrl && !hasTotal && baseline.isNone()) {
       return true;
     }

@@ -76,7 +76,7 @@ final class ReplacementPlanner {
       return new Plan(Optional.empty(), Done.refused(lacked));
     }
     RowOverlay overlay = overlay(link, existing);
-    long total = totals.of(link, overlay.age(), existing);
+    long total = totals.of(link, overlay.age(), existing, merges);
     if (merges) {
       return planUpdate(link, existing, overlay, total);
     }

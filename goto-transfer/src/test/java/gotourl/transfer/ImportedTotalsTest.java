@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an import counts no visit twice, and loses none. */
 class ImportedTotalsTest {
@@ -64,6 +65,30 @@ class ImportedTotalsTest {
 
     server.load(UPDATE, "shortUrl,longUrl,visits\nhttps://go.example/docs,http://a/,23\n");
     assertThat(server.visits(docs)).isEqualTo(73);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"code,url,visits\ndocs", "link,url,visits\nhttps://go.example/docs"})
+  void aSyncBringsTheFirstVisitsThatTheOldServiceHasCounted(String start) throws Exception {
+    server.load(KEEP, start + ",http://a/,0\n");
+    server.click(docs, 5);
+
+    server.load(UPDATE, start + ",http://a/,3\n");
+
+    assertThat(server.visits(docs)).isEqualTo(8);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REPLACE", "UPDATE"})
+  void theExportOfALinkThatWasImportedWithoutATotalAddsNoClicks(OnConflict policy)
+      throws Exception {
+    server.load(KEEP, "code,url\ndocs,http://a/\n");
+    server.click(docs, 5);
+
+    server.load(policy, "shortCode,longUrl,clicks\ndocs,http://a/,3\n");
+    server.load(policy, "Short link,Destination,Clicks\nhttps://go.example/docs,http://a/,5\n");
+
+    assertThat(server.visits(docs)).isEqualTo(5);
   }
 
   @Test
