@@ -104,6 +104,23 @@ class ConflictResolverTest {
   }
 
   @Test
+  void eachRepeatedCodeOfALongFileNamesItsOwnFirstRow() throws IOException {
+    StringBuilder rows = new StringBuilder("code,url\n");
+    for (int line = 2; line < 2_000; line++) {
+      rows.append("k").append(line == 10 ? 5 : line).append(",http://a/" + line + "\n");
+    }
+
+    var _ = run(store, on(OnConflict.KEEP), rows + "k1500,http://b/\nk2,http://b/\n");
+
+    assertThat(reported)
+        .filteredOn(row -> row.startsWith("TAKEN"))
+        .satisfiesExactly(
+            row -> assertThat(row).contains("line 10:", "(line 5)"),
+            row -> assertThat(row).contains("line 2000:", "(line 1500)"),
+            row -> assertThat(row).contains("line 2001:", "(line 2)"));
+  }
+
+  @Test
   void aRepeatedCodeThatNeitherRowGetsNamesTheExistingLink() throws IOException {
     var _ = run(store, on(OnConflict.KEEP), "code,url\ntaken,http://a/\ntaken,http://a/\n");
 

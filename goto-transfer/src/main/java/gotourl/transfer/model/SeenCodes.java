@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 public final class SeenCodes implements AutoCloseable {
 
   /** The maximum number of codes stored. Duplicates of any further codes are not detected. */
-  static final int MAX_CODES = 1 << 20;
+  public static final int MAX_CODES = 1 << 20;
 
   private static final int MIN_CAPACITY = 1 << 10;
 
@@ -33,7 +33,12 @@ public final class SeenCodes implements AutoCloseable {
 
   /** Records a code with a number instead of a target. */
   public void putIfAbsent(LinkKey key, long value) {
-    var _ = add(hash(key), value);
+    putIfAbsent(hash(key), value);
+  }
+
+  /** Records a code by its {@link #hash(LinkKey)}. */
+  public void putIfAbsent(long hash, long value) {
+    var _ = add(hash, value);
   }
 
   /** Returns the number that the code was recorded with. */
