@@ -31,12 +31,7 @@ public final class SeenCodes implements AutoCloseable {
     var _ = add(hash(shortUrl), hash(""));
   }
 
-  /** Records a code with a number instead of a target. */
-  public void putIfAbsent(LinkKey key, long value) {
-    putIfAbsent(hash(key), value);
-  }
-
-  /** Records a code by its {@link #hash(LinkKey)}. */
+  /** Records the {@link #hash(LinkKey) hash} of a code with a number instead of a target. */
   public void putIfAbsent(long hash, long value) {
     var _ = add(hash, value);
   }
