@@ -102,7 +102,7 @@ final class DeletedRowFilter implements AutoCloseable {
   }
 
   private static boolean isSameLink(Valid row, Link link) {
-    return LinkMerge.isRelated(row, link)
+    return SyncMerge.isRelated(row, link)
         || (row.linkKey().isPresent() && RowIdentity.importedCode(row, link).isPresent());
   }
 

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import gotourl.link.LinkContent;
 import gotourl.link.field.LinkField;
+import gotourl.link.field.LinkPatch;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.transfer.Settled.Done;
@@ -20,12 +21,6 @@ import java.util.stream.Stream;
 /** Describes how a row changes a link, with the old and the new value of each field. */
 final class FieldChanges {
 
-  private static final List<LinkField> FIELDS =
-      Stream.concat(
-              FieldChecksums.FIELDS.stream(),
-              Stream.of(LinkField.ALIASES, LinkField.IMPORTED_VISITS))
-          .toList();
-
   private record Change(String field, String before, String after) {
 
     /** The values are never shortened, because they may differ only at their ends. */
@@ -40,10 +35,8 @@ final class FieldChanges {
   /** Returns the outcome of a row that replaces the content of the link with this code. */
   static Done outcome(String code, LinkContent before, LinkContent after) {
     List<Change> changes = new ArrayList<>();
-    for (LinkField field : FIELDS) {
-      if (!FieldValues.isSame(field, before, after)) {
-        changes.add(change(field, before, after));
-      }
+    for (LinkField field : LinkPatch.between(before, after).fields()) {
+      changes.add(change(field, before, after));
     }
     List<String> previousCodes = after.metadata().previousCodes();
     if (!previousCodes.equals(before.metadata().previousCodes())) {
@@ -80,7 +73,7 @@ final class FieldChanges {
   }
 
   private static String text(LinkField field, LinkContent content) {
-    Object value = FieldValues.get(field, content);
+    Object value = field.get(content);
     return value instanceof Rules rules
         ? rules.texts().stream().map(FieldChanges::text).collect(joining("\n"))
         : FieldValues.text(field, value);

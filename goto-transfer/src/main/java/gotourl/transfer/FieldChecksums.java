@@ -11,6 +11,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
+import gotourl.link.field.LinkPatch;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
@@ -72,6 +73,8 @@ final class FieldChecksums {
 
   /** A checksum that matches no value. */
   static final int UNKNOWN = 2;
+
+  private static final LinkContent BLANK = LinkContent.to("");
 
   private static final String MAIN_LANGUAGE = "mainLanguage";
 
@@ -171,10 +174,10 @@ final class FieldChecksums {
 
   static int[] of(LinkContent content) {
     int[] checksums = new int[FIELDS.size()];
-    boolean hasSettings = !content.settings().equals(LinkSettings.NONE);
-    for (int i = 0; i < checksums.length; i++) {
-      if (hasSettings || !FIELDS.get(i).isSetting()) {
-        checksums[i] = checksum(text(FIELDS.get(i), content));
+    for (LinkField field : LinkPatch.between(BLANK, content).fields()) {
+      int position = FIELDS.indexOf(field);
+      if (position >= 0) {
+        checksums[position] = checksum(text(field, content));
       }
     }
     return checksums;

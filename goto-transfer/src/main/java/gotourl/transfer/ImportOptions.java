@@ -118,7 +118,7 @@ public record ImportOptions(
     RENAME,
     /** Stop the import at this row. */
     FAIL,
-    /** Take the fields that have changed only in the source. See {@link LinkMerge}. */
+    /** Take the fields that have changed only in the source. See {@link SyncMerge}. */
     UPDATE;
 
     /** Returns whether a row may change the existing link. */

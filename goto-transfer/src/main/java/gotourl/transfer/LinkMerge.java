@@ -1,161 +1,69 @@
 package gotourl.transfer;
 
-import static gotourl.transfer.FieldChecksums.FIELDS;
-import static java.time.temporal.ChronoUnit.MILLIS;
-
-import gotourl.link.ImportBaseline;
-import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkMetadata;
 import gotourl.link.field.LinkField;
-import gotourl.transfer.LinkValidator.Valid;
-import gotourl.transfer.model.FieldValues;
+import gotourl.link.field.LinkPatch;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * The three-way merge of a row into a link, for {@link ImportOptions.OnConflict#UPDATE}. A field
- * takes the row's value if the link still has the value of its {@link ImportBaseline}.
+ * The three-way merge of a file's values into a link. Each field is compared with its <i>base</i>,
+ * the value that the file had before.
  *
- * @param conflicts the fields that differ on both sides from the baseline, and keep the link's
- *     value
+ * @param patch the values that only the file has changed
+ * @param kept the fields that were changed only in Goto, and keep their values
+ * @param conflicts the fields whose changes in the file are not applied, because they contradict a
+ *     change in Goto
  */
-record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
-
-  private static final int RULES = FIELDS.indexOf(LinkField.RULES);
+record LinkMerge(LinkPatch patch, Set<LinkField> kept, Set<LinkField> conflicts) {
 
   private static final List<LinkField> DATES =
       List.of(LinkField.VALID_SINCE, LinkField.VALID_UNTIL);
 
-  /** Returns whether the link is the one that the row describes, rather than just has its code. */
-  static boolean isRelated(Valid row, Link link) {
-    return FieldChecksums.isSameRow(baseline(row), link.metadata().baseline())
-        || link.target().equals(row.content().target())
-        || (link.metadata().baseline().isNone() && hasSameCreationTime(row, link))
-        || (row.stated().changed().isPresent() && RowAge.of(row.stated(), link) == RowAge.CURRENT);
+  /** Where a field was changed, if the file and the link have different values. */
+  enum Changed {
+    IN_FILE,
+    IN_GOTO,
+    IN_BOTH;
+
+    /** Compares the checksums of the base, the link's value and the file's value. */
+    static Changed of(int base, int link, int file) {
+      return link == base ? IN_FILE : file == base ? IN_GOTO : IN_BOTH;
+    }
   }
 
-  /** Merges the row as it would replace the link, with {@code total} as its imported visits. */
-  static LinkMerge of(Valid row, Link link, RowOverlay overlay, long total) {
-    LinkContent source = overlay.content();
-    int[] base = base(row, link, overlay.age());
-    int[] ours = FieldChecksums.of(link.content());
-    int[] theirs = source.equals(link.content()) ? ours.clone() : FieldChecksums.of(source);
-    // Shlink's rules have not changed just because Goto reads them better. Goto's own rows have a
-    // number.
-    if (!source.settings().rules().isEmpty()
-        && row.origin().number() == ImportOrigin.NO_NUMBER
-        && theirs[RULES] != ours[RULES]
-        && theirs[RULES] != base[RULES]) {
-      theirs[RULES] =
-          FieldChecksums.ofEarlierImports(source.settings().rules())
-              .filter(earlier -> earlier == base[RULES] || earlier == ours[RULES])
-              .findFirst()
-              .orElse(theirs[RULES]);
-    }
-    LinkContent merged = link.content();
-    Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
+  /** Merges the fields in which {@code file} differs from the link. */
+  static LinkMerge of(Link link, LinkContent file, Map<LinkField, Changed> differences) {
+    LinkPatch patch = LinkPatch.NONE;
+    Set<LinkField> kept = EnumSet.noneOf(LinkField.class);
     Set<LinkField> conflicts = EnumSet.noneOf(LinkField.class);
-    for (int i = 0; i < base.length; i++) {
-      if (theirs[i] != ours[i] && theirs[i] != base[i]) {
-        (ours[i] == base[i] ? taken : conflicts).add(FIELDS.get(i));
+    for (Map.Entry<LinkField, Changed> each : differences.entrySet()) {
+      switch (each.getValue()) {
+        case IN_FILE -> patch = patch.with(each.getKey(), each.getKey().get(file));
+        case IN_GOTO -> kept.add(each.getKey());
+        case IN_BOTH -> conflicts.add(each.getKey());
       }
     }
-    if (copy(taken, source, merged).settings().endsBeforeItBegins()) {
-      taken.removeAll(DATES);
+    if (DATES.stream().anyMatch(patch.fields()::contains)
+        && patch.applyTo(link.content()).settings().endsBeforeItBegins()) {
+      patch = patch.filter(field -> !DATES.contains(field));
       conflicts.addAll(DATES);
     }
-    merged = copy(taken, source, merged);
-    if (merged.settings().trashed() && !row.content().settings().trashed() && !taken.isEmpty()) {
-      if (taken.contains(LinkField.VALID_UNTIL) && link.wasTrashedForExpiry()) {
-        merged = FieldValues.copy(LinkField.STATE, row.content(), merged);
+    // An edit of a link that the file takes for active would have no effect in the trash.
+    if (!patch.isEmpty()
+        && !file.settings().trashed()
+        && patch.applyTo(link.content()).settings().trashed()) {
+      if (patch.fields().contains(LinkField.VALID_UNTIL) && link.wasTrashedForExpiry()) {
+        patch = patch.with(LinkField.STATE, false);
+        kept.remove(LinkField.STATE);
       } else {
         conflicts.add(LinkField.STATE);
       }
     }
-    Set<LinkField> unsettled = EnumSet.allOf(LinkField.class);
-    unsettled.removeAll(overlay.taken());
-    unsettled.addAll(conflicts);
-    // A total only shrinks when some of its visits are imported as clicks.
-    long known = row.visitsAsClicks() > 0 ? 0 : link.metadata().importedVisits();
-    LinkMetadata metadata =
-        merged
-            .metadata()
-            .withImportedVisits(Math.max(known, total))
-            .withOtherCodes(source.metadata().otherCodes(), source.metadata().aliases())
-            .withBaseline(nextBaseline(row, link, base, theirs[RULES], unsettled));
-    int author = merged.settings().trashed() ? link.author() : source.author();
-    return new LinkMerge(merged.withMetadata(metadata).withAuthor(author), conflicts);
-  }
-
-  /** Returns the checksums of the source's earlier state. An unknown field can only conflict. */
-  private static int[] base(Valid row, Link link, RowAge age) {
-    ImportBaseline stored = link.metadata().baseline();
-    // Whatever differs in a CSV export of the current version is an edit of that file.
-    if (age == RowAge.CURRENT
-        && row.stated().cells().isOurs()
-        && !FieldChecksums.hasValues(stored)) {
-      return FieldChecksums.of(link.content());
-    }
-    if (FieldChecksums.isSameRow(baseline(row), stored)) {
-      return FieldChecksums.of(stored);
-    }
-    // Releases up to 0.4.0 stored no baseline, but an unedited link is its own, except that
-    // renaming a tag creates no version.
-    boolean isUnedited =
-        stored.isNone() && link.editedVersion() == 1 && hasSameCreationTime(row, link);
-    int[] base = FieldChecksums.of(link.content());
-    int[] stated = FieldChecksums.of(baseline(row));
-    for (int i = 0; i < base.length; i++) {
-      if (!isUnedited || FIELDS.get(i) == LinkField.TAGS) {
-        boolean matters =
-            stated[i] != FieldChecksums.DEFAULT || FieldChecksums.STOPS.contains(FIELDS.get(i));
-        base[i] = matters ? FieldChecksums.UNKNOWN : FieldChecksums.DEFAULT;
-      }
-    }
-    return base;
-  }
-
-  /**
-   * A field keeps its old checksum if the row does not state it, or if it conflicts, so that each
-   * update reports it until it is fixed.
-   */
-  private static ImportBaseline nextBaseline(
-      Valid row, Link link, int[] base, int rules, Set<LinkField> unsettled) {
-    ImportBaseline stored = link.metadata().baseline();
-    if (stored.isNone()
-        ? !hasSameCreationTime(row, link)
-        : !FieldChecksums.isSameRow(baseline(row), stored)) {
-      return stored;
-    }
-    int[] next = FieldChecksums.of(baseline(row));
-    next[RULES] = rules;
-    for (int i = 0; i < next.length; i++) {
-      if (unsettled.contains(FIELDS.get(i))) {
-        next[i] = base[i];
-      }
-    }
-    return FieldChecksums.baseline(baseline(row), next);
-  }
-
-  private static ImportBaseline baseline(Valid row) {
-    return row.content().metadata().baseline();
-  }
-
-  private static boolean hasSameCreationTime(Valid row, Link link) {
-    return row.origin()
-        .created()
-        .filter(at -> at.truncatedTo(MILLIS).equals(link.created()))
-        .isPresent();
-  }
-
-  private static LinkContent copy(Set<LinkField> fields, LinkContent from, LinkContent to) {
-    LinkContent result = to;
-    for (LinkField field : fields) {
-      result = FieldValues.copy(field, from, result);
-    }
-    return result;
+    kept.removeAll(conflicts);
+    return new LinkMerge(patch, kept, conflicts);
   }
 }

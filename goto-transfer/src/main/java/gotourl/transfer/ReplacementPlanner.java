@@ -59,7 +59,7 @@ final class ReplacementPlanner {
     if (restores && !holder.isDetached()) {
       return RowIdentity.isBackupOf(link, holder.link(), store);
     }
-    return !merges || (!holder.isDetached() && LinkMerge.isRelated(link, holder.link()));
+    return !merges || (!holder.isDetached() && SyncMerge.isRelated(link, holder.link()));
   }
 
   Plan plan(LinkValidator.Valid link, CodeHolder holder) {
@@ -121,7 +121,7 @@ final class ReplacementPlanner {
   private Plan planUpdate(LinkValidator.Valid link, Link existing, RowOverlay overlay, long total) {
     String code = link.key().code();
     LinkContent source = overlay.content();
-    LinkMerge merge = LinkMerge.of(link, existing, overlay, total);
+    SyncMerge merge = SyncMerge.of(link, existing, overlay, total);
     List<AccessWarning> warnings =
         new ArrayList<>(
             !merge.conflicts().isEmpty() && RowIdentity.hasOtherTime(link, existing)

@@ -61,7 +61,7 @@ final class RowIdentity {
         : codes.records().anyMatch(each -> each.number() == link.id() && each.key().equals(code));
   }
 
-  /** Gives the row the identity of the link's baseline, so that {@link LinkMerge} uses that. */
+  /** Gives the row the identity of the link's baseline, so that {@link SyncMerge} uses that. */
   static Valid adopt(Valid row, Link link) {
     int[] checksums = FieldChecksums.of(row.content().metadata().baseline());
     ImportBaseline baseline = FieldChecksums.baseline(link.metadata().baseline(), checksums);

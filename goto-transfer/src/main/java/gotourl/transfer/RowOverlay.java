@@ -5,9 +5,9 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkState;
 import gotourl.link.field.LinkField;
+import gotourl.link.field.LinkPatch;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.ExportedCells;
-import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.StatedFields;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,10 +17,10 @@ import java.util.Set;
 /**
  * An existing link with the values that a row states.
  *
- * @param taken the fields whose values come from the row
+ * @param patch the row's values that differ from the link's
  * @param guarded the fields that an outdated row would clear, and that the link keeps
  */
-record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<LinkField> guarded) {
+record RowOverlay(LinkContent content, LinkPatch patch, RowAge age, List<LinkField> guarded) {
 
   /**
    * What an old table would remove only because it is old. A whole link is a backup, which is meant
@@ -45,26 +45,22 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
     StatedFields stated = row.stated();
     RowAge age = RowAge.of(stated, link);
     LinkContent own = link.content();
-    LinkContent content = row.content().keepingCodesOf(link);
-    Set<LinkField> taken = stated.among(FieldChecksums.FIELDS, row.content());
-    if (stated.isUnmarked()
-        && FieldChecksums.wasSet(own.metadata().baseline(), LinkField.ENABLED)) {
-      taken.add(LinkField.ENABLED);
-    }
     List<LinkField> guarded = new ArrayList<>();
-    boolean hasSameSettings = content.settings().equals(own.settings());
-    for (LinkField field : FieldChecksums.FIELDS) {
-      if ((hasSameSettings && field.isSetting()) || FieldValues.isSame(field, content, own)) {
-        continue;
-      }
-      if (taken.contains(field)
-          && FieldValues.isDefault(field, content)
+    LinkPatch differences =
+        LinkPatch.between(own, row.content()).filter(FieldChecksums.FIELDS::contains);
+    LinkPatch patch = differences.filter(field -> states(row, field, link));
+    LinkContent content = row.content().keepingCodesOf(link);
+    for (LinkField field : differences.fields()) {
+      if (patch.fields().contains(field)
+          && field.hasDefault(content)
           && isGuarded(field, stated, age)) {
-        taken.remove(field);
+        patch = patch.without(field);
         guarded.add(field);
       }
-      if (!taken.contains(field) || isUnedited(field, row, link, state, isInPrivateDomain)) {
-        content = FieldValues.copy(field, own, content);
+      if (!patch.fields().contains(field)
+          || isUnedited(field, row, link, state, isInPrivateDomain)) {
+        patch = patch.without(field);
+        content = field.restore(content, field.get(own));
       }
     }
     // A replacement counts as an edit, because its file may be a correction rather than the source.
@@ -76,7 +72,15 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
     // A row that repeats the link's title does not make it a typed one.
     LinkMetadata marked = metadata.withFetchedTitle(own.metadata().fetchedTitle());
     content = content.withMetadata(marked.fetchedTitle().isPresent() ? marked : metadata);
-    return new RowOverlay(content, age, taken, guarded);
+    return new RowOverlay(content, patch, age, guarded);
+  }
+
+  /** Returns whether the row says anything about this field of the link. */
+  static boolean states(Valid row, LinkField field, Link link) {
+    return row.stated().states(field, row.content())
+        || (field == LinkField.ENABLED
+            && row.stated().isUnmarked()
+            && FieldChecksums.wasSet(link.metadata().baseline(), field));
   }
 
   /** Returns whether the field's default may be in the row only because the link had it then. */
@@ -96,7 +100,7 @@ record RowOverlay(LinkContent content, RowAge age, Set<LinkField> taken, List<Li
   private static boolean isUnedited(
       LinkField field, Valid row, Link link, LinkState state, boolean isInPrivateDomain) {
     ExportedCells cells = row.stated().cells();
-    boolean showsValue = cells.shows(field, FieldValues.get(field, link.content()));
+    boolean showsValue = cells.shows(field, field.get(link.content()));
     return switch (field) {
       case STATE, RULES, PASSWORD -> false; // These cells do not hold the field's value.
       case PRIVATE -> cells.shows(field, isInPrivateDomain || link.settings().isPrivate());

@@ -101,9 +101,9 @@ public abstract class CsvRoundTripContract {
     LinkContent edited = link;
     for (LinkField field : EDITABLE) {
       if (row.containsKey(field.label()) && random.nextInt(6) == 0) {
-        String text = FieldValues.text(field, FieldValues.get(field, other));
+        String text = FieldValues.text(field, field.get(other));
         row.put(field.label(), FormulaGuard.on(text));
-        edited = FieldValues.copy(field, other, edited);
+        edited = field.restore(edited, field.get(other));
       }
     }
     return edited;
@@ -127,7 +127,7 @@ public abstract class CsvRoundTripContract {
                     .withImportedVisits(random.nextInt(3))
                     .withArchived(random.nextBoolean()));
     for (LinkField field : List.of(LinkField.NOTE, LinkField.OG_TITLE, LinkField.OG_DESCRIPTION)) {
-      valid = field.restore(valid, FieldValues.text(field, FieldValues.get(field, valid)).strip());
+      valid = field.restore(valid, FieldValues.text(field, field.get(valid)).strip());
     }
     List<String> tags = List.of("Sale", "2027", "a b").subList(0, random.nextInt(4));
     return valid.withMetadata(

@@ -172,7 +172,7 @@ class StatedFieldsTest {
     assertThat(server.replace(old))
         .containsExactly(
             NEW_TARGET,
-            "outdated-row [board, state, enabled, validUntil, rules, password]",
+            "outdated-row [board, enabled, validUntil, rules, password, state]",
             "stays-private [board]");
     assertThat(board().settings()).isEqualTo(closed);
   }

@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
  * document, exports, imports, the command-line options, dumps, the redirect snapshot and
  * docs/reference/link-fields.md are derived from it.
  *
- * <p>A row with an {@link LinkFieldAccessor} is a <em>simple</em> field, which every format handles
- * by its type alone. To add one, add a component to {@link LinkSettings} or {@link LinkMetadata},
- * add a row here, and give it a journal tag and a Cassandra column. {@link LinkValues} reads the
- * other fields. A new row goes after the last CSV column, so that the existing columns keep their
- * positions.
+ * <p>A row with a {@link LinkFieldAccessor} is a part of a link's {@link #CONTENT}. Most of those
+ * are <em>simple</em> fields, which every format handles by their type alone. To add one, add a
+ * component to {@link LinkSettings} or {@link LinkMetadata}, add a row here, and give it a journal
+ * tag and a Cassandra column. {@link LinkValues} reads the other fields. A new row goes after the
+ * last CSV column, so that the existing columns keep their positions.
  *
  * <p>The first sentence of a description is also the help text of the command-line option.
  */
@@ -81,7 +81,7 @@ public enum LinkField {
   TAGS(
       "tags",
       list(Tags.MAX_COUNT),
-      Access.CLEARABLE,
+      metadata(LinkMetadata::tags, LinkMetadata::withTags).custom(),
       "The complete list of tags. Names keep their case but are compared case-insensitively, and cannot contain commas."),
   ENABLED(
       "enabled",
@@ -126,14 +126,19 @@ public enum LinkField {
   RULES(
       "rules",
       JSON,
-      Access.CLEARABLE,
+      setting(LinkSettings::rules, LinkSettings::withRules).custom(),
       "Redirect rules, which send some visitors to other targets. The first rule whose conditions all match is used."),
   RULE_IDS(
       "ruleIds",
       list(Rules.MAX_RULES),
       Access.READ_ONLY,
       "The IDs that identify the rules in click statistics, in the order of the rules. The field is omitted if the link has no rules."),
-  PASSWORD("password", text(1, 256), Access.SECRET, "A password that visitors must enter."),
+  PASSWORD(
+      "password",
+      text(1, 256),
+      Access.SECRET,
+      setting(LinkSettings::password, LinkSettings::withPassword).custom(),
+      "A password that visitors must enter."),
   HAS_PASSWORD("hasPassword", BOOLEAN, Access.READ_ONLY, "Whether visitors must enter a password."),
   VERSION(
       "version",
@@ -151,6 +156,7 @@ public enum LinkField {
       "state",
       oneOf("active", "disabled", "scheduled", "expired", "binned", "used-up", "moved"),
       Access.READ_ONLY,
+      setting(LinkSettings::trashed, LinkSettings::withTrashed).custom(),
       "The state of the link. It can change over time without a new version."),
   CLICKS(
       "clicks",
@@ -307,6 +313,13 @@ public enum LinkField {
   /** The fields that are {@linkplain #isSimple simple}. */
   public static final List<LinkField> SIMPLE = ALL.stream().filter(LinkField::isSimple).toList();
 
+  /**
+   * The fields that {@link #get(LinkContent)} can read: the simple fields, the target, the tags,
+   * the rules, the password, and {@link #STATE}, which stands for being in the trash.
+   */
+  public static final List<LinkField> CONTENT =
+      ALL.stream().filter(field -> field.accessor != null || field == LONG_URL).toList();
+
   private final String label;
   private final ValueType type;
   private final Access access;
@@ -351,12 +364,12 @@ public enum LinkField {
     return description;
   }
 
-  /** Returns whether the field supports {@link #get}, {@link #set} and {@link #defaultValue}. */
+  /** Returns whether the field is stored, and has the class that its {@link #type} names. */
   public boolean isSimple() {
-    return accessor != null;
+    return accessor != null && accessor.isSimple();
   }
 
-  /** Returns whether the field is simple and belongs to {@link LinkSettings}. */
+  /** Returns whether the field belongs to {@link LinkSettings}. */
   public boolean isSetting() {
     return accessor != null && accessor.defaults() instanceof LinkSettings;
   }
@@ -369,9 +382,18 @@ public enum LinkField {
     return isSimple() && compareTo(PRIVATE) > 0;
   }
 
+  /** Returns the value of one of the {@link #CONTENT} fields, or null if it is unset. */
+  public @Nullable Object get(LinkContent content) {
+    return this == LONG_URL ? content.target() : get(content.settings(), content.metadata());
+  }
+
   /** Returns the field's value, or null if it is unset. */
   public @Nullable Object get(LinkSettings settings, LinkMetadata metadata) {
     return Objects.requireNonNull(accessor, label).get(settings, metadata, type);
+  }
+
+  public boolean hasDefault(LinkContent content) {
+    return Objects.equals(get(content), defaultValue());
   }
 
   /** Returns the field's value, or null if it is unset or has its default. */
@@ -389,7 +411,7 @@ public enum LinkField {
     private static final Map<LinkField, @Nullable Object> VALUES = new EnumMap<>(LinkField.class);
 
     static {
-      SIMPLE.forEach(field -> VALUES.put(field, field.get(LinkSettings.NONE, LinkMetadata.EMPTY)));
+      CONTENT.forEach(field -> VALUES.put(field, field.get(LinkContent.to(""))));
     }
   }
 
@@ -404,17 +426,22 @@ public enum LinkField {
   }
 
   /** Returns the content with a value that was stored, which is therefore not normalized again. */
-  public LinkContent restore(LinkContent content, Object stored) {
+  public LinkContent restore(LinkContent content, @Nullable Object stored) {
+    if (this == LONG_URL) {
+      return content.withTarget((String) Objects.requireNonNull(stored, label));
+    }
     LinkSettings settings = content.settings();
     SocialPreview preview = settings.preview();
     LinkSettings restored =
-        switch (this) {
-          case OG_IMAGE ->
-              settings.withPreview(
-                  new SocialPreview(preview.title(), preview.description(), (String) stored));
-          case TEMPLATE -> settings.withTemplate(Optional.of(new UrlTemplate((String) stored)));
-          default -> set(settings, stored);
-        };
+        stored == null
+            ? set(settings, null)
+            : switch (this) {
+              case OG_IMAGE ->
+                  settings.withPreview(
+                      new SocialPreview(preview.title(), preview.description(), (String) stored));
+              case TEMPLATE -> settings.withTemplate(Optional.of(new UrlTemplate((String) stored)));
+              default -> set(settings, stored);
+            };
     return new LinkContent(
         content.target(), restored, set(content.metadata(), stored), content.author());
   }

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the component of {@link LinkSettings} or {@link LinkMetadata} that stores a
- * {@link LinkField}. Values have the classes that {@link ValueType.Kind} lists.
+ * {@link LinkField}.
  *
+ * @param isSimple whether the values have the class that {@link ValueType.Kind} lists
  * @param <R> the record
  * @param <V> the type of the component
  */
-record LinkFieldAccessor<R, V>(R defaults, Function<R, V> getter, BiFunction<R, V, R> setter) {
+record LinkFieldAccessor<R, V>(
+    R defaults, Function<R, V> getter, BiFunction<R, V, R> setter, boolean isSimple) {
 
   static <V> LinkFieldAccessor<LinkSettings, V> setting(
       Function<LinkSettings, V> getter, BiFunction<LinkSettings, V, LinkSettings> setter) {
-    return new LinkFieldAccessor<>(LinkSettings.NONE, getter, setter);
+    return new LinkFieldAccessor<>(LinkSettings.NONE, getter, setter, true);
   }
 
   static LinkFieldAccessor<LinkSettings, String> preview(
@@ -32,7 +34,12 @@ record LinkFieldAccessor<R, V>(R defaults, Function<R, V> getter, BiFunction<R, 
 
   static <V> LinkFieldAccessor<LinkMetadata, V> metadata(
       Function<LinkMetadata, V> getter, BiFunction<LinkMetadata, V, LinkMetadata> setter) {
-    return new LinkFieldAccessor<>(LinkMetadata.EMPTY, getter, setter);
+    return new LinkFieldAccessor<>(LinkMetadata.EMPTY, getter, setter, true);
+  }
+
+  /** Returns the accessor for a value with a class of its own, which each format must convert. */
+  LinkFieldAccessor<R, V> custom() {
+    return new LinkFieldAccessor<>(defaults, getter, setter, false);
   }
 
   /** Returns the field's value, or null if the value is empty or below the type's minimum. */

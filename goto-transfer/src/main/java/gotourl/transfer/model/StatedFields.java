@@ -1,7 +1,6 @@
 package gotourl.transfer.model;
 
 import gotourl.link.LinkContent;
-import gotourl.link.LinkSettings;
 import gotourl.link.field.LinkField;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -15,7 +14,7 @@ import java.util.Set;
 
 /**
  * What a row says about a link that already exists. The link keeps every field that the row does
- * not state. See {@link FieldValues} for the fields.
+ * not state. The fields are those of {@link LinkField#CONTENT}.
  *
  * @param fields the fields that the row states even if it gives them their default. It also states
  *     each field to which it gives another value.
@@ -80,19 +79,7 @@ public record StatedFields(
   public boolean states(LinkField field, LinkContent row) {
     return !assumed.contains(field)
         && !withheld.containsKey(field)
-        && (fields.contains(field) || !FieldValues.isDefault(field, row));
-  }
-
-  /** Returns the candidates that a row with this content {@linkplain #states states}. */
-  public Set<LinkField> among(List<LinkField> candidates, LinkContent row) {
-    Set<LinkField> stated = EnumSet.noneOf(LinkField.class);
-    boolean hasSettings = !row.settings().equals(LinkSettings.NONE);
-    for (LinkField field : candidates) {
-      if ((hasSettings || !field.isSetting() || fields.contains(field)) && states(field, row)) {
-        stated.add(field);
-      }
-    }
-    return stated;
+        && (fields.contains(field) || !field.hasDefault(row));
   }
 
   /** Returns the reason for rejecting the row, unless the link has all withheld values. */
@@ -108,7 +95,7 @@ public record StatedFields(
   /** A date is withheld if its cell is ambiguous, and one reading of it must be the link's. */
   private boolean hasWithheld(LinkContent link, LinkField field) {
     return (field == LinkField.PASSWORD || field == LinkField.RULES)
-        ? !FieldValues.isDefault(field, link)
-        : cells.shows(field, FieldValues.get(field, link));
+        ? !field.hasDefault(link)
+        : cells.shows(field, field.get(link));
   }
 }
