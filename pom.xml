@@ -74,7 +74,7 @@
 
     <!-- The tags of tests that a plain build skips: "long" (not run on every push), "package" (builds the package),
          "root" (mounts a file system), and tests that need another program, which .ci/run installs. -->
-    <tests.excluded>long,package,root,go,strace,nginx,proxies,h2,acme,debian,monitoring,s3</tests.excluded>
+    <tests.excluded>long,package,root,go,office,strace,nginx,proxies,h2,acme,debian,monitoring,s3</tests.excluded>
     <!-- Tests that take more than a few seconds. The profile "slow" adds them. -->
     <tests.slow>slow</tests.slow>
     <!-- Tests that need Cassandra. The profile "cluster" runs them. -->

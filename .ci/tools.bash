@@ -6,6 +6,7 @@
 # If a command is still missing after installation, the tests with that tag are skipped.
 tools=(
   'go      golang                              go'         # writes the files that we import
+  'office  libreoffice-calc-nogui              soffice'    # saves the spreadsheets that we export
   'strace  strace                              strace'     # makes the disk fail
   'nginx   nginx                               nginx'      # follows the links that we export
   'proxies nginx,apache2,haproxy,caddy,varnish,python3 nginx,apache2,haproxy,caddy,varnishd,python3' # reverse proxies

@@ -109,16 +109,11 @@ record AccessWarning(String message, Diagnostic diagnostic) {
         Code.STAYS_PRIVATE.of(code));
   }
 
-  /** Warns that a row is from before the last change of a link, which keeps these fields. */
-  static AccessWarning outdated(String code, List<LinkField> kept) {
-    List<String> names = kept.stream().map(LinkField::label).toList();
+  static AccessWarning outdated(String code) {
     return new AccessWarning(
         QuotedText.code(code)
-            + " was changed after this row was exported, and gets the row's values"
-            + (names.isEmpty()
-                ? ""
-                : ", except for these, which need a new export: " + String.join(", ", names)),
-        new Diagnostic(Code.OUTDATED_ROW, Stream.concat(Stream.of(code), names.stream()).toList()));
+            + " keeps its password, because the row is from before its last change; edit the link to remove it",
+        Code.OUTDATED_ROW.of(code, LinkField.PASSWORD.label()));
   }
 
   /** Warns that a link keeps aliases that its row omits. Returns no warning if there are none. */
@@ -147,13 +142,6 @@ record AccessWarning(String message, Diagnostic diagnostic) {
     return new AccessWarning(
         QuotedText.code(code) + " stays in the trash; restore the link, so that it redirects",
         Code.IN_TRASH.of(code));
-  }
-
-  static AccessWarning aliasRow(String alias, String link) {
-    return new AccessWarning(
-        "%s redirects like its link %s, so its own longUrl is ignored; edit the row of %2$s instead"
-            .formatted(QuotedText.code(alias), QuotedText.of(link)),
-        Code.ALIAS_ROW.of(alias, link));
   }
 
   static AccessWarning domainStaysPublic(String name) {

@@ -6,9 +6,11 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.Restriction;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.CodeHolder;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SeenCodes;
@@ -23,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Supplies the rows of aliases that a source only lists in the row of their link. Each then has its
- * own outcome in the report, and an undo covers it.
+ * Supplies the rows of aliases and previous codes that a source only lists in the row of their
+ * link. Each then has its own outcome in the report, and an undo covers it.
  */
 final class AliasImport implements AutoCloseable {
 
@@ -55,6 +57,15 @@ final class AliasImport implements AutoCloseable {
   /** Saves the link of a row, and the row's other codes. */
   void save(RowPosition place, SourceLink source, Valid link) {
     LinkRow row = new LinkRow(place, source.code(), link);
+    ExportedCells cells = link.stated().cells();
+    // Goto's CSV export has one row for each link, and lists only the codes that redirect.
+    if (cells.isOurs()
+        && !cells.columns().containsKey(LinkField.MOVED_TO)
+        && source.otherNames().isEmpty()) {
+      codes.save(row);
+      link.content().metadata().otherCodes().forEach(code -> add(row, link.key().resolve(code)));
+      return;
+    }
     if (link.linkKey().isPresent()) {
       var _ = rows.add(link.key(), CodeImport.name(link.linkKey().get()));
     } else if (!link.content().metadata().aliases().isEmpty() && listingBytes < MAX_LISTING_BYTES) {
@@ -170,23 +181,27 @@ final class AliasImport implements AutoCloseable {
       String link = CodeImport.name(row.key());
       for (String code : row.link().content().metadata().aliases()) {
         LinkKey key = row.key().withCode(code);
-        if (rows.has(key, link)) {
-          continue;
-        }
-        var _ = rows.add(key, link);
-        if (!codes.isCodeOf(key, codes.placementOf(row.key())) || codes.tryGiveUp(key, row.key())) {
-          pipeline.warn(
-              row.place(),
-              "%s: the alias %s was not imported, because a different link has one of the two codes"
-                  .formatted(QuotedText.code(row.key().code()), QuotedText.of(code)),
-              Code.SECOND_CODE.of(code));
-        } else if (codes
-            .find(key)
-            .filter(holder -> !holder.givesWayTo(row.link().content()))
-            .isEmpty()) {
-          codes.save(new LinkRow(row.place(), code, alias(row.link(), key)));
+        if (!rows.has(key, link)) {
+          var _ = rows.add(key, link);
+          add(row, key);
         }
       }
+    }
+  }
+
+  /** Saves the record of a code that the row lists, unless it exists. */
+  private void add(LinkRow row, LinkKey key) {
+    if (!codes.isCodeOf(key, codes.placementOf(row.key())) || codes.tryGiveUp(key, row.key())) {
+      pipeline.warn(
+          row.place(),
+          "%s: the alias %s was not imported, because a different link has one of the two codes"
+              .formatted(QuotedText.code(row.key().code()), QuotedText.of(key.code())),
+          Code.SECOND_CODE.of(key.code()));
+    } else if (codes
+        .find(key)
+        .filter(holder -> !holder.givesWayTo(row.link().content()))
+        .isEmpty()) {
+      codes.save(new LinkRow(row.place(), key.code(), alias(row.link(), key)));
     }
   }
 

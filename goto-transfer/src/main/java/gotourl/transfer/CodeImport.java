@@ -28,10 +28,10 @@ import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
- * Keeps the rows of a link together. Goto's formats have one row for a link, which lists its
- * aliases and previous codes, and one <i>code row</i> for each of those. The link's row decides
- * which link is written and which codes it gets. A code row follows that decision, and waits for it
- * if it comes first. Rows without other codes pass through without a lookup.
+ * Keeps the rows of a link together. Goto's NDJSON has one row for a link, which lists its aliases
+ * and previous codes, and one <i>code row</i> for each of those. The link's row decides which link
+ * is written and which codes it gets. A code row follows that decision, and waits for it if it
+ * comes first. Rows without other codes pass through without a lookup.
  */
 final class CodeImport implements AutoCloseable {
 
@@ -77,9 +77,6 @@ final class CodeImport implements AutoCloseable {
 
   /** The codes that this import adds to a link, each with the key of that link. */
   private final SeenCodes added = new SeenCodes();
-
-  /** The old and the new target of each link that a row of Goto's CSV export may change. */
-  private final SeenCodes targets = new SeenCodes();
 
   /** The links that have another key here than in the source. */
   private final Map<LinkKey, LinkKey> relocated = new HashMap<>();
@@ -150,10 +147,6 @@ final class CodeImport implements AutoCloseable {
     release(row.key());
     pipeline.settle(row.key());
     ConflictResolver.Destination destination = conflicts.destination(row.link());
-    if (mayBeEdited(row)) {
-      targets.add(name(row.key()) + " " + row.link().content().target());
-      destination.existing().ifPresent(old -> targets.add(name(row.key()) + " " + old.target()));
-    }
     LinkKey to = destination.key();
     boolean isLost = !to.equals(row.key()) && relocated.size() == MAX_RELOCATED;
     boolean isTaken = destination.isTaken() || (isLost && destination.existing().isEmpty());
@@ -226,26 +219,7 @@ final class CodeImport implements AutoCloseable {
   }
 
   private void saveCode(LinkRow row) {
-    LinkKey link = row.link().linkKey().orElseThrow();
-    Placement placed = placementOf(link);
-    if (mayBeEdited(row) && hasOwnTarget(row, link, placed)) {
-      pipeline.warn(row.place(), AccessWarning.aliasRow(row.code(), link.code()));
-    }
-    saveCode(row, placed);
-  }
-
-  private boolean mayBeEdited(LinkRow row) {
-    return conflicts.replaces() && row.link().stated().cells().isOurs();
-  }
-
-  /** Returns whether someone has edited the target in a code row, but not in its link's row. */
-  private boolean hasOwnTarget(LinkRow row, LinkKey link, Placement placed) {
-    String target = row.link().content().target();
-    return placed.decision.equals(EXISTING)
-        ? !targets.contains(name(link) + " " + target)
-        : placed.decision.equals(NO_ROW)
-            && !hasEarlierRow(link)
-            && find(link).filter(holder -> !holder.link().target().equals(target)).isPresent();
+    saveCode(row, placementOf(row.link().linkKey().orElseThrow()));
   }
 
   void saveCode(LinkRow row, Placement placed) {
@@ -410,6 +384,5 @@ final class CodeImport implements AutoCloseable {
   public void close() {
     decisions.close();
     added.close();
-    targets.close();
   }
 }

@@ -74,12 +74,12 @@ final class ConflictResolver implements AutoCloseable {
   /** The shares of links from before the import, by the creation time of their link. */
   private final Map<Instant, List<Share>> shares = new HashMap<>();
 
-  ConflictResolver(LinkStore store, ImportOptions options, ImportedTotals totals, Instant now) {
+  ConflictResolver(LinkStore store, ImportOptions options, Instant now) {
     this.states = new LinkStates(now, _ -> 0);
     this.store = store;
     this.onConflict = options.onConflict();
     this.access = new AccessComparison(store);
-    this.planner = new ReplacementPlanner(store, states, totals, options);
+    this.planner = new ReplacementPlanner(store, states, options);
     this.isRestore = options.isRestore();
     for (Share share : Share.all(store.documents())) {
       if (share.subject() instanceof Share.OfLink shared) {
@@ -92,7 +92,7 @@ final class ConflictResolver implements AutoCloseable {
   Write decide(LinkValidator.Valid link, Link record) {
     try {
       CodeHolder holder = holderOf(record);
-      if (holder.givesWayTo(link.content())) {
+      if (holder.givesWayTo(link.content()) && link.stated().base().isEmpty()) {
         return take(link, new Slot(link.key(), Optional.of(holder)), fresh(link));
       }
       if (!mayReplace(link, holder)) {
@@ -107,7 +107,7 @@ final class ConflictResolver implements AutoCloseable {
     }
   }
 
-  /** Decides what becomes of a row that withholds values, and so cannot create a link. */
+  /** Decides what becomes of a row that cannot create a link. */
   Write decideForExisting(LinkValidator.Valid link) {
     try {
       return await(store.find(link.key()))
@@ -120,6 +120,9 @@ final class ConflictResolver implements AutoCloseable {
 
   /** Gives the row a code that is free, or whose holder gives way. */
   private Write take(LinkValidator.Valid link, Slot slot, Done intended) {
+    if (link.stated().base().isPresent()) {
+      return new Nothing(Done.refused(SheetRows.missingLink(link.key().code())));
+    }
     Optional<InvalidRowException> withheld = link.stated().withheld().values().stream().findFirst();
     if (withheld.isPresent()) {
       return new Nothing(Done.refused(withheld.get()));
@@ -299,9 +302,13 @@ final class ConflictResolver implements AutoCloseable {
     return seen.contains(key);
   }
 
-  /** Returns the outcome of a row that must not replace the link of an earlier row. */
+  /**
+   * Returns the outcome of a row that must not replace the link of an earlier row. A sheet's merge
+   * takes the earlier row for any other editor.
+   */
   Optional<Done> repeated(LinkValidator.Valid link) {
     return !replaces()
+            || planner.isSheet(link)
             || seen.add(link.key(), fingerprint(link, restrictions(link).isEmpty())).isEmpty()
         ? Optional.empty()
         : Optional.of(duplicate(link));

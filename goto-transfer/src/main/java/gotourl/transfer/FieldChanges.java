@@ -21,7 +21,11 @@ import java.util.stream.Stream;
 /** Describes how a row changes a link, with the old and the new value of each field. */
 final class FieldChanges {
 
-  private record Change(String field, String before, String after) {
+  record Change(String field, String before, String after) {
+
+    Change to(String other) {
+      return new Change(field, before, other);
+    }
 
     /** The values are never shortened, because they may differ only at their ends. */
     String describe() {
@@ -60,7 +64,7 @@ final class FieldChanges {
         List.of());
   }
 
-  private static Change change(LinkField field, LinkContent before, LinkContent after) {
+  static Change change(LinkField field, LinkContent before, LinkContent after) {
     if (field == LinkField.PASSWORD) {
       boolean had = before.settings().password().isPresent();
       boolean has = after.settings().password().isPresent();

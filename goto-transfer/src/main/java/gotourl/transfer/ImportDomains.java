@@ -55,7 +55,11 @@ final class ImportDomains {
 
   private final LinkStore store;
   private final UrlPolicy policy;
-  private final DomainChoice choice;
+  private DomainChoice choice;
+
+  /** Whether the user has left the choice of domains to the file's format. */
+  private final boolean isChoiceOpen;
+
   private final HostOptions hosts;
   private final boolean followsHosts;
   private final ImportAudit audit;
@@ -82,12 +86,21 @@ final class ImportDomains {
     this.policy = policy;
     this.choice = choice;
     this.hosts = options.hosts();
+    this.isChoiceOpen =
+        options.domains() instanceof DomainChoice.Default && hosts.mode() != HostOptions.Mode.MATCH;
     this.followsHosts =
         choice instanceof DomainChoice.Named
             && (hosts.mode() != HostOptions.Mode.UNSPECIFIED
                 || options.domains() instanceof DomainChoice.Default);
     this.audit = audit;
     this.report = report;
+  }
+
+  /** Keeps the domains of Goto's CSV export, even if it was saved in another format. */
+  void expectExport() {
+    if (isChoiceOpen) {
+      choice = new DomainChoice.Own();
+    }
   }
 
   /**

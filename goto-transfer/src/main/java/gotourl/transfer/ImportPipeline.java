@@ -146,6 +146,7 @@ final class ImportPipeline implements AutoCloseable {
   private final AtomicLong clicksRefused = new AtomicLong();
   private final AtomicLong aliasesAdded = new AtomicLong();
   private final AtomicLong aliasesSame = new AtomicLong();
+  private final AtomicLong conflictingCells = new AtomicLong();
 
   private final AtomicReference<RedirectCounts> redirects =
       new AtomicReference<>(RedirectCounts.NONE);
@@ -190,7 +191,8 @@ final class ImportPipeline implements AutoCloseable {
     return Report.of(outcome -> counter(outcome).get())
         .with(new ClickReport(clicksAdded.get(), clicksSame.get(), clicksRefused.get()))
         .with(Objects.requireNonNull(redirects.get()))
-        .with(new AliasReport(aliasesAdded.get(), aliasesSame.get()));
+        .with(new AliasReport(aliasesAdded.get(), aliasesSame.get()))
+        .withConflicts(conflictingCells.get());
   }
 
   private AtomicLong counter(Outcome outcome) {
@@ -296,6 +298,9 @@ final class ImportPipeline implements AutoCloseable {
 
   private void count(RowPosition place, String code, Done done, @Nullable RowLink link) {
     counter(done.outcome()).incrementAndGet();
+    if (done.diagnostic().code() == Diagnostic.Code.EDIT_CONFLICT) {
+      conflictingCells.incrementAndGet();
+    }
     if (link != null && !link.movedTo().isEmpty()) {
       if (done.outcome() == Outcome.NEW) {
         aliasesAdded.incrementAndGet();

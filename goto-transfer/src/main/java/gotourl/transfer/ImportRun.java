@@ -54,6 +54,7 @@ final class ImportRun implements CodeImport.Saver {
   private final DeletedRowFilter deleted;
   private final ChainedLinks chains;
   private final OwnRows ownRows;
+  private final SheetRows sheetRows;
   private final MissingLinks missing = new MissingLinks();
 
   /** Null unless this is an update, so that other imports need no lookups. */
@@ -111,6 +112,7 @@ final class ImportRun implements CodeImport.Saver {
     this.codes = new CodeImport(store, conflicts, pipeline, this);
     this.aliases = new AliasImport(chainValidator, codes, pipeline);
     this.ownRows = new OwnRows(domains, codes, options.onConflict());
+    this.sheetRows = new SheetRows(store, domains, codes, options.onConflict());
     this.deleted = new DeletedRowFilter(store, domains, codes, aliases, pipeline, clicks);
     this.chains = new ChainedLinks(store, policy, domains, pipeline);
     this.matcher =
@@ -153,7 +155,8 @@ final class ImportRun implements CodeImport.Saver {
         if (isCancelled) {
           throw pipeline.stopped(row.position(), "the job was cancelled");
         }
-        take(row instanceof Row.Unreadable refused ? ownRows.complete(refused) : row);
+        Row based = sheetRows.withBase(row);
+        take(based instanceof Row.Unreadable refused ? ownRows.complete(refused) : based);
         last = row.position();
       }
     } catch (IOException e) {

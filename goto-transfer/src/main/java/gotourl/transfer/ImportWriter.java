@@ -68,15 +68,15 @@ final class ImportWriter {
    * run on the import's thread. So does a retry, because such a store has no unconfirmed writes.
    */
   CompletionStage<Settled> save(LinkValidator.Valid link) {
-    if (!link.stated().withheld().isEmpty()) {
-      return Blocking.start(() -> conflicts.decideForExisting(link))
-          .thenCompose(next -> write(link, next));
+    if (expectsConflicts
+        && store.isLocal()
+        && store.peek(link.key()) instanceof Peek.Found(Link record)) {
+      return write(link, conflicts.decide(link, record));
     }
-    return expectsConflicts
-            && store.isLocal()
-            && store.peek(link.key()) instanceof Peek.Found(Link record)
-        ? write(link, conflicts.decide(link, record))
-        : add(link, link.key(), conflicts.fresh(link));
+    return link.stated().withheld().isEmpty() && link.stated().base().isEmpty()
+        ? add(link, link.key(), conflicts.fresh(link))
+        : Blocking.start(() -> conflicts.decideForExisting(link))
+            .thenCompose(next -> write(link, next));
   }
 
   private CompletionStage<Settled> write(LinkValidator.Valid link, Write write) {

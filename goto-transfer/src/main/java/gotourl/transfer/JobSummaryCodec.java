@@ -37,6 +37,7 @@ public final class JobSummaryCodec {
   private static final String CLICKS_REFUSED = "clicksRefused";
   private static final String ALIASES_NEW = "aliasesNew";
   private static final String ALIASES_SAME = "aliasesSame";
+  private static final String CONFLICTS = "conflicts";
 
   private static final String BINNED = "binned";
   private static final String RESTORED = "restored";
@@ -121,7 +122,8 @@ public final class JobSummaryCodec {
             .with(RedirectCounts.of(name -> later.getOrDefault(name, 0L)))
             .with(
                 new AliasReport(
-                    later.getOrDefault(ALIASES_NEW, 0L), later.getOrDefault(ALIASES_SAME, 0L))),
+                    later.getOrDefault(ALIASES_NEW, 0L), later.getOrDefault(ALIASES_SAME, 0L)))
+            .withConflicts(later.getOrDefault(CONFLICTS, 0L)),
         new UndoReport(
             others.getOrDefault(BINNED, 0L),
             others.getOrDefault(RESTORED, 0L),
@@ -221,9 +223,10 @@ public final class JobSummaryCodec {
     json.writeEndObject();
     // They do not read past the first object, so they can still list and undo this job.
     boolean hasAliases = !report.aliases().equals(AliasReport.NONE);
-    if (hasAliases || !report.redirects().equals(RedirectCounts.NONE)) {
+    if (hasAliases || report.conflicts() > 0 || !report.redirects().equals(RedirectCounts.NONE)) {
       json.writeStartObject();
       report.redirects().byName().forEach(json::writeNumberProperty);
+      json.writeNumberProperty(CONFLICTS, report.conflicts());
       if (hasAliases) {
         json.writeNumberProperty(ALIASES_NEW, report.aliases().added());
         json.writeNumberProperty(ALIASES_SAME, report.aliases().same());

@@ -26,6 +26,7 @@ import gotourl.text.Utf16;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.FieldChecksums;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.RowLink;

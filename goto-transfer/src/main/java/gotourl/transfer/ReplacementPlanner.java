@@ -15,7 +15,11 @@ import gotourl.link.service.CodeHolder;
 import gotourl.link.service.SeparatorRules;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.Settled.Done;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.ExportedCells;
+import gotourl.transfer.model.ExportedValues;
+import gotourl.transfer.model.FieldChecksums;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
@@ -40,13 +44,10 @@ final class ReplacementPlanner {
   private final LinkStore store;
   private final AccessComparison access;
   private final LinkStates states;
-  private final ImportedTotals totals;
   private final boolean merges;
   private final boolean restores;
 
-  ReplacementPlanner(
-      LinkStore store, LinkStates states, ImportedTotals totals, ImportOptions options) {
-    this.totals = totals;
+  ReplacementPlanner(LinkStore store, LinkStates states, ImportOptions options) {
     this.store = store;
     this.access = new AccessComparison(store);
     this.states = states;
@@ -71,12 +72,15 @@ final class ReplacementPlanner {
     if (!isOtherCode && !holder.link().key().equals(link.key())) {
       return new Plan(Optional.empty(), RETURNED.saved(holder.link(), states));
     }
+    if (isSheet(link)) {
+      return planSheet(link, existing);
+    }
     InvalidRowException lacked = link.stated().lackedBy(existing.content()).orElse(null);
     if (lacked != null) {
       return new Plan(Optional.empty(), Done.refused(lacked));
     }
     RowOverlay overlay = overlay(link, existing);
-    long total = totals.of(link, overlay.age(), existing, merges);
+    long total = ImportedTotals.of(link, existing, merges);
     if (merges) {
       return planUpdate(link, existing, overlay, total);
     }
@@ -87,6 +91,38 @@ final class ReplacementPlanner {
         existing,
         overlay,
         isOtherCode ? existing.content().withOwnValuesOf(content) : content);
+  }
+
+  /** Returns whether the row is merged as one of a sheet, even if it is new and has no base. */
+  boolean isSheet(LinkValidator.Valid link) {
+    return !merges && link.stated().cells().exportedAs().isPresent();
+  }
+
+  private Plan planSheet(LinkValidator.Valid link, Link existing) {
+    ExportedValues base = link.stated().base().orElse(null);
+    if (base != null && !base.areOf(existing, link.details().domain())) {
+      return new Plan(Optional.empty(), Done.refused(SheetRows.missingLink(link.key().code())));
+    }
+    SheetMerge sheet = new SheetMerge(store, existing, link.stated());
+    if (base == null) {
+      List<String> fields =
+          sheet.differences(link.content()).keySet().stream().map(LinkField::label).toList();
+      return new Plan(
+          Optional.empty(),
+          fields.isEmpty() ? Done.SAME.saved(existing, states) : existingLink(link, fields));
+    }
+    return sheet
+        .fault()
+        .map(fault -> new Plan(Optional.empty(), Done.refused(fault)))
+        .orElseGet(() -> plan(link, existing, sheet.merge(link, states), sheet.warnings()));
+  }
+
+  private static Done existingLink(LinkValidator.Valid link, List<String> fields) {
+    return new Done(
+        Outcome.TAKEN,
+        "%s already exists with another %s, and a row without exportedAs only creates a link; choose another code, or export again to edit that link"
+            .formatted(QuotedText.code(link.sourceKey().code()), String.join(", ", fields)),
+        new Diagnostic(Code.EXISTING_LINK, fields));
   }
 
   private RowOverlay overlay(LinkValidator.Valid link, Link existing) {
@@ -101,15 +137,16 @@ final class ReplacementPlanner {
       String reason = QuotedText.code(code) + ": validUntil must be after validSince";
       return new Plan(Optional.empty(), new Done(Outcome.REFUSED, reason, Code.DATE_ORDER.of()));
     }
-    List<AccessWarning> warnings = new ArrayList<>();
-    List<LinkField> kept =
-        overlay.guarded().stream().filter(field -> field != LinkField.PRIVATE).toList();
-    boolean overwrites = !link.stated().isWhole() && !existing.content().hasSameContentAs(content);
-    if (overlay.age() != RowAge.OLDER) {
-      List<String> omitted = link.stated().cells().omitted(existing.metadata().aliases());
-      warnings.addAll(AccessWarning.aliasesKept(code, omitted));
-    } else if (overwrites || !kept.isEmpty()) {
-      warnings.add(AccessWarning.outdated(code, kept));
+    List<AccessWarning> warnings = new ArrayList<>(respellings(link, existing, overlay));
+    if (overlay.guarded().contains(LinkField.PASSWORD)) {
+      warnings.add(AccessWarning.outdated(code));
+    }
+    ExportedCells cells = link.stated().cells();
+    if (cells.has(LinkField.ALIASES) && !cells.respells(LinkField.ALIASES, existing.content())) {
+      List<String> aliases = existing.metadata().aliases();
+      warnings.addAll(
+          AccessWarning.aliasesKept(
+              code, aliases.stream().filter(alias -> !cells.aliases().contains(alias)).toList()));
     }
     if (content.settings().trashed() && !link.stated().states(LinkField.STATE, link.content())) {
       warnings.add(AccessWarning.inTrash(code));
@@ -127,12 +164,21 @@ final class ReplacementPlanner {
             !merge.conflicts().isEmpty() && RowIdentity.hasOtherTime(link, existing)
                 ? List.of(AccessWarning.otherCreationTime(code))
                 : AccessWarning.notUpdated(code, source.target(), merge.conflicts()));
+    warnings.addAll(respellings(link, existing, overlay));
     warnings.addAll(privacyWarnings(link, overlay, source));
     // The visits that count against a limit are not part of a version, so no update can set them.
     if (link.origin().visits() > 0 && link.origin().visits() > store.visits(existing.number())) {
       warnings.addAll(AccessWarning.staysPublic(code, Set.of(Restriction.MAX_VISITS)));
     }
     return planKeeping(link, existing, merge.content(), warnings);
+  }
+
+  private static List<AccessWarning> respellings(
+      LinkValidator.Valid link, Link existing, RowOverlay overlay) {
+    return overlay.respelled().stream()
+        .map(field -> FieldChanges.change(field, existing.content(), link.content()))
+        .map(difference -> CellWarning.RESPELLED.of(link.key().code(), difference))
+        .toList();
   }
 
   /** Plans to save content that may lack restrictions of the row, and warns of those. */

@@ -10,6 +10,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.transfer.LinkValidator.Valid;
+import gotourl.transfer.model.FieldChecksums;
 import java.util.Optional;
 
 /** Decides whether a link was imported from an earlier state of a row. */

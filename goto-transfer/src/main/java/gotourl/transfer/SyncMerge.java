@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import static gotourl.transfer.FieldChecksums.FIELDS;
+import static gotourl.transfer.model.FieldChecksums.FIELDS;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
 import gotourl.link.ImportBaseline;
@@ -12,6 +12,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.field.LinkField;
 import gotourl.transfer.LinkMerge.Changed;
 import gotourl.transfer.LinkValidator.Valid;
+import gotourl.transfer.model.FieldChecksums;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,7 @@ record SyncMerge(LinkContent content, Set<LinkField> conflicts) {
   /** Merges the row as it would replace the link, with {@code total} as its imported visits. */
   static SyncMerge of(Valid row, Link link, RowOverlay overlay, long total) {
     LinkContent source = overlay.content();
-    int[] base = base(row, link, overlay.age());
+    int[] base = base(row, link);
     int[] ours = FieldChecksums.of(link.content());
     int[] theirs = source.equals(link.content()) ? ours.clone() : FieldChecksums.of(source);
     // Shlink's rules have not changed just because Goto reads them better. Goto's own rows have a
@@ -82,14 +83,8 @@ record SyncMerge(LinkContent content, Set<LinkField> conflicts) {
   }
 
   /** Returns the checksums of the source's earlier state. An unknown field can only conflict. */
-  private static int[] base(Valid row, Link link, RowAge age) {
+  private static int[] base(Valid row, Link link) {
     ImportBaseline stored = link.metadata().baseline();
-    // Whatever differs in a CSV export of the current version is an edit of that file.
-    if (age == RowAge.CURRENT
-        && row.stated().cells().isOurs()
-        && !FieldChecksums.hasValues(stored)) {
-      return FieldChecksums.of(link.content());
-    }
     if (FieldChecksums.isSameRow(baseline(row), stored)) {
       return FieldChecksums.of(stored);
     }

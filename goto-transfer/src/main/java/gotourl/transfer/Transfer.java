@@ -9,7 +9,6 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.ShortUrls;
-import gotourl.link.ranking.LinkClicks;
 import gotourl.link.rule.KnownPlaces;
 import gotourl.link.service.DomainWarnings;
 import gotourl.link.service.LinkService;
@@ -237,13 +236,7 @@ public final class Transfer {
       ChangeListener changes,
       Instant now,
       Closeable owned) {
-    Optional<LinkClicks> counts =
-        clicks.map(all -> new LinkClicks(new LinkService(store, policy), all));
-    ImportedTotals totals =
-        new ImportedTotals(
-            link -> counts.map(all -> all.visits(link)).orElse(link.metadata().importedVisits()),
-            host -> store.domains().current().find(host, base).isPresent());
-    ConflictResolver conflicts = new ConflictResolver(store, options, totals, now);
+    ConflictResolver conflicts = new ConflictResolver(store, options, now);
     ImportPipeline pipeline =
         new ImportPipeline(
             conflicts,

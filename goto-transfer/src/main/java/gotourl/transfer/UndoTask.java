@@ -19,6 +19,7 @@ import gotourl.transfer.UndoDecisions.Count;
 import gotourl.transfer.UndoDecisions.Decision;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.FieldChecksums;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.SeenCodes;

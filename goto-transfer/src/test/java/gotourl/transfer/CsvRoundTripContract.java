@@ -39,8 +39,8 @@ public abstract class CsvRoundTripContract {
                   : field == LinkField.LONG_URL || field == LinkField.TAGS)
           .toList();
 
-  /** Without these, a row does not say which link it is or where it leads. */
-  private static final Set<String> NEEDED = Set.of("shortUrl", "longUrl");
+  /** Without these, a row does not say which link it is, its target and its base. */
+  private static final Set<String> NEEDED = Set.of("shortUrl", "longUrl", "exportedAs");
 
   private static final List<String> CODES = List.of("docs", "007", "1e5", "-x", "a/b", "grüße");
 
@@ -115,6 +115,7 @@ public abstract class CsvRoundTripContract {
     LinkSettings settings = content.settings();
     settings =
         settings
+            .withTrashed(false)
             .withValidSince(settings.validSince().map(time -> in(2020, time)))
             .withValidUntil(settings.validUntil().map(time -> in(2021 + random.nextInt(30), time)));
     LinkContent valid =

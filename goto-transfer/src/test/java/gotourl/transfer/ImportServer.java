@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** An empty store for the host {@code brand.example}, into which a test imports files. */
-final class ImportServer {
+public final class ImportServer {
   private static final BaseUrl BASE = new BaseUrl("https", "brand.example");
 
   private final MemoryStore store = new MemoryStore();
@@ -43,7 +43,7 @@ final class ImportServer {
     return option("columns", mapping);
   }
 
-  static ImportOptions option(String name, String value) {
+  public static ImportOptions option(String name, String value) {
     return options(Map.of(name, value));
   }
 

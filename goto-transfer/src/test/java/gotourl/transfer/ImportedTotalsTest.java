@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.LinkContent;
 import gotourl.link.code.LinkKey;
 import gotourl.support.MemoryStore;
-import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.RoundTrips.Sheet;
 import gotourl.transfer.export.ExportFormat;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an import counts no visit twice, and loses none. */
@@ -55,16 +53,41 @@ class ImportedTotalsTest {
     assertThat(server.visits(docs)).isEqualTo(107);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"code,url", "shortCode,longUrl"})
+  void aReplacementSetsATotalOnlyFromAColumnNamedImportedVisits(String header) throws Exception {
+    server.load(KEEP, header + ",clicks\ndocs,http://a/,100\n");
+
+    server.load(REPLACE, header + ",clicks\ndocs,http://a/,120\n");
+    assertThat(server.visits(docs)).isEqualTo(100);
+
+    server.load(REPLACE, header + ",importedVisits\ndocs,http://a/,20\n");
+    assertThat(server.visits(docs)).isEqualTo(20);
+
+    server.replace(server.sheet().set("docs", "importedVisits", "30"));
+    assertThat(server.visits(docs)).isEqualTo(30);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"code,url,clicks\ndocs", "shortUrl,longUrl,clicks\nhttps://go.example/docs"})
+  void aSyncFollowsTheTotalOfItsSourceWhateverThisServerHasCounted(String start) throws Exception {
+    server.load(KEEP, start + ",http://a/,10\n");
+    server.click(docs, 3);
+
+    server.load(UPDATE, start + ",http://a/,13\n");
+
+    assertThat(server.visits(docs)).isEqualTo(16);
+  }
+
   @Test
-  void aMigrationBringsItsTotals() throws Exception {
-    server.create(docs, LinkContent.to("http://a/"));
-    server.click(docs, 50);
+  void aSyncWithGotosExportAddsNoClicks() throws Exception {
+    server.load(KEEP, "code,url\ndocs,http://a/\n");
+    server.click(docs, 5);
 
-    server.load(REPLACE, "bitlink,long_url,clicks\nbit.ly/docs,http://a/,20\n");
-    assertThat(server.visits(docs)).isEqualTo(70);
+    server.load(UPDATE, server.sheet().drop("importedVisits").text());
 
-    server.load(UPDATE, "shortUrl,longUrl,visits\nhttps://go.example/docs,http://a/,23\n");
-    assertThat(server.visits(docs)).isEqualTo(73);
+    assertThat(server.visits(docs)).isEqualTo(5);
   }
 
   @ParameterizedTest
@@ -78,46 +101,19 @@ class ImportedTotalsTest {
     assertThat(server.visits(docs)).isEqualTo(8);
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"REPLACE", "UPDATE"})
-  void theExportOfALinkThatWasImportedWithoutATotalAddsNoClicks(OnConflict policy)
-      throws Exception {
-    server.load(KEEP, "code,url\ndocs,http://a/\n");
-    server.click(docs, 5);
-
-    server.load(policy, "shortCode,longUrl,clicks\ndocs,http://a/,3\n");
-    server.load(policy, "Short link,Destination,Clicks\nhttps://go.example/docs,http://a/,5\n");
-
-    assertThat(server.visits(docs)).isEqualTo(5);
-  }
-
   @Test
-  void anotherHostOrCreationTimeShowsThatATotalIsNotThisServers() throws Exception {
-    server.create(docs, LinkContent.to("http://a/"));
-    server.click(docs, 50);
-
-    server.load(
-        REPLACE, "link,url,clicks,created\nhttps://go.example/docs,http://a/,9,2001-01-01\n");
-    assertThat(server.visits(docs)).isEqualTo(59);
-
-    server.load(UPDATE, "shortUrl,longUrl,clicks\nhttps://bit.ly/docs,http://a/,12\n");
-    assertThat(server.visits(docs)).isEqualTo(62);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"REPLACE", "UPDATE"})
-  void aLaterTotalExcludesTheVisitsThatWereImportedOneByOne(OnConflict policy) throws Exception {
+  void aLaterTotalExcludesTheVisitsThatWereImportedOneByOne() throws Exception {
     server.load(KEEP, withVisits(2, 2));
     server.load(KEEP, withVisits(4, 4));
     server.click(docs, 1);
 
-    server.load(policy, "keyword,url,clicks\ndocs,http://a/,4\n");
+    server.load(UPDATE, "keyword,url,clicks\ndocs,http://a/,4\n");
     assertThat(server.visits(docs)).isEqualTo(5);
 
-    server.load(policy, "keyword,url,clicks\ndocs,http://a/,7\n");
+    server.load(UPDATE, "keyword,url,clicks\ndocs,http://a/,7\n");
     assertThat(server.visits(docs)).isEqualTo(8);
 
-    server.load(policy, withVisits(1, 7));
+    server.load(UPDATE, withVisits(1, 7));
     assertThat(server.visits(docs)).isEqualTo(8);
   }
 

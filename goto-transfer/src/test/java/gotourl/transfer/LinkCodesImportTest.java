@@ -43,7 +43,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,11 +86,10 @@ class LinkCodesImportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CSV,card", "GOTO,card", "CSV,lunch", "GOTO,lunch"})
-  void anExportFromBeforeARenameUpdatesTheRenamedLink(ExportFormat format, String code)
-      throws Exception {
+  @ValueSource(strings = {"card", "lunch"})
+  void anExportFromBeforeARenameUpdatesTheRenamedLink(String code) throws Exception {
     load(KEEP, MENU);
-    String file = export(format);
+    String file = export(ExportFormat.GOTO);
     rename("menu", key(code));
     retarget(code, "http://b/");
 

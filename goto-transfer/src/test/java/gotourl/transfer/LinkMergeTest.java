@@ -23,6 +23,7 @@ import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.DomainChoice;
+import gotourl.transfer.model.FieldChecksums;
 import gotourl.transfer.model.Row;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;

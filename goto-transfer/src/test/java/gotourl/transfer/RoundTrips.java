@@ -12,7 +12,14 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
+import gotourl.link.rule.Condition.ConditionText;
+import gotourl.link.rule.Rule.RuleText;
+import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.LinkWriter;
 import gotourl.link.url.BaseUrl;
@@ -23,6 +30,7 @@ import gotourl.support.MemoryCredentials;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
+import gotourl.transfer.model.Report;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +42,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -48,6 +57,7 @@ final class RoundTrips {
   private final LinkClicks totals;
   private final Transfer transfer;
   private final Jobs jobs;
+  private final List<String> omissions = new ArrayList<>();
   private long lastJob;
 
   RoundTrips(LinkStore store, Path jobDirectory) {
@@ -103,8 +113,14 @@ final class RoundTrips {
 
   String export(ExportFormat format) throws IOException {
     var out = new ByteArrayOutputStream();
-    transfer.exporting(LinkFilter.ALL).run(out, new ExportOptions(format, false), _ -> {});
+    omissions.clear();
+    transfer.exporting(LinkFilter.ALL).run(out, new ExportOptions(format, false), omissions::add);
     return out.toString(UTF_8);
+  }
+
+  /** Returns the messages of the last export. */
+  List<String> omissions() {
+    return omissions;
   }
 
   List<String> replace(Sheet sheet) throws Exception {
@@ -115,11 +131,35 @@ final class RoundTrips {
     return load(ImportOptions.DEFAULT.onConflict(policy), file);
   }
 
-  /** Imports a file after its dry run, and returns each outcome with its code and values. */
+  List<String> load(OnConflict policy, byte[] file) throws Exception {
+    return load(ImportOptions.DEFAULT.onConflict(policy), file);
+  }
+
   List<String> load(ImportOptions options, String file) throws Exception {
+    return load(options, file.getBytes(UTF_8));
+  }
+
+  /** Imports a file after its dry run, and returns each outcome with its code and values. */
+  private List<String> load(ImportOptions options, byte[] file) throws Exception {
     String predicted = report(options.dry(), true, file);
     String report = report(options, true, file);
     assertThat(predicted).as("the dry run").isEqualTo(report);
+    return outcomes(report);
+  }
+
+  /** Works like {@link #load}, without a dry run. */
+  List<String> run(OnConflict policy, String file) throws Exception {
+    return outcomes(report(ImportOptions.DEFAULT.onConflict(policy), true, file));
+  }
+
+  /** Returns the job of an import that must fail. */
+  JobSummary failure(OnConflict policy, String file) throws Exception {
+    JobSummary job = start(ImportOptions.DEFAULT.onConflict(policy), true, file.getBytes(UTF_8));
+    assertThat(job.state()).isEqualTo(JobSummary.State.FAILED);
+    return job;
+  }
+
+  private static List<String> outcomes(String report) {
     return report
         .lines()
         .map(JsonTree::object)
@@ -146,11 +186,23 @@ final class RoundTrips {
   }
 
   String report(ImportOptions options, boolean allRows, String file) throws Exception {
-    var in = new ByteArrayInputStream(file.getBytes(UTF_8));
-    JobSummary job = jobs.runImport(transfer, "rows", options, allRows, ADMIN, in, _ -> {}).job();
+    return report(options, allRows, file.getBytes(UTF_8));
+  }
+
+  private String report(ImportOptions options, boolean allRows, byte[] file) throws Exception {
+    JobSummary job = start(options, allRows, file);
     assertThat(job.state()).as(job.message()).isEqualTo(JobSummary.State.DONE);
     lastJob = job.id();
     return TestImports.report(jobs, lastJob);
+  }
+
+  private JobSummary start(ImportOptions options, boolean allRows, byte[] file) throws Exception {
+    var in = new ByteArrayInputStream(file);
+    return jobs.runImport(transfer, "rows", options, allRows, ADMIN, in, _ -> {}).job();
+  }
+
+  Report lastReport() throws IOException {
+    return jobs.find(lastJob).orElseThrow().report();
   }
 
   long lastJob() {
@@ -176,6 +228,40 @@ final class RoundTrips {
     Link link = link(code);
     assertThat(new LinkWriter(store, store).replace(link, change.apply(link.content())))
         .isInstanceOf(LinkStore.Saved.class);
+  }
+
+  /** Gives a link one rule, which sends German visitors to this target. */
+  void setRules(String code, String target) {
+    RuleText rule = new RuleText(target, List.of(new ConditionText("language", null, "de")));
+    Rules rules = ((Rules.Valid) RulesReader.read(List.of(rule))).rules();
+    edit(code, link -> link.withSettings(link.settings().withRules(rules)));
+  }
+
+  void rename(String code, String to, boolean keepsAlias) {
+    Link link = link(code);
+    var moved = store.move(link.key(), link.version(), key(to), link.content(), keepsAlias);
+    assertThat(moved.toCompletableFuture().join()).isInstanceOf(LinkStore.Saved.class);
+  }
+
+  void purge(String code) {
+    Link link = link(code);
+    assertThat(new LinkWriter(store, store).purge(link, link.version()))
+        .isInstanceOf(LinkStore.Deleted.class);
+  }
+
+  /** Adds a domain if it is missing, and returns the key of a code in it. */
+  LinkKey addDomain(String name, DomainOptions options, String code) {
+    var _ =
+        store.domains().create(name, false, Fallbacks.NONE, options).toCompletableFuture().join();
+    return LinkKey.ofStored(store.domains().current().named(name).orElseThrow().domain(), code);
+  }
+
+  List<String> domainNames() {
+    return store.domains().current().all().stream().map(NamedDomain::name).toList();
+  }
+
+  Optional<Link> find(String code) {
+    return store.findLatest(key(code)).toCompletableFuture().join();
   }
 
   void click(LinkKey key, int times) {

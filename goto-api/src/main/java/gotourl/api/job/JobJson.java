@@ -89,6 +89,12 @@ final class JobJson {
           .doc(
               "How many of the new and same rows are aliases or previous codes. Omitted if there are none.")
           .optional(
+              "conflicts",
+              COUNT,
+              job -> job.report().conflicts() > 0 ? job.report().conflicts() : null)
+          .doc(
+              "The edited cells of a CSV export that were not applied, because they conflict with changes in Goto. Omitted if there are none.")
+          .optional(
               "clicks",
               CLICKS,
               job -> job.report().clicks().rows() > 0 ? job.report().clicks() : null)

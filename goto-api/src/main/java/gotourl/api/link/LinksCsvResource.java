@@ -38,8 +38,7 @@ final class LinksCsvResource {
     SelectedLinks.findEach(
         access,
         selected.read(stream, SELECTION, new ArrayList<>()),
-        link ->
-            access.links().withCodes(link).records().forEach(code -> numbers.add(code.number())));
+        link -> numbers.add(access.links().withCodes(link).link().number()));
     ApiResponse head = ApiResponse.download(ExportFormat.CSV.type(), ExportFormat.CSV.fileName());
     access.jobs().exporting(transfer).selectionAsCsv(stream.begin(head), numbers);
   }

@@ -28,6 +28,8 @@ final class RejectedRows {
 
   /** Also checks the totals, because a very long report omits its last rows. */
   int exitCode(Report totals) {
-    return hasRejected || totals.refused() > skippedLinks ? ExitCode.FAILED : ExitCode.DONE;
+    return hasRejected || totals.refused() > skippedLinks || totals.conflicts() > 0
+        ? ExitCode.FAILED
+        : ExitCode.DONE;
   }
 }

@@ -79,6 +79,9 @@ public final class ImportResult {
     result.put("dryRun", isDryRun);
     result.put("rows", rows);
     result.put("redirects", report.redirects().byName());
+    if (report.conflicts() > 0) {
+      result.put("conflicts", report.conflicts());
+    }
     ClickReport clicks = report.clicks();
     if (clicks.rows() > 0) {
       result.put(
@@ -104,6 +107,7 @@ public final class ImportResult {
             JsonTree.count(clicks, "same"),
             JsonTree.count(clicks, "refused")),
         RedirectCounts.of(name -> JsonTree.count(redirects, name)),
-        Report.AliasReport.NONE);
+        Report.AliasReport.NONE,
+        JsonTree.count(job, "conflicts"));
   }
 }

@@ -46,13 +46,12 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
@@ -166,10 +165,10 @@ public final class ExportTask {
       throws IOException {
     switch (options.format()) {
       case GOTO -> everything(out, options.isSensitive());
-      case CSV -> as(csv(out, omissions), exportedLinks(), this::shown);
+      case CSV -> links.set(csv(out, omissions).write(exportedLinks(this::walkOutsideTrash)));
       case CLICKS -> asClicks(ClickWriter.lines(out), omissions);
       case CLICKS_CSV -> asClicks(ClickWriter.csv(out, ZoneOffset.UTC), omissions);
-      case PARQUET -> as(new ParquetLinks(out, this::countedAs), exportedLinks(), this::shown);
+      case PARQUET -> as(new ParquetLinks(out, this::countedAs), this::shown);
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
       case HTML_DIR -> {
@@ -181,17 +180,18 @@ public final class ExportTask {
   }
 
   /**
-   * Writes the rows that {@link ExportFormat#CSV} has for the records with these numbers, without
-   * reading any other link.
+   * Writes the rows that {@link ExportFormat#CSV} has for the links with these numbers, even in the
+   * trash, without reading any other link.
    */
   public void selectionAsCsv(OutputStream out, SortedSet<Long> numbers) throws IOException {
     // A selection has no report, but its columns show which links have passwords or rules.
-    as(csv(out, _ -> {}), exportedLinks(each -> walk(numbers, each)), this::shown);
+    links.set(csv(out, _ -> {}).write(exportedLinks(each -> walk(numbers, each))));
   }
 
   private FormatWriter csv(OutputStream out, Consumer<String> omissions) {
-    LinkValues values = new LinkValues(urls, states(), codeNames(), this::countedAs);
-    return new CsvLinkWriter(out, values, clickTotals(), omissions);
+    LinkValues values = new LinkValues(urls, states(), codeNames(), link -> link);
+    return new CsvLinkWriter(
+        out, values, key -> BlockingReads.find(store, key), clickTotals(), omissions);
   }
 
   /** Returns the owners whose links are exported, or an empty set for all owners. */
@@ -303,11 +303,11 @@ public final class ExportTask {
    * becomes a separate link.
    */
   private void asStatic(FormatWriter writer) throws IOException {
-    as(writer, exportedLinks(), this::current);
+    as(writer, this::current);
   }
 
-  private void as(FormatWriter writer, ExportedLinks all, UnaryOperator<Link> conversion)
-      throws IOException {
+  private void as(FormatWriter writer, UnaryOperator<Link> conversion) throws IOException {
+    ExportedLinks all = exportedLinks();
     links.set(
         writer.write(
             new ExportedLinks() {
@@ -359,15 +359,11 @@ public final class ExportTask {
     return new StaticLinkFilter(policy, Instant.now(), redirectStatus, omissions);
   }
 
-  /** Counts as the list of links does. The clicks of a previous code or alias go to its link. */
-  private Function<Link, OptionalLong> clickTotals() {
+  /** Counts as the list of links does. */
+  private ToLongFunction<Link> clickTotals() {
     Optional<LinkClicks> totals =
         clicks.map(all -> new LinkClicks(new LinkService(store, policy), all));
-    return link ->
-        countedAs(link).number() != link.number()
-            ? OptionalLong.empty()
-            : OptionalLong.of(
-                totals.map(all -> all.visits(link)).orElse(link.metadata().importedVisits()));
+    return link -> totals.map(all -> all.visits(link)).orElse(link.metadata().importedVisits());
   }
 
   private LinkStates states() {
@@ -418,6 +414,14 @@ public final class ExportTask {
       }
       listing = listing.from(page.next().get());
     }
+  }
+
+  private void walkOutsideTrash(ExportedLinks.Each each) throws IOException {
+    walk((link, domain) -> {
+      if (!link.settings().trashed()) {
+        each.link(link, domain);
+      }
+    });
   }
 
   private void walk(SortedSet<Long> numbers, ExportedLinks.Each each) throws IOException {

@@ -1,9 +1,13 @@
 package gotourl.transfer.file;
 
 import gotourl.link.Link;
+import gotourl.link.LinkSettings;
+import gotourl.link.LinkWithCodes;
+import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.transfer.file.table.ExportedColumns;
+import gotourl.transfer.model.ExportedValues;
 import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.FormatWriter;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
@@ -11,9 +15,13 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SpreadsheetWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.OptionalLong;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes links as CSV (RFC 4180) for spreadsheets. Columns are named after the API's fields. {@link
@@ -23,26 +31,34 @@ import java.util.function.Function;
  * them. An import keeps the existing link's rules and password, and otherwise rejects the row,
  * because the imported link would redirect elsewhere or be unprotected.
  *
- * <p>The click total is empty for an alias or a previous code, whose clicks count for its link.
+ * <p>Each link has one row, which lists those of its aliases and previous codes that redirect, and
+ * ends with its {@link ExportedValues}.
  */
 public final class CsvLinkWriter implements FormatWriter {
 
+  private static final int SHORT_URL = ExportedColumns.ALL.indexOf(LinkField.SHORT_URL);
+  private static final int STATE = ExportedColumns.ALL.indexOf(LinkField.STATE);
+
   private final OutputStream out;
-  private final Function<Link, OptionalLong> clicks;
+  private final Function<LinkKey, Optional<Link>> find;
+  private final ToLongFunction<Link> clicks;
   private final LinkValues values;
   private final Consumer<String> omissions;
 
   /**
    * Creates a writer that leaves {@code out} open.
    *
-   * @param clicks returns the click total of a link, or empty to leave its cell blank
-   * @param omissions receives a message for each password or rule set that is left out
+   * @param find finds the record of an alias or previous code
+   * @param clicks returns the click total of a link
+   * @param omissions receives a message for each password, rule set or code that is left out
    */
   public CsvLinkWriter(
       OutputStream out,
       LinkValues values,
-      Function<Link, OptionalLong> clicks,
+      Function<LinkKey, Optional<Link>> find,
+      ToLongFunction<Link> clicks,
       Consumer<String> omissions) {
+    this.find = find;
     this.clicks = clicks;
     this.out = out;
     this.values = values;
@@ -53,49 +69,75 @@ public final class CsvLinkWriter implements FormatWriter {
   public long write(ExportedLinks links) throws IOException {
     long[] count = {0};
     SpreadsheetWriter rows = new SpreadsheetWriter(out);
-    rows.write(ExportedColumns.ALL.stream().map(LinkField::label).toList());
+    List<String> header = new ArrayList<>();
+    ExportedColumns.ALL.forEach(column -> header.add(column.label()));
+    header.add(ExportedValues.COLUMN);
+    rows.write(header);
 
     links.forEach((link, domain) -> {
-      write(rows, link, domain.isPrivate());
-      count[0]++;
+      if (link.isCurrentCode()) {
+        Link shown = ExportedValues.shown(LinkWithCodes.of(link, find), domain.isPrivate());
+        rows.write(cells(shown, domain.name()));
+        reportOmissions(link, shown);
+        count[0]++;
+      }
     });
     rows.flush();
     return count[0];
   }
 
-  private void write(SpreadsheetWriter rows, Link link, boolean isInPrivateDomain)
-      throws IOException {
-    rows.write(
-        ExportedColumns.ALL.stream().map(column -> cell(column, link, isInPrivateDomain)).toList());
-    if (link.isCurrentCode() && link.settings().password().isPresent()) {
-      omissions.accept(named(link) + "its password was not exported");
+  private List<String> cells(Link link, String domain) {
+    List<String> cells = new ArrayList<>(ExportedColumns.ALL.size() + 1);
+    for (LinkField column : ExportedColumns.ALL) {
+      cells.add(FieldValues.text(column, value(column, link)));
     }
-    if (link.isCurrentCode() && !link.settings().rules().isEmpty()) {
-      omissions.accept(named(link) + "its rules were not exported");
+    cells.add(ExportedValues.of(link, domain, cells.get(STATE)).toCell(cells.get(SHORT_URL)));
+    return cells;
+  }
+
+  /**
+   * A cell is empty instead of saying that its link is open to visitors. Otherwise, a file without
+   * {@code exportedAs} would open the links that were closed after the export.
+   */
+  private @Nullable Object value(LinkField column, Link link) {
+    LinkSettings settings = link.settings();
+    return switch (column) {
+      case ENABLED -> settings.enabled() ? null : false;
+      case HAS_PASSWORD -> settings.password().isPresent() ? true : null;
+      case PRIVATE -> settings.isPrivate() ? true : null;
+      case RULES -> settings.rules().isEmpty() ? null : settings.rules().rules().size();
+      case CLICKS -> clicks.applyAsLong(link);
+      case FORMER_CODES -> values.codes().previousCodes(link);
+      default -> values.get(column, link);
+    };
+  }
+
+  private void reportOmissions(Link link, Link shown) {
+    if (link.settings().password().isPresent()) {
+      omit(link, "its password was not exported");
+    }
+    if (!link.settings().rules().isEmpty()) {
+      omit(link, "its rules were not exported");
+    }
+    if (link.hasOtherCodes()) {
+      List<String> inactive = otherCodes(link);
+      inactive.removeAll(otherCodes(shown));
+      inactive.forEach(code ->
+          omit(
+              link,
+              "its code "
+                  + QuotedText.of(code)
+                  + " was not exported, because it does not redirect"));
     }
   }
 
-  private static String named(Link link) {
-    return QuotedText.code(link.key().code()) + ": ";
+  private List<String> otherCodes(Link link) {
+    List<String> codes = new ArrayList<>(link.metadata().aliases());
+    codes.addAll(values.codes().previousCodes(link));
+    return codes;
   }
 
-  private String cell(LinkField column, Link link, boolean isInPrivateDomain) {
-    // The file has no row for the domain, so its links would be public on another server.
-    if (column == LinkField.PRIVATE && isInPrivateDomain) {
-      return "true";
-    }
-    if (column == LinkField.CLICKS) {
-      OptionalLong total = clicks.apply(link);
-      return total.isPresent() ? String.valueOf(total.getAsLong()) : "";
-    }
-    if (column == LinkField.RULES) {
-      int count = link.settings().rules().rules().size();
-      return count == 0 ? "" : String.valueOf(count);
-    }
-    return FieldValues.text(
-        column,
-        column == LinkField.FORMER_CODES
-            ? values.codes().previousCodes(link)
-            : values.get(column, link));
+  private void omit(Link link, String message) {
+    omissions.accept(QuotedText.code(link.key().code()) + ": " + message);
   }
 }

@@ -59,7 +59,14 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     /** The value is the status or directive. */
     NOT_A_REDIRECT,
 
+    /** The value is the column that contradicts the row's short URL. */
+    MISMATCHED_ROW,
+    /** The link that a row of a sheet was exported from does not exist. */
+    MISSING_LINK,
+
     // Conflicts.
+    /** The values are the fields in which a new row of a sheet differs from an existing link. */
+    EXISTING_LINK,
     /** The value is the target of the existing link. There is no value for skipped clicks. */
     CODE_TAKEN,
     /** The value is the position of the earlier row, if that row has got the code. */
@@ -136,8 +143,14 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     OUTDATED_ROW,
     /** The values are the short code and the aliases that its row omits. */
     ALIAS_KEPT,
-    /** The values are an alias or previous code whose row has an edited target, and its link. */
-    ALIAS_ROW,
+    /** The values are the short code, a field changed only in Goto, its value, and the file's. */
+    KEPT_VALUE,
+    /** Like {@link #KEPT_VALUE}, but the file has changed the field too. */
+    EDIT_CONFLICT,
+    /** Like {@link #KEPT_VALUE}, but the cell may be a spreadsheet's spelling of the value. */
+    RESPELLED_CELL,
+    /** Like {@link #KEPT_VALUE}, but a sheet cannot make this change. */
+    IGNORED_EDIT,
     /** The value is the short code of a link in the trash, which its row does not mention. */
     IN_TRASH,
     /** The value is the name of a domain that is private only in the source. */
@@ -209,6 +222,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,
     UNKNOWN_COLUMNS,
+    /** Goto's CSV export cannot replace links without {@code shortUrl} and {@code exportedAs}. */
+    INCOMPLETE_SHEET,
     /** In an SQL dump, it rejects only a row. */
     UNKNOWN_CHARSET,
     /** In a report, the value is the date. */
@@ -292,9 +307,10 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
    */
   public Diagnostic {
     values =
-        code == Code.POSSIBLE_READING || code == Code.CHANGED_FIELDS
-            ? List.copyOf(values)
-            : values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
+        switch (code) {
+          case POSSIBLE_READING, CHANGED_FIELDS, KEPT_VALUE, EDIT_CONFLICT -> List.copyOf(values);
+          default -> values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
+        };
   }
 
   public Diagnostic(Code code, List<String> values) {

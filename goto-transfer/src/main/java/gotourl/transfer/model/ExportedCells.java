@@ -1,5 +1,7 @@
 package gotourl.transfer.model;
 
+import gotourl.link.LinkContent;
+import gotourl.link.Tags;
 import gotourl.link.field.LinkField;
 import gotourl.memory.Footprint;
 import java.time.Duration;
@@ -10,7 +12,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,23 +20,22 @@ import org.jspecify.annotations.Nullable;
  * come back from a spreadsheet. A cell that still shows the link's value is no edit, however the
  * spreadsheet spells it, and however another product's file would be read.
  *
- * @param columns the index of each field's cell, which a short row may lack
+ * @param columns the index of each field's cell, which a short row may lack. The cell of the
+ *     password is {@code hasPassword}.
+ * @param aliases the codes in the cell of aliases
+ * @param exportedAs the cell with the {@link ExportedValues}, if the file has that column
  * @param isOurs whether the file is known to be Goto's export
  */
 public record ExportedCells(
-    Map<LinkField, Integer> columns, List<String> cells, boolean isOurs, ZoneId zone) {
+    Map<LinkField, Integer> columns,
+    List<String> cells,
+    List<String> aliases,
+    Optional<String> exportedAs,
+    boolean isOurs,
+    ZoneId zone) {
 
   public static final ExportedCells NONE =
-      new ExportedCells(Map.of(), List.of(), false, ZoneOffset.UTC);
-
-  /** Matches the codes that a spreadsheet takes for a number, a date or a boolean. */
-  private static final Pattern VALUE =
-      Pattern.compile(
-          "(?i)\\d[-\\d./]*(?:e-?\\d+)?|true|false"
-              + "|(?=.*\\d)[-\\d]*(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[-\\d]*");
-
-  /** Finds the day or year of a date that has several words, unlike a list of codes. */
-  private static final Pattern NUMBER_AS_WORD = Pattern.compile("(?:^| )\\d[-\\d./,:]*(?: |$)");
+      new ExportedCells(Map.of(), List.of(), List.of(), Optional.empty(), false, ZoneOffset.UTC);
 
   public boolean has(LinkField field) {
     return cell(field) != null;
@@ -44,6 +44,27 @@ public record ExportedCells(
   private @Nullable String cell(LinkField field) {
     Integer index = columns.get(field);
     return index != null && index < cells.size() ? cells.get(index) : null;
+  }
+
+  /** Returns the field's cell as the user sees it, or an empty string if there is none. */
+  public String text(LinkField field) {
+    String cell = cell(field);
+    return cell == null ? "" : FormulaGuard.off(cell).strip();
+  }
+
+  /** Returns whether the field has a cell, and that cell is empty. */
+  public boolean isEmpty(LinkField field) {
+    return has(field) && text(field).isEmpty();
+  }
+
+  /** Returns whether the field's cell shows what an export of this content would. */
+  public boolean showsValueOf(LinkField field, LinkContent content) {
+    return switch (field) {
+      case STATE -> false; // The cell does not hold the field's value.
+      case PASSWORD -> shows(field, content.settings().password().isPresent());
+      case RULES -> shows(field, content.settings().rules().rules().size());
+      default -> shows(field, field.get(content));
+    };
   }
 
   /** Returns whether the field has a cell, and that cell shows this value. */
@@ -59,6 +80,7 @@ public record ExportedCells(
     String shown = cell.replace("\r\n", "\n").strip();
     return shown.equals(text.strip())
         || shown.equals(FormulaGuard.on(text).strip())
+        || (value instanceof Long && shown.contains("E") && Respelling.isSameNumber(text, shown))
         || (value instanceof Instant time && showsTime(shown, time));
   }
 
@@ -88,49 +110,12 @@ public record ExportedCells(
     return lostMillis > -1_000 && lostMillis < (shown.getEpochSecond() % 60 == 0 ? 60_000 : 1_000);
   }
 
-  /** Returns whether the field's cell can be what a spreadsheet makes of this text. */
-  public boolean rewrites(LinkField field, String text) {
-    String cell = cell(field);
-    return cell != null && isRewritten(text, cell.strip());
-  }
-
-  /** Returns the link's aliases that the row's cell of aliases omits. */
-  public List<String> omitted(List<String> aliases) {
-    String cell = cell(LinkField.ALIASES);
-    if (cell == null || aliases.isEmpty()) {
-      return List.of();
-    }
-    List<String> listed =
-        restored(List.of(FormulaGuard.off(cell).strip().split("[\\s,]+")), aliases);
-    return aliases.stream().filter(alias -> !listed.contains(alias)).toList();
-  }
-
-  /** Returns the codes of a cell, or the exported ones if a spreadsheet has rewritten the cell. */
-  public static List<String> restored(List<String> listed, List<String> exported) {
-    return exported.size() == 1
-            && !listed.contains(exported.getFirst())
-            && isRewritten(exported.getFirst(), String.join(" ", listed))
-        ? exported
-        : listed;
-  }
-
-  /** Returns whether the cell can be what a spreadsheet makes of a code, such as 7 of 007. */
-  public static boolean isRewritten(String code, String cell) {
-    if (cell.isBlank() || !VALUE.matcher(code).matches()) {
-      return false;
-    }
-    try {
-      return SourceValue.count(code) == SourceValue.count(cell);
-    } catch (InvalidRowException notBothCounts) {
-      // No other code is a spelling, unless it is one of a boolean or a date, too.
-      return cell.contains(" ")
-          ? !code.matches("\\d+") && NUMBER_AS_WORD.matcher(cell).find()
-          : !cell.matches("[\\w-]+") || VALUE.matcher(cell).matches() || isFlag(code);
-    }
-  }
-
-  private static boolean isFlag(String code) {
-    return code.equalsIgnoreCase("true") || code.equalsIgnoreCase("false");
+  /** Returns whether the field is text, and its cell may be a {@link Respelling} of its value. */
+  public boolean respells(LinkField field, LinkContent content) {
+    Object value = field.get(content);
+    return (value instanceof String || value instanceof Tags || value instanceof List)
+        && has(field)
+        && Respelling.isPossible(FieldValues.text(field, value), text(field));
   }
 
   public int footprint() {

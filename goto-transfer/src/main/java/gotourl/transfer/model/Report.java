@@ -8,6 +8,8 @@ import java.util.function.ToLongFunction;
  * The row counts of an import, one for each {@link Outcome}. Every row other than a click is
  * counted exactly once. A damaged section counts as one refused row, because its actual number of
  * rows is unknown. Domains, tags and credentials are counted only if they are refused.
+ *
+ * @param conflicts the edited cells of a sheet that were not applied, because of a change in Goto
  */
 public record Report(
     long added,
@@ -18,7 +20,8 @@ public record Report(
     long refused,
     ClickReport clicks,
     RedirectCounts redirects,
-    AliasReport aliases) {
+    AliasReport aliases,
+    long conflicts) {
 
   public Report(long added, long same, long replaced, long renamed, long taken, long refused) {
     this(
@@ -30,7 +33,8 @@ public record Report(
         refused,
         ClickReport.NONE,
         RedirectCounts.NONE,
-        AliasReport.NONE);
+        AliasReport.NONE,
+        0);
   }
 
   public static final Report NONE = new Report(0, 0, 0, 0, 0, 0);
@@ -46,15 +50,23 @@ public record Report(
   }
 
   public Report with(ClickReport others) {
-    return new Report(added, same, replaced, renamed, taken, refused, others, redirects, aliases);
+    return new Report(
+        added, same, replaced, renamed, taken, refused, others, redirects, aliases, conflicts);
   }
 
   public Report with(RedirectCounts others) {
-    return new Report(added, same, replaced, renamed, taken, refused, clicks, others, aliases);
+    return new Report(
+        added, same, replaced, renamed, taken, refused, clicks, others, aliases, conflicts);
   }
 
   public Report with(AliasReport others) {
-    return new Report(added, same, replaced, renamed, taken, refused, clicks, redirects, others);
+    return new Report(
+        added, same, replaced, renamed, taken, refused, clicks, redirects, others, conflicts);
+  }
+
+  public Report withConflicts(long count) {
+    return new Report(
+        added, same, replaced, renamed, taken, refused, clicks, redirects, aliases, count);
   }
 
   /** Describes the imported links that do not work as before, or returns "" if there are none. */
@@ -109,7 +121,8 @@ public record Report(
         + unlessZero(renamed, " under another code, ")
         + unlessZero(taken, " taken, ")
         + refused
-        + " refused";
+        + " refused"
+        + (conflicts == 0 ? "" : ", " + Plural.of(conflicts, "conflict"));
   }
 
   /** Formats the counts for an import that stopped early. */

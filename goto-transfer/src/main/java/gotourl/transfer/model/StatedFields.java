@@ -25,8 +25,11 @@ import java.util.Set;
  * @param isUnmarked whether a column that marks inactive links, such as {@code deletedAt}, is
  *     empty. That enables only a link which its source has disabled.
  * @param isWhole whether the row is a whole link in Goto's NDJSON
+ * @param namesTotal whether the visit total is called {@code importedVisits}, so that it cannot be
+ *     a count of this server's clicks
  * @param version the version of the link that Goto has exported as this row
  * @param changed when that version was saved
+ * @param base the values that the row was exported with, if it is merged as a row of a sheet
  */
 @RecordBuilder
 public record StatedFields(
@@ -35,9 +38,11 @@ public record StatedFields(
     Map<LinkField, InvalidRowException> withheld,
     boolean isUnmarked,
     boolean isWhole,
+    boolean namesTotal,
     OptionalInt version,
     Optional<Instant> changed,
-    ExportedCells cells)
+    ExportedCells cells,
+    Optional<ExportedValues> base)
     implements StatedFieldsBuilder.With {
 
   public static final StatedFields NONE =
@@ -47,13 +52,23 @@ public record StatedFields(
           Map.of(),
           false,
           false,
+          false,
           OptionalInt.empty(),
           Optional.empty(),
-          ExportedCells.NONE);
+          ExportedCells.NONE,
+          Optional.empty());
+
+  /** The fields that an empty cell does not clear, because that would open the link to visitors. */
+  public static final Set<LinkField> NEED_A_VALUE =
+      Set.of(LinkField.ENABLED, LinkField.STATE, LinkField.PRIVATE, LinkField.PASSWORD);
 
   /** A whole link loses its owner or becomes public only if its row names that field. */
   public static final StatedFields WHOLE =
-      NONE.withIsWhole(true).and(LinkField.ALL).without(LinkField.OWNER).without(LinkField.PRIVATE);
+      NONE.withIsWhole(true)
+          .withNamesTotal(true)
+          .and(LinkField.ALL)
+          .without(LinkField.OWNER)
+          .without(LinkField.PRIVATE);
 
   /** States exactly the fields with these names. */
   public static StatedFields only(List<String> names) {
@@ -96,6 +111,6 @@ public record StatedFields(
   private boolean hasWithheld(LinkContent link, LinkField field) {
     return (field == LinkField.PASSWORD || field == LinkField.RULES)
         ? !field.hasDefault(link)
-        : cells.shows(field, field.get(link));
+        : cells.showsValueOf(field, link);
   }
 }

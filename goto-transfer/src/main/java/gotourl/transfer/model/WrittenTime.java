@@ -179,7 +179,8 @@ final class WrittenTime {
     return LocalDate.of(year, month, day);
   }
 
-  private static int month(String word) {
+  /** Returns the number of the month that a lowercase word names, or 0. */
+  static int month(String word) {
     for (int i = 0; i < MONTHS.size(); i++) {
       if (MONTHS.get(i).matcher(word).matches()) {
         return i + 1;

@@ -18,6 +18,7 @@ import gotourl.support.MemoryStore;
 import gotourl.support.SampleDomains;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.ImportServer;
 import gotourl.transfer.JobSummary;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.TestImports;
@@ -147,10 +148,8 @@ class AliasImportTest {
     store = new MemoryStore();
 
     transfer()
-        .importing("file", ImportOptions.DEFAULT, _ -> {})
-        .run(
-            new CsvSource(bytes(file), TextOptions.DEFAULT),
-            new DomainChoice.Named(DomainKey.DEFAULT_NAME));
+        .importing("file", ImportServer.option("domain", "DEFAULT"), _ -> {})
+        .run(bytes(file));
 
     assertThat(link("menu").hasOtherCodes()).isFalse();
   }

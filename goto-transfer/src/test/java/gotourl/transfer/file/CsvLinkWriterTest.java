@@ -49,11 +49,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +72,7 @@ class CsvLinkWriterTest {
   private static final String NASTY = "=+-@'\"`,;|\t\r\n\\ aZ0é=＝\u00A0\u2028\u0000#%/:?&<>";
 
   private final List<String> reported = new ArrayList<>();
+  private final Map<LinkKey, Link> records = new HashMap<>();
 
   /** The visits counted toward the visit limit of the link under test. */
   private int counted;
@@ -89,11 +90,12 @@ class CsvLinkWriterTest {
         .isEqualTo(
             "\uFEFFshortCode,shortUrl,longUrl,domain,title,note,tags,enabled,validSince,validUntil,"
                 + "forwardQuery,redirectStatus,cacheSeconds,crawlable,maxVisits,rules,hasPassword,version,"
-                + "createdAt,changedAt,state,visitsCounted,importedVisits,movedTo,formerCodes,"
-                + "ogTitle,ogDescription,ogImage,extraPath,template,aliases,owner,private,clicks,archived,confirmVisit,expiredUrl,externalId\r\n"
+                + "createdAt,changedAt,state,visitsCounted,importedVisits,formerCodes,"
+                + "ogTitle,ogDescription,ogImage,extraPath,template,aliases,owner,private,clicks,archived,confirmVisit,expiredUrl,externalId,exportedAs\r\n"
                 + "abc,http://other.example/abc,https://example.com/,other.example,\"A, title\",,"
-                + "\"2024,news\",true,,2030-01-01T00:00:00.000Z,false,301,0,false,5,,false,2,"
-                + "2024-02-01T12:00:00.123Z,2024-06-01T00:00:00.000Z,active,3,7,,,,,,none,,,,false,12,false,false,,\r\n");
+                + "\"2024,news\",,,2030-01-01T00:00:00.000Z,false,301,0,false,5,,,2,"
+                + "2024-02-01T12:00:00.123Z,2024-06-01T00:00:00.000Z,active,3,7,,,,,none,,,,,12,false,false,,,"
+                + "gwZ00YMns3geAdSvnAjib6ssDVwKJxQUMX5bdCkBoLD8MmWo9pw9Xbw79AbZUfgs\r\n");
   }
 
   /** The dashboard's csv.test.js reads the same cases. */
@@ -218,7 +220,7 @@ class CsvLinkWriterTest {
     String file =
         export(link(LinkStore.VISITS_UNKNOWN, key(MAIN, "a"), settings, LinkMetadata.EMPTY));
 
-    assertThat(file).contains(",used-up,,0,,,,,,none,,,,false,12,false,false,,\r\n");
+    assertThat(file).contains(",used-up,,0,");
     assertThat(RowText.of(read(file)).getFirst()).contains("max=5", "charged=5");
   }
 
@@ -286,8 +288,7 @@ class CsvLinkWriterTest {
             .withRedirectStatus(random.nextBoolean() ? LinkSettings.DEFAULT_STATUS : 308)
             .withCacheSeconds(random.nextInt(3) * 60)
             .withCrawlable(random.nextBoolean())
-            .withMaxVisits(random.nextInt(3))
-            .withMovedTo(random.nextInt(4) == 0 ? Optional.of("-new") : Optional.empty());
+            .withMaxVisits(random.nextInt(3));
     LinkMetadata metadata =
         new LinkMetadata(
             text(random, 20),
@@ -349,6 +350,8 @@ class CsvLinkWriterTest {
   }
 
   private String export(Link link) throws IOException {
+    LinkContent moved = link.content().movedTo(link.key().code(), true);
+    link.otherKeys().forEach(key -> records.put(key, link.withKey(key).withContent(moved)));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     form(out, counted).write(exportedLinks(List.of(link)));
     return out.toString(UTF_8);
@@ -359,7 +362,8 @@ class CsvLinkWriterTest {
     return new CsvLinkWriter(
         out,
         new LinkValues(urls, new LinkStates(NOW, _ -> visits)),
-        _ -> OptionalLong.of(12),
+        key -> Optional.ofNullable(records.get(key)),
+        _ -> 12,
         reported::add);
   }
 

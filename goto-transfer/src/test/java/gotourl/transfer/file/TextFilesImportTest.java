@@ -45,7 +45,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -184,7 +183,8 @@ class TextFilesImportTest {
     new CsvLinkWriter(
             out,
             new LinkValues(urls, new LinkStates(NOW, store::visits)),
-            _ -> OptionalLong.of(12),
+            key -> store.find(key).toCompletableFuture().join(),
+            _ -> 12,
             _ -> {})
         .write(
             new ExportedLinks() {

@@ -3,8 +3,6 @@ package gotourl.transfer.model;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.AddOptions;
-import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -46,11 +44,11 @@ class SimpleFieldsTest {
               field.set(LinkSettings.NONE, value),
               field.set(LinkMetadata.EMPTY, value),
               LinkContent.NO_AUTHOR);
-      var _ =
-          source
-              .add(key(field.label()), content, AddOptions.from(ImportOrigin.LOCAL))
-              .toCompletableFuture()
-              .join();
+      var _ = source.add(key(field.label()), content).toCompletableFuture().join();
+      for (String alias : content.metadata().aliases()) {
+        LinkContent record = content.movedTo(field.label(), true);
+        var _ = source.add(key(alias), record).toCompletableFuture().join();
+      }
     }
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     transfer(source).exporting(LinkFilter.ALL).run(file, new ExportOptions(format, false), _ -> {});

@@ -11,12 +11,13 @@ public final class ExportedColumns {
   /** The value of the state column for links in the trash. */
   public static final String BINNED = LinkState.BINNED.label();
 
-  /** The columns. The clicks follow {@code private}, so that later fields do not move them. */
+  /** The columns before {@code exportedAs}. The clicks follow {@code private}. */
   public static final List<LinkField> ALL =
       LinkField.ALL.stream()
           .filter(field -> !field.access().isWriteOnly())
           .filter(field -> field != LinkField.AUTHOR && field != LinkField.CLICKS)
           .filter(field -> field != LinkField.RULE_IDS && field != LinkField.ALL_FORMER_CODES)
+          .filter(field -> field != LinkField.MOVED_TO)
           .flatMap(field ->
               field == LinkField.PRIVATE ? Stream.of(field, LinkField.CLICKS) : Stream.of(field))
           .toList();

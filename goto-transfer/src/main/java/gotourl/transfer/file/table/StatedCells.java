@@ -1,9 +1,12 @@
 package gotourl.transfer.file.table;
 
+import static gotourl.transfer.model.StatedFields.NEED_A_VALUE;
+
 import gotourl.link.field.LinkField;
 import gotourl.transfer.file.table.Table.TableRow;
 import gotourl.transfer.file.table.TableHeader.Layout;
 import gotourl.transfer.model.ExportedCells;
+import gotourl.transfer.model.FormulaGuard;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.StatedFields;
 import java.time.Instant;
@@ -46,10 +49,6 @@ public final class StatedCells {
     MARKS.forEach(column -> FIELDS.put(column, LinkField.ENABLED));
   }
 
-  /** The fields that an empty cell does not clear, because that would open the link to visitors. */
-  private static final Set<LinkField> NEED_A_VALUE =
-      EnumSet.of(LinkField.ENABLED, LinkField.STATE, LinkField.PRIVATE, LinkField.PASSWORD);
-
   private final Set<LinkField> fields = EnumSet.noneOf(LinkField.class);
   private Map<LinkField, InvalidRowException> withheld = Map.of();
   private boolean isUnmarked;
@@ -90,8 +89,27 @@ public final class StatedCells {
     return canBeKept;
   }
 
-  StatedFields build(OptionalInt version, Optional<Instant> changed, ExportedCells cells) {
-    return new StatedFields(fields, Set.of(), withheld, isUnmarked, false, version, changed, cells);
+  StatedFields build(
+      OptionalInt version, Optional<Instant> changed, ExportedCells cells, TableHeader header) {
+    boolean namesTotal =
+        fields.contains(LinkField.IMPORTED_VISITS)
+            && TableColumn.VISITS.rank(
+                    header.name(header.indexes().getOrDefault(TableColumn.VISITS, 0)))
+                == 0;
+    // Goto's export leaves the cell of an enabled link empty.
+    boolean isEnabled =
+        isUnmarked || (cells.exportedAs().isPresent() && cells.isEmpty(LinkField.ENABLED));
+    return new StatedFields(
+        fields,
+        Set.of(),
+        withheld,
+        isEnabled,
+        false,
+        namesTotal,
+        version,
+        changed,
+        cells,
+        Optional.empty());
   }
 
   /** Returns the indexes of the export's columns, or none if the table is another product's. */
@@ -102,12 +120,14 @@ public final class StatedCells {
       String name = head.name(cell.getValue());
       String plain = ColumnName.normalize(name);
       Optional<LinkField> field =
-          ExportedColumns.ALL.stream()
+          Stream.concat(ExportedColumns.ALL.stream(), Stream.of(LinkField.MOVED_TO))
               .filter(it ->
                   head.isOurs() ? it.label().equalsIgnoreCase(plain) : it.label().equals(name))
               .findAny();
       if (field.isPresent() && cell.getKey().rank(name) >= 0) {
-        indexes.put(field.get(), cell.getValue());
+        indexes.put(
+            field.get() == LinkField.HAS_PASSWORD ? LinkField.PASSWORD : field.get(),
+            cell.getValue());
       } else if (!head.isOurs()) {
         return Map.of();
       }
@@ -127,6 +147,13 @@ public final class StatedCells {
       cells = new ArrayList<>(cells);
       cells.set(target, link.taggedTarget());
     }
-    return new ExportedCells(columns, cells, link.isOurs(), zone);
+    Integer aliases = columns.get(LinkField.ALIASES);
+    return new ExportedCells(
+        columns,
+        cells,
+        aliases == null ? List.of() : link.aliases(FormulaGuard.off(row.url(aliases))),
+        link.exportedAs,
+        link.isOurs(),
+        zone);
   }
 }

@@ -5,6 +5,7 @@ import gotourl.link.field.LinkField;
 import gotourl.text.Whitespace;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.ExportedValues;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.SourceLink;
@@ -134,7 +135,7 @@ public final class TableColumn implements Comparable<TableColumn> {
       add(
           FileKind.ANY,
           Necessity.OPTIONAL,
-          (cell, link) -> link.tags = TagCell.parse(cell, link.isOurs()),
+          (cell, link) -> link.tags = TagCell.parse(cell, link.hasLiteralLists()),
           "tags tag labels label schlagwörter");
   static final TableColumn ENABLED =
       add(
@@ -357,6 +358,13 @@ public final class TableColumn implements Comparable<TableColumn> {
           (cell, link) -> link.previousCodes = link.codes(cell),
           "formerCodes");
 
+  static final TableColumn EXPORTED_AS =
+      add(
+          FileKind.GOTO,
+          Necessity.OPTIONAL,
+          (cell, link) -> link.exportedAs = Optional.of(cell.strip()),
+          ExportedValues.COLUMN);
+
   static final TableColumn OWNER =
       add(FileKind.ANY, Necessity.OPTIONAL, (cell, link) -> link.owner(cell), "owner ownerEmail");
 
@@ -527,6 +535,7 @@ public final class TableColumn implements Comparable<TableColumn> {
         || this == OWNER
         || this == SECRET_KEY
         || this == MOVED_TO
+        || this == EXPORTED_AS
         || this == PREVIOUS_CODES;
   }
 

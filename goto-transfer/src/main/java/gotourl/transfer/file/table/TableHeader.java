@@ -33,7 +33,7 @@ public record TableHeader(
       List.of(Set.of("movedTo"), Set.of("version", "changedAt"), Set.of("enabled", "state"));
 
   /** The normalized names that no other product has in any spelling. */
-  private static final Set<String> ONLY_OURS = Set.of("visitscounted", "formercodes");
+  private static final Set<String> ONLY_OURS = Set.of("visitscounted", "formercodes", "exportedas");
 
   private static final Set<TableColumn> CODES =
       Set.of(TableColumn.CODE, TableColumn.SHORT_URL, TableColumn.CUSTOM_URL);

@@ -5,6 +5,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
+import gotourl.link.domain.DomainName;
 import gotourl.link.field.LinkField;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.owner.Owner;
@@ -17,6 +18,7 @@ import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.FieldValues;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Respelling;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.model.SourceLink.SourceName;
 import gotourl.transfer.model.SourceTime;
@@ -31,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** A mutable link, which {@link TableColumn} fills from the cells of one row. */
 final class TableLink {
@@ -131,6 +132,7 @@ final class TableLink {
   final UtmParameters utm = new UtmParameters();
   final StatedCells stated = new StatedCells();
   ExportedCells exported = ExportedCells.NONE;
+  Optional<String> exportedAs;
   private LinkSettings settings = LinkSettings.NONE;
   private LinkMetadata metadata = LinkMetadata.EMPTY;
   private String ownerName = "";
@@ -150,6 +152,8 @@ final class TableLink {
     this.dates = dates;
     this.header = header;
     this.isOurs = header.isOurs();
+    this.exportedAs =
+        header.indexes().containsKey(TableColumn.EXPORTED_AS) ? Optional.of("") : Optional.empty();
   }
 
   /** Returns the end of a message about the current cell, if its column may mean something else. */
@@ -186,7 +190,7 @@ final class TableLink {
           case INTEGER -> SourceValue.count(cell);
           case LINE, TEXT -> Whitespace.trim(cell);
           case TIME -> (field == LinkField.VALID_UNTIL ? expiry(cell) : time(cell)).orElse(null);
-          case LIST -> codes(cell);
+          case LIST -> isOurs ? aliases(cell) : codes(cell);
           case JSON -> throw new IllegalArgumentException(field + " needs its own parser");
         };
     Optional<String> violation = value == null ? Optional.empty() : field.type().violation(value);
@@ -197,7 +201,20 @@ final class TableLink {
     metadata = field.set(metadata, value);
   }
 
-  /** Splits a cell of codes, which is an array if one of Goto's links was converted to YAML. */
+  /**
+   * Returns whether this is an export from before {@code exportedAs}, which escaped no separator.
+   */
+  boolean hasLiteralLists() {
+    return isOurs && exportedAs.isEmpty();
+  }
+
+  List<String> aliases(String cell) {
+    return cell.isBlank()
+        ? List.of()
+        : header.indexes().containsKey(TableColumn.MOVED_TO) ? codes(cell) : TagCell.codes(cell);
+  }
+
+  /** Splits a cell of codes at its spaces, unless it is one of Goto's arrays. */
   List<String> codes(String cell) {
     return isOurs && cell.startsWith("[")
         ? TagCell.parse(cell, false)
@@ -374,7 +391,12 @@ final class TableLink {
     ShortUrlText address = ShortUrlText.of(customUrls.isEmpty() ? shortUrl : customUrls.getFirst());
     String path = address.code();
     boolean hasDomain = header.indexes().containsKey(TableColumn.DOMAIN);
-    String name = domain.isEmpty() && !(isOurs && hasDomain) ? host(given, address) : domain;
+    boolean isNewRow = exportedAs.filter(String::isEmpty).isPresent() && ownUrls.contains(shortUrl);
+    if (isOurs && !domain.isEmpty() && !address.host().isEmpty()) {
+      requireSameHost(address.host());
+    }
+    String name =
+        domain.isEmpty() && !(isOurs && hasDomain && !isNewRow) ? host(given, address) : domain;
     if (isOurs && !(hasDomain && path.equals(code)) && ownUrls.contains(shortUrl)) {
       path = Objects.requireNonNullElse(ownUrls.path().relativize("/" + path), path);
     }
@@ -413,7 +435,7 @@ final class TableLink {
         ownerName,
         redirect.formerStatus(),
         Optional.empty(),
-        stated.build(version, changed, exported));
+        stated.build(version, changed, exported, header));
   }
 
   private String withSecretKey(String name) {
@@ -444,8 +466,7 @@ final class TableLink {
     }
     if (!isOurs && !metadata.aliases().isEmpty()) {
       // The cell was split at spaces, but other programs also use commas or write arrays.
-      TagCell.parse(String.join(" ", metadata.aliases()), false).stream()
-          .flatMap(item -> Stream.of(item.split(" ")))
+      TagCell.codes(String.join(" ", metadata.aliases())).stream()
           .map(ShortUrlText::ofCode)
           .forEach(others::add);
     }
@@ -465,19 +486,37 @@ final class TableLink {
    * short URL wins, because spreadsheets alter codes such as {@code 0012} and the code column may
    * contain something other than the short code.
    */
-  private String code(String given, String path) {
+  private String code(String given, String path) throws InvalidRowException {
     if (given.isEmpty() || path.isEmpty()) {
       return given.isEmpty() ? path : given;
     }
     if (path.equals(given) || path.endsWith("/" + given)) {
       return given;
     }
-    if (customUrl.isEmpty() && !(isOurs && ExportedCells.isRewritten(path, given))) {
+    if (isOurs && customUrl.isEmpty() && !Respelling.isPossible(path, given)) {
+      throw contradiction(TableColumn.CODE, given);
+    }
+    if (customUrl.isEmpty() && !isOurs) {
       warn(
           "used the code from the short URL instead of " + QuotedText.of(given),
           Code.IGNORED_VALUE.of(given));
     }
     return path;
+  }
+
+  private void requireSameHost(String host) throws InvalidRowException {
+    if (!domain.equals(host)
+        && !domain.equals(DomainKey.DEFAULT_NAME)
+        && !DomainName.parse(domain).equals(DomainName.parse(host))) {
+      throw contradiction(TableColumn.DOMAIN, domain);
+    }
+  }
+
+  private InvalidRowException contradiction(TableColumn column, String cell) {
+    return new InvalidRowException(
+        "%s %s contradicts shortUrl %s; to add a link, clear shortUrl and exportedAs, and to rename or move one, edit the link itself"
+            .formatted(column.label(), QuotedText.of(cell), QuotedText.of(shortUrl)),
+        Code.MISMATCHED_ROW.of(column.label()));
   }
 
   private ImportOrigin origin() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.StringTokenizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Parses a cell of tags: a delimited list, or a JSON, Python or PostgreSQL array. */
 final class TagCell {
@@ -21,10 +22,16 @@ final class TagCell {
 
   private TagCell() {}
 
-  static List<String> parse(String cell, boolean isOurs) {
+  /** Splits a cell of codes, which spaces separate too. */
+  static List<String> codes(String cell) {
+    return parse(cell, false).stream().flatMap(item -> Stream.of(item.split("\\s+"))).toList();
+  }
+
+  /** Splits a cell. A literal one has only commas between its items, unless it is JSON. */
+  static List<String> parse(String cell, boolean isLiteral) {
     String text = cell.strip();
     // The lists of a JSON file have this form even if it is Goto's.
-    if (isOurs
+    if (isLiteral
         ? text.startsWith("[\"") && text.endsWith("\"]")
         : (text.startsWith("[") && text.endsWith("]"))
             || (text.startsWith("{") && text.endsWith("}"))) {
@@ -32,7 +39,7 @@ final class TagCell {
     }
     List<String> names = new ArrayList<>();
     StringTokenizer each =
-        new StringTokenizer(cell, isOurs ? FieldValues.TAG_SEPARATOR : SEPARATORS);
+        new StringTokenizer(cell, isLiteral ? FieldValues.TAG_SEPARATOR : SEPARATORS);
     while (each.hasMoreTokens()) {
       add(names, each.nextToken());
     }

@@ -1,4 +1,4 @@
-package gotourl.transfer;
+package gotourl.transfer.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -28,13 +28,13 @@ import java.util.zip.CRC32C;
  * Computes, encodes and decodes the checksums in an {@link ImportBaseline}. The format is field 66
  * in docs/internals/records.md. An array of checksums is in the order of {@link #FIELDS}.
  */
-final class FieldChecksums {
+public final class FieldChecksums {
 
   /**
    * The fields that an update merges. Their positions are stored, so only append to this list.
    * {@code STATE} stands for whether the link is in the trash.
    */
-  static final List<LinkField> FIELDS =
+  public static final List<LinkField> FIELDS =
       List.of(
           LinkField.LONG_URL,
           LinkField.TITLE,
@@ -64,15 +64,15 @@ final class FieldChecksums {
           LinkField.EXTERNAL_ID);
 
   /** The fields that stop a link from redirecting, so that it matters if a row lacks them. */
-  static final List<LinkField> STOPS =
+  public static final List<LinkField> STOPS =
       List.of(
           LinkField.ENABLED, LinkField.VALID_SINCE, LinkField.VALID_UNTIL, LinkField.MAX_VISITS);
 
   /** The checksum of a field with its default value. All other values have odd checksums. */
-  static final int DEFAULT = 0;
+  public static final int DEFAULT = 0;
 
   /** A checksum that matches no value. */
-  static final int UNKNOWN = 2;
+  public static final int UNKNOWN = 2;
 
   private static final LinkContent BLANK = LinkContent.to("");
 
@@ -87,7 +87,7 @@ final class FieldChecksums {
   private FieldChecksums() {}
 
   /** Returns the baseline of a row, which it identifies by its code and creation time. */
-  static ImportBaseline baseline(LinkKey key, ImportOrigin origin, LinkContent content) {
+  public static ImportBaseline baseline(LinkKey key, ImportOrigin origin, LinkContent content) {
     // Most rows have only a target, and an import computes this for each of them.
     boolean isBare =
         content.settings().equals(LinkSettings.NONE)
@@ -98,12 +98,12 @@ final class FieldChecksums {
   }
 
   /** Returns the baseline of the same row as {@code row}, but with other checksums. */
-  static ImportBaseline baseline(ImportBaseline row, int[] checksums) {
+  public static ImportBaseline baseline(ImportBaseline row, int[] checksums) {
     return encode(row(row), checksums);
   }
 
   /** Returns a baseline that identifies the same row, but knows none of the values that matter. */
-  static ImportBaseline unknown(ImportBaseline row) {
+  public static ImportBaseline unknown(ImportBaseline row) {
     int[] checksums = new int[FIELDS.size()];
     checksums[0] = UNKNOWN;
     STOPS.forEach(field -> checksums[FIELDS.indexOf(field)] = UNKNOWN);
@@ -111,17 +111,17 @@ final class FieldChecksums {
   }
 
   /** Returns whether a link has a baseline with any of the source's values. */
-  static boolean hasValues(ImportBaseline baseline) {
+  public static boolean hasValues(ImportBaseline baseline) {
     return !baseline.isNone() && !baseline.equals(unknown(baseline));
   }
 
   /** Returns whether the field is known to have had a value in the source of a link. */
-  static boolean wasSet(ImportBaseline baseline, LinkField field) {
+  public static boolean wasSet(ImportBaseline baseline, LinkField field) {
     int checksum = baseline.isNone() ? UNKNOWN : of(baseline)[FIELDS.indexOf(field)];
     return checksum != DEFAULT && checksum != UNKNOWN;
   }
 
-  static boolean isSameRow(ImportBaseline one, ImportBaseline other) {
+  public static boolean isSameRow(ImportBaseline one, ImportBaseline other) {
     return !one.isNone() && !other.isNone() && row(one) == row(other);
   }
 
@@ -141,14 +141,14 @@ final class FieldChecksums {
   }
 
   /** Returns how many of the source's visits were imported as clicks. */
-  static int pastVisits(ImportBaseline baseline) {
+  public static int pastVisits(ImportBaseline baseline) {
     int at = baseline.size() - FIELD_BYTES;
     ByteBuffer in = ByteBuffer.wrap(baseline.toBytes());
     return at > ROW_BYTES && in.get(at) == PAST_VISITS ? in.getInt(at + 1) : 0;
   }
 
   /** Sets that number. A link that was not imported keeps having no baseline. */
-  static ImportBaseline withPastVisits(ImportBaseline baseline, int count) {
+  public static ImportBaseline withPastVisits(ImportBaseline baseline, int count) {
     if (baseline.isNone() || count == 0) {
       return baseline;
     }
@@ -158,7 +158,7 @@ final class FieldChecksums {
   }
 
   /** Decodes a baseline. Skips the fields that a newer version has added. */
-  static int[] of(ImportBaseline baseline) {
+  public static int[] of(ImportBaseline baseline) {
     ByteBuffer in = ByteBuffer.wrap(baseline.toBytes()).position(ROW_BYTES);
     int[] checksums = new int[FIELDS.size()];
     checksums[0] = in.getInt();
@@ -172,7 +172,7 @@ final class FieldChecksums {
     return checksums;
   }
 
-  static int[] of(LinkContent content) {
+  public static int[] of(LinkContent content) {
     int[] checksums = new int[FIELDS.size()];
     for (LinkField field : LinkPatch.between(BLANK, content).fields()) {
       int position = FIELDS.indexOf(field);
@@ -184,7 +184,7 @@ final class FieldChecksums {
   }
 
   /** Returns the value as a text that is empty for the default. A fetched title is no edit. */
-  private static String text(LinkField field, LinkContent content) {
+  static String text(LinkField field, LinkContent content) {
     LinkSettings settings = content.settings();
     LinkMetadata metadata = content.metadata();
     return switch (field) {
@@ -210,7 +210,7 @@ final class FieldChecksums {
   }
 
   /** Returns the checksums of Shlink's rules as releases up to 0.6.0 and 0.2.0 imported them. */
-  static IntStream ofEarlierImports(Rules rules) {
+  public static IntStream ofEarlierImports(Rules rules) {
     return Stream.of("preferredLanguage", "language")
         .mapToInt(type -> checksum(text(rules.texts(), type)));
   }
@@ -228,7 +228,7 @@ final class FieldChecksums {
     return text.toString();
   }
 
-  private static int checksum(String text) {
+  public static int checksum(String text) {
     if (text.isEmpty()) {
       return DEFAULT;
     }
