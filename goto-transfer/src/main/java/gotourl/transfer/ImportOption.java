@@ -31,7 +31,7 @@ public final class ImportOption {
       OptionSpec.of(
               "onConflict",
               new Text("keep", List.of("keep", "replace", "rename", "fail", "update")),
-              "How to handle a row whose short code is in use. The value replace changes the fields that the row states. "
+              "How to handle a row whose short code is in use. The value replace changes the fields that the row states, or only the edited cells of Goto's CSV export. "
                   + "The value update applies the source's changes since an earlier import, and keeps edits made in Goto.")
           .withFlag(
               "on-conflict WHAT",

@@ -439,7 +439,7 @@ public final class LinkApi {
           .describe(
               """
               The file has the same columns as the CSV export of all links, and the rows of the \
-              selected links, their aliases and their previous codes in the same order. An alias \
+              selected links in the same order, even if they are in the trash. An alias \
               or a previous code selects its link. If a link is not found, the response is 422. \
               The body may have up to 512 KiB.\
               """)

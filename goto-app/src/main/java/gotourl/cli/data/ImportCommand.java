@@ -73,7 +73,7 @@ public final class ImportCommand implements Command {
         "Rows that were not imported are listed on standard error, where -dry-run "
             + "also shows how each column is read. The last line shows "
             + "the totals.",
-        "Exit codes: 0 success (even if codes were taken), 1 failure or rejected rows, 2"
+        "Exit codes: 0 success (even if codes were taken), 1 failure, rejected rows or conflicts, 2"
             + " invalid command line, 3 server unreachable or temporary failure.");
   }
 
