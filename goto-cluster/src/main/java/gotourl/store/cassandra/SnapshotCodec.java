@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +25,6 @@ record SnapshotCodec<T>(Encoder<T> encoder, Decoder<T> decoder) {
       new SnapshotCodec<>(DataOutputStream::writeBoolean, DataInputStream::readBoolean);
   static final SnapshotCodec<Integer> INT =
       new SnapshotCodec<>(DataOutputStream::writeInt, DataInputStream::readInt);
-  static final SnapshotCodec<Long> LONG =
-      new SnapshotCodec<>(DataOutputStream::writeLong, DataInputStream::readLong);
-  static final SnapshotCodec<Instant> TIME = LONG.map(Instant::ofEpochMilli, Instant::toEpochMilli);
   static final SnapshotCodec<String> TEXT =
       new SnapshotCodec<>(
           (out, text) -> {
