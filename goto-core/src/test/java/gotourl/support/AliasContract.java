@@ -21,6 +21,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.Shortener;
@@ -170,7 +171,7 @@ public abstract class AliasContract extends LinkStoreContract {
   }
 
   private static LinkEdit aliases(String... codes) {
-    return LinkEdit.NONE.withAliases(Optional.of(List.of(codes)));
+    return LinkEdit.NONE.with(LinkField.ALIASES, List.of(codes));
   }
 
   private static LinkEdit renameTo(String code) {

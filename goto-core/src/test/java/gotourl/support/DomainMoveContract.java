@@ -20,6 +20,7 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.VersionMatch;
@@ -43,7 +44,7 @@ public abstract class DomainMoveContract extends AliasContract {
   void allCodesOfAMovedLinkKeepWorkingAndItCanMoveBack() {
     DomainKey shop = addDomain(false, DomainOptions.NONE);
     await(store.add(key("meun"), CONTENT.withSettings(LinkSettings.NONE.withMaxVisits(5))));
-    edit(key("meun"), LinkEdit.NONE.withAliases(Optional.of(List.of("food"))));
+    edit(key("meun"), LinkEdit.NONE.with(LinkField.ALIASES, List.of("food")));
     edit(key("meun"), LinkEdit.NONE.withCode(Optional.of(new LinkEdit.NewCode("menu", true))));
     Link before = stored(MENU);
     await(store.countVisit(MENU, before.number()));
@@ -55,7 +56,7 @@ public abstract class DomainMoveContract extends AliasContract {
     assertThat(store.visits(moved.number())).isEqualTo(1);
     assertThat(moved.metadata().aliases()).isEmpty();
     assertThat(moved.otherKeys()).containsExactly(key("food"), key("meun"), MENU);
-    edit(moved.key(), LinkEdit.NONE.withTarget(Optional.of("http://b/")));
+    edit(moved.key(), LinkEdit.NONE.with(LinkField.LONG_URL, "http://b/"));
     assertThat(moved.otherKeys()).allMatch(old -> resolved(old).target().equals("http://b/"));
 
     Link back = move(moved.key(), store.domain());
@@ -173,7 +174,7 @@ public abstract class DomainMoveContract extends AliasContract {
     DomainKey shop = addDomain(false, DomainOptions.NONE);
     LinkKey to = in(shop, "menu");
     await(store.add(MENU, CONTENT));
-    edit(MENU, LinkEdit.NONE.withAliases(Optional.of(List.of("food"))));
+    edit(MENU, LinkEdit.NONE.with(LinkField.ALIASES, List.of("food")));
     LinkContent link = stored(MENU).content();
     LinkContent alias = stored(key("food")).content();
     move(MENU, shop);

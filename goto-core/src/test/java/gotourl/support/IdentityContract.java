@@ -15,6 +15,7 @@ import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Removal;
 import gotourl.link.Warning;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
@@ -34,7 +35,7 @@ public abstract class IdentityContract extends DomainMoveContract {
   @Test
   void aLinkThatTakesOverItsAliasKeepsItsIdentityAndItsVersions() {
     Link first = create("menu");
-    change("menu", LinkEdit.NONE.withAliases(Optional.of(List.of("lunch"))));
+    change("menu", LinkEdit.NONE.with(LinkField.ALIASES, List.of("lunch")));
     retarget("menu", "http://b/");
 
     Link renamed = rename("menu", "lunch");
@@ -152,10 +153,10 @@ public abstract class IdentityContract extends DomainMoveContract {
   @Test
   void aLinkKeepsTheClicksOfARemovedAlias() {
     create("menu");
-    change("menu", LinkEdit.NONE.withAliases(Optional.of(List.of("lunch"))));
+    change("menu", LinkEdit.NONE.with(LinkField.ALIASES, List.of("lunch")));
     long alias = current("lunch").number();
 
-    Link link = change("menu", LinkEdit.NONE.withAliases(Optional.of(List.of())));
+    Link link = change("menu", LinkEdit.NONE.with(LinkField.ALIASES, List.of()));
 
     assertThat(await(store.findLatest(key("lunch")))).isEmpty();
     assertThat(links().withCodes(link).numbers()).contains(alias);
@@ -179,7 +180,7 @@ public abstract class IdentityContract extends DomainMoveContract {
   }
 
   private void retarget(String code, String target) {
-    change(code, LinkEdit.NONE.withTarget(Optional.of(target)));
+    change(code, LinkEdit.NONE.with(LinkField.LONG_URL, target));
   }
 
   private Link rename(String from, String to) {

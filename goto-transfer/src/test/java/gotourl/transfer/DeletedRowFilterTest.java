@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkChangeService;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
@@ -150,7 +151,7 @@ class DeletedRowFilterTest {
     String file = "code,url,aliases\na,http://t/,x y z\n";
     load(KEEP, file);
     delete("x");
-    changes.edit(key("a"), VersionMatch.ANY, LinkEdit.NONE.withAliases(Optional.of(List.of("z"))));
+    changes.edit(key("a"), VersionMatch.ANY, LinkEdit.NONE.with(LinkField.ALIASES, List.of("z")));
 
     assertThat(load(UPDATE, file.replace("//t/", "//u/")))
         .contains("x " + SKIPPED, "y " + SKIPPED, "a replaced changed-fields");

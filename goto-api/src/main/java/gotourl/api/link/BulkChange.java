@@ -141,7 +141,7 @@ final class BulkChange {
       Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, input));
       Affected link = access.links().peekAffected(key);
       // Any other row may affect a new short code or alias, such as by deleting a link that has it.
-      if (input.code != null || !input.aliases.orElse(List.of()).isEmpty()) {
+      if (input.code != null || !input.patch.aliases().orElse(List.of()).isEmpty()) {
         return new Work(List.of(), 1, link.bytes(), start);
       }
       if (input.newDomain != null) {

@@ -10,6 +10,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.Aliases;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
+import gotourl.link.ExternalId;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.ReuseRule;
@@ -71,7 +72,7 @@ final class LinkCreation {
     if (input.domain == null) {
       access.checkDefaultDomain(LinkField.DOMAIN.label()).ifPresent(faults::add);
     }
-    access.tags().check(input.tags()).ifPresent(faults::add);
+    access.tags().check(input.draft.metadata().tags()).ifPresent(faults::add);
     boolean acceptsUnowned = input.owner == null && access.checkNewOwner(Owner.NONE).isEmpty();
     assignOwner(input, access, faults);
     faults.throwIfAny();
@@ -89,8 +90,8 @@ final class LinkCreation {
    */
   List<Object> conflictKeys(Validated request) {
     List<Object> keys = new ArrayList<>();
-    request.input.externalId(request.domain).ifPresent(keys::add);
-    List<String> codes = new ArrayList<>(request.input.aliases.orElse(List.of()));
+    ExternalId.of(request.domain.number(), request.input.draft).ifPresent(keys::add);
+    List<String> codes = new ArrayList<>(request.input.draft.metadata().aliases());
     if (request.input.code != null) {
       codes.add(request.input.code);
     }
@@ -116,7 +117,7 @@ final class LinkCreation {
   private void assignOwner(LinkInput input, CallerAccess access, FieldErrors faults) {
     Owner owner = input.owner;
     if (owner == null) {
-      input.owner = access.user();
+      input.draft = input.draft.withMetadata(input.draft.metadata().withOwner(access.user()));
       return;
     }
     access
@@ -127,16 +128,17 @@ final class LinkCreation {
   private CompletionStage<Shortened> create(
       Validated request, CallerAccess access, UrlGuard guard) {
     LinkInput input = request.input;
-    LinkContent draft = input.content(access.author());
+    LinkContent draft = input.draft.withAuthor(access.author());
+    List<String> aliases = draft.metadata().aliases();
     DomainKey domain = request.domain;
     if (!request.namesExtraPath) {
-      List<String> codes = new ArrayList<>(input.aliases.orElse(List.of()));
+      List<String> codes = new ArrayList<>(aliases);
       codes.add(input.code == null ? input.format().prefix() : input.code);
       draft = DomainRules.withDefaultExtraPath(domains.current(), domain, draft, codes);
     }
     String code = Objects.requireNonNullElse(input.code, "");
-    if (input.aliases.isPresent()) {
-      switch (Aliases.check(domain, code, draft, input.aliases.get())) {
+    if (!aliases.isEmpty()) {
+      switch (Aliases.check(domain, code, draft, aliases)) {
         case Aliases.Refused refused -> {
           return CompletableFuture.completedFuture(refused);
         }

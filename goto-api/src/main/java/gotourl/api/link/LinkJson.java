@@ -18,16 +18,12 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.BrokenLinks.Broken;
 import gotourl.link.BrokenLinks.Reason;
-import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
-import gotourl.link.PasswordHash;
 import gotourl.link.TagName;
-import gotourl.link.Tags;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkField.Access;
 import gotourl.link.ranking.LinkClicks;
-import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
 import java.util.List;
 import java.util.Map;
@@ -272,15 +268,16 @@ final class LinkJson {
     (purpose == Purpose.CREATE ? NEW_LINK : CHANGE)
         .read(body, new Reading(input, rules, owners), faults);
     if (input.password != null) {
-      Optional<PasswordHash> hash = Optional.of(rules.hash(input.password));
-      input.changeSettings(settings -> settings.withPassword(hash));
+      input.set(LinkField.PASSWORD, rules.hash(input.password));
     }
     String code = LinkField.SHORT_CODE.label();
     if (purpose == Purpose.CREATE) {
-      if (input.endsBeforeItBegins()) {
+      input.draft = input.patch.applyTo(input.draft);
+      LinkSettings settings = input.draft.settings();
+      if (settings.endsBeforeItBegins()) {
         addTimeFaults(faults);
       }
-      if (input.isTooDeepForPaths()) {
+      if (settings.isTooDeepForPaths(input.code == null ? input.format().prefix() : input.code)) {
         faults.add(FieldError.value(code, TOO_DEEP));
       }
     }
@@ -316,34 +313,30 @@ final class LinkJson {
     switch (row) {
       case SHORT_CODE -> rules.code(TEXT.parse(json), input);
       case REDIRECT_OLD_CODE -> input.redirectsOldCode = Optional.of(FLAG.parse(json));
-      case LONG_URL -> input.target = rules.target(TEXT.parse(json));
+      case LONG_URL -> input.set(row, rules.target(TEXT.parse(json)));
       case DOMAIN -> input.domain = rules.domain(TEXT.parse(json));
       case NEW_DOMAIN -> input.newDomain = rules.domain(TEXT.parse(json));
-      case OWNER -> input.owner = reading.owners().parse(json);
-      case TAGS -> {
-        Tags tags = rules.tags(ApiTypes.tags(json));
-        input.changeMetadata(metadata -> metadata.withTags(tags));
+      case OWNER -> {
+        input.owner = reading.owners().parse(json);
+        input.set(row, input.owner.text());
       }
+      case TAGS -> input.set(row, rules.tags(ApiTypes.tags(json)));
       case ALIASES -> {
         List<String> aliases = json == null ? List.of() : ValueJson.strings(json);
         ValueJson.check(row.type(), aliases);
         for (String alias : aliases) {
           rules.checkCode(alias);
         }
-        input.aliases = Optional.of(aliases);
+        input.set(row, aliases);
       }
-      case RULES -> {
-        Rules parsed = RuleJson.read(json, rules);
-        input.changeSettings(settings -> settings.withRules(parsed));
-      }
+      case RULES -> input.set(row, RuleJson.read(json, rules));
       case EXPIRED_URL -> {
         String text = json == null ? "" : TEXT.parse(json);
-        String url = text.isEmpty() ? null : rules.expiredUrl(text);
-        input.changeSettings(settings -> row.set(settings, url));
+        input.set(row, text.isEmpty() ? null : rules.expiredUrl(text));
       }
       case PASSWORD -> {
         input.password = json == null ? null : FieldValidation.password(TEXT.parse(json));
-        input.changeSettings(settings -> settings.withPassword(Optional.empty()));
+        input.set(row, null);
       }
       case CODE_LENGTH ->
           input.codeLength =
@@ -358,11 +351,7 @@ final class LinkJson {
         if (row == LinkField.TEMPLATE && value instanceof String text && !text.isEmpty()) {
           rules.template(UrlTemplate.of(text));
         }
-        input.changeSettings(settings -> row.set(settings, value));
-        input.changeMetadata(metadata -> row.set(metadata, value));
-        if (row == LinkField.TITLE) {
-          input.changeMetadata(LinkMetadata::asTyped);
-        }
+        input.set(row, value);
       }
     }
   }

@@ -425,6 +425,13 @@ public enum LinkField {
     return Objects.requireNonNull(accessor, label).set(metadata, value);
   }
 
+  /** Returns a valid value in the form in which it is stored. Null means the default. */
+  public @Nullable Object normalize(@Nullable Object value) {
+    return this == LONG_URL
+        ? value
+        : get(set(LinkSettings.NONE, value), set(LinkMetadata.EMPTY, value));
+  }
+
   /** Returns the content with a value that was stored, which is therefore not normalized again. */
   public LinkContent restore(LinkContent content, @Nullable Object stored) {
     if (this == LONG_URL) {

@@ -3,8 +3,10 @@ package gotourl.link.field;
 import gotourl.link.LinkContent;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,7 @@ public final class LinkPatch {
   }
 
   public LinkPatch without(LinkField field) {
-    return filter(each -> each != field);
+    return values.containsKey(field) ? filter(each -> each != field) : this;
   }
 
   /** Returns a copy that sets only the fields that pass the test. */
@@ -70,6 +72,15 @@ public final class LinkPatch {
   /** Returns the field's new value, or null if the patch clears it or does not set it. */
   public @Nullable Object get(LinkField field) {
     return values.get(field);
+  }
+
+  /** Returns the complete new list of aliases, or empty if the patch does not set them. */
+  @SuppressWarnings("unchecked") // The field is a list of strings.
+  public Optional<List<String>> aliases() {
+    return values.containsKey(LinkField.ALIASES)
+        ? Optional.ofNullable((List<String>) get(LinkField.ALIASES))
+            .or(() -> Optional.of(List.of()))
+        : Optional.empty();
   }
 
   public LinkContent applyTo(LinkContent content) {

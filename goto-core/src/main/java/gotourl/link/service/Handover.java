@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -112,15 +111,9 @@ public final class Handover {
   }
 
   private Optional<Edited> changeLinks(List<Link> listed) {
-    LinkEdit edit =
-        new LinkEdit(
-            Optional.empty(),
-            UnaryOperator.identity(),
-            old -> old.withOwner(next(old.owner())),
-            author);
     List<LinkKey> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
     List<Edited> outcomes =
-        BatchRunner.map(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
+        BatchRunner.map(keys, key -> links.changes().handOver(key, from, to, author));
     for (Edited outcome : outcomes) {
       if (outcome instanceof Saved(Link link) && link.owner().equals(to)) {
         changed++;

@@ -36,11 +36,14 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkField;
+import gotourl.link.field.LinkPatch;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlPolicy.Accepted;
 import gotourl.link.url.UrlPolicy.Refused;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerRules;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -113,14 +116,14 @@ public final class LinkChangeService {
     Link shown = access.shown(code, awaiting(store::findLatest));
     LinkContent wanted = change.of(shown.content());
     return isAllowedForPreviousCode(shown, wanted)
-        ? edit(code, change.withOwnValues(wanted.settings()))
+        ? edit(code, change.withOwnValuesOnly())
         : new HasMoved(code);
   }
 
   private Edited edit(Link link, LinkEdit change, UrlPolicy.Checked target) {
     return switch (target) {
       case Refused(String reason, _) -> new TargetRefused(reason);
-      case Accepted(String accepted) -> edit(link, change.withTarget(Optional.of(accepted)));
+      case Accepted(String accepted) -> edit(link, change.with(LinkField.LONG_URL, accepted));
     };
   }
 
@@ -162,6 +165,16 @@ public final class LinkChangeService {
   /** Restores the link from the trash. Has no effect on a link that is not in the trash. */
   public Edited restoreFromTrash(LinkKey key, VersionMatch versions, int author) {
     return edit(key, versions, LinkEdit.ofTrashed(false, author));
+  }
+
+  /** Gives the link to another owner, unless someone else has received it meanwhile. */
+  Edited handOver(LinkKey key, Owner from, Owner to, int author) {
+    LinkEdit change = new LinkEdit(LinkPatch.NONE.with(LinkField.OWNER, to.text()), author);
+    return change(
+        Edited.class,
+        key,
+        VersionMatch.ANY,
+        link -> link.owner().equals(from) ? edit(link, change) : new Saved(link));
   }
 
   /**
@@ -208,7 +221,7 @@ public final class LinkChangeService {
                         .or(settings::password));
       }
     }
-    LinkEdit change = LinkEdit.to(earlier.withSettings(settings), author).restoringFromTrash();
+    LinkEdit change = LinkEdit.restoring(link.content(), earlier.withSettings(settings), author);
     return edit(link, change, recheck(link, earlier.target()));
   }
 
@@ -238,8 +251,9 @@ public final class LinkChangeService {
             ? link
             : DomainMoveRules.asSeenFrom(domains, key.domain(), link);
     LinkContent content = change.of(base.content());
-    if (change.aliases().isPresent()) {
-      switch (Aliases.checkEdit(domainOf(link), link, key, content, change.aliases().get())) {
+    Optional<List<String>> aliases = change.patch().aliases();
+    if (aliases.isPresent()) {
+      switch (Aliases.checkEdit(domainOf(link), link, key, content, aliases.get())) {
         case Aliases.Refused refused -> {
           return refused;
         }

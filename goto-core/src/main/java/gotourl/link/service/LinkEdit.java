@@ -1,29 +1,24 @@
 package gotourl.link.service;
 
+import gotourl.link.FetchedTitle;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
-import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
-import java.util.List;
+import gotourl.link.field.LinkField;
+import gotourl.link.field.LinkPatch;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A partial update of a link.
  *
- * @param target the new target, as the client sent it
- * @param settings computes the new settings from the current ones
- * @param metadata computes the new metadata from the current metadata
+ * @param patch the fields to set. Its target and aliases are as the client sent them, because only
+ *     {@link LinkChangeService} can check them against the link.
  * @param author the number of the credential making the change, or {@link LinkContent#NO_AUTHOR}
- * @param aliases the complete new list of aliases, as the client sent it
+ * @param fetchedTitle the origin of the patch's title, or empty if that title is typed
  */
 public record LinkEdit(
-    Optional<String> target,
-    UnaryOperator<LinkSettings> settings,
-    UnaryOperator<LinkMetadata> metadata,
-    int author,
-    Optional<NewCode> code,
-    Optional<List<String>> aliases) {
+    LinkPatch patch, int author, Optional<NewCode> code, Optional<FetchedTitle> fetchedTitle) {
 
   /**
    * A new code or domain for a link. The old code stays reserved.
@@ -40,92 +35,75 @@ public record LinkEdit(
     }
   }
 
-  public LinkEdit(
-      Optional<String> target,
-      UnaryOperator<LinkSettings> settings,
-      UnaryOperator<LinkMetadata> metadata,
-      int author) {
-    this(target, settings, metadata, author, Optional.empty(), Optional.empty());
+  /** An edit that changes nothing. */
+  public static final LinkEdit NONE = new LinkEdit(LinkPatch.NONE, LinkContent.NO_AUTHOR);
+
+  public LinkEdit(LinkPatch patch, int author) {
+    this(patch, author, Optional.empty(), Optional.empty());
   }
 
-  /** An edit that changes nothing. */
-  public static final LinkEdit NONE =
-      new LinkEdit(
-          Optional.empty(),
-          UnaryOperator.identity(),
-          UnaryOperator.identity(),
-          LinkContent.NO_AUTHOR);
-
   static LinkEdit ofTrashed(boolean trashed, int author) {
-    return new LinkEdit(
-        Optional.empty(),
-        settings -> settings.withTrashed(trashed),
-        UnaryOperator.identity(),
-        author);
+    return new LinkEdit(LinkPatch.NONE.with(LinkField.STATE, trashed), author);
   }
 
   static LinkEdit ofEnabled(boolean enabled, int author) {
-    return new LinkEdit(
-        Optional.empty(),
-        settings -> settings.withEnabled(enabled),
-        UnaryOperator.identity(),
-        author);
-  }
-
-  /** Returns a copy of this edit that also restores the link from the trash. */
-  LinkEdit restoringFromTrash() {
-    return new LinkEdit(
-        target, old -> settings.apply(old).withTrashed(false), metadata, author, code, aliases);
+    return new LinkEdit(LinkPatch.NONE.with(LinkField.ENABLED, enabled), author);
   }
 
   /**
-   * Returns an edit that replaces all content except the owner, the other codes, the external ID,
-   * the import baseline, {@code archived} and {@code movedTo}. A private link stays private, and a
-   * link with a password keeps it.
+   * Returns the edit that restores an earlier version, and takes the link out of the trash. A
+   * private link stays private, and a link with a password keeps it.
    */
-  static LinkEdit to(LinkContent content, int author) {
-    return new LinkEdit(
-        Optional.of(content.target()),
-        old ->
-            content
-                .settings()
-                .withMovedTo(old.movedTo())
-                .withPassword(old.password().or(content.settings()::password))
-                .withPrivate(old.isPrivate() || content.settings().isPrivate()),
-        old ->
-            content
-                .metadata()
-                .withOtherCodes(old.otherCodes(), old.aliases())
-                .withOwner(old.owner())
-                .withArchived(old.archived())
-                .withExternalId(old.externalId())
-                .withBaseline(old.baseline()),
-        author);
+  static LinkEdit restoring(LinkContent current, LinkContent earlier, int author) {
+    LinkPatch patch =
+        LinkPatch.between(current, earlier)
+            .filter(field ->
+                switch (field) {
+                  case OWNER, ALIASES, EXTERNAL_ID, ARCHIVED -> false;
+                  case PRIVATE, PASSWORD -> field.hasDefault(current);
+                  default -> true;
+                })
+            .with(LinkField.STATE, false)
+            // The same title may have been fetched then and typed since, or the reverse.
+            .with(LinkField.TITLE, LinkField.TITLE.get(earlier));
+    return new LinkEdit(patch, author, Optional.empty(), earlier.metadata().fetchedTitle());
   }
 
-  public LinkEdit withTarget(Optional<String> other) {
-    return new LinkEdit(other, settings, metadata, author, code, aliases);
+  /** Returns a copy that also sets this field. */
+  public LinkEdit with(LinkField field, @Nullable Object value) {
+    return new LinkEdit(patch.with(field, value), author, code, fetchedTitle);
   }
 
   public LinkEdit withCode(Optional<NewCode> other) {
-    return new LinkEdit(target, settings, metadata, author, other, aliases);
+    return new LinkEdit(patch, author, other, fetchedTitle);
   }
 
-  public LinkEdit withAliases(Optional<List<String>> others) {
-    return new LinkEdit(target, settings, metadata, author, code, others);
+  Optional<String> target() {
+    return Optional.ofNullable((String) patch.get(LinkField.LONG_URL));
   }
 
-  /** Returns a copy for an alias or previous code, which takes only its own values of these. */
-  LinkEdit withOwnValues(LinkSettings wanted) {
-    return new LinkEdit(
-        Optional.empty(), old -> old.withOwnValuesOf(wanted), metadata, author, code, aliases);
+  /**
+   * Returns a copy for an alias or previous code, without the values that it takes from its link.
+   */
+  LinkEdit withOwnValuesOnly() {
+    LinkPatch own =
+        patch.filter(field ->
+            switch (field) {
+              case ENABLED, STATE -> true;
+              case LONG_URL -> false;
+              default -> !field.isSetting();
+            });
+    return new LinkEdit(own, author, code, fetchedTitle);
   }
 
+  /** Returns the edited content. Its aliases are unchanged, because they still need a check. */
   LinkContent of(LinkContent content) {
-    return new LinkContent(
-        target.orElse(content.target()),
-        settings.apply(content.settings()),
-        metadata.apply(content.metadata()),
-        author);
+    LinkContent edited = patch.without(LinkField.ALIASES).applyTo(content).withAuthor(author);
+    if (!patch.fields().contains(LinkField.TITLE)) {
+      return edited;
+    }
+    LinkMetadata metadata = edited.metadata();
+    return edited.withMetadata(
+        fetchedTitle.isPresent() ? metadata.withFetchedTitle(fetchedTitle) : metadata.asTyped());
   }
 }

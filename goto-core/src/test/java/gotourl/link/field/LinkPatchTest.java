@@ -46,6 +46,18 @@ class LinkPatchTest {
     assertThat(patch.applyTo(SampleLinkFields.withAll())).isEqualTo(SampleLinkFields.PLAIN);
   }
 
+  @Test
+  void aNormalizedValueIsTheOneThatALinkStores() {
+    assertThat(LinkField.OG_IMAGE.normalize("HTTPS://Example.org/ä"))
+        .isEqualTo("https://example.org/%C3%A4");
+    assertThat(LinkField.TEMPLATE.normalize("")).isNull();
+    assertThat(LinkField.ENABLED.normalize(null)).isEqualTo(true);
+    for (LinkField field : LinkField.CONTENT) {
+      Object stored = field.get(SampleLinkFields.withAll());
+      assertThat(field.normalize(stored)).as(field.label()).isEqualTo(stored);
+    }
+  }
+
   private static LinkContent content(Random random) {
     if (random.nextInt(5) == 0) {
       return random.nextBoolean() ? SampleLinkFields.PLAIN : SampleLinkFields.withAll();

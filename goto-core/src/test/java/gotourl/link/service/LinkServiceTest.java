@@ -20,6 +20,7 @@ import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.PasswordHash;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.Keys;
@@ -72,7 +73,7 @@ class LinkServiceTest {
   @Test
   void aDryRunThatRepeatsARenameWritesNothing() {
     LinkKey alias = Keys.key("manual");
-    LinkEdit addAlias = LinkEdit.NONE.withAliases(Optional.of(List.of("manual")));
+    LinkEdit addAlias = LinkEdit.NONE.with(LinkField.ALIASES, List.of("manual"));
     LinkEdit rename = to(B).withCode(Optional.of(new LinkEdit.NewCode("guide", true)));
     now(store.add(KEY, A));
     links.changes().edit(KEY, VersionMatch.ANY, addAlias);
@@ -291,7 +292,7 @@ class LinkServiceTest {
   }
 
   private static LinkEdit to(String target) {
-    return LinkEdit.NONE.withTarget(Optional.of(target));
+    return LinkEdit.NONE.with(LinkField.LONG_URL, target);
   }
 
   private static LinkService links(LinkStore store) {
@@ -307,7 +308,7 @@ class LinkServiceTest {
   @Test
   void restoringAVersionKeepsALinkArchived() {
     LinkContent archived = LinkContent.to(B).withMetadata(LinkMetadata.EMPTY.withArchived(true));
-    assertThat(LinkEdit.to(LinkContent.to(B), LinkContent.NO_AUTHOR).of(archived))
+    assertThat(LinkEdit.restoring(archived, LinkContent.to(B), LinkContent.NO_AUTHOR).of(archived))
         .isEqualTo(archived);
   }
 }

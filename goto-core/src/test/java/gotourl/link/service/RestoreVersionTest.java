@@ -19,7 +19,7 @@ class RestoreVersionTest {
   }
 
   private static LinkContent restore(LinkContent earlier, LinkContent current) {
-    return LinkEdit.to(earlier, LinkContent.NO_AUTHOR).of(current);
+    return LinkEdit.restoring(current, earlier, LinkContent.NO_AUTHOR).of(current);
   }
 
   @Test

@@ -13,6 +13,7 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.PasswordHash;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.AutoTitles;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
@@ -197,7 +198,7 @@ class LinkCheckerTest {
     assertThat(checker.brokenLinks().dismissed(renamed)).isPresent();
     assertThat(reported).containsExactly("a");
 
-    Link moved = edit(renamed, LinkEdit.NONE.withTarget(Optional.of(site.url("/b"))));
+    Link moved = edit(renamed, LinkEdit.NONE.with(LinkField.LONG_URL, site.url("/b")));
     runThreeTimes();
     assertThat(broken(moved)).isPresent();
     assertThat(reported).containsExactly("a", "b");
@@ -317,7 +318,7 @@ class LinkCheckerTest {
         .edit(
             edited.key(),
             VersionMatch.ANY,
-            LinkEdit.NONE.withTarget(Optional.of(site.url("/new"))));
+            LinkEdit.NONE.with(LinkField.LONG_URL, site.url("/new")));
     assertThat(checker.brokenLinks().contains(edited.number())).isFalse();
     checker.close();
     assertThat(new LinkCheckFiles(directory).failures()).hasSize(1);

@@ -22,6 +22,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.Shortened;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.Shortener;
@@ -43,7 +44,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,11 +94,11 @@ class TitleFetcherTest {
   @Test
   void onlyANewTargetIsFetchedAfterAnEdit() {
     join(store.add(KEY, site.url("/imported")));
-    edit(VersionMatch.ANY, metadata(old -> old.withNote("note")));
+    edit(VersionMatch.ANY, LinkEdit.NONE.with(LinkField.NOTE, "note"));
     fetchAll();
-    edit(VersionMatch.ANY, LinkEdit.NONE.withTarget(Optional.of(site.url("/page"))));
+    edit(VersionMatch.ANY, LinkEdit.NONE.with(LinkField.LONG_URL, site.url("/page")));
     fetchAll();
-    edit(VersionMatch.ANY, metadata(old -> old.withNote("another note")));
+    edit(VersionMatch.ANY, LinkEdit.NONE.with(LinkField.NOTE, "another note"));
     fetchAll();
     assertThat(site.takeTargets()).containsExactly("/page");
     assertThat(link().metadata().title()).isEqualTo("Fetched");
@@ -107,7 +107,7 @@ class TitleFetcherTest {
   @Test
   void aFetchedTitleFollowsTheTarget() {
     createTitled();
-    assertThat(titleAfter(LinkEdit.NONE.withTarget(to("/article")))).isEqualTo(SiteHabits.TITLE);
+    assertThat(titleAfter(to("/article"))).isEqualTo(SiteHabits.TITLE);
   }
 
   @Test
@@ -115,11 +115,11 @@ class TitleFetcherTest {
     createTitled();
     for (String target :
         List.of(site.url("/closed/oauth"), site.url("gone.test", "/"), site.url("/closed/503"))) {
-      assertThat(titleAfter(LinkEdit.NONE.withTarget(Optional.of(target)))).isEmpty();
-      assertThat(titleAfter(LinkEdit.NONE.withTarget(to("/page")))).isEqualTo("Fetched");
+      assertThat(titleAfter(LinkEdit.NONE.with(LinkField.LONG_URL, target))).isEmpty();
+      assertThat(titleAfter(to("/page"))).isEqualTo("Fetched");
     }
     site.takeTargets();
-    LinkEdit secret = new LinkEdit(to("/article"), _ -> PROTECTED, old -> old, 0);
+    LinkEdit secret = to("/article").with(LinkField.PASSWORD, PROTECTED.password().orElseThrow());
     assertThat(titleAfter(secret)).isEmpty();
     assertThat(site.requests()).isEmpty();
   }
@@ -127,21 +127,21 @@ class TitleFetcherTest {
   @Test
   void aTypedTitleStaysUntilItIsCleared() {
     createTitled();
-    titleAfter(metadata(old -> old.withTitle("Mine")));
-    titleAfter(metadata(old -> old.withTitle("Fetched")));
-    assertThat(titleAfter(LinkEdit.NONE.withTarget(to("/article")))).isEqualTo("Fetched");
-    assertThat(titleAfter(metadata(old -> old.withTitle("")))).isEqualTo(SiteHabits.TITLE);
+    titleAfter(LinkEdit.NONE.with(LinkField.TITLE, "Mine"));
+    titleAfter(LinkEdit.NONE.with(LinkField.TITLE, "Fetched"));
+    assertThat(titleAfter(to("/article"))).isEqualTo("Fetched");
+    assertThat(titleAfter(LinkEdit.NONE.with(LinkField.TITLE, ""))).isEqualTo(SiteHabits.TITLE);
   }
 
   @Test
   void aTitleIsStillFetchedAfterARestoreAndARename() {
     createTitled();
-    titleAfter(metadata(old -> old.withTitle("Mine")));
+    titleAfter(LinkEdit.NONE.with(LinkField.TITLE, "Mine"));
     links.changes().restore(KEY, VersionMatch.ANY, 2, 0);
     edit(VersionMatch.ANY, LinkEdit.NONE.withCode(Optional.of(new LinkEdit.NewCode("new", true))));
     LinkKey renamed = Keys.key("new");
     assertThat(join(store.find(renamed)).orElseThrow().version()).isEqualTo(5);
-    links.changes().edit(renamed, VersionMatch.ANY, LinkEdit.NONE.withTarget(to("/article")));
+    links.changes().edit(renamed, VersionMatch.ANY, to("/article"));
     fetchAll();
     assertThat(join(store.find(renamed)).orElseThrow().metadata().title())
         .isEqualTo(SiteHabits.TITLE);
@@ -153,7 +153,7 @@ class TitleFetcherTest {
     for (int i = 0; i < TitleQueue.CAPACITY; i++) {
       join(shortenUrl(shortener, site.url(i + ".test", "/")));
     }
-    edit(VersionMatch.ANY, LinkEdit.NONE.withTarget(to("/article")));
+    edit(VersionMatch.ANY, to("/article"));
     assertThat(dropped()).isEqualTo(1);
     assertThat(link().metadata().title()).isEqualTo("Fetched");
     assertThat(link().hasOutdatedTitle()).isTrue();
@@ -171,7 +171,7 @@ class TitleFetcherTest {
   void aTitleThatIsFetchedAgainAfterAnOutageCausesNoEditConflict() {
     createTitled();
     site.on("/busy", status(503));
-    assertThat(titleAfter(LinkEdit.NONE.withTarget(to("/busy")))).isEmpty();
+    assertThat(titleAfter(to("/busy"))).isEmpty();
     site.on("/busy", html("<title>Back</title>"));
     titles.fetch(link().number());
     assertThat(link().version()).isEqualTo(5);
@@ -186,8 +186,8 @@ class TitleFetcherTest {
     fetchAll();
   }
 
-  private Optional<String> to(String path) {
-    return Optional.of(site.url(path));
+  private LinkEdit to(String path) {
+    return LinkEdit.NONE.with(LinkField.LONG_URL, site.url(path));
   }
 
   private String titleAfter(LinkEdit change) {
@@ -263,7 +263,7 @@ class TitleFetcherTest {
     VersionMatch first = VersionMatch.of(Set.of(1));
     create(content("/page"));
     fetchAll();
-    assertThat(edit(first, metadata(old -> old.withNote("note")))).isInstanceOf(Saved.class);
+    assertThat(edit(first, LinkEdit.NONE.with(LinkField.NOTE, "note"))).isInstanceOf(Saved.class);
     assertThat(link().metadata().title()).isEqualTo("Fetched");
     assertThat(link().metadata().note()).isEqualTo("note");
     assertThat(edit(first, LinkEdit.NONE)).isInstanceOf(Stale.class);
@@ -344,10 +344,6 @@ class TitleFetcherTest {
 
   private Edited edit(VersionMatch versions, LinkEdit change) {
     return links.changes().edit(KEY, versions, change);
-  }
-
-  private static LinkEdit metadata(UnaryOperator<LinkMetadata> change) {
-    return new LinkEdit(Optional.empty(), UnaryOperator.identity(), change, LinkContent.NO_AUTHOR);
   }
 
   private Link link() {

@@ -12,6 +12,7 @@ import gotourl.link.LinkStore.Moved;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.VersionMatch;
@@ -110,7 +111,7 @@ class CodeChangeTest {
 
   private static CompletionStage<?> setAliases(EmbeddedStore store, String... aliases) {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("go.test"), Set.of()));
-    LinkEdit edit = LinkEdit.NONE.withAliases(Optional.of(List.of(aliases)));
+    LinkEdit edit = LinkEdit.NONE.with(LinkField.ALIASES, List.of(aliases));
     return Blocking.start(
         () -> new LinkService(store, policy).changes().edit(key("a"), VersionMatch.ANY, edit));
   }
