@@ -1,6 +1,7 @@
 package gotourl.concurrent;
 
 import static gotourl.concurrent.Blocking.await;
+import static java.util.Collections.disjoint;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.time.Duration;
@@ -66,6 +67,21 @@ public final class BatchRunner implements AutoCloseable {
     }
   }
 
+  /**
+   * The keys that a row touches.
+   *
+   * @param found further keys, which are still being looked up. The row waits for them only when
+   *     its group starts, so that the lookups of a group overlap.
+   */
+  public record Keys(List<?> known, CompletionStage<? extends List<?>> found) {
+
+    private static final CompletionStage<List<?>> NONE = completedFuture(List.of());
+
+    public Keys(List<?> known) {
+      this(known, NONE);
+    }
+  }
+
   /** The limit on concurrent calls in {@link #map}, which leaves room in the save queue. */
   private static final int MAX_MAPPED = 256;
 
@@ -80,7 +96,12 @@ public final class BatchRunner implements AutoCloseable {
   /** The rows of {@link #pending} that have not started yet. */
   private final List<Pending<?>> group = new ArrayList<>();
 
+  /** The known keys of {@link #pending}. */
   private final Set<Object> keys = new HashSet<>();
+
+  /** The known and found keys of the rows that have been allowed to start. */
+  private final Set<Object> locked = new HashSet<>();
+
   private long bytes;
 
   /** Creates a runner with limits on the number and the heap use of unfinished rows. */
@@ -138,9 +159,13 @@ public final class BatchRunner implements AutoCloseable {
     add(List.of(), 0, row);
   }
 
-  /** Adds a row, after finishing the earlier rows that it must wait for or that take its room. */
   public void add(List<?> rowKeys, int rowBytes, Row<?> row) {
-    rowKeys.forEach(this::finishRowsWith);
+    add(new Keys(rowKeys), rowBytes, row);
+  }
+
+  /** Adds a row, after finishing the earlier rows that it must wait for or that take its room. */
+  public void add(Keys rowKeys, int rowBytes, Row<?> row) {
+    rowKeys.known.forEach(this::finishRowsWith);
     group.add(enqueue(rowKeys, rowBytes, row));
     if (group.size() >= groupRows) {
       startGroup();
@@ -149,25 +174,38 @@ public final class BatchRunner implements AutoCloseable {
 
   /** Adds a row that has no work to do, and only takes its turn to finish. */
   public void addFinished(int rowBytes, Runnable finish) {
-    enqueue(List.of(), rowBytes, Row.of(() -> completedFuture(finish), Runnable::run)).start();
+    enqueue(new Keys(List.of()), rowBytes, Row.of(() -> completedFuture(finish), Runnable::run))
+        .start();
   }
 
-  private Pending<?> enqueue(List<?> rowKeys, int rowBytes, Row<?> row) {
+  private Pending<?> enqueue(Keys rowKeys, int rowBytes, Row<?> row) {
     while (!hasRoom(rowBytes)) {
       finishFirst();
     }
     Pending<?> added = new Pending<>(row, rowKeys, rowBytes);
     pending.add(added);
-    keys.addAll(rowKeys);
+    keys.addAll(rowKeys.known);
     bytes += rowBytes;
     return added;
   }
 
+  /** Starts the group, in several parts if a found key makes one of its rows wait. */
   private void startGroup() {
-    group.forEach(each -> each.row.announce());
-    beforeGroup.run();
-    group.forEach(Pending::start);
-    group.clear();
+    while (!group.isEmpty()) {
+      int ready = 0;
+      while (ready < group.size() && group.get(ready).tryLock()) {
+        ready++;
+      }
+      if (ready == 0) {
+        finishFirst();
+        continue;
+      }
+      List<Pending<?>> part = group.subList(0, ready);
+      part.forEach(each -> each.row.announce());
+      beforeGroup.run();
+      part.forEach(Pending::start);
+      part.clear();
+    }
   }
 
   /** Returns whether a row of this size can be added without waiting. An empty batch takes any. */
@@ -186,7 +224,7 @@ public final class BatchRunner implements AutoCloseable {
     }
   }
 
-  /** Finishes rows until none with this key is left. */
+  /** Finishes rows until none with this known key is left. */
   public void finishRowsWith(Object key) {
     while (keys.contains(key)) {
       finishFirst();
@@ -226,18 +264,22 @@ public final class BatchRunner implements AutoCloseable {
     pending.clear();
     group.clear();
     keys.clear();
+    locked.clear();
     bytes = 0;
   }
 
+  /** Finishes the first row, or starts its group, which may also finish it. */
   private void finishFirst() {
     Pending<?> first = pending.element();
     if (!first.hasStarted()) {
       startGroup();
+      return;
     }
     try {
       first.awaitWithRetries();
       pending.remove();
-      first.keys.forEach(keys::remove);
+      first.keys.known.forEach(keys::remove);
+      first.unlock();
       bytes -= first.bytes;
       first.finish();
     } catch (RuntimeException failure) {
@@ -248,14 +290,31 @@ public final class BatchRunner implements AutoCloseable {
 
   private final class Pending<R> {
     private final Row<R> row;
-    private final List<?> keys;
+    private final Keys keys;
     private final int bytes;
+    private boolean isLocked;
     private @Nullable CompletableFuture<? extends R> attempt;
 
-    Pending(Row<R> row, List<?> keys, int bytes) {
+    Pending(Row<R> row, Keys keys, int bytes) {
       this.row = row;
       this.keys = keys;
       this.bytes = bytes;
+    }
+
+    /** Takes the row's keys, unless an earlier row has one of them. */
+    boolean tryLock() {
+      List<?> found = await(keys.found);
+      if (!isLocked && disjoint(locked, keys.known) && disjoint(locked, found)) {
+        locked.addAll(keys.known);
+        locked.addAll(found);
+        isLocked = true;
+      }
+      return isLocked;
+    }
+
+    void unlock() {
+      keys.known.forEach(locked::remove);
+      await(keys.found).forEach(locked::remove);
     }
 
     void start() {

@@ -56,6 +56,26 @@ class BatchRunnerTest {
   }
 
   @Test
+  void aFoundKeyOrdersARowWithEarlierAndLaterRows() {
+    BatchRunner runner = new BatchRunner(10).inGroups(10, () -> events.add("flush"));
+    CompletableFuture<List<String>> found = new CompletableFuture<>();
+    runner.add(List.of("x"), 0, row("a", 0));
+    runner.add(new BatchRunner.Keys(List.of("y"), found), 0, row("b", 0));
+    runner.add(List.of("z"), 0, row("c", 0));
+    runner.add(List.of("w"), 0, row("d", 0));
+    assertThat(events).isEmpty();
+
+    found.complete(List.of("x", "y", "w"));
+    runner.finishAll();
+
+    assertThat(String.join(", ", events))
+        .isEqualTo(
+            "announce a, flush, start a, finish a,"
+                + " announce b, announce c, flush, start b, start c, finish b,"
+                + " announce d, flush, start d, finish c, finish d");
+  }
+
+  @Test
   void rowsFinishInOrderWhicheverCompletesFirst() {
     BatchRunner runner = new BatchRunner(10);
     CompletableFuture<String> slow = new CompletableFuture<>();

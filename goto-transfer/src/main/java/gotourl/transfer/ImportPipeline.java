@@ -25,7 +25,6 @@ import gotourl.transfer.model.RowReport.RowLink;
 import gotourl.transfer.model.TransferException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -272,7 +271,7 @@ final class ImportPipeline implements AutoCloseable {
         link.content().footprint()
             + Footprint.of(link.details().tags())
             + link.stated().cells().footprint();
-    rows.add(List.of(conflicts.conflictKey(link.key())), bytes, saving);
+    rows.add(writer.keys(link, rows), bytes, saving);
     // Otherwise each garbage collection would copy MAX_ROWS rows, even if the disk keeps up. But
     // the row at which a conflict stops the import must not depend on the speed of the disk.
     if (!endsAtConflict) {

@@ -2,8 +2,10 @@ package gotourl.transfer;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkState.LinkStates;
@@ -12,6 +14,7 @@ import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.link.service.LinkWriter;
+import gotourl.link.service.RowKeys;
 import gotourl.transfer.ConflictResolver.Add;
 import gotourl.transfer.ConflictResolver.Nothing;
 import gotourl.transfer.ConflictResolver.Replace;
@@ -158,6 +161,12 @@ final class ImportWriter {
           case NotSaved(Unsaved unsaved, Done intended) ->
               new NotSaved(unsaved, intended.with(warning));
         });
+  }
+
+  /** Returns the keys that keep the link's row in order with the other {@code rows}. */
+  BatchRunner.Keys keys(LinkValidator.Valid link, BatchRunner rows) {
+    Optional<ExternalId> id = ExternalId.of(link.key().domain(), link.content());
+    return RowKeys.of(store, rows, List.of(link.key()), id, conflicts::conflictKey);
   }
 
   /** Tries to find out whether a failed write was applied. */

@@ -9,6 +9,7 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.concurrent.BatchRunner;
+import gotourl.concurrent.BatchRunner.Keys;
 import gotourl.concurrent.Retry;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
@@ -59,8 +60,9 @@ final class BulkCall {
 
   interface RowOperation {
 
-    /** Validates one row, and returns its work. */
-    Work prepare(Map<String, @Nullable Object> row, FieldErrors faults) throws ApiException;
+    /** Validates one row, and returns its work. Its keys may depend on the earlier rows. */
+    Work prepare(Map<String, @Nullable Object> row, FieldErrors faults, BatchRunner earlier)
+        throws ApiException;
 
     /** Returns how many rows start together. */
     default int groupRows() {
@@ -76,13 +78,10 @@ final class BulkCall {
    * @param maxConcurrent how many rows may be in progress when it starts, including itself
    * @param storedBytes the heap for the stored links that it loads and saves
    */
-  record Work(List<?> keys, int maxConcurrent, int storedBytes, Attempt<?> attempt) {
+  record Work(Keys keys, int maxConcurrent, int storedBytes, Attempt<?> attempt) {
 
     Work(
-        List<?> keys,
-        int maxConcurrent,
-        int storedBytes,
-        Supplier<CompletionStage<RowResult>> start) {
+        Keys keys, int maxConcurrent, int storedBytes, Supplier<CompletionStage<RowResult>> start) {
       this(keys, maxConcurrent, storedBytes, new Attempt<RowResult>(start, Function.identity()));
     }
   }
@@ -320,7 +319,7 @@ final class BulkCall {
     }
     FieldErrors faults = new FieldErrors();
     try {
-      add(work.prepare(JsonBody.read(row, faults), faults), JsonBody.footprint(row));
+      add(work.prepare(JsonBody.read(row, faults), faults, pending), JsonBody.footprint(row));
     } catch (ApiException refused) {
       refuse(refused.response());
     }

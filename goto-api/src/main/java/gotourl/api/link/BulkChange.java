@@ -18,6 +18,8 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
+import gotourl.concurrent.BatchRunner;
+import gotourl.concurrent.BatchRunner.Keys;
 import gotourl.concurrent.Blocking;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
@@ -37,9 +39,9 @@ import gotourl.link.Warning;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkChangeService;
+import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService.Affected;
 import gotourl.link.service.Passwords;
-import gotourl.link.service.SeparatorRules;
 import gotourl.link.service.UrlGuard;
 import gotourl.link.service.VersionMatch;
 import java.io.IOException;
@@ -108,7 +110,8 @@ final class BulkChange {
     }
 
     @Override
-    public Work prepare(Map<String, @Nullable Object> row, FieldErrors faults) throws ApiException {
+    public Work prepare(Map<String, @Nullable Object> row, FieldErrors faults, BatchRunner earlier)
+        throws ApiException {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
       Optional<String> code = take(fields, LinkField.SHORT_CODE.label(), faults);
       Optional<String> domain = take(fields, RoutedCall.DOMAIN.name(), faults);
@@ -120,15 +123,16 @@ final class BulkChange {
       LinkKey key = access.key(new LinkName(code.get(), domain));
       if (remove.isPresent()) {
         fields.values().removeIf(Objects::isNull);
-        return remove(key, remove.get(), fields, faults);
+        return remove(key, remove.get(), fields, faults, earlier);
       }
       if (fields.containsKey(NEW_CODE)) {
         fields.put(LinkField.SHORT_CODE.label(), fields.remove(NEW_CODE));
       }
-      return edit(key, fields, faults);
+      return edit(key, fields, faults, earlier);
     }
 
-    private Work edit(LinkKey key, Map<String, @Nullable Object> fields, FieldErrors faults)
+    private Work edit(
+        LinkKey key, Map<String, @Nullable Object> fields, FieldErrors faults, BatchRunner earlier)
         throws ApiException {
       LinkInput input =
           LinkJson.read(
@@ -138,28 +142,20 @@ final class BulkChange {
               new OwnerText(access),
               faults);
       faults.throwIfAny();
-      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, input));
+      LinkEdit edit = input.edit(access.author());
+      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, edit));
       Affected link = access.links().peekAffected(key);
       // Any other row may affect a new short code or alias, such as by deleting a link that has it.
       if (input.code != null || !input.patch.aliases().orElse(List.of()).isEmpty()) {
-        return new Work(List.of(), 1, link.bytes(), start);
+        return new Work(new Keys(List.of()), 1, link.bytes(), start);
       }
-      if (input.newDomain != null) {
-        LinkKey moved = LinkKey.ofStored(input.newDomain, key.code());
-        return new Work(
-            List.of(keyOf(link), SeparatorRules.canonical(moved)), MAX_MOVES, link.bytes(), start);
-      }
-      return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), start);
+      Keys keys = access.links().rowKeys(earlier, link.key(), edit);
+      return new Work(keys, input.newDomain == null ? MAX_CHANGES : MAX_MOVES, link.bytes(), start);
     }
 
-    private RowResult edit(LinkKey key, LinkInput input) {
+    private RowResult edit(LinkKey key, LinkEdit edit) {
       UrlGuard guard = access.guard(isDryRun);
-      Edited edited =
-          settled(
-              access
-                  .links()
-                  .changes(guard)
-                  .edit(key, VersionMatch.ANY, input.edit(access.author())));
+      Edited edited = settled(access.links().changes(guard).edit(key, VersionMatch.ANY, edit));
       return edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
           ? RowResult.link(200, link.key(), urls, mapper.warnings(guard))
           : result(key, mapper.of(edited, guard, access), mapper.warnings(guard))
@@ -167,7 +163,11 @@ final class BulkChange {
     }
 
     private Work remove(
-        LinkKey key, String way, Map<String, @Nullable Object> fields, FieldErrors faults)
+        LinkKey key,
+        String way,
+        Map<String, @Nullable Object> fields,
+        FieldErrors faults,
+        BatchRunner earlier)
         throws ApiException {
       fields
           .keySet()
@@ -177,24 +177,19 @@ final class BulkChange {
       }
       faults.throwIfAny();
       Affected link = access.links().peekAffected(key);
+      Keys keys = access.links().rowKeys(earlier, link.key(), LinkEdit.NONE);
       if (way.equals(BIN)) {
-        return new Work(
-            List.of(keyOf(link)), MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
+        return new Work(keys, MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {
         Attempt<Removal> attempt =
             new Attempt<>(
                 () -> startDeleting(key, purges), removed -> result(key, removed, purges));
-        return new Work(List.of(keyOf(link)), MAX_CHANGES, link.bytes(), attempt);
+        return new Work(keys, MAX_CHANGES, link.bytes(), attempt);
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
-    }
-
-    /** Identifies a row's link. The spelling is canonical, because a move can change its case. */
-    private static LinkKey keyOf(Affected link) {
-      return SeparatorRules.canonical(link.key());
     }
 
     private RowResult moveToTrash(LinkKey key) {

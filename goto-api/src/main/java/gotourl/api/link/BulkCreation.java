@@ -7,6 +7,7 @@ import gotourl.api.link.BulkCall.RowResult;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.StreamingApiRequest;
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Existing;
@@ -49,10 +50,10 @@ final class BulkCreation {
   private BulkCall.RowOperation rows(RoutedCall call) throws ApiException {
     AddOptions options = CreationQuery.readForRows(call);
     boolean isDryRun = CreationQuery.isDryRun(call);
-    return (row, faults) -> {
+    return (row, faults, _) -> {
       LinkCreation.Validated request = creation.validate(row, faults, call.access(), options);
       return new BulkCall.Work(
-          creation.conflictKeys(request),
+          new BatchRunner.Keys(creation.conflictKeys(request)),
           BulkCall.MAX_PENDING,
           0,
           () -> start(request, call, call.access().guard(isDryRun)));

@@ -3,6 +3,7 @@ package gotourl.link.service;
 import static gotourl.concurrent.Blocking.await;
 import static gotourl.concurrent.Blocking.awaiting;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
@@ -29,6 +30,7 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainName;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkField;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.OwnerRules;
@@ -417,6 +419,29 @@ public final class LinkService {
         found instanceof Peek.Found(Link link)
             ? link.footprint() * (1 + link.metadata().otherCodes().size())
             : 0);
+  }
+
+  /**
+   * Returns the {@linkplain RowKeys keys} of a row that edits this link and keeps its short code.
+   * Like {@link #peekAffected}, it ignores restrictions.
+   */
+  public BatchRunner.Keys rowKeys(BatchRunner rows, LinkKey link, LinkEdit edit) {
+    Optional<LinkKey> moved =
+        edit.code().flatMap(LinkEdit.NewCode::domain).map(to -> LinkKey.ofStored(to, link.code()));
+    LinkContent content = LinkContent.to("");
+    if (moved.isPresent()) {
+      // The link takes its ID into the new domain, and an earlier row may still change that ID.
+      rows.finishRowsWith(SeparatorRules.canonical(link));
+      content = RowKeys.read(store.findLatest(link)).map(Link::content).orElse(content);
+    }
+    content = edit.patch().filter(LinkField.EXTERNAL_ID::equals).applyTo(content);
+    // The spelling is canonical, because a move can change the case of a code.
+    return RowKeys.of(
+        store,
+        rows,
+        moved.map(to -> List.of(link, to)).orElse(List.of(link)),
+        ExternalId.of(moved.orElse(link).domain(), content),
+        SeparatorRules::canonical);
   }
 
   /** Returns the link that an alias redirects to, or the argument itself if it is not an alias. */
