@@ -5,6 +5,7 @@ import gotourl.io.TemporaryFile;
 import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkCodec;
 import gotourl.link.service.SeparatorRules;
 import gotourl.transfer.model.SeenCodes;
 import gotourl.transfer.model.TransferException;
@@ -43,7 +44,7 @@ final class LinkFile implements AutoCloseable {
   private static final int HEADER_BYTES = Integer.BYTES + 1;
 
   private final Path directory;
-  private final LinkBytes codec = new LinkBytes();
+  private final ByteBuffer encoded = ByteBuffer.allocate(LinkCodec.MAX_BYTES);
   private final OffsetIndex byKey = new OffsetIndex();
   private final OffsetIndex byNumber = new OffsetIndex();
 
@@ -123,7 +124,7 @@ final class LinkFile implements AutoCloseable {
   }
 
   private long append(Entry entry) {
-    ByteBuffer link = codec.write(entry.link);
+    ByteBuffer link = LinkCodec.write(entry.link, encoded);
     if (buffer.remaining() < HEADER_BYTES + link.remaining()) {
       flush();
     }
@@ -150,7 +151,7 @@ final class LinkFile implements AutoCloseable {
   private Entry read(long offset) {
     ByteBuffer header = read(offset, HEADER_BYTES);
     return new Entry(
-        LinkBytes.read(read(offset + HEADER_BYTES, header.getInt())), header.get() == 1);
+        LinkCodec.read(read(offset + HEADER_BYTES, header.getInt())), header.get() == 1);
   }
 
   private ByteBuffer read(long offset, int length) {

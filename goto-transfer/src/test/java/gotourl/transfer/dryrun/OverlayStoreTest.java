@@ -16,6 +16,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkCodec;
 import gotourl.link.field.LinkField;
 import gotourl.link.rule.Rules;
 import gotourl.support.ForwardingStore;
@@ -154,8 +155,11 @@ class OverlayStoreTest {
             Instant.EPOCH,
             Instant.EPOCH);
 
-    assertThat(new LinkBytes().write(link).remaining() + 3 * Rules.MAX_CHARS + limitOfOtherFields)
-        .isLessThan(LinkBytes.MAX_BYTES);
+    assertThat(
+            LinkCodec.write(link, ByteBuffer.allocate(LinkCodec.MAX_BYTES)).remaining()
+                + 3 * Rules.MAX_CHARS
+                + limitOfOtherFields)
+        .isLessThan(LinkCodec.MAX_BYTES);
   }
 
   /** A new component of a link fails this test until it has a value here, and is encoded. */
@@ -191,7 +195,8 @@ class OverlayStoreTest {
                 Instant.ofEpochMilli(2))
             .withLineage(new Lineage(1, List.of(2L), List.of()));
 
-    assertThat(LinkBytes.read(new LinkBytes().write(link))).isEqualTo(link);
+    assertThat(LinkCodec.read(LinkCodec.write(link, ByteBuffer.allocate(LinkCodec.MAX_BYTES))))
+        .isEqualTo(link);
   }
 
   private static void assertDiffersInEveryComponent(Record value, Record defaults)
