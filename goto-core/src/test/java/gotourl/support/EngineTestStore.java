@@ -138,8 +138,8 @@ public abstract class EngineTestStore extends ForwardingStore implements TestSto
     }
 
     @Override
-    public CompletionStage<Charged> countVisit(LinkKey key, long number) {
-      return unlessRefusing(() -> super.countVisit(key, number), unsaved -> unsaved);
+    public CompletionStage<Charged> countVisits(LinkKey key, long number, int count) {
+      return unlessRefusing(() -> super.countVisits(key, number, count), unsaved -> unsaved);
     }
 
     @Override

@@ -185,8 +185,8 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
-    return store.countVisit(key, number);
+  public CompletionStage<Charged> countVisits(LinkKey key, long number, int count) {
+    return store.countVisits(key, number, count);
   }
 
   @Override

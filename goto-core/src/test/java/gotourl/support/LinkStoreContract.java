@@ -737,6 +737,15 @@ public abstract class LinkStoreContract {
   }
 
   @Test
+  void severalVisitsAreCountedAtOnceUpToTheLimit() {
+    Link link = added(store.add(key("a"), on(LinkSettings.NONE.withMaxVisits(5))));
+    assertThat(join(store.countVisits(key("a"), link.number(), 3))).isEqualTo(new VisitCounted(2));
+    assertThat(join(store.countVisits(key("a"), link.number(), Integer.MAX_VALUE)))
+        .isEqualTo(new VisitCounted(0));
+    assertThat(store.visits(link.number())).isEqualTo(5);
+  }
+
+  @Test
   void visitsAreCountedOverAllVersions() {
     Link link = added(store.add(key("a"), on(LinkSettings.NONE.withMaxVisits(1))));
     join(store.countVisit(key("a"), link.number()));

@@ -431,7 +431,7 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<Charged> countVisit(LinkKey key, long number) {
+  public synchronized CompletionStage<Charged> countVisits(LinkKey key, long number, int count) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);
     }
@@ -447,7 +447,8 @@ public class MemoryStore implements TestStore {
       return CompletableFuture.completedFuture(new UsedUp());
     }
     return CompletableFuture.completedFuture(
-        new VisitCounted(max - visits.merge(number, 1, Integer::sum)));
+        new VisitCounted(
+            max - visits.merge(number, Math.min(count, max - visits(number)), Integer::sum)));
   }
 
   @Override

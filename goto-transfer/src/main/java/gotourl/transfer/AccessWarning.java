@@ -1,11 +1,13 @@
 package gotourl.transfer;
 
+import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.Restriction;
 import gotourl.link.field.LinkField;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -66,6 +68,13 @@ record AccessWarning(String message, Diagnostic diagnostic) {
             + " keeps its values, because it was imported with a different creation time; if it is"
             + " the same link, use -on-conflict replace",
         Code.OTHER_CREATION_TIME.of(code));
+  }
+
+  static AccessWarning keepsCreationTime(String code, Instant inRow) {
+    return new AccessWarning(
+        QuotedText.code(code)
+            + " keeps its clicks and its creation time from the undone import; to start again with the row's, permanently delete the link and import it again",
+        Code.IGNORED_VALUE.of(Timestamp.of(inRow)));
   }
 
   static AccessWarning otherSpelling(String row, String link) {

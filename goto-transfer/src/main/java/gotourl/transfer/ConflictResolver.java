@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +59,12 @@ final class ConflictResolver implements AutoCloseable {
 
   record Replace(CodeHolder holder, LinkContent content, Done intended) implements Write {}
 
+  /** Takes a link that an undo has moved to the trash for the row, so that it keeps its clicks. */
+  record Reuse(Link undone, LinkContent content, Done intended) implements Write {}
+
+  /** Counts visits toward a link's limit after another write. They are not part of a version. */
+  record CountVisits(Write first, Link link, int visits) implements Write {}
+
   /** A code that a row may use, and the link that has it now. */
   private record Slot(LinkKey key, Optional<CodeHolder> holder) {}
 
@@ -67,6 +74,7 @@ final class ConflictResolver implements AutoCloseable {
   private final AccessComparison access;
   private final LinkStates states;
   private final ReplacementPlanner planner;
+  private final Predicate<Link> hasClicks;
 
   /** The code of every row that may replace a link, so that no row replaces an earlier one. */
   private final SeenCodes seen = new SeenCodes();
@@ -74,7 +82,8 @@ final class ConflictResolver implements AutoCloseable {
   /** The shares of links from before the import, by the creation time of their link. */
   private final Map<Instant, List<Share>> shares = new HashMap<>();
 
-  ConflictResolver(LinkStore store, ImportOptions options, Instant now) {
+  ConflictResolver(LinkStore store, ImportOptions options, Predicate<Link> hasClicks, Instant now) {
+    this.hasClicks = hasClicks;
     this.states = new LinkStates(now, _ -> 0);
     this.store = store;
     this.onConflict = options.onConflict();
@@ -99,12 +108,22 @@ final class ConflictResolver implements AutoCloseable {
         return isRestore ? new Nothing(notRestored(link)) : keepOrRename(link, holder);
       }
       ReplacementPlanner.Plan plan = planner.plan(link, holder);
-      return plan.content().isPresent()
-          ? new Replace(holder, plan.content().get(), plan.done())
-          : new Nothing(plan.done());
+      Write write =
+          plan.content().isPresent()
+              ? new Replace(holder, plan.content().get(), plan.done())
+              : new Nothing(plan.done());
+      return onConflict == OnConflict.UPDATE && link.linkKey().isEmpty()
+          ? countingVisits(write, link, record, plan.content().orElseGet(record::content))
+          : write;
     } catch (UnreachableException e) {
       return new Nothing(new NotSaved(Unsaved.unreachable(e), fresh(link)));
     }
+  }
+
+  private Write countingVisits(
+      Write write, LinkValidator.Valid row, Link link, LinkContent content) {
+    int visits = ImportedTotals.towardLimit(row, link, content, store);
+    return visits > 0 ? new CountVisits(write, link, visits) : write;
   }
 
   /** Decides what becomes of a row that cannot create a link. */
@@ -128,12 +147,39 @@ final class ConflictResolver implements AutoCloseable {
       return new Nothing(Done.refused(withheld.get()));
     }
     CodeHolder holder = slot.holder.orElse(null);
+    if (holder != null
+        && holder.record().isCurrentCode()
+        && holder.record().key().equals(slot.key)
+        && link.linkKey().isEmpty()) {
+      return takeUndone(link, holder.record(), intended);
+    }
     // Deleting the code would also remove it from the link that it is meant for.
     return holder != null
             && holder.isOtherCode()
             && link.linkKey().filter(holder::belongsTo).isPresent()
         ? new Replace(holder, holder.record().content().withOwnValuesOf(link.content()), intended)
         : new Add(slot.key, slot.holder.map(CodeHolder::record), intended);
+  }
+
+  /** Only a new link can get another creation time, so an unused link makes way for that. */
+  private Write takeUndone(LinkValidator.Valid row, Link undone, Done intended) {
+    Instant created =
+        row.origin().created().filter(at -> !at.equals(undone.created())).orElse(null);
+    if (created != null && !shares.containsKey(undone.created()) && !hasClicks.test(undone)) {
+      return new Add(undone.key(), Optional.of(undone), intended);
+    }
+    LinkContent content = row.newContent();
+    long total = ImportedTotals.stated(row, undone);
+    content =
+        ImportedTotals.noteVisits(
+            row, undone, content.withMetadata(content.metadata().withImportedVisits(total)));
+    Done done =
+        created == null
+            ? intended
+            : intended.with(List.of(AccessWarning.keepsCreationTime(undone.key().code(), created)));
+    int visits = row.origin().visits() - store.visits(undone.number());
+    Write reuse = new Reuse(undone, content, done);
+    return visits > 0 ? new CountVisits(reuse, undone, visits) : reuse;
   }
 
   private Write keepOrRename(LinkValidator.Valid link, CodeHolder first) {

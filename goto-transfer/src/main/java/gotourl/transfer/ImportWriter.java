@@ -1,5 +1,7 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.concurrent.BatchRunner;
@@ -12,12 +14,18 @@ import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.LinkWithCodes;
+import gotourl.link.Restriction;
+import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
+import gotourl.link.service.CodeHolder;
 import gotourl.link.service.LinkWriter;
 import gotourl.link.service.RowKeys;
 import gotourl.transfer.ConflictResolver.Add;
+import gotourl.transfer.ConflictResolver.CountVisits;
 import gotourl.transfer.ConflictResolver.Nothing;
 import gotourl.transfer.ConflictResolver.Replace;
+import gotourl.transfer.ConflictResolver.Reuse;
 import gotourl.transfer.ConflictResolver.Write;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.Settled.Done;
@@ -28,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -90,7 +99,45 @@ final class ImportWriter {
               ? add(link, key, intended)
               : displace(displaced.get(), intended, () -> add(link, key, intended));
       case Replace replace -> Blocking.start(() -> replace(link, replace)).thenCompose(it -> it);
+      case Reuse reuse -> Blocking.start(() -> reuse(link, reuse)).thenCompose(it -> it);
+      case CountVisits count ->
+          write(link, count.first()).thenCompose(it -> countVisits(count, it));
     };
+  }
+
+  /** Deletes the link's codes that the row lacks, and then replaces all its content. */
+  private CompletionStage<Settled> reuse(LinkValidator.Valid row, Reuse write) {
+    Link link = write.undone();
+    List<LinkKey> listed = link.withContent(write.content()).otherKeys();
+    try {
+      for (Link code : LinkWithCodes.of(link, awaiting(store::findLatest)).otherCodes()) {
+        if (!listed.contains(code.key())
+            && writer.remove(code, code.version()) instanceof Unsaved failed) {
+          return completedFuture(
+              new NotSaved(new Unsaved(failed.cause(), failed.retryAfter()), write.intended()));
+        }
+      }
+      link = link.hasOtherCodes() ? await(store.findLatest(link.key())).orElse(link) : link;
+    } catch (UnreachableException e) {
+      return completedFuture(new NotSaved(Unsaved.unreachable(e), write.intended()));
+    }
+    return link.settings().isUndone()
+        ? replace(row, new Replace(new CodeHolder(link, link), write.content(), write.intended()))
+        : completedFuture(conflict(write.intended()));
+  }
+
+  /** A failure is only reported, because a retry could count the visits twice. */
+  private CompletionStage<Settled> countVisits(CountVisits count, Settled settled) {
+    if (!(settled instanceof Done done) || done.outcome().needsAttention()) {
+      return completedFuture(settled);
+    }
+    LinkKey key = count.link().key();
+    return store
+        .countVisits(key, count.link().number(), count.visits())
+        .thenApply(counted ->
+            counted instanceof Unsaved
+                ? done.with(AccessWarning.staysPublic(key.code(), Set.of(Restriction.MAX_VISITS)))
+                : done);
   }
 
   private CompletionStage<Settled> add(LinkValidator.Valid link, LinkKey key, Done intended) {

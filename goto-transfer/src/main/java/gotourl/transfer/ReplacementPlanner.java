@@ -166,10 +166,6 @@ final class ReplacementPlanner {
                 : AccessWarning.notUpdated(code, source.target(), merge.conflicts()));
     warnings.addAll(respellings(link, existing, overlay));
     warnings.addAll(privacyWarnings(link, overlay, source));
-    // The visits that count against a limit are not part of a version, so no update can set them.
-    if (link.origin().visits() > 0 && link.origin().visits() > store.visits(existing.number())) {
-      warnings.addAll(AccessWarning.staysPublic(code, Set.of(Restriction.MAX_VISITS)));
-    }
     return planKeeping(link, existing, merge.content(), warnings);
   }
 

@@ -5,10 +5,12 @@ import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
 import gotourl.concurrent.Retry.Pause;
 import gotourl.io.TemporaryFile;
+import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.ShortUrls;
+import gotourl.link.ranking.LinkClicks;
 import gotourl.link.rule.KnownPlaces;
 import gotourl.link.service.DomainWarnings;
 import gotourl.link.service.LinkService;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 public final class Transfer {
@@ -236,7 +239,13 @@ public final class Transfer {
       ChangeListener changes,
       Instant now,
       Closeable owned) {
-    ConflictResolver conflicts = new ConflictResolver(store, options, now);
+    Predicate<Link> hasClicks =
+        link ->
+            clicks
+                .map(all -> new LinkClicks(new LinkService(store, policy), all).visits(link))
+                .filter(visits -> visits > link.metadata().importedVisits())
+                .isPresent();
+    ConflictResolver conflicts = new ConflictResolver(store, options, hasClicks, now);
     ImportPipeline pipeline =
         new ImportPipeline(
             conflicts,

@@ -6,6 +6,7 @@ import static gotourl.transfer.ImportOptions.OnConflict.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkContent;
+import gotourl.link.LinkSettings;
 import gotourl.link.code.LinkKey;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.RoundTrips.Sheet;
@@ -137,6 +138,83 @@ class ImportedTotalsTest {
     server.undo(first);
 
     assertThat(server.link(docs).settings().trashed()).isTrue();
+  }
+
+  @Test
+  void theSourcesNewVisitsCountTowardItsLimitBesideThoseInGoto() throws Exception {
+    String file = "code,url,maxVisits,clicks\ndocs,http://a/,10,";
+    server.load(KEEP, file + 2);
+    server.useVisit("docs");
+
+    assertThat(server.load(UPDATE, file + 5)).containsExactly("replaced [importedVisits, 2, 5]");
+    assertThat(server.load(UPDATE, file + 5)).containsExactly("same");
+    assertThat(server.visitsCounted("docs")).isEqualTo(6);
+
+    server.load(UPDATE, file + 50);
+    assertThat(server.visitsCounted("docs")).isEqualTo(10);
+  }
+
+  @Test
+  void aNewLimitInTheSourceIncludesItsEarlierVisits() throws Exception {
+    server.load(KEEP, "code,url,maxVisits,clicks\ndocs,http://a/,,3");
+
+    server.load(UPDATE, "code,url,maxVisits,clicks\ndocs,http://a/,10,4");
+
+    assertThat(server.visitsCounted("docs")).isEqualTo(4);
+  }
+
+  @Test
+  void aLimitThatWasSetInGotoCountsOnlyItsOwnVisits() throws Exception {
+    server.load(KEEP, "code,url,clicks\ndocs,http://a/,3");
+    server.edit("docs", link -> link.withSettings(link.settings().withMaxVisits(1)));
+
+    server.load(UPDATE, "code,url,clicks\ndocs,http://a/,4");
+
+    assertThat(server.visitsCounted("docs")).isZero();
+  }
+
+  @Test
+  void aCorrectedImportKeepsTheClicksOfTheUndoneOneButNoneOfItsValues() throws Exception {
+    server.load(KEEP, "code,url,title,clicks,aliases\ndocs,http://wrong/,Wrong,500,old both\n");
+    server.click(docs, 3);
+    long number = server.link(docs).number();
+    server.undo(server.lastJob());
+
+    assertThat(server.load(KEEP, "code,url,aliases\ndocs,http://a/,both new\n"))
+        .containsExactly("new", "new", "new");
+
+    assertThat(server.link(docs).number()).isEqualTo(number);
+    assertThat(server.visits(docs)).isEqualTo(3);
+    assertThat(server.link(docs).settings()).isEqualTo(LinkSettings.NONE);
+    assertThat(server.link(docs).metadata().title()).isEmpty();
+    assertThat(server.link(docs).metadata().aliases()).containsExactly("both", "new");
+    assertThat(server.find("old")).isEmpty();
+    server.undo(server.lastJob());
+    assertThat(server.link(docs).settings().isUndone()).isTrue();
+  }
+
+  @Test
+  void aCorrectedImportCountsNoVisitOfTheUndoneOneTwice() throws Exception {
+    server.load(KEEP, withVisits(2, 5));
+    server.undo(server.lastJob());
+
+    server.load(KEEP, "code,url,clicks\ndocs,http://a/,5\n");
+
+    assertThat(server.visits(docs)).isEqualTo(5);
+  }
+
+  @Test
+  void aCorrectedImportChangesTheCreationTimeOnlyOfALinkWithoutClicks() throws Exception {
+    String file = "code,url,created\ndocs,http://a/,DAY\nblog,http://b/,DAY\n";
+    server.load(KEEP, file.replace("DAY", "2024-01-02T00:00:00Z"));
+    server.click(docs, 1);
+    server.undo(server.lastJob());
+
+    assertThat(server.load(KEEP, file.replace("DAY", "2024-02-01T00:00:00Z")))
+        .containsExactly("new", "ignored-value [2024-02-01T00:00:00.000Z]", "new");
+
+    assertThat(server.visits(docs)).isEqualTo(1);
+    assertThat(server.link("blog").created()).isEqualTo("2024-02-01T00:00:00Z");
   }
 
   /** Returns a link with a total, after some of the visits that it includes. */

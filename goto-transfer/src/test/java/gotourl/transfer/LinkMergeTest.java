@@ -248,16 +248,6 @@ class LinkMergeTest {
   }
 
   @Test
-  void visitsThatTheSourceCountedAgainstALimitAreReported() throws Exception {
-    String file = "{'shortCode':'a','longUrl':'http://t1/','maxVisits':5,'visitsCounted':1}";
-    load(KEEP, file);
-
-    assertThat(load(UPDATE, file)).containsExactly("same");
-    assertThat(load(UPDATE, file.replace(":1}", ":5}")))
-        .containsExactly("same", "stays-public [a, maxVisits]");
-  }
-
-  @Test
   void anEditThatTakesBackAnUpdateIsKept() throws Exception {
     load(KEEP, row("a", "http://t1/"));
     load(UPDATE, row("a", "http://t2/"));

@@ -270,6 +270,15 @@ final class RoundTrips {
     }
   }
 
+  /** Counts a visit toward a link's limit. */
+  void useVisit(String code) {
+    var _ = store.countVisit(key(code), link(code).number()).toCompletableFuture().join();
+  }
+
+  int visitsCounted(String code) {
+    return store.visits(link(code).number());
+  }
+
   /** Returns the clicks of a link as the dashboard shows them. */
   long visits(LinkKey key) {
     return totals.visits(link(key));

@@ -43,7 +43,8 @@ record ShlinkDomainsResource(BaseUrl base) {
     }
     // There are no default redirects, because a domain does not inherit any.
     return ShlinkJson.ok(
-        object("domains", object("data", data, "defaultRedirects", redirects(Map.of()))));
+            object("domains", object("data", data, "defaultRedirects", redirects(Map.of()))))
+        .with("Goto-Adapter", "shlink"); // An import asks for the domains first, and stops at this.
   }
 
   /** Returns the native domains that the caller can access. */

@@ -348,8 +348,8 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
-    return submit(new VisitSave(recordWriter, tables, links.hashed(key), number));
+  public CompletionStage<Charged> countVisits(LinkKey key, long number, int count) {
+    return submit(new VisitSave(recordWriter, tables, links.hashed(key), number, count));
   }
 
   @Override

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -424,8 +425,8 @@ public final class OverlayStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
-    throw notInImports();
+  public CompletionStage<Charged> countVisits(LinkKey key, long number, int count) {
+    return CompletableFuture.completedFuture(new VisitCounted(0)); // No later row reads the count.
   }
 
   @Override

@@ -66,6 +66,12 @@ sealed interface RemoteAttempt {
 
   private static RemoteAttempt read(RemoteEndpoint server, OutboundResponse response)
       throws IOException {
+    // A sync that continues after the change of DNS would count this server's clicks again.
+    if (response.header("Goto-Adapter").isPresent()) {
+      throw new IOException(
+          server
+              + " is a Goto server; use a URL that still reaches the old service, or copy another Goto server with goto export");
+    }
     String type = response.header("Content-Type").orElse("");
     if (!type.toLowerCase(Locale.ROOT).contains("json")) {
       throw new IOException(

@@ -99,6 +99,14 @@ class RemoteApiClientTest {
   }
 
   @Test
+  void gotosOwnShlinkApiIsNoSource() throws IOException {
+    URI base =
+        answering(200, Map.of("Content-Type", "application/json", "Goto-Adapter", "shlink"), "{}");
+
+    assertThatThrownBy(() -> get(base)).hasMessageContaining("is a Goto server");
+  }
+
+  @Test
   void anHtmlResponseIsRejected() throws IOException {
     URI base = answering(200, Map.of("Content-Type", "text/html"), "<html>");
 

@@ -36,7 +36,7 @@ public final class VisitCounter {
   private final Map<LinkKey, List<Visit>> waiting = new HashMap<>();
   private final Cache<Long, Integer> counts = Caffeine.newBuilder().maximumSize(MAX_COUNTS).build();
 
-  private record Visit(long number, CompletableFuture<Charged> result) {}
+  private record Visit(long number, int count, CompletableFuture<Charged> result) {}
 
   public VisitCounter(LinkPartition links, ClusterExecutor calls, VisitLeases leases) {
     this.links = links;
@@ -62,11 +62,11 @@ public final class VisitCounter {
     counts.invalidate(number);
   }
 
-  public CompletionStage<Charged> count(LinkKey key, long number) {
-    if (leases.tryTake(number)) {
+  public CompletionStage<Charged> count(LinkKey key, long number, int count) {
+    if (count == 1 && leases.tryTake(number)) {
       return CompletableFuture.completedFuture(new VisitCounted(leases.left(number)));
     }
-    Visit visit = new Visit(number, new CompletableFuture<>());
+    Visit visit = new Visit(number, count, new CompletableFuture<>());
     boolean isFirst;
     synchronized (waiting) {
       List<Visit> others = waiting.get(key);
@@ -164,7 +164,7 @@ public final class VisitCounter {
       return null;
     }
     int left = Math.max(0, link.settings().maxVisits() - seen.visits());
-    int granted = Math.min(left, wanted.size());
+    int granted = (int) Math.min(left, wanted.stream().mapToLong(Visit::count).sum());
     if (granted > 0) {
       int ahead = leases.ahead(left - granted);
       int next = seen.visits() + granted + ahead;
@@ -175,8 +175,10 @@ public final class VisitCounter {
       counts.put(link.number(), next);
       leases.add(key, link.number(), ahead);
     }
-    for (int i = 0; i < wanted.size(); i++) {
-      wanted.get(i).result.complete(i < granted ? new VisitCounted(left - i - 1) : new UsedUp());
+    for (Visit visit : wanted) {
+      int rest = Math.max(0, left - visit.count);
+      visit.result.complete(left > 0 ? new VisitCounted(rest) : new UsedUp());
+      left = rest;
     }
     return null;
   }

@@ -46,7 +46,7 @@ public final class VisitRecordWriter {
   private static final LinkChange.Recorded NOTHING = new LinkChange.Recorded(List.of());
 
   /** Counts a visit to this link, unless the link has reached its visit limit. */
-  Decided countVisit(Batch batch, Link link) {
+  Decided countVisits(Batch batch, Link link, int count) {
     int max = link.settings().maxVisits();
     if (max == LinkSettings.NO_VISIT_LIMIT) {
       return new Decided(new LinkStore.VisitCounted(Integer.MAX_VALUE), NOTHING);
@@ -55,9 +55,10 @@ public final class VisitRecordWriter {
     if (visits >= max) {
       return new Decided(new LinkStore.UsedUp(), NOTHING);
     }
+    int next = visits + Math.min(count, max - visits);
     LinkChange.Recorded counted =
-        write(batch, new JournalRecord.Visited(link.number(), visits + 1, now.get()));
-    return new Decided(new LinkStore.VisitCounted(max - visits - 1), counted);
+        write(batch, new JournalRecord.Visited(link.number(), next, now.get()));
+    return new Decided(new LinkStore.VisitCounted(max - next), counted);
   }
 
   /**

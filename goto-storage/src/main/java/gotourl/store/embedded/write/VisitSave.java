@@ -16,12 +16,15 @@ public final class VisitSave extends StoreSave<Charged> {
   private final LinkRecordWriter recordWriter;
   private final HashedKey key;
   private final long number;
+  private final int count;
 
-  public VisitSave(LinkRecordWriter recordWriter, StoreTables tables, HashedKey key, long number) {
+  public VisitSave(
+      LinkRecordWriter recordWriter, StoreTables tables, HashedKey key, long number, int count) {
     super(tables, RecordCodec.FRAME_OVERHEAD_BYTES, key);
     this.recordWriter = recordWriter;
     this.key = key;
     this.number = number;
+    this.count = count;
   }
 
   @Override
@@ -37,7 +40,8 @@ public final class VisitSave extends StoreSave<Charged> {
               || tables().links().isInDoubt(number) ->
           decided(new Missing());
       case Held held -> {
-        VisitRecordWriter.Decided counted = recordWriter.visits().countVisit(batch, held.link());
+        VisitRecordWriter.Decided counted =
+            recordWriter.visits().countVisits(batch, held.link(), count);
         change(counted.change());
         decided(counted.outcome());
       }
