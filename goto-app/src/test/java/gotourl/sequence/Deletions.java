@@ -2,7 +2,6 @@ package gotourl.sequence;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +36,6 @@ final class Deletions {
     for (Url url : code.equals(link.url) ? rows : List.of(code)) {
       all.add(new Deletion(url, url.code().equals(baseline.code()), createdAt));
     }
-  }
-
-  /** Erases the earlier deletions of a link or code that is purged. */
-  void forget(ModelLink link, Url code) {
-    List<Url> urls = code.equals(link.url) ? urlsOf(link).toList() : List.of(code);
-    all.removeIf(each ->
-        urls.contains(each.url)
-            && (link.baseline != null || Objects.equals(each.createdAt, link.createdAt)));
   }
 
   private static Stream<Url> urlsOf(ModelLink link) {

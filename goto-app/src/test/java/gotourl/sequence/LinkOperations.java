@@ -191,11 +191,7 @@ final class LinkOperations {
       if (link == null) {
         return false;
       }
-      if (isPurge) {
-        model.deletions.forget(link, url.stored());
-      } else {
-        model.deletions.remember(link, url.stored());
-      }
+      model.deletions.remember(link, url.stored());
       model.release(link, url.stored());
       return true;
     }

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an update does not bring back the links and aliases that a user has deleted. */
 class DeletedRowFilterTest {
@@ -102,14 +104,17 @@ class DeletedRowFilterTest {
   }
 
   @Test
-  void aPurgeKeepsNothingAndErasesAnEarlierDeletion() throws Exception {
-    load(KEEP, A);
-    delete("a");
-    load(KEEP, A);
+  void aPurgedLinkOrAliasStaysDeleted() throws Exception {
+    String file = "code,url,aliases\na,http://t/,x\n";
+    load(KEEP, file);
+
+    changes.purge(key("x"), VersionMatch.ANY);
+    assertThat(load(UPDATE, file)).containsExactly("x " + SKIPPED, "a same");
 
     changes.purge(key("a"), VersionMatch.ANY);
+    assertThat(load(UPDATE, file)).containsExactly("a " + SKIPPED);
 
-    assertThat(load(UPDATE, A)).containsExactly("a new");
+    assertThat(load(KEEP, file)).contains("a new");
   }
 
   @Test
@@ -146,9 +151,10 @@ class DeletedRowFilterTest {
     assertThat(find("Ab").orElseThrow().target()).isEqualTo("http://two/");
   }
 
-  @Test
-  void deletedAliasesStayDeletedWhileTheirLinkIsUpdated() throws Exception {
-    String file = "code,url,aliases\na,http://t/,x y z\n";
+  @ParameterizedTest
+  @ValueSource(strings = {"", "2024-01-02T03:04:05Z"})
+  void deletedAliasesStayDeletedWhileTheirLinkIsUpdated(String created) throws Exception {
+    String file = "code,url,aliases,created\na,http://t/,x y z," + created + "\n";
     load(KEEP, file);
     delete("x");
     changes.edit(key("a"), VersionMatch.ANY, LinkEdit.NONE.with(LinkField.ALIASES, List.of("z")));

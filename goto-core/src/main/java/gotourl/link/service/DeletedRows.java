@@ -55,7 +55,11 @@ public record DeletedRows(LinkStore store) {
    * @param record the record that is deleted, which may be {@code link} itself
    */
   List<DeletedRow> of(Link link, Link record) {
-    if (!isImported(link, record) || record.wasTrashedForExpiry()) {
+    return record.wasTrashedForExpiry() ? List.of() : importedRows(link, record);
+  }
+
+  private List<DeletedRow> importedRows(Link link, Link record) {
+    if (!isImported(link, record)) {
       return List.of();
     }
     ImportedRow row = ImportedRow.of(link);
@@ -65,7 +69,7 @@ public record DeletedRows(LinkStore store) {
   /** Erases the earlier deletions of a link that is deleted because it has expired. */
   Optional<Unsaved> beforeRemoving(Link link, Link record) {
     return isImported(link, record) && record.wasTrashedForExpiry()
-        ? forget(link, ImportedRow.of(link).keys)
+        ? forget(ImportedRow.of(link))
         : Optional.empty();
   }
 
@@ -80,15 +84,16 @@ public record DeletedRows(LinkStore store) {
     if (link.metadata().baseline().isNone() || aliases.isEmpty()) {
       return Optional.empty();
     }
-    return rows(ImportedRow.of(link), aliases.stream().map(link.key()::withCode).toList()).stream()
-        .flatMap(row -> await(store.deletedRows().add(row)).stream())
-        .findFirst();
+    return add(rows(ImportedRow.of(link), aliases.stream().map(link.key()::withCode).toList()));
   }
 
-  /** Erases the earlier deletions of a link, or of one of its other codes, that has come back. */
+  /** Records the purge of a link or one of its other codes, even if the link has expired. */
   Optional<Unsaved> beforePurging(Link link, Link record) {
-    return forget(
-        link, record.isCurrentCode() ? List.copyOf(possibleKeys(link)) : List.of(record.key()));
+    return add(importedRows(link, record));
+  }
+
+  private Optional<Unsaved> add(List<DeletedRow> rows) {
+    return rows.stream().flatMap(row -> await(store.deletedRows().add(row)).stream()).findFirst();
   }
 
   private List<DeletedRow> rows(ImportedRow row, List<LinkKey> keys) {
@@ -100,15 +105,10 @@ public record DeletedRows(LinkStore store) {
     return rows;
   }
 
-  /** A link without a baseline may have been restored, but then has the same creation time. */
-  private Optional<Unsaved> forget(Link link, List<LinkKey> keys) {
-    Optional<Instant> created = ImportedRow.of(link).created;
-    return keys.stream()
+  private Optional<Unsaved> forget(ImportedRow imported) {
+    return imported.keys.stream()
         .flatMap(key -> Stream.concat(find(LINK, key), find(ALIAS, key)))
-        .filter(row ->
-            link.metadata().baseline().isNone()
-                ? row.created() == link.created().toEpochMilli()
-                : row.matches(created))
+        .filter(row -> row.matches(imported.created))
         .flatMap(row -> await(store.deletedRows().remove(row)).stream())
         .findFirst();
   }
