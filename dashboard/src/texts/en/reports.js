@@ -97,6 +97,9 @@ const CODES = {
   'hides-forwarded-path': ([code]) => `“${code}” hides a path that another link forwards to a different destination.`,
   'lacks-default-links': ([host]) =>
     `In the source, the default domain’s links also work on ${host}. To keep them working, turn on “Serve the default domain’s links” in the settings of ${host}.`,
+  'admin-added': ([name]) => `The import adds the admin “${name}”.`,
+  'key-added': ([name, scopes, user]) =>
+    `The import adds the API key “${name}”${user ? ` of “${user}”` : ''} (${scopes}).`,
   'shared-again': ([code]) =>
     `The shared statistics of “${code}” become public again. You can revoke them in the settings.`,
   'outcome-unknown': (code) => `The link ${quoted(code)} may have been saved. Import it again to make sure.`,

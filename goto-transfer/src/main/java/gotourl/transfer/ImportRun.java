@@ -191,6 +191,7 @@ final class ImportRun implements CodeImport.Saver {
   }
 
   private void saveWaiting(boolean endedEarly) {
+    serverState.finish();
     chains.finish();
     if (matcher != null) {
       matcher.finish(isComplete);

@@ -5,6 +5,7 @@ import gotourl.concurrent.Retry;
 import gotourl.concurrent.Retry.Pause;
 import gotourl.link.LinkStore.Unsaved;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Retry policy for a store that temporarily cannot save. */
@@ -26,6 +27,7 @@ public final class SaveRetry {
     return switch (outcome) {
       case Unsaved unsaved when unsaved.cause().isTemporary() -> unsaved.retryAfter();
       case CredentialStore.Unsaved unsaved -> unsaved.retryAfter();
+      case Optional<?> failure when failure.isPresent() -> delay(failure.get());
       default -> null;
     };
   }

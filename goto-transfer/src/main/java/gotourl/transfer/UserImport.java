@@ -1,16 +1,22 @@
 package gotourl.transfer;
 
+import static java.util.stream.Collectors.joining;
+
 import gotourl.access.CredentialStore;
 import gotourl.access.PackedUser;
+import gotourl.access.Role;
+import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserStore;
 import gotourl.access.UserTable;
+import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Imports the users of a Goto export. An existing user is never changed. */
@@ -23,6 +29,7 @@ final class UserImport {
 
   private final CredentialStore credentials;
   private final AuthorMapping authors;
+  private final RemovedAccess removed;
   private final ImportPipeline pipeline;
   private final ImportAudit audit;
   private final boolean isDryRun;
@@ -30,11 +37,13 @@ final class UserImport {
   UserImport(
       CredentialStore credentials,
       AuthorMapping authors,
+      RemovedAccess removed,
       ImportPipeline pipeline,
       ImportAudit audit,
       boolean isDryRun) {
     this.credentials = credentials;
     this.authors = authors;
+    this.removed = removed;
     this.pipeline = pipeline;
     this.audit = audit;
     this.isDryRun = isDryRun;
@@ -57,12 +66,33 @@ final class UserImport {
     Optional<User> same = users.withId(user.id());
     if (same.isPresent()) {
       authors.add(user.number(), same.get().number());
+      removed.recordImport(user.id().text());
       return true;
     }
-    Optional<String> refusal =
-        obstacle(users, user).or(() -> isDryRun ? Optional.empty() : claimAndSave(user));
+    Optional<String> refusal = obstacle(users, user).or(() -> add(place, user));
     refusal.ifPresent(reason -> pipeline.refuse(place, describeRefusal(user.profile(), reason)));
     return refusal.isEmpty();
+  }
+
+  /** Reports the new access first, so that it is listed even if saving it stops the import. */
+  private Optional<String> add(RowPosition place, User user) {
+    String name = user.profile().label();
+    if (user.profile().role() == Role.ADMIN) {
+      pipeline.warn(
+          place, "the import adds the admin " + QuotedText.of(name), Code.ADMIN_ADDED.of(name));
+    }
+    user.keys().forEach(key -> listKey(place, key.name(), key.scopes(), name));
+    return isDryRun ? Optional.empty() : claimAndSave(user);
+  }
+
+  /** Reports a new API key. The user is empty unless it is a personal key. */
+  void listKey(RowPosition place, String name, Set<Scope> scopes, String user) {
+    String labels = scopes.stream().sorted().map(Scope::label).collect(joining(", "));
+    String owner = user.isEmpty() ? "" : " of " + QuotedText.of(user);
+    pipeline.warn(
+        place,
+        "the import adds the API key %s%s (%s)".formatted(QuotedText.of(name), owner, labels),
+        Code.KEY_ADDED.of(name, labels, user));
   }
 
   private static String describeRefusal(UserProfile user, String reason) {
@@ -80,15 +110,10 @@ final class UserImport {
     if (user.identity().flatMap(users::withIdentity).isPresent()) {
       return Optional.of(IDENTITY_TAKEN);
     }
-    int ahead = user.number() - credentials.nextNumber();
-    if (ahead < 0 && entryNumber(user).isEmpty()) {
-      // The user may have been deleted here, and an import must not restore their access. With a
-      // new number, nothing would tell a later import of the same file about such a deletion.
-      return Optional.of(
-          "the number %d has already been used on this server; invite the user again"
-              .formatted(user.number()));
+    if (entryNumber(user).isEmpty() && removed.includes(user.id().text(), user.number())) {
+      return Optional.of("the user may have been deleted on this server; invite them again");
     }
-    if (ahead >= AuthorMapping.MAX_NUMBERS_AHEAD) {
+    if (user.number() - credentials.nextNumber() >= AuthorMapping.MAX_NUMBERS_AHEAD) {
       return Optional.of("the number " + user.number() + " is too high");
     }
     return user.keys().stream()
@@ -107,8 +132,7 @@ final class UserImport {
   }
 
   /**
-   * Saves a user, or returns why that failed. The user keeps their number, unless a concurrent
-   * request takes it first.
+   * Saves a user, or returns why that failed. The user keeps their number unless it has been used.
    */
   private Optional<String> claimAndSave(User user) {
     Optional<Integer> entry = entryNumber(user);
@@ -135,6 +159,7 @@ final class UserImport {
         // A refusal means that an unconfirmed attempt was saved.
         authors.add(user.number(), number);
         audit.userCreated(number, user.profile());
+        removed.recordImport(user.id().text());
         yield Optional.empty();
       }
     };

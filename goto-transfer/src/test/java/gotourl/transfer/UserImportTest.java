@@ -17,12 +17,17 @@ import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Share;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.TestUsers;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,8 +200,111 @@ class UserImportTest {
     assertThat(target.run(source.export(true)))
         .singleElement()
         .asString()
-        .contains("ben@example.org", "the number 4 has already been used");
+        .contains("ben@example.org", "may have been deleted");
     assertThat(target.users()).containsExactly(renamed);
+  }
+
+  @Test
+  void aUserWhoWasDeletedSinceThisServersOwnExportIsNotRestored() throws IOException {
+    source.shareCampaign(anna);
+    String export = source.export(true);
+    source.credentials.users().delete(ben.number());
+    source.credentials.revoke(3);
+    source.revokeShares();
+
+    assertThat(source.run(export)).hasSize(2);
+
+    assertThat(source.users()).containsExactly(anna);
+    assertThat(source.credentials.all()).isEmpty();
+    assertThat(source.store.documents().all()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aServerInUseGetsUsersKeysAndSharesOnlyOnce(boolean hasGeneratedCodes) throws IOException {
+    source.shareCampaign(anna);
+    source.share(1, source.subject("a"));
+    String export = source.export(true);
+    User local = user(2, "local@example.org");
+    target.startSeparately(hasGeneratedCodes);
+    target.add(local);
+    target.credentials.skipNumbers(6); // An import without -sensitive reserves its authors.
+
+    assertThat(target.run(export, ImportOptions.DEFAULT.dry())).isEmpty();
+    assertThat(target.run(export)).isEmpty();
+    assertThat(target.run(export)).isEmpty();
+
+    assertThat(target.users()).map(User::id).containsExactly(local.id(), anna.id(), ben.id());
+    assertThat(target.author()).isEqualTo(target.users().get(1).number());
+    assertThat(target.credentials.find(SecretHash.ofText("shop"))).isPresent();
+    assertThat(Share.all(target.store.documents())).map(Share::id).containsExactly("1".repeat(12));
+
+    // Without its link, only the record of the import keeps the share out.
+    target.store.remove(key("a"), LinkStore.ANY_VERSION);
+    target.revokeShares();
+    target.credentials.users().delete(target.users().get(1).number());
+    target.credentials.revoke(target.credentials.all().getFirst().credential().number());
+
+    assertThat(target.run(export)).hasSize(2);
+    assertThat(target.users()).map(User::id).containsExactly(local.id(), ben.id());
+    assertThat(target.credentials.all()).isEmpty();
+    assertThat(target.store.documents().all()).isEmpty();
+  }
+
+  @Test
+  void anInterruptedImportIntoAServerInUseIsCompletedByTheNext() throws IOException {
+    source.run("{'shortCode':'c','longUrl':'https://example.org/','tags':['theirs']}\n");
+    source.share(1, "'tag':'theirs'");
+    String export = source.export(true);
+
+    for (int lines = 1; lines < export.lines().count(); lines++) {
+      Server server = new Server();
+      server.startSeparately(false);
+      server.credentials.skipNumbers(6);
+      server.run(export.lines().limit(lines).collect(Collectors.joining("\n")));
+
+      assertThat(server.run(export)).isEmpty();
+      assertThat(server.users()).hasSize(2);
+      assertThat(server.credentials.all()).hasSize(1);
+      assertThat(Share.all(server.store.documents())).hasSize(1);
+    }
+  }
+
+  @Test
+  void aShareIsSkippedIfItWouldShowLinksThatAreAlreadyHere() throws IOException {
+    target.startSeparately(true);
+    source.run(target.export(false));
+    source.share(1, "'tag':'theirs'");
+    source.share(2, "'tag':'OURS'");
+    source.share(3, "'wholeDomain':'new.example'");
+    source.share(4, "'wholeDomain':'DEFAULT'");
+    source.share(5, "'utmCampaign':'sale'");
+    source.share(6, target.subject("b"));
+
+    target.run(source.export(true));
+
+    assertThat(Share.all(target.store.documents()))
+        .map(Share::id)
+        .containsExactlyInAnyOrder("1".repeat(12), "3".repeat(12));
+  }
+
+  @Test
+  void eachNewAdminAndApiKeyIsListedInTheDryRunAndTheReport() throws IOException {
+    source.signInThroughProxy("dora");
+    String export = source.export(true).replaceFirst("editor", "admin");
+    List<Diagnostic> added =
+        List.of(
+            Code.ADMIN_ADDED.of("anna@example.org"),
+            Code.KEY_ADDED.of("laptop", "read, write", "anna@example.org"),
+            Code.KEY_ADDED.of("shop", "read", ""),
+            Code.KEY_ADDED.of("laptop", "read, write", "ben@example.org"));
+
+    target.run(export, ImportOptions.DEFAULT.dry());
+    assertThat(target.warnings).isEqualTo(added);
+    target.run(export);
+    assertThat(target.warnings).isEqualTo(added);
+    target.run(export);
+    assertThat(target.warnings).isEmpty();
   }
 
   @Test
@@ -348,6 +457,35 @@ class UserImportTest {
     final MemoryCredentials credentials = new MemoryCredentials();
     final Transfer transfer = new Transfer(store, credentials, POLICY, BASE);
 
+    /** The warnings of the last import. */
+    final List<Diagnostic> warnings = new ArrayList<>();
+
+    /** Gives the server a code generator of its own, and the link "b" with the tag "ours". */
+    void startSeparately(boolean hasGeneratedCodes) throws IOException {
+      store.adopt(new Generator(new byte[CodeGenerator.SECRET_BYTES], store.generator().next()));
+      if (hasGeneratedCodes) {
+        store.claim(7, 0, 1);
+      }
+      run("{'shortCode':'b','longUrl':'https://example.org/','tags':['ours']}\n");
+    }
+
+    void share(int digit, String subject) {
+      String token = Integer.toString(digit).repeat(44);
+      String body =
+          "{'token':'%s',%s,'zone':'UTC','createdAt':'%s'}"
+              .formatted(token, subject, Instant.EPOCH);
+      store.documents().put("share/" + token.substring(0, 12), body.replace('\'', '"'));
+    }
+
+    void revokeShares() {
+      List.copyOf(store.documents().all().keySet()).forEach(store.documents()::delete);
+    }
+
+    String subject(String code) {
+      Instant created = store.find(key(code)).toCompletableFuture().join().orElseThrow().created();
+      return "'domain':'DEFAULT','shortCode':'%s','linkCreatedAt':'%s'".formatted(code, created);
+    }
+
     void add(User user) {
       credentials.skipNumbers(user.number() + 1);
       credentials.users().put(PackedUser.of(user));
@@ -392,6 +530,7 @@ class UserImportTest {
     /** Imports an export, and returns the messages about rows that were refused. */
     List<String> run(String export, ImportOptions options) throws IOException {
       List<String> refusals = new ArrayList<>();
+      warnings.clear();
       transfer
           .importing(
               "export",
@@ -399,9 +538,11 @@ class UserImportTest {
               row -> {
                 if (row.outcome() == Outcome.REFUSED) {
                   refusals.add(row.message());
+                } else if (row.outcome() == Outcome.WARNING) {
+                  warnings.add(row.diagnostic());
                 }
               })
-          .run(new ByteArrayInputStream(export.getBytes(UTF_8)));
+          .run(new ByteArrayInputStream(export.replace('\'', '"').getBytes(UTF_8)));
       return refusals;
     }
   }

@@ -38,6 +38,16 @@ public record DeletedRows(LinkStore store) {
 
   private static final String ALIAS = "alias";
 
+  /** Returns whether an import has {@linkplain #addAccess recorded} this name. */
+  public boolean hasAccess(String name) {
+    return !await(store.deletedRows().find(Sha256.prefixOf(name))).isEmpty();
+  }
+
+  /** Records an imported user, API key or document. It counts as deleted once it is missing. */
+  public Optional<Unsaved> addAccess(String name) {
+    return add(List.of(new DeletedRow(Sha256.prefixOf(name), DeletedRow.NO_TIME)));
+  }
+
   /** Returns whether a user has deleted the link of the row with this code and creation time. */
   public boolean hasLink(LinkKey key, Optional<Instant> created) {
     return find(LINK, key).anyMatch(row -> row.matches(created));

@@ -320,7 +320,7 @@ public class ApiSharesTest {
   }
 
   @Test
-  void onlyASensitiveExportHasSharesAndOnlyAnEmptyServerImportsThem() throws IOException {
+  void onlyASensitiveExportHasSharesAndAnImportRestoresNoRevokedOne() throws IOException {
     Reply share = share(admin, "{'shortCode': 'docs'}");
     admin.send(
         "PUT",
@@ -341,6 +341,33 @@ public class ApiSharesTest {
       there.delete(SHARES + "/" + share.field("id"));
       there.send("POST", API + "import", export, "Content-Type: " + ApiClient.ROWS);
       assertThat(there.get(SHARES).list("shares")).isEmpty();
+    }
+  }
+
+  @Test
+  void aServerWithLinksImportsOnlyTheSharesThatShowNoneOfThem() throws IOException {
+    try (TestServer other = new TestServer(Setup.USUAL, secrets)) {
+      var there = new ApiClient(other, admin.secret());
+      there.post(
+          "{\"longUrl\": \"https://example.org/\", \"shortCode\": \"doc\", \"tags\": [\"shop\", \"new\"]}");
+      Reply ofLink = share(there, "{'shortCode': 'doc'}");
+      Reply ofNewTag = share(there, "{'tag': 'new'}");
+      share(there, "{'tag': 'shop'}");
+      share(there, "{'domain': 'DEFAULT'}");
+      // Test servers can have the same code generator, which would make them copies.
+      String export =
+          there
+              .get(API + "export?sensitive=true")
+              .response()
+              .body()
+              .replaceFirst("\"secret\":\"....", "\"secret\":\"AAAA");
+
+      admin.send("POST", API + "import", export, "Content-Type: " + ApiClient.ROWS);
+
+      assertThat(admin.get(SHARES).list("shares"))
+          .map(share -> share.get("id"))
+          .containsExactlyInAnyOrder(ofLink.field("id"), ofNewTag.field("id"));
+      assertThat(statistics(ofLink, "").status()).isEqualTo(200);
     }
   }
 

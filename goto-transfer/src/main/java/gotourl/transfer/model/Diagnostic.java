@@ -157,6 +157,10 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     DOMAIN_STAYS_PUBLIC,
     /** The values are the short code of a recreated link and the ID of its share. */
     SHARED_AGAIN,
+    /** The value is the email address or name of an admin whom the import adds. */
+    ADMIN_ADDED,
+    /** The values are a new API key's name, its scopes, and its user, who may be empty. */
+    KEY_ADDED,
     /** The value is the name of a domain that the import creates. */
     DOMAIN_ADDED,
     /** The value is a host without a domain, whose links go into the default domain. */
@@ -283,6 +287,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
             ASSUMED_UTC,
             DOMAIN_ADDED,
             DOMAIN_STAYS_PUBLIC,
+            ADMIN_ADDED,
+            KEY_ADDED,
             UNKNOWN_HOST,
             PROVIDER_HOST,
             OTHER_DOMAIN,

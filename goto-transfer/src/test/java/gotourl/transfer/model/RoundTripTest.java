@@ -88,7 +88,7 @@ class RoundTripTest {
   }
 
   private void note(RowReport row) {
-    if (row.outcome().needsAttention()) {
+    if (row.outcome().needsAttention() && row.diagnostic().code() != Diagnostic.Code.KEY_ADDED) {
       left.add(row.toString());
     }
   }
@@ -391,10 +391,7 @@ class RoundTripTest {
     runImport(second, export);
 
     assertThat(second.credentials.find(hash(2))).isEmpty();
-    assertThat(left)
-        .singleElement()
-        .asString()
-        .contains("its number 2 has already been used on this server");
+    assertThat(left).singleElement().asString().contains("may have been revoked on this server");
   }
 
   @Test
