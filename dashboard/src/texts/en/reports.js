@@ -20,6 +20,8 @@ const restrictions = (/** @type {string[]} */ names) => names.map((name) => REST
 /** The texts by the code of a row or a warning. @type {Record<string, (values: string[]) => string>} */
 const CODES = {
   'missing-code': () => 'The short code is missing.',
+  'repeated-url': (url) =>
+    `A different row already has the short code that is generated for ${quoted(url)}. Give this row a short code of its own.`,
   'missing-url': () => 'The destination URL is missing.',
   'invalid-code': () =>
     'The short code is reserved, is too long or contains characters that are not allowed, such as spaces.',

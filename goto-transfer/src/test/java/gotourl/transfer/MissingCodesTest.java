@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,33 @@ class MissingCodesTest {
         .contains("a http://t/a")
         .anyMatch(each -> each.matches("\\w{9} http://t/b"));
     assertThat(generate(server, file).redirects()).isEqualTo(links);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "code,url,title\n,http://t/,Flyer\n,http://t/,Poster\n,http://t/, Flyer\n",
+        "code,url,Guest,maxVisits\n,http://t/,Ada,1\n,http://t/,Bo,1\n,http://t/,Ada,1\n",
+        "http://t/,The flyer\nhttp://t/,The poster\nhttp://t/,The flyer\n"
+      })
+  void onlyIdenticalRowsShareAGeneratedCode(String file) throws IOException {
+    ImportServer server = generate(new ImportServer(), file);
+
+    assertThat(server.links()).hasSize(1);
+    assertThat(server.reported("repeated-url")).containsExactly(List.of("http://t/"));
+  }
+
+  @Test
+  void rowsShareAGeneratedCodeIfTheyDifferInADomainOrAnIgnoredColumn() throws IOException {
+    String file = "url,domain,No\nhttp://t/,a.test,1\nhttp://t/,a.test,2\nhttp://t/,b.test,3\n";
+    ImportServer server =
+        new ImportServer()
+            .load(
+                file.getBytes(UTF_8),
+                ImportServer.options(Map.of("columns", "url=url,ignore=No", "hosts", "add")));
+
+    assertThat(server.links()).hasSize(2);
+    assertThat(server.reported("repeated-url")).isEmpty();
   }
 
   @Test

@@ -25,6 +25,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     // Reasons for rejecting a row.
     /** The value is the target, if the row has one. */
     MISSING_CODE,
+    /** The value is the target, whose generated code a different row has got. */
+    REPEATED_URL,
     MISSING_URL,
     INVALID_CODE,
     /** The value is the URL. */

@@ -42,7 +42,8 @@ public final class SeenCodes implements AutoCloseable {
     return slots.get(at) == 0 ? OptionalLong.empty() : OptionalLong.of(slots.get(at + 1));
   }
 
-  private OptionalLong add(long hash, long value) {
+  /** Records a hash with a number. For a duplicate hash, returns its first number. */
+  public OptionalLong add(long hash, long value) {
     int at = find(hash);
     if (slots.get(at) == hash) {
       return OptionalLong.of(slots.get(at + 1));

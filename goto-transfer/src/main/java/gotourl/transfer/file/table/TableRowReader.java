@@ -52,6 +52,7 @@ final class TableRowReader {
   private final RedirectRows pending;
   private final IgnoredColumns ignored;
   private final TargetChoice targets;
+  private final RowCodeGenerator codes;
   private final boolean isNumbered;
   private final AssumedZone assumedZone = new AssumedZone();
 
@@ -67,11 +68,16 @@ final class TableRowReader {
   private boolean hasWarnedOfSubdomains;
 
   TableRowReader(
-      TextOptions options, RedirectRows pending, IgnoredColumns ignored, TargetChoice targets) {
+      TextOptions options,
+      RedirectRows pending,
+      IgnoredColumns ignored,
+      TargetChoice targets,
+      RowCodeGenerator codes) {
     this.options = options;
     this.pending = pending;
     this.ignored = ignored;
     this.targets = targets;
+    this.codes = codes;
     this.isNumbered = NumberedColumns.of(options.table()).isPresent();
   }
 
@@ -125,7 +131,7 @@ final class TableRowReader {
           !(hasCodes && head.hasHeader())
               || (options.table().generatesCodes() && link.customUrl.isEmpty());
       if (link.code.isEmpty() && link.shortUrl.isEmpty() && mayLackCode) {
-        link.code = TargetCode.of(link.taggedTarget());
+        link.code = codes.generate(row, layout, link);
       }
       link.exported = StatedCells.exported(row, exportedColumns, link, options.zone());
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));

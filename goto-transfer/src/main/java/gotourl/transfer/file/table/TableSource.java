@@ -34,6 +34,7 @@ public final class TableSource implements Source {
 
   private final TargetChoice targets;
   private final RemainingRows remaining;
+  private final RowCodeGenerator codes = new RowCodeGenerator();
 
   /** Parsed rows and warnings that have yet to be returned. */
   private final RedirectRows pending;
@@ -61,7 +62,7 @@ public final class TableSource implements Source {
     this.pending = new RedirectRows(options.site(), Precedence.LONGEST_MATCH);
     this.start = new TableStart(table, options, pending::add);
     this.targets = new TargetChoice(options.table(), this::warnAtHeader);
-    this.reader = new TableRowReader(options, pending, ignored, targets);
+    this.reader = new TableRowReader(options, pending, ignored, targets, codes);
     this.remaining = new RemainingRows(table);
     this.dates = options.table().dates();
   }
@@ -259,6 +260,8 @@ public final class TableSource implements Source {
 
   @Override
   public void close() throws IOException {
-    remaining.close();
+    try (codes) {
+      remaining.close();
+    }
   }
 }
