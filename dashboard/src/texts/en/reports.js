@@ -142,6 +142,8 @@ const CODES = {
   'trailing-slash': () => 'Links that forward paths ignore a trailing slash directly after the code.',
   'slashes-kept': () => 'Slashes in a path stay slashes. golink encodes them as %2F.',
   'ignored-value': (value) => `The value ${quoted(value)} cannot be used and is ignored.`,
+  'utm-conflict': ([name, value]) =>
+    `The UTM columns are not added, because the destination has another ${name} than “${value}”. Correct the cell or the destination.`,
   'ignored-tag': (tag) => `The tag ${quoted(tag)} is ignored because it is not valid or the link has too many tags.`,
   'ignored-row': (cell) => `The row ${quoted(cell)} is skipped as a heading.`,
   'ignored-sheets': (name) => `Only the sheet ${quoted(name)} is read.`,

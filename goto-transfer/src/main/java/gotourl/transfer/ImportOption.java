@@ -101,7 +101,7 @@ public final class ImportOption {
                   + "With prefer=NAME, that column replaces each target to which it adds parameters. "
                   + "An entry such as 3=title corrects one column, and leaves the others as detected. "
                   + "A column that is mapped to utmSource, utmMedium, utmCampaign, utmTerm, utmContent or utmId sets that parameter in the target. "
-                  + "An unmapped column with such a name is used only for targets without UTM parameters.")
+                  + "An unmapped column with such a name fills that parameter if the target lacks it, unless a UTM cell of the row contradicts the target.")
           .withFlag(
               "columns LIST",
               "map fields to table columns by name or number, such as code=Alias,url=Target; 3=title corrects one column that -dry-run shows, ignore=NAME skips a column, utmSource=NAME sets the target's utm_source from one, and prefer=NAME uses one that adds parameters to the target");

@@ -190,6 +190,7 @@ class UtmColumnsTest {
   @ValueSource(
       strings = {
         "code,url, UTM_Medium ,utm_source\na,http://t/,mail,news\n",
+        "code,url,UTM Source,utmMedium\na,http://t/,news,mail\n",
         "- {code: a, url: 'http://t/', utm_source: news, utm_medium: mail}",
         "INSERT INTO links (code,url,utm_source,utm_medium) VALUES ('a','http://t/','news','mail');"
       })
@@ -200,21 +201,28 @@ class UtmColumnsTest {
     assertThat(server.reported("ignored-columns")).isEmpty();
   }
 
-  @Test
-  void aColumnWithASimilarNameIsNotGuessed() throws IOException {
-    ImportServer server = load("code,url,UTM Source,utmMedium\na,http://t/,news,mail\n", "");
+  @ParameterizedTest
+  @CsvSource({
+    "?utm_content=banner, ?utm_content=banner&utm_source=y%20z&utm_medium=m",
+    "?UTM_Source=y+z, ?UTM_Source=y+z&utm_medium=m",
+    "?utm_source=&a=1, ?utm_source=y%20z&a=1&utm_medium=m",
+    "#/b?utm_source=y%20z, ?utm_medium=m#/b?utm_source=y%20z"
+  })
+  void aDefaultColumnFillsAParameterThatTheUrlLacks(String tags, String filled) throws IOException {
+    ImportServer server =
+        load("code,url,utm_source,utm_medium\na,http://t/" + tags + ",y z,m\n", "");
 
-    assertThat(server.redirects()).containsExactly("a http://t/");
-    assertThat(server.reported("ignored-columns"))
-        .containsExactly(List.of("UTM Source", "utmMedium"));
+    assertThat(server.redirects()).containsExactly("a http://t/" + filled);
+    assertThat(server.reported("utm-conflict")).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"?utm_source=x", "?a=1&UTM_Term=x", "?utm_id=1", "#/b?utm_source=x"})
-  void aDefaultColumnLeavesATaggedUrlAlone(String tags) throws IOException {
-    assertThat(
-            load("code,url,utm_source,utm_medium\na,http://t/" + tags + ",y,z\n", "").redirects())
-        .containsExactly("a http://t/" + tags);
+  @ValueSource(strings = {"?utm_medium=x", "?a=1&UTM_Medium=Z", "#/b?utm_medium=x"})
+  void aDefaultColumnThatContradictsTheUrlLeavesItWhole(String tags) throws IOException {
+    ImportServer server = load("code,url,utm_source,utm_medium\na,http://t/" + tags + ",y,z\n", "");
+
+    assertThat(server.redirects()).containsExactly("a http://t/" + tags);
+    assertThat(server.reported("utm-conflict")).containsExactly(List.of("utm_medium", "z"));
   }
 
   @Test
@@ -233,11 +241,11 @@ class UtmColumnsTest {
           """
           ''                | utm_source=s&utm_medium=m | utm_source=x
           5=title           | utm_source=s&utm_medium=m | utm_source=x
-          3=utmSource       | utm_source=s&utm_medium=m | utm_source=s
+          3=utmSource       | utm_source=s&utm_medium=m | utm_source=s&utm_medium=m
           utm_medium=4      | utm_source=s&utm_medium=m | utm_source=x&utm_medium=m
-          5=utmSource       | utm_source=q&utm_medium=m | utm_source=q
-          utm_source=Quelle | utm_source=q&utm_medium=m | utm_source=q
-          3=unused          | utm_medium=m              | utm_source=x
+          5=utmSource       | utm_source=q&utm_medium=m | utm_source=q&utm_medium=m
+          utm_source=Quelle | utm_source=q&utm_medium=m | utm_source=q&utm_medium=m
+          3=unused          | utm_medium=m              | utm_source=x&utm_medium=m
           4=tags            | utm_source=s              | utm_source=x
           """)
   void thePrintedMappingRepeatsDefaultAndChosenColumns(String columns, String plain, String tagged)
@@ -273,6 +281,7 @@ class UtmColumnsTest {
     String file = "code,url,utm_campaign\na,http://t/,http://t/?utm_campaign=x\n";
 
     assertThat(load(file, "").redirects()).containsExactly("a http://t/?utm_campaign=x");
+    assertThat(load(file, "").reported("utm-conflict")).isEmpty();
     assertThat(load(file, "ignore=utm_campaign").redirects()).containsExactly("a http://t/");
   }
 }

@@ -89,6 +89,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     IGNORED_COLUMNS,
     /** The value is the content of the cell. */
     IGNORED_VALUE,
+    /** The values are a UTM parameter and its cell, which contradicts the target. */
+    UTM_CONFLICT,
     /** The value is the tag. */
     IGNORED_TAG,
     /** The value is the first cell of the row. */

@@ -476,7 +476,7 @@ public final class TableColumn implements Comparable<TableColumn> {
     };
     ALL.add(
         new TableColumn(
-            FileKind.ANY, Necessity.REQUIRED, (cell, link) -> link.utm.put(name, cell), names));
+            FileKind.ANY, Necessity.REQUIRED, (cell, link) -> link.setUtm(name, cell), names));
     return ALL.getLast();
   }
 

@@ -83,7 +83,6 @@ final class TableLayouts {
       String name = head.name(index);
       Optional<TableColumn> field =
           TableColumn.utm(name)
-              .filter(_ -> name.matches("(?i)utm_[a-z]+"))
               .or(() -> hasObjects ? TableColumn.rules(name) : Optional.empty())
               .filter(each -> !head.indexes().containsKey(each));
       if (changes.has(index) || options.prefers(name, index)) {

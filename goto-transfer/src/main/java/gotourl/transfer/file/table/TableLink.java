@@ -368,6 +368,22 @@ final class TableLink {
     return shown.isEmpty() ? "" : "code " + QuotedText.of(shown) + ": ";
   }
 
+  /** Reads a UTM cell, unless it is the campaign URL that has become the target. */
+  void setUtm(String name, String cell) {
+    if (!Whitespace.trim(cell).equals(target)) {
+      utm.put(name, cell, header.indexes().containsValue(cellIndex));
+    }
+  }
+
+  void warnOfUtmConflict() {
+    utm.contradiction(target)
+        .ifPresent(cell ->
+            warn(
+                "the UTM columns are not added, because the target has another %s than %s; correct the cell or the target"
+                    .formatted(cell.getKey(), QuotedText.of(cell.getValue())),
+                Code.UTM_CONFLICT.of(cell.getKey(), cell.getValue())));
+  }
+
   /** Returns the target with the row's UTM parameters. */
   String taggedTarget() {
     return utm.addTo(target);

@@ -123,6 +123,7 @@ final class TableRowReader {
         link.target = SourceValue.withPercentSignsEscaped(link.target);
       }
       RedirectCells.checkShortUrl(link);
+      link.warnOfUtmConflict();
       String source =
           link.shortUrl.isEmpty() && link.customUrl.isEmpty() && link.secretKey.isEmpty()
               ? link.code
@@ -313,15 +314,13 @@ final class TableRowReader {
   }
 
   /**
-   * Returns whether to skip a UTM column that the user has not mapped. Beside a tagged URL, it only
-   * describes that URL. A {@code utm_id} without other values may be a key of the source's
-   * database.
+   * Returns whether to skip a UTM column that the user has not mapped. A {@code utm_id} without
+   * other values may be a key of the source's database.
    */
   private static boolean isUnwantedUtm(TableColumn column, TableHeader head, TableLink link) {
-    return TableColumn.UTM.contains(column)
+    return column == TableColumn.UTM_ID
         && !head.indexes().containsKey(column)
-        && (UtmParameters.areIn(link.target)
-            || (column == TableColumn.UTM_ID && link.utm.isEmpty()));
+        && link.utm.isEmpty();
   }
 
   /** Returns whether text among short URLs is a code. It never overrules the column of codes. */

@@ -1,16 +1,21 @@
 package gotourl.transfer.file.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.Predicate.not;
 
 import gotourl.link.url.UrlParts;
 import gotourl.text.Whitespace;
 import java.net.URLEncoder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The UTM parameters that a row has in columns of their own. */
 final class UtmParameters {
@@ -19,18 +24,20 @@ final class UtmParameters {
   private static final Pattern OPAQUE = Pattern.compile("(?i)(?!localhost:)[a-z][a-z\\d+-]*:(?!/)");
 
   /** Finds a UTM parameter, even after the anchor, where a spreadsheet's formula may put it. */
-  private static final Pattern ANY = Pattern.compile("(?i)[?&#]utm_");
+  private static final Pattern ANY = Pattern.compile("(?i)[?&#](utm_[a-z]++)=([^?&#]++)");
 
   /** Matches the placeholders for an empty cell. A word such as "none" is a value. */
   private static final Pattern NO_VALUE = Pattern.compile("(?i)|[-–—]+|#?n/a|null|nan|\\\\n");
 
   private final Map<String, String> values = new LinkedHashMap<>();
 
-  static boolean areIn(String url) {
-    return ANY.matcher(url).find();
-  }
+  /** The parameters whose columns the user has mapped, and which replace the target's values. */
+  private final Set<String> mapped = new HashSet<>();
 
-  void put(String name, String cell) {
+  void put(String name, String cell, boolean isMapped) {
+    if (isMapped) {
+      mapped.add(name);
+    }
     String value = Whitespace.trim(cell);
     if (!NO_VALUE.matcher(value).matches() && !CellText.isError(value)) {
       values.putIfAbsent(name, value);
@@ -41,9 +48,36 @@ final class UtmParameters {
     return values.isEmpty();
   }
 
-  /** Returns a target or a URL template with these parameters instead of its own values. */
+  /** Returns the name and value of an unmapped cell for which the target has another value. */
+  Optional<Map.Entry<String, String>> contradiction(String target) {
+    return values.entrySet().stream()
+        .filter(cell -> !mapped.contains(cell.getKey()))
+        .filter(cell -> valuesIn(target, cell.getKey()).anyMatch(not(cell.getValue()::equals)))
+        .findFirst();
+  }
+
+  private static Stream<String> valuesIn(String target, String name) {
+    return ANY.matcher(target)
+        .results()
+        .filter(pair -> pair.group(1).equalsIgnoreCase(name))
+        .map(pair -> UrlParts.decode(pair.group(2).replace('+', ' ')));
+  }
+
+  /**
+   * Returns a target or a URL template with these parameters. The unmapped ones only fill what it
+   * lacks, and only if none of them contradicts it.
+   */
   String addTo(String target) {
     if (values.isEmpty() || target.isEmpty() || OPAQUE.matcher(target).lookingAt()) {
+      return target;
+    }
+    boolean fills = contradiction(target).isEmpty();
+    Map<String, String> added = new LinkedHashMap<>(values);
+    added
+        .keySet()
+        .removeIf(name ->
+            !mapped.contains(name) && (!fills || valuesIn(target, name).findAny().isPresent()));
+    if (added.isEmpty()) {
       return target;
     }
     String page = UrlParts.withoutQuery(target);
@@ -53,7 +87,7 @@ final class UtmParameters {
     if (pairs.getLast().isEmpty()) {
       pairs.removeLast();
     }
-    values.forEach((name, value) -> set(pairs, name, value));
+    added.forEach((name, value) -> set(pairs, name, value));
     return page + "?" + String.join("&", pairs) + target.substring(end);
   }
 
