@@ -71,6 +71,38 @@ class TargetReadingTest {
     assertThat(redirects(file.getBytes(UTF_8), "4=ignore")).containsExactly("a http://t/?utm_id=1");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Stary,target,code\n/a,http://t/,301\n/b,http://u/,302\n",
+        "code,Stary,url\n301,http://s.test/a,http://t/\n302,http://s.test/b,http://u/\n",
+        "- {stary: /a, to: 'http://t/', code: 301}\n- {stary: /b, to: 'http://u/', code: 302}\n"
+      })
+  void statusesAsCodesBesideUnusedPathsAreAmbiguous(String file) throws IOException {
+    assertThat(readings(file.getBytes(UTF_8), ""))
+        .containsExactly(
+            List.of("a http://t/", "b http://u/"), List.of("301 http://t/", "302 http://u/"));
+  }
+
+  @Test
+  void aListWithSomeOtherStatusesIsAmbiguousToo() throws IOException {
+    String file = "Stary,target,code\n/a,http://t/,301\n/b,http://u/,\n/c,http://v/,410\n";
+
+    assertThat(readings(file.getBytes(UTF_8), "").getFirst())
+        .containsExactly("a http://t/", "b http://u/");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "code,url,Floor\n301,http://t/,third\n302,http://u/,third\n",
+        "shortCode,url,Photo\n301,http://t/,/a.png\n302,http://u/,/b.png\n",
+        "code,url,Photo\n301,http://t/,/a.png\n303a,http://u/,/b.png\n"
+      })
+  void roomNumbersStayCodes(String file) throws IOException {
+    assertThat(ImportServer.with(file).redirects()).hasSize(2).contains("301 http://t/");
+  }
+
   @Test
   void anAnchorAloneIsNoCampaign() throws IOException {
     String file = "code,url,Other\na,PAGE,PAGE&utm_id=1\nb,PAGE,PAGE#SECRET\n";

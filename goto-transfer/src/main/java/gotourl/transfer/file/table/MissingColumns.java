@@ -1,7 +1,10 @@
 package gotourl.transfer.file.table;
 
 import gotourl.transfer.file.table.Table.TableRow;
+import gotourl.transfer.model.AmbiguousColumnsException;
+import gotourl.transfer.model.AmbiguousColumnsException.Reading;
 import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row.RowPosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,6 +96,45 @@ final class MissingColumns {
 
   private boolean hasStatuses(int index) {
     return most(row -> RedirectCells.isRedirectStatus(row.url(index)));
+  }
+
+  /** Returns the choice to make if the column "code" has statuses, and an unused one has paths. */
+  Optional<AmbiguousColumnsException> ofStatusCodes(RowPosition place) {
+    int code = head.indexes().getOrDefault(TableColumn.CODE, -1);
+    if (code < 0
+        || !ColumnName.normalize(name(code)).equals("code")
+        || options.corrections().has(code)
+        || TableColumn.SHORT_URLS.stream().anyMatch(head.indexes()::containsKey)
+        || !rows.stream()
+            .map(row -> row.url(code))
+            .allMatch(cell -> cell.isEmpty() || RedirectCells.isStatus(cell))) {
+      return Optional.empty();
+    }
+    List<TableRow> redirects =
+        rows.stream().filter(row -> RedirectCells.isRedirectStatus(row.url(code))).toList();
+    if (2 * redirects.size() < rows.stream().filter(row -> !row.url(code).isEmpty()).count()
+        || redirects.isEmpty()) {
+      return Optional.empty();
+    }
+    TableRow example = redirects.getFirst();
+    String target = example.url(head.target());
+    ColumnAdvice advice = new ColumnAdvice(options, head);
+    return columns()
+        .filter(index -> most(row -> mayBeTarget(row, index)))
+        .min(Comparator.comparing(index -> !most(row -> row.url(index).startsWith("/"))))
+        .map(paths ->
+            new AmbiguousColumnsException(
+                place,
+                "%s looks like HTTP statuses, so the codes may be in %s"
+                    .formatted(describe(code), describe(paths)),
+                new Reading(
+                    advice
+                        .byNumber(paths, CODE)
+                        .byNumber(code, TableColumn.STATUS_CODE.label())
+                        .mapping(),
+                    example.url(paths),
+                    target),
+                new Reading(advice.byNumber(code, CODE).mapping(), example.url(code), target)));
   }
 
   /** Returns the end of a warning about the codes, which is empty if no other column has any. */

@@ -165,6 +165,11 @@ public final class TableStart {
     if (head.hasHeader() && !head.isOurs() && !options.table().mapsCodes()) {
       List<TableRow> alike =
           sample.stream().filter(row -> head.hasLinkColumnsOf(layouts().of(row).header())).toList();
+      var statuses = new MissingColumns(options.table(), head, alike).ofStatusCodes(placeOf(head));
+      if (statuses.isPresent()) {
+        isInDoubt = true;
+        throw statuses.get();
+      }
       ColumnCheck check = new ColumnCheck(options.table(), head, alike);
       Optional<Row> doubt = check.checkSource(placeOf(head));
       isInDoubt = doubt.orElse(null) instanceof Row.Unreadable;
