@@ -214,6 +214,9 @@ final class LinkValidator {
   private Valid valid(SourceLink link) throws InvalidRowException {
     refusePartial(link);
     NamedDomain named = domains.of(link.domain());
+    if (link.code().equals(SourceLink.HOME_PAGE)) {
+      throw Refusals.homePage(named.name(), link.target());
+    }
     DomainKey domain = named.domain();
     LinkKey key =
         switch (LinkKey.parse(domain, link.code())) {

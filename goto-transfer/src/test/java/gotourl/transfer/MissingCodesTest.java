@@ -73,6 +73,29 @@ class MissingCodesTest {
     assertThat(server.reported("repeated-url")).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Short link,Destination URL\nhttps://go.test,http://t/home\nhttps://b.test/,\n",
+        """
+        [{"key": "_root", "shortLink": "https://go.test", "url": "http://t/home"},
+         {"key": "_root", "shortLink": "https://b.test", "url": ""}]
+        """
+      })
+  void aHomePageGetsTheAdviceToRedirectItsDomain(String file) throws IOException {
+    ImportServer server =
+        new ImportServer().load(file.getBytes(UTF_8), ImportServer.option("hosts", "add"));
+
+    assertThat(server.links()).isEmpty();
+    assertThat(server.reported("domain-added")).containsExactly(List.of("go.test"));
+    assertThat(server.reported("root-rule")).hasSize(1);
+    assertThat(server.messages())
+        .noneMatch(each -> each.contains("missing"))
+        .anyMatch(each -> each.endsWith("edit go.test -base-url-redirect \"http://t/home\""));
+    assertThat(ImportServer.with(file).messages())
+        .anyMatch(each -> each.contains("goto domains edit DEFAULT"));
+  }
+
   @Test
   void theColumnOfCodesMayBeEmpty() throws IOException {
     ImportServer server = generate(new ImportServer(), "code,url\n,http://t/a\n,http://t/b\n");

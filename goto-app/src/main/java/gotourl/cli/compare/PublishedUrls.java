@@ -164,7 +164,7 @@ public final class PublishedUrls {
       String path =
           PercentEncoding.PATH.encode(link.code().replace("%", "%25").replace("\\", "%5C"));
       RequestUrl.parse(base(link))
-          .filter(_ -> !path.isEmpty())
+          .filter(_ -> !path.isEmpty() && !link.code().equals(SourceLink.HOME_PAGE))
           .ifPresent(base -> {
             firstHost = firstHost.isEmpty() ? base.host() : firstHost;
             hasSeveralHosts |= !base.host().equals(firstHost);

@@ -65,6 +65,9 @@ public record SourceLink(
           .filter(field -> field != LinkField.TITLE && field != LinkField.NOTE)
           .toList();
 
+  /** The code of a row whose short URL is the home page of its domain. No link can have it. */
+  public static final String HOME_PAGE = "/";
+
   /** The password of a link in a {@link Row.Unreadable}. Nothing matches it. */
   public static final Optional<PasswordHash> UNKNOWN_PASSWORD =
       Optional.of(new PasswordHash("pbkdf2-sha256$unknown"));

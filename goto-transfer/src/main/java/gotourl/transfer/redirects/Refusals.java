@@ -3,6 +3,7 @@ package gotourl.transfer.redirects;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.SourceLink;
 
 /** The reasons why a redirect rule cannot become a link, worded alike for all formats. */
 public final class Refusals {
@@ -63,6 +64,14 @@ public final class Refusals {
         "the rule is for the home page or the whole site, so it has no short code; set the"
             + " domain's baseUrlRedirect or unknownRedirect instead",
         Code.ROOT_RULE.of(source));
+  }
+
+  /** The row's short URL has no path. The domain is the one that its links are imported into. */
+  public static InvalidRowException homePage(String domain, String target) {
+    return new InvalidRowException(
+        "the short URL has no code; to redirect the home page, run goto domains edit %s %s"
+            .formatted(domain, QuotedText.option("base-url-redirect", target)),
+        Code.ROOT_RULE.of(SourceLink.HOME_PAGE));
   }
 
   static InvalidRowException status(int status) {

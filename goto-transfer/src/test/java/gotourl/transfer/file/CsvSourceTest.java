@@ -144,7 +144,7 @@ class CsvSourceTest {
             "line 4 ü++ -> http://x/ [domain=s.example]",
             "line 5 warning: code \"d\": \"d\" is not a URL, so it is read as a short code",
             "line 5 d -> http://x/",
-            "line 6  -> http://x/ [domain=s.example]",
+            "line 6 / -> http://x/ [domain=s.example]",
             "line 7 100% -> http://x/ [domain=s.example]");
   }
 

@@ -64,6 +64,22 @@ class JsonTableTest {
   }
 
   @Test
+  void dubsDescriptionIsNoNote() throws IOException {
+    String link =
+        """
+        {"key": "%s", "shortLink": "https://d.test/%1$s", "url": "http://t/", "proxy": false,
+         "description": "Preview", "comments": %s}\
+        """;
+
+    assertThat(
+            links("[" + link.formatted("a", "\"Printed\"") + "," + link.formatted("b", null) + "]"))
+        .containsExactly(
+            "a -> http://t/ [domain=d.test, note=Printed]", "b -> http://t/ [domain=d.test]");
+    assertThat(links("[" + link.formatted("b", null) + "]"))
+        .containsExactly("b -> http://t/ [domain=d.test]");
+  }
+
+  @Test
   void readsAllLinksOfALargeObjectWithArbitraryKeys() throws IOException {
     String json =
         IntStream.range(0, 5_000)

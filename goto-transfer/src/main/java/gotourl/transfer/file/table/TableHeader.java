@@ -60,6 +60,9 @@ public record TableHeader(
   private static final List<String> BITLY =
       List.of("engagements", "clicksforalltime", "custombitlink");
 
+  /** Fields that identify Dub's API, whose "description" belongs to the social preview. */
+  private static final List<String> DUB = List.of("key", "shortlink", "proxy");
+
   /** The current and the earlier header that Shlink's web client exports. */
   private static final List<List<String>> SHLINK =
       List.of(
@@ -136,6 +139,12 @@ public record TableHeader(
       indexes.put(TableColumn.CODE, names.indexOf("source"));
       if (names.contains("code")) {
         indexes.put(TableColumn.STATUS_CODE, names.indexOf("code"));
+      }
+    }
+    if (names.containsAll(DUB)) {
+      indexes.remove(TableColumn.NOTE, names.indexOf("description"));
+      if (names.contains("comments")) {
+        indexes.putIfAbsent(TableColumn.NOTE, names.indexOf("comments"));
       }
     }
     resolveDestination(indexes, names, mapped);

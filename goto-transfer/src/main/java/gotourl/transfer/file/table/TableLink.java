@@ -397,6 +397,11 @@ final class TableLink {
         || ShortUrlText.of(url).equals(new ShortUrlText(domain, code));
   }
 
+  /** Returns whether the built link's short URL is only a host. Dub gives it the key "_root". */
+  boolean isHomePage() {
+    return (code.isEmpty() || code.equals("_root")) && shortUrl.matches("(?i)https?://[^/?#]+/?");
+  }
+
   List<Warning> warnings() {
     return warnings;
   }

@@ -136,6 +136,13 @@ final class TableRowReader {
       }
       link.exported = StatedCells.exported(row, exportedColumns, link, options.zone());
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
+      if (link.isHomePage()) {
+        if (!built.target().isEmpty()) {
+          hasLinks = true;
+          pending.add(new Row.Read(row.place(), built.withCode(SourceLink.HOME_PAGE)));
+        }
+        return;
+      }
       if (isShlink) {
         built =
             built
