@@ -136,9 +136,6 @@ class ImportExportTest {
 
   @ParameterizedTest
   @CsvSource({
-    "x.csv, csv clicks-csv",
-    "X.CSV.GZ, csv clicks-csv",
-    "x.parquet, parquet",
     "x.conf, nginx-map",
     "site_redirects/_redirects, netlify",
     "X.ZIP, html-dir",
@@ -159,6 +156,16 @@ class ImportExportTest {
           .as("is compressed")
           .isEqualTo(name.matches("(?i).*gz"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x.csv, csv", "X.CSV.GZ, csv", "x.parquet, parquet"})
+  void theNameOfATableSelectsItsFormat(String name, String format) throws Exception {
+    run("import", rows().toString(), "-file", data("d"));
+    run("export", data("to-" + name), "-to", format, "-file", data("d"));
+
+    assertThat(run("export", data(name), "-file", data("d"))).isZero();
+    assertThat(dir.resolve(name)).hasSameBinaryContentAs(dir.resolve("to-" + name));
   }
 
   @Test

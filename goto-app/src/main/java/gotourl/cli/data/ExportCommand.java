@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code goto export FILE}: exports the data of a data directory or a running server. */
@@ -42,8 +41,8 @@ public final class ExportCommand implements Command {
         Setting.Use.EXPORT,
         "Exports all links or all clicks to a file.",
         "An existing FILE is replaced once the export is complete. Use a .gz name to "
-            + "compress it, or - for standard output. A name with another format's extension, such "
-            + "as links.csv, requires -to. See docs/use/export.md for the formats.",
+            + "compress it, or - for standard output. A .csv or .parquet name selects that format "
+            + "for links. A .conf or .zip name and _redirects require -to. See docs/use/export.md for the formats.",
         "goto import can read the formats goto, csv, clicks and clicks-csv. The last two "
             + "contain only clicks, so import the links first. Without -sensitive, "
             + "password-protected links and API keys cannot be imported again.",
@@ -67,7 +66,8 @@ public final class ExportCommand implements Command {
 
   private static ExportOptions options(CommandInput input) throws CommandException {
     boolean isSensitive = input.isOn(CommandOption.of(ExportOption.SENSITIVE));
-    String word = input.last(ExportOption.FORM.flag()).orElse(ExportFormat.GOTO.word());
+    Optional<String> chosen = input.last(ExportOption.FORM.flag());
+    String word = chosen.isPresent() ? chosen.get() : formatOf(input.first(), isSensitive).word();
     ExportFormat form =
         ExportFormat.named(word)
             .orElseThrow(() ->
@@ -76,27 +76,23 @@ public final class ExportCommand implements Command {
     if (isSensitive && form != ExportFormat.GOTO) {
       throw CommandException.usageError("-sensitive requires -to goto");
     }
-    if (input.last(ExportOption.FORM.flag()).isEmpty()) {
-      refuseNameOfOtherFormat(input.first(), isSensitive);
-    }
     return new ExportOptions(form, isSensitive);
   }
 
-  private static void refuseNameOfOtherFormat(String name, boolean isSensitive)
-      throws CommandException {
-    List<ExportFormat> formats = ExportFormat.ofFile(name);
-    if (!formats.isEmpty() && !formats.contains(ExportFormat.GOTO)) {
-      String choices =
-          formats.stream()
-              .map(each ->
-                  "-to " + each.word() + (each.containsClicks() ? " for clicks" : " for links"))
-              .collect(Collectors.joining(", "));
-      throw CommandException.usageError(
-          "the name \"%s\" does not match the default format, NDJSON; %s -to goto to write NDJSON anyway"
-              .formatted(
-                  name,
-                  isSensitive ? "use the extension .ndjson, or add" : "add " + choices + ", or"));
+  /** A name never selects a static format, because links.zip could be mistaken for a backup. */
+  private static ExportFormat formatOf(String name, boolean isSensitive) throws CommandException {
+    ExportFormat format = ExportFormat.ofFile(name).stream().findFirst().orElse(ExportFormat.GOTO);
+    boolean isTable = format == ExportFormat.CSV || format == ExportFormat.PARQUET;
+    if (format == ExportFormat.GOTO || (isTable && !isSensitive)) {
+      return format;
     }
+    throw CommandException.usageError(
+        "the name \"%s\" does not match the default format, NDJSON; %s -to goto to write NDJSON anyway"
+            .formatted(
+                name,
+                isSensitive
+                    ? "use the extension .ndjson, or add"
+                    : "add -to " + format.word() + ", or"));
   }
 
   @Override

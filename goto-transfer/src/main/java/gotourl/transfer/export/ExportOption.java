@@ -16,7 +16,7 @@ public final class ExportOption {
               "to FORMAT",
               "output format: "
                   + ExportFormat.names()
-                  + " (default: goto, regardless of the file extension)");
+                  + " (default: csv or parquet if the file has that extension, otherwise goto)");
 
   public static final OptionSpec SENSITIVE =
       OptionSpec.of(
