@@ -456,7 +456,12 @@ final class ExportLine {
       stated =
           stated.withCells(
               new ExportedCells(
-                  Map.of(LinkField.PRIVATE, 0), List.of("true"), false, ZoneOffset.UTC));
+                  Map.of(LinkField.PRIVATE, 0),
+                  List.of("true"),
+                  List.of(),
+                  Optional.empty(),
+                  false,
+                  ZoneOffset.UTC));
     }
     if (changed.isPresent() && created.map(changed.get()::isBefore).orElse(true)) {
       ignored.add(new InvalidRowException("changedAt needs a createdAt that is not later"));
