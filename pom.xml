@@ -6,7 +6,7 @@
 
   <groupId>io.gotourl</groupId>
   <artifactId>goto</artifactId>
-  <version>0.9.0-SNAPSHOT</version>
+  <version>0.10.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <description>A self-hosted link shortener.</description>
   <licenses>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.gotourl</groupId>
     <artifactId>goto</artifactId>
-    <version>0.9.0-SNAPSHOT</version>
+    <version>0.10.0-SNAPSHOT</version>
   </parent>
   <artifactId>goto-core</artifactId>
   <description>Links, users, clicks and webhooks, with all business rules.</description>

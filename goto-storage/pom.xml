@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.gotourl</groupId>
     <artifactId>goto</artifactId>
-    <version>0.9.0-SNAPSHOT</version>
+    <version>0.10.0-SNAPSHOT</version>
   </parent>
   <artifactId>goto-storage</artifactId>
   <description>The embedded storage engine and the click store.</description>

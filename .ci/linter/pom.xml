@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.gotourl</groupId>
     <artifactId>goto</artifactId>
-    <version>0.9.0-SNAPSHOT</version>
+    <version>0.10.0-SNAPSHOT</version>
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>goto-linter</artifactId>

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.crash.ClusterLoad.Kind;
 import gotourl.crash.FailoverClient.Answer;
 import gotourl.crash.FailoverClient.Server;
+import gotourl.store.cassandra.Schema;
 import gotourl.support.CassandraNodes;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;
@@ -37,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class RollingUpgradeTest {
 
-  private static final String LATEST_RELEASE = "1c9512a5";
+  private static final String LATEST_RELEASE = "81bad713";
+
+  /** Whether this build has a later schema than that release, whose version is 9. */
+  private static final boolean HAS_NEW_SCHEMA = Schema.versions().size() > 9;
 
   /** The number of links to import. It is large enough that a search has to use the index. */
   private static final int IMPORTED = 1_200;
@@ -128,13 +132,15 @@ class RollingUpgradeTest {
     assertThat(codes(1, "links?search=files.example")).containsExactly(report);
     assertThat(call(1, "POST", "links?reuse=true", REPORT)).containsEntry("shortCode", report);
     assertAnOldRedirectOnlyServerStillCountsClicks(report);
-    try (GotoProcess late = start(release, dir, "-http", "127.0.0.1:0")) {
-      assertThat(late.exitCode(TIMEOUT)).isOne();
-      assertThat(String.join("\n", late.err().all())).contains("newer version of Goto");
+    if (HAS_NEW_SCHEMA) {
+      try (GotoProcess late = start(release, dir, "-http", "127.0.0.1:0")) {
+        assertThat(late.exitCode(TIMEOUT)).isOne();
+        assertThat(String.join("\n", late.err().all())).contains("newer version of Goto");
+      }
     }
   }
 
-  /** Both versions add to the same day of one tag, but only this one with example links. */
+  /** Both versions add to the same day of one tag. */
   private void assertAnOldRedirectOnlyServerStillCountsClicks(String code) throws Exception {
     Server edge = new Server();
     edge.setAddress(processes[EDGE].address());
@@ -154,14 +160,17 @@ class RollingUpgradeTest {
   }
 
   private void upgrade(ClusterLoad load) throws Exception {
-    assertThat(run(CURRENT, "cluster", "init")).contains("incomplete, because 2 servers");
+    assertThat(run(CURRENT, "cluster", "init"))
+        .contains(HAS_NEW_SCHEMA ? "incomplete, because 2 servers" : "already up to date");
     serve(0, CURRENT);
     load.awaitMore(Kind.EDIT, 4);
     assertBothVersionsListEachOthersLinks();
     assertBothVersionsServeNewerLinks();
     assertBothVersionsEditEachOthersPrivateLink();
     serve(1, CURRENT);
-    await(TIMEOUT, this::hasLoggedCompletion, Boolean::booleanValue);
+    if (HAS_NEW_SCHEMA) {
+      await(TIMEOUT, this::hasLoggedCompletion, Boolean::booleanValue);
+    }
   }
 
   private boolean hasLoggedCompletion() {

@@ -21,7 +21,16 @@ class UpgradeTest {
   @TempDir private Path dir;
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a", "5f2159fc", "16257d31", "1c9512a5"})
+  @ValueSource(
+      strings = {
+        "bfec9e6b",
+        "9946012c",
+        "f712182a",
+        "5f2159fc",
+        "16257d31",
+        "1c9512a5",
+        "81bad713"
+      })
   void thisBuildServesEveryLinkOfARelease(String commit) throws Exception {
     serve(Builds.release(commit), NewerLinks::create);
     serve(Builds.CURRENT, NewerLinks::assertServed);

@@ -176,7 +176,7 @@ class SchemaUpgradeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6", "SCHEMA_7", "SCHEMA_8"})
+  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6", "SCHEMA_7", "SCHEMA_8", "SCHEMA_9"})
   void aLaterKeyspaceKeepsItsDataAndAcceptsNewClicks(ReleasedKeyspace released) throws Exception {
     load(released);
 
@@ -219,6 +219,9 @@ class SchemaUpgradeTest {
   }
 
   private static String upgradeOf(ReleasedKeyspace released) {
+    if (released.schema() == Schema.versions().size()) {
+      return "already up to date";
+    }
     String tables = "from version " + released.schema() + " to " + Schema.versions().size();
     return tables + ".* completed the upgrade";
   }
@@ -337,12 +340,14 @@ class SchemaUpgradeTest {
   private void assertResponses(ReleasedKeyspace released, GotoProcess server) throws Exception {
     assertThat(released.responses()).isNotEmpty();
     for (Entry answer : released.responses()) {
-      // The releases listed and counted every code.
+      // Releases up to 0.8.0 listed and counted every code.
       String path =
-          answer
-              .name()
-              .replaceFirst("^(links|tags)(\\?|$)", "$1?groupCodes=false&")
-              .replaceFirst("&$", "");
+          released.schema() >= 9
+              ? answer.name()
+              : answer
+                  .name()
+                  .replaceFirst("^(links|tags)(\\?|$)", "$1?groupCodes=false&")
+                  .replaceFirst("&$", "");
       assertContains(path, get(server, path), JsonTree.parse(answer.json()));
     }
   }

@@ -37,7 +37,9 @@ public enum ReleasedKeyspace {
   /** Written by 0.7.0. */
   SCHEMA_8(8),
   /** Written by 0.8.0, which has recorded a reset and a tag that a private link has left. */
-  SCHEMA_8_RESETS(8);
+  SCHEMA_8_RESETS(8),
+  /** Written by 0.9.0. */
+  SCHEMA_9(9);
 
   private final int schema;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ReleasedColumnNamesTest {
 
   private static final List<String> RELEASES =
-      List.of("0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0");
+      List.of("0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0");
   private static final Path LISTS = Path.of("goto-transfer/src/test/resources/released");
 
   @Test
