@@ -34,13 +34,20 @@ public final class DataDirectory {
   /**
    * Opens the links in the data directory for exclusive use by a command, creating the directory if
    * needed. No history expires while they are open.
+   *
+   * @param isForReading whether the command saves nothing, so that the directory keeps its format
    */
-  public static EmbeddedStore open(Configuration configuration) throws CommandException {
+  public static EmbeddedStore open(Configuration configuration, boolean isForReading)
+      throws CommandException {
     return open(
-        configuration, Retention.FOREVER, TrustedClock.of(configuration.store().directory()));
+        configuration,
+        Retention.FOREVER,
+        TrustedClock.of(configuration.store().directory()),
+        isForReading);
   }
 
-  static EmbeddedStore open(Configuration configuration, Retention retention, TrustedClock trusted)
+  static EmbeddedStore open(
+      Configuration configuration, Retention retention, TrustedClock trusted, boolean isForReading)
       throws CommandException {
     if (configuration.cluster().isPresent()) {
       throw new CommandException(
@@ -54,7 +61,7 @@ public final class DataDirectory {
     boolean isNew = Files.notExists(directory);
     try {
       EmbeddedStore store =
-          StoreOpener.open(configuration.store().withRetention(retention), trusted);
+          StoreOpener.open(configuration.store().withRetention(retention), trusted, isForReading);
       if (store.hasAcceptedLoss()) {
         forgetReplicas(store, directory);
       }
@@ -156,11 +163,12 @@ public final class DataDirectory {
   }
 
   /** Like {@link #open}, but fails if the directory does not exist. */
-  public static EmbeddedStore openExisting(Configuration configuration) throws CommandException {
+  public static EmbeddedStore openExisting(Configuration configuration, boolean isForReading)
+      throws CommandException {
     if (configuration.cluster().isEmpty()) {
       requireExisting(configuration.store().directory());
     }
-    return open(configuration);
+    return open(configuration, isForReading);
   }
 
   public static void requireExisting(Path directory) throws CommandException {

@@ -68,7 +68,7 @@ record EmbeddedEngine(
     AuditFiles files = AuditFiles.in(directory);
     TrustedClock trusted = TrustedClock.of(directory);
     return new EmbeddedEngine(
-        DataDirectory.open(configuration, history, trusted),
+        DataDirectory.open(configuration, history, trusted, false),
         directory,
         files,
         AuditSetup.log(configuration, files),

@@ -34,7 +34,7 @@ class ClusterDirectoryTest {
     try (ClusterDirectory directory = ClusterDirectory.open(dir)) {
       directory.bindTo("links");
     }
-    assertThatThrownBy(() -> DataDirectory.open(embedded()))
+    assertThatThrownBy(() -> DataDirectory.open(embedded(), false))
         .hasMessage(
             dir + " contains no links; its server stores them in the keyspace links (see -store)");
     assertThatThrownBy(() -> DataDirectory.requireLinks(embedded()))
@@ -70,7 +70,7 @@ class ClusterDirectoryTest {
 
   @Test
   void aDirectoryWithLinksIsRefused() throws Exception {
-    DataDirectory.open(embedded()).close();
+    DataDirectory.open(embedded(), false).close();
     assertThatThrownBy(() -> ClusterDirectory.open(dir))
         .hasMessageStartingWith(
             dir + " contains links, which a server with -store would not serve");

@@ -237,7 +237,7 @@ final class CopyDirectory implements Closeable {
   /** Reads a segment's header, or returns null if both copies of the header are damaged. */
   static @Nullable SegmentHeader header(Disk.Reader segment) throws IOException {
     return switch (SegmentHeader.read(segment)) {
-      case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt) -> header;
+      case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt, _) -> header;
       case SegmentHeader.Decoded.Newer(int format) ->
           throw new CopyRefusedException(
               "the journal has format %d, but this version of Goto supports formats up to %d"

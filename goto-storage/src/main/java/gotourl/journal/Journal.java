@@ -44,12 +44,19 @@ public final class Journal implements Closeable {
    * @param maxSegmentBytes the size at which a new segment starts; one batch may exceed it
    * @param maxBatchBytes the maximum number of bytes that are written and synced together
    * @param acceptLoss whether to open the journal even if files are missing or invalid
+   * @param isForReading whether the segments stay as they are until a batch begins. A new segment
+   *     would raise the journal's {@linkplain SegmentHeader#FORMAT format}
    */
   public record Options(
-      int content, SyncPolicy sync, long maxSegmentBytes, int maxBatchBytes, boolean acceptLoss) {
+      int content,
+      SyncPolicy sync,
+      long maxSegmentBytes,
+      int maxBatchBytes,
+      boolean acceptLoss,
+      boolean isForReading) {
 
     public Options(int content, SyncPolicy sync, long maxSegmentBytes, int maxBatchBytes) {
-      this(content, sync, maxSegmentBytes, maxBatchBytes, false);
+      this(content, sync, maxSegmentBytes, maxBatchBytes, false, false);
     }
 
     /**
@@ -75,7 +82,11 @@ public final class Journal implements Closeable {
     }
 
     public Options acceptingLoss(boolean accept) {
-      return new Options(content, sync, maxSegmentBytes, maxBatchBytes, accept);
+      return new Options(content, sync, maxSegmentBytes, maxBatchBytes, accept, isForReading);
+    }
+
+    public Options forReading(boolean isReading) {
+      return new Options(content, sync, maxSegmentBytes, maxBatchBytes, acceptLoss, isReading);
     }
   }
 
@@ -193,7 +204,7 @@ public final class Journal implements Closeable {
     Journal journal = new Journal(disk, options, owner, clock, random, segments, recovery);
     if (recovery.isEmpty() || recovery.hasLosses()) {
       journal.beginFirst();
-    } else {
+    } else if (!options.isForReading) {
       journal.tryBeginFirst(recovery.maxBytes());
     }
     return journal;
@@ -391,6 +402,9 @@ public final class Journal implements Closeable {
    */
   @Override
   public void close() throws IOException {
+    if (options.isForReading && !isSettled()) {
+      return;
+    }
     settle();
     sync();
     ActiveSegment segment = active;

@@ -27,9 +27,10 @@ record SegmentFile(String name, SegmentHeader header, long bytes, int damagedAt)
       case SegmentHeader.Decoded.Damaged() -> null;
       case SegmentHeader.Decoded.Newer(int format) ->
           throw new BrokenJournalException(
-              "%s has format %d, but this version of Goto supports formats up to %d"
+              ("%s has format %d, but this version of Goto supports formats up to %d; run the newer"
+                      + " version, or restore a backup from before the upgrade")
                   .formatted(name, format, SegmentHeader.FORMAT));
-      case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt) -> {
+      case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt, _) -> {
         if (header.content() != content) {
           throw new BrokenJournalException(
               "%s has content type %d instead of %d".formatted(name, header.content(), content));

@@ -60,8 +60,11 @@ public record SegmentHeader(
     this(content, journal, number, salt, epochMillis, base, previousEnd, previousCheck, null);
   }
 
-  /** The format version that this release writes, and the newest version that it can read. */
-  static final int FORMAT = 0;
+  /**
+   * The format that this release writes, and the highest that it reads. A release that stores
+   * anything new in the data directory raises it, so that older releases refuse the directory.
+   */
+  public static final int FORMAT = 1;
 
   static final int COPY_BYTES = 128;
 
@@ -90,9 +93,13 @@ public record SegmentHeader(
   private static final int CHECK_AT = 124;
 
   ByteBuffer encode() {
+    return encode(FORMAT);
+  }
+
+  ByteBuffer encode(int format) {
     ByteBuffer buffer = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
     buffer.putLong(MAGIC_AT, MAGIC);
-    buffer.putShort(FORMAT_AT, (short) FORMAT);
+    buffer.putShort(FORMAT_AT, (short) format);
     buffer.putShort(CONTENT_AT, (short) content);
     buffer.putLong(JOURNAL_AT, journal.getMostSignificantBits());
     buffer.putLong(JOURNAL_AT + 8, journal.getLeastSignificantBits());
@@ -119,7 +126,7 @@ public record SegmentHeader(
      * A header with at least one valid copy. {@code damagedAt} is the offset of the damaged copy,
      * or -1 if both copies are valid.
      */
-    record Valid(SegmentHeader header, int damagedAt) implements Decoded {}
+    record Valid(SegmentHeader header, int damagedAt, int format) implements Decoded {}
 
     record Newer(int format) implements Decoded {}
 
@@ -161,7 +168,7 @@ public record SegmentHeader(
     if ((header.number | header.first() | header.previousEnd | end) < 0) {
       return new Decoded.Damaged();
     }
-    return new Decoded.Valid(header, first && second ? -1 : COPY_BYTES - at);
+    return new Decoded.Valid(header, first && second ? -1 : COPY_BYTES - at, format);
   }
 
   private static @Nullable Compacted compacted(ByteBuffer le, int at) {

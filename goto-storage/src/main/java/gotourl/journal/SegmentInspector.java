@@ -82,7 +82,7 @@ public final class SegmentInspector {
             visitor.damage(
                 new DamagedRange(
                     file, 0, size, "format " + format + " requires a newer version of Goto"));
-        case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt) -> {
+        case SegmentHeader.Decoded.Valid(SegmentHeader header, int damagedAt, _) -> {
           visitor.segment(file, header);
           if (damagedAt >= 0) {
             visitor.damage(

@@ -60,7 +60,8 @@ class FormatDocTest {
     String page = Files.readString(Path.of("docs/internals/journal.md"));
     for (int format = 0; format <= SegmentHeader.FORMAT; format++) {
       assertThat(page)
-          .containsPattern("\\n\\| [0-9.]+ \\|.*Data directory format " + format + "\\b");
+          .containsPattern(
+              "\\n\\| ([0-9.]+|Unreleased) \\|.*Data directory format " + format + "\\b");
     }
   }
 

@@ -312,10 +312,11 @@ class JournalTest {
   void aNewerFormatIsRefusedWithoutChangingAnyFile() throws IOException {
     threeSegments();
     byte[] newer = disk.bytes(SECOND);
-    System.arraycopy(SegmentHeaderTest.with(8, 2, 1).array(), 0, newer, 0, SegmentHeader.BYTES);
+    System.arraycopy(SegmentHeaderTest.with(8, 2, 99).array(), 0, newer, 0, SegmentHeader.BYTES);
     disk.plant(SECOND, newer);
     List<byte[]> before = List.of(disk.bytes(FIRST), newer, disk.bytes(THIRD));
-    assertRefused("has format 1, but this version of Goto supports formats up to 0");
+    assertRefused(
+        "has format 99, but this version of Goto supports formats up to " + SegmentHeader.FORMAT);
     assertThat(List.of(disk.bytes(FIRST), disk.bytes(SECOND), disk.bytes(THIRD)))
         .usingRecursiveComparison()
         .isEqualTo(before);

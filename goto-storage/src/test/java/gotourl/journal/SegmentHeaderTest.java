@@ -28,13 +28,13 @@ class SegmentHeaderTest {
   @Test
   void aHeaderIsReadBackAsItWasWritten() {
     assertThat(SegmentHeader.decode(HEADER.encode()))
-        .isEqualTo(new SegmentHeader.Decoded.Valid(HEADER, -1));
+        .isEqualTo(new SegmentHeader.Decoded.Valid(HEADER, -1, SegmentHeader.FORMAT));
   }
 
   @Test
   void theHeaderOfACompactedSegmentIsReadBackAsItWasWritten() {
     assertThat(SegmentHeader.decode(COMPACTED.encode()))
-        .isEqualTo(new SegmentHeader.Decoded.Valid(COMPACTED, -1));
+        .isEqualTo(new SegmentHeader.Decoded.Valid(COMPACTED, -1, SegmentHeader.FORMAT));
   }
 
   @Test
@@ -55,7 +55,7 @@ class SegmentHeaderTest {
       int damagedAt = bit < SegmentHeader.COPY_BYTES * 8 ? 0 : SegmentHeader.COPY_BYTES;
       assertThat(SegmentHeader.decode(damaged))
           .as("bit %d", bit)
-          .isEqualTo(new SegmentHeader.Decoded.Valid(HEADER, damagedAt));
+          .isEqualTo(new SegmentHeader.Decoded.Valid(HEADER, damagedAt, SegmentHeader.FORMAT));
     }
   }
 
@@ -104,7 +104,9 @@ class SegmentHeaderTest {
 
   @Test
   void aNewerFormatIsReported() {
-    assertThat(SegmentHeader.decode(with(8, 2, 1))).isEqualTo(new SegmentHeader.Decoded.Newer(1));
+    int newer = SegmentHeader.FORMAT + 1;
+    assertThat(SegmentHeader.decode(with(8, 2, newer)))
+        .isEqualTo(new SegmentHeader.Decoded.Newer(newer));
   }
 
   private static SegmentHeader changed(int at, int bytes, int value) {

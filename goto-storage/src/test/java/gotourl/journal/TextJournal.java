@@ -60,7 +60,7 @@ final class TextJournal implements Journal.Owner {
     journal =
         Journal.open(
             disk,
-            new Journal.Options(CONTENT, sync, maxSegmentBytes, 1 << 16, acceptLoss),
+            new Journal.Options(CONTENT, sync, maxSegmentBytes, 1 << 16, acceptLoss, false),
             segments,
             this,
             InstantSource.system(),

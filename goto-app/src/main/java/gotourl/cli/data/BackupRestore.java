@@ -160,7 +160,7 @@ final class BackupRestore {
     try (EmbeddedStore store =
             needsStandIn
                 ? DataDirectory.openStandIn(configuration, data)
-                : DataDirectory.open(configuration);
+                : DataDirectory.open(configuration, isDryRun);
         AuditFiles audit = AuditFiles.in(data);
         Webhooks webhooks = WebhookSetup.of(configuration, store, () -> WebhookFiles.in(data))) {
       Path links = tempDirectory.resolve("links.ndjson");

@@ -50,9 +50,13 @@ record OfflineData(
           configuration,
           events -> AuditSetup.log(configuration, events).by(AuditParty.COMMAND, ""));
     }
-    if (!isDryRun || !DataDirectory.isUnused(configuration)) {
+    if (!isDryRun) {
       Path directory = configuration.store().directory();
-      return forImport(configuration, DataDirectory.open(configuration), directory, () -> {});
+      return forImport(
+          configuration, DataDirectory.open(configuration, false), directory, () -> {});
+    }
+    if (!DataDirectory.isUnused(configuration)) {
+      return forReading(configuration, DataDirectory.open(configuration, true));
     }
     TemporaryDirectory empty = TemporaryDirectory.create("goto-dry-run");
     try {
@@ -77,12 +81,16 @@ record OfflineData(
     }
   }
 
-  /** Opens existing data for an export. The clicks of a data directory are opened read-only. */
+  /** Opens existing data for an export. */
   static OfflineData openExisting(Configuration configuration) throws CommandException {
     if (configuration.cluster().isPresent()) {
       return inCluster(configuration, AuditSetup::forCommand);
     }
-    EmbeddedStore store = DataDirectory.openExisting(configuration);
+    return forReading(configuration, DataDirectory.openExisting(configuration, true));
+  }
+
+  private static OfflineData forReading(Configuration configuration, EmbeddedStore store)
+      throws CommandException {
     try {
       Path directory = configuration.store().directory();
       return inDirectory(

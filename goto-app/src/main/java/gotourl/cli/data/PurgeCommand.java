@@ -75,7 +75,7 @@ public final class PurgeCommand implements Command {
       purge(server.get(), input, terminal);
       return ExitCode.DONE;
     }
-    try (EmbeddedStore store = DataDirectory.openExisting(configuration);
+    try (EmbeddedStore store = DataDirectory.openExisting(configuration, false);
         EmbeddedClicks clicks = OfflineClicks.open(configuration.store().directory());
         Webhooks webhooks =
             WebhookSetup.of(

@@ -165,7 +165,7 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   public static EmbeddedStore open(Options options) throws OpenException {
-    return StoreOpener.open(options, TrustedClock.of(options.directory()));
+    return StoreOpener.open(options, TrustedClock.of(options.directory()), false);
   }
 
   /** Returns the credential store, which shares this store's journal and lifetime. */
@@ -541,7 +541,7 @@ public final class EmbeddedStore implements LinkStore {
     boolean interrupted = Thread.interrupted();
     try {
       journal.close();
-      if (!saveLoop.hasDied()) {
+      if (!saveLoop.hasDied() && journal.isSettled()) {
         maintenance.writeCheckpoint();
       }
     } catch (IOException e) {

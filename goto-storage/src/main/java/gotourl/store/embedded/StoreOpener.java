@@ -49,8 +49,13 @@ public final class StoreOpener {
 
   private StoreOpener() {}
 
-  /** Opens and starts a store whose history expires by the {@code trusted} time. */
-  public static EmbeddedStore open(EmbeddedStore.Options options, InstantSource trusted)
+  /**
+   * Opens and starts a store whose history expires by the {@code trusted} time.
+   *
+   * @param isForReading whether to leave the journal, its format and its checkpoint as they are
+   */
+  public static EmbeddedStore open(
+      EmbeddedStore.Options options, InstantSource trusted, boolean isForReading)
       throws OpenException {
     Path directory = options.directory();
     try {
@@ -62,7 +67,7 @@ public final class StoreOpener {
         Parts parts =
             new Parts(
                 disk,
-                Journal.Options.of(RecordCodec.CONTENT, options.sync()),
+                Journal.Options.of(RecordCodec.CONTENT, options.sync()).forReading(isForReading),
                 options,
                 Checkpointing.MIN_BYTES,
                 InstantSource.system(),
@@ -73,7 +78,12 @@ public final class StoreOpener {
         if (Files.isDirectory(directory.resolve(CLICKS))) {
           store.maintenance().expectClicks();
         }
-        store.start();
+        if (isForReading) {
+          store.startSaving();
+          store.startReading();
+        } else {
+          store.start();
+        }
         return store;
       } catch (IOException | OpenException | RuntimeException e) {
         lock.close();
