@@ -12,7 +12,6 @@ const CHECKS = {
   ],
   disk: ['Es ist genug Speicherplatz frei.', 'Der Speicherplatz ist knapp oder lässt sich nicht ermitteln.'],
   damage: ['Es wurden keine beschädigten Daten gefunden.', 'Ein Teil der Daten ist beschädigt.'],
-  newer: ['Alle Daten sind lesbar.', 'Diese Version von Goto ist für die gespeicherten Daten zu alt.'],
   audit: [
     'Das Audit-Log wird geschrieben.',
     'Das Audit-Log kann nicht geschrieben werden. Neue Ereignisse stehen nur im Server-Log.',

@@ -440,7 +440,6 @@ export const settings = {
         sync: 'Datenträgerlatenz',
         disk: 'Speicherplatz',
         damage: 'Datenintegrität',
-        newer: 'Daten einer neueren Version',
         clicks: 'Klicks',
         backup: 'Backup',
         standby: 'Standby',

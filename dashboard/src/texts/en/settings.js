@@ -433,7 +433,6 @@ export const settings = {
         sync: 'Disk latency',
         disk: 'Disk space',
         damage: 'Data integrity',
-        newer: 'Data from a newer version',
         clicks: 'Clicks',
         backup: 'Backup',
         standby: 'Standby',

@@ -9,7 +9,6 @@ const CHECKS = {
   ],
   disk: ['Hay suficiente espacio libre.', 'Queda poco espacio libre o no se puede determinar.'],
   damage: ['No se han encontrado datos dañados.', 'Parte de los datos está dañada.'],
-  newer: ['Todos los datos se pueden leer.', 'Esta versión de Goto es demasiado antigua para los datos guardados.'],
   audit: [
     'El registro de auditoría funciona.',
     'No se puede escribir en el registro de auditoría. Los eventos nuevos solo se guardan en el registro del servidor.',

@@ -420,7 +420,6 @@ export const settings = {
         sync: 'Latencia del disco',
         disk: 'Espacio en disco',
         damage: 'Integridad de los datos',
-        newer: 'Datos de una versión más reciente',
         clicks: 'Clics',
         backup: 'Copia de seguridad',
         standby: 'Servidor en espera',

@@ -12,10 +12,6 @@ const CHECKS = {
   ],
   disk: ['L’espace disque est suffisant.', 'L’espace disque est faible ou ne peut pas être déterminé.'],
   damage: ['Aucune donnée endommagée n’a été trouvée.', 'Une partie des données est endommagée.'],
-  newer: [
-    'Toutes les données sont lisibles.',
-    'Cette version de Goto est trop ancienne pour les données enregistrées.',
-  ],
   audit: [
     'Le journal d’audit fonctionne.',
     'Impossible d’écrire dans le journal d’audit. Les nouveaux événements ne figurent que dans le journal du serveur.',

@@ -422,7 +422,6 @@ export const settings = {
         sync: 'Latence du disque',
         disk: 'Espace disque',
         damage: 'Intégrité des données',
-        newer: 'Données d’une version plus récente',
         clicks: 'Clics',
         backup: 'Sauvegarde',
         standby: 'Serveur de secours',

@@ -411,7 +411,6 @@ export const settings = {
         sync: 'ディスクの遅延',
         disk: 'ディスク容量',
         damage: 'データの整合性',
-        newer: '新しいバージョンのデータ',
         clicks: 'クリック',
         backup: 'バックアップ',
         standby: 'スタンバイ',

@@ -398,7 +398,6 @@ export const settings = {
         sync: '磁盘延迟',
         disk: '磁盘空间',
         damage: '数据完整性',
-        newer: '来自较新版本的数据',
         clicks: '点击',
         backup: '备份',
         standby: '备用服务器',

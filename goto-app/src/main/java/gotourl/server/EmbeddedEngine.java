@@ -27,7 +27,6 @@ import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.EmbeddedStore.StoreStatus;
 import gotourl.store.embedded.Retention;
 import gotourl.store.webhook.WebhookFiles;
-import gotourl.text.Plural;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
 import gotourl.webhook.WebhookStore;
@@ -60,7 +59,6 @@ record EmbeddedEngine(
 
   static final String SAVING = "store:saving";
   static final String DAMAGE = "store:damage";
-  static final String NEWER = "store:newer";
 
   static EmbeddedEngine open(Configuration configuration, Retention history)
       throws CommandException {
@@ -189,7 +187,7 @@ record EmbeddedEngine(
 
   @Override
   public List<Check> checks() {
-    List<Check> checks = checks(links.status());
+    List<Check> checks = new ArrayList<>(checks(links.status()));
     AuditSetup.check(audit).ifPresent(checks::add);
     if (replica.isPresent()) {
       checks.add(replica.get().check());
@@ -198,11 +196,7 @@ record EmbeddedEngine(
   }
 
   static List<Check> checks(StoreStatus status) {
-    List<Check> checks = new ArrayList<>(List.of(saving(status), damage(status)));
-    if (status.newerFrames() > 0) {
-      checks.add(newer(status));
-    }
-    return checks;
+    return List.of(saving(status), damage(status));
   }
 
   private static Check saving(StoreStatus status) {
@@ -238,19 +232,6 @@ record EmbeddedEngine(
         message,
         new Observed(found, "frames"),
         Instant.now());
-  }
-
-  /**
-   * Reports data written by a newer version of Goto. Such data is not damaged and needs no repair.
-   */
-  private static Check newer(StoreStatus status) {
-    String message =
-        "%s written by a newer version of Goto, so %s unavailable; run the newer version again"
-            .formatted(
-                Plural.of(status.newerFrames(), "frame was", "frames were"),
-                Plural.of(status.newerLinks(), "link is", "links are"));
-    return new Check(
-        NEWER, Verdict.WARN, message, new Observed(status.newerFrames(), "frames"), Instant.now());
   }
 
   @Override

@@ -31,12 +31,6 @@ final class HealthMessages {
               "Redirects work, but links cannot be created or changed: " + detail + ".");
       case EmbeddedEngine.DAMAGE ->
           finding("damage", check, "No damage was found.", "Data is damaged. " + sentence(detail));
-      case EmbeddedEngine.NEWER ->
-          finding(
-              "newer",
-              check,
-              "",
-              "This version of Goto is too old for the stored data: " + detail + ".");
       case ClusterChecks.NODES ->
           finding("nodes", check, "All cluster nodes are responding.", sentence(detail));
       case ClusterChecks.ANSWERS ->

@@ -29,7 +29,7 @@ class ServerHealthTest {
 
   @Test
   void allChecksPassOnAHealthyStore() {
-    assertThat(checks(new StoreStatus(null, false, 0, 0, 0, 0, 0)))
+    assertThat(checks(new StoreStatus(null, false, 0, 0, 0)))
         .extracting(Check::name, Check::verdict, Check::message)
         .containsExactly(
             tuple("store:saving", Verdict.PASS, ""),
@@ -59,25 +59,6 @@ class ServerHealthTest {
     assertThat(check.observed()).isNotNull();
   }
 
-  /**
-   * Records (frames) that a newer version of Goto has written are unreadable but not damaged. The
-   * health check must advise running that version again, instead of reporting damage.
-   */
-  @Test
-  void framesOfANewerVersionWarnButDoNotCountAsDamage() {
-    List<Check> checks = checks(new StoreStatus(null, false, 0, 0, 0, 3, 2));
-    assertThat(checks)
-        .filteredOn(check -> check.verdict() != Verdict.PASS)
-        .singleElement()
-        .satisfies(check -> {
-          assertThat(check.name()).isEqualTo("store:newer");
-          assertThat(check.message())
-              .isEqualTo(
-                  "3 frames were written by a newer version of Goto, so 2 links are unavailable; run"
-                      + " the newer version again");
-        });
-  }
-
   @Test
   void anUnresponsiveDiskWarns() {
     List<Check> checks =
@@ -94,7 +75,7 @@ class ServerHealthTest {
 
   private Check check(
       String name, SaveLoop.@Nullable DiskFailure failing, boolean died, int damages) {
-    return checks(new StoreStatus(failing, died, damages, 0, 0, 0, 0)).stream()
+    return checks(new StoreStatus(failing, died, damages, 0, 0)).stream()
         .filter(check -> check.name().equals(name))
         .findFirst()
         .orElseThrow();

@@ -177,11 +177,6 @@ public final class PackedUser {
     return 1 << SCOPES.indexOf(scope);
   }
 
-  /** Returns whether stored bytes have a format that only a newer version of Goto can read. */
-  public static boolean isNewer(ByteBuffer stored) {
-    return stored.hasRemaining() && Byte.toUnsignedInt(stored.get(stored.position())) > FORMAT;
-  }
-
   /**
    * Reads the remaining bytes of a buffer.
    *

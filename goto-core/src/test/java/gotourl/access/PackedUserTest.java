@@ -200,13 +200,11 @@ class PackedUserTest {
   }
 
   @Test
-  void aNewerFormatIsRecognizedAndRejected() {
+  void anUnknownFormatIsRejected() {
     PackedUser packed = PackedUser.of(NEW);
     ByteBuffer newer =
         ByteBuffer.allocate(packed.size()).put(packed.bytes()).put(0, (byte) 2).rewind();
 
-    assertThat(PackedUser.isNewer(packed.bytes())).isFalse();
-    assertThat(PackedUser.isNewer(newer)).isTrue();
     assertThatIllegalArgumentException().isThrownBy(() -> PackedUser.read(newer));
   }
 }

@@ -393,7 +393,7 @@ class TransferTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"TOO_LARGE", "TOO_MANY_TAGS", "DAMAGE", "NEWER_VERSION"})
+  @EnumSource(names = {"TOO_LARGE", "TOO_MANY_TAGS", "DAMAGE"})
   void aRowThatNoRetryCanSaveIsRefused(Unsaved.Cause cause) {
     store.refuseWith(new Unsaved(cause, Duration.ofSeconds(1)));
 

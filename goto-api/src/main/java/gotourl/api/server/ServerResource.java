@@ -33,7 +33,7 @@ record ServerResource(Supplier<ServerReport> server) {
         new JsonObject<Finding>()
             .field("what", TEXT, Finding::what)
             .doc(
-                "The name of the check: saving, sync, disk, damage, newer, clicks, backup, standby, replica, replica-disk, geoip or certificates. Later versions may add more.")
+                "The name of the check: saving, sync, disk, damage, clicks, backup, standby, replica, replica-disk, geoip or certificates. Later versions may add more.")
             .field("state", STATE, Finding::state)
             .field("words", TEXT, Finding::message)
             .doc("A human-readable explanation.");

@@ -65,7 +65,6 @@ public final class VerifyCommand implements Command {
             + "or empty, and lists what was lost. The damaged directory is not changed. Stop "
             + "its server first.",
         "Aliases and previous codes that no longer agree with their link are listed with a remedy, but do not count as damage.",
-        "Records written by a newer version of Goto are counted, but not reported as damage.",
         "Exit codes: 0 intact or repaired, 1 damaged or unreadable, 2 invalid command line.");
   }
 
@@ -247,7 +246,6 @@ public final class VerifyCommand implements Command {
       result.put("frames", found.frames());
       result.put("bytes", found.bytes());
       result.put("unreadable", found.unreadable());
-      result.put("newerFrames", found.newerFrames());
       if (!copied.isEmpty()) {
         result.put("time", copied);
       }
@@ -278,12 +276,7 @@ public final class VerifyCommand implements Command {
                       : ", " + Plural.of(splits.get(), "code") + " of split links")
                   + (found.unreadable() == 0
                       ? ""
-                      : ", " + Plural.of(found.unreadable(), "link") + " cannot be read")
-                  + (found.newerFrames() == 0
-                      ? ""
-                      : ", "
-                          + Plural.of(found.newerFrames(), "frame")
-                          + " from a newer version of Goto"),
+                      : ", " + Plural.of(found.unreadable(), "link") + " cannot be read"),
               compared == null
                   ? ""
                   : "; compared with %s: %s lost, %d with a different target"

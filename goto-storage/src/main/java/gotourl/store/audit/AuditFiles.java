@@ -20,7 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The audit log in the data directory. It is separate from the journal, so it needs no index,
- * checkpoint or compaction, and older releases ignore it.
+ * checkpoint or compaction.
  *
  * <p>Each file is sorted, but files overlap after an import or a change of the clock. A scan merges
  * them, using only their names. It takes no lock, and works while other processes write.

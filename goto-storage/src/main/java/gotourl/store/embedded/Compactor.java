@@ -214,8 +214,7 @@ final class Compactor {
       }
       LOG.log(
           Level.WARNING,
-          "cannot compact segments {0} to {1}: they are damaged or were written by a "
-              + "newer version of Goto",
+          "cannot compact segments {0} to {1}: they are damaged",
           run.getFirst().first(),
           run.getLast().number());
       discardWork();

@@ -126,9 +126,7 @@ record EmbeddedDomains(
   private CompletionStage<Removed> removeIfEmpty(int number) {
     return DomainRules.findObstacle(list, number)
         .thenCompose(obstacle ->
-            obstacle.isEmpty() && !tables.links().byNumber().hasNewer(number)
-                ? completeRemoval(number)
-                : abortRemoval(number, obstacle.orElseGet(InUse::new)));
+            obstacle.isEmpty() ? completeRemoval(number) : abortRemoval(number, obstacle.get()));
   }
 
   private CompletionStage<Removed> abortRemoval(int number, Removed why) {

@@ -270,7 +270,7 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   public Optional<Unsaved> unreadableReason(LinkKey key) {
-    return links.hidden(key).map(StoreSave::unsaved);
+    return links.isUnreadable(key) ? Optional.of(StoreSave.DAMAGED) : Optional.empty();
   }
 
   @Override
@@ -501,9 +501,7 @@ public final class EmbeddedStore implements LinkStore {
         saveLoop.hasDied(),
         damagesAtStart,
         links.damage().frames(),
-        links.countInDoubt() + (int) Math.min(Integer.MAX_VALUE / 2, links.lost().count()),
-        links.newer().frames(),
-        links.newer().links());
+        links.countInDoubt() + (int) Math.min(Integer.MAX_VALUE / 2, links.lost().count()));
   }
 
   void start() {
@@ -575,15 +573,11 @@ public final class EmbeddedStore implements LinkStore {
    * @param damagesAtStart damaged ranges found when the store was opened
    * @param damagedFrames damaged frames found by readers since then
    * @param linksInDoubt links that are not served because damage may hide an edit or deletion
-   * @param newerFrames frames found at startup that only a newer version of Goto understands
-   * @param newerLinks links that are not served because of those frames
    */
   public record StoreStatus(
       SaveLoop.@Nullable DiskFailure failing,
       boolean hasDied,
       int damagesAtStart,
       int damagedFrames,
-      int linksInDoubt,
-      long newerFrames,
-      long newerLinks) {}
+      int linksInDoubt) {}
 }

@@ -105,12 +105,7 @@ final class PurgeTracker {
       forgetOlder(purging);
       return lastOf(all, purging);
     }
-    blocked =
-        new Blocked(
-            purging,
-            unreadable
-                + " is damaged or was written by a newer version of Goto; run goto verify for"
-                + " details");
+    blocked = new Blocked(purging, unreadable + " is damaged; run goto verify for details");
     return null;
   }
 

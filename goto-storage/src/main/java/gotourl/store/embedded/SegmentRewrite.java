@@ -150,7 +150,7 @@ final class SegmentRewrite implements AutoCloseable {
           case RecordCodec.BIRTH -> keepIdentity();
           case RecordCodec.CLAIM -> visitClaim();
           case RecordCodec.PURGE -> visitPurge();
-          default -> isUnfit = true; // Only a newer version of Goto can copy this kind of frame.
+          default -> isUnfit = true;
         }
       }
     } catch (MalformedRecordException e) {
@@ -160,6 +160,9 @@ final class SegmentRewrite implements AutoCloseable {
 
   private void visitLink() {
     frame.of(reader);
+    if (!links.isIntact()) {
+      var _ = frame.fields(); // Malformed fields make the segment unfit, like any other damage.
+    }
     long number = frame.number();
     long entry = links.entry(number);
     if (entry == NumberEntry.NONE) {
@@ -302,10 +305,7 @@ final class SegmentRewrite implements AutoCloseable {
     return target.append(kind, payload.array(), payload.position());
   }
 
-  /**
-   * Returns whether the segments cannot be compacted because they are damaged or contain frames
-   * from a newer version of Goto.
-   */
+  /** Returns whether the segments cannot be compacted because they are damaged. */
   boolean isUnfit() {
     return isUnfit;
   }

@@ -84,7 +84,7 @@ class StoreMetricsTest {
     try (LogLines _ = LogLines.of(EmbeddedStore.class)) {
       EmbeddedStore damaged = SimStore.open(disk);
       Metrics metrics = measured(damaged);
-      assertThat(damaged.status()).isEqualTo(new StoreStatus(null, false, 0, 0, 0, 0, 0));
+      assertThat(damaged.status()).isEqualTo(new StoreStatus(null, false, 0, 0, 0));
       damaged.peek(key("k2"));
       damaged.peek(key("k2"));
       assertThat(value(metrics, "goto_damaged_frames{found=\"readers\"}")).isEqualTo(1);

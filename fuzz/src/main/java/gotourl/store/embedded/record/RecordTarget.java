@@ -166,7 +166,6 @@ public final class RecordTarget implements FuzzTarget {
     assertThat(again.unknownFields()).isEqualTo(put.unknownFields());
     assertThat(encode(again)).isEqualTo(encode(put));
     assertThat(put.fields().write().length).isLessThanOrEqualTo(put.fields().maxBytes());
-    assertThat(RetryField.find(LinkFrameCodec.ofNewerVersions(put.unknownFields()))).isNull();
   }
 
   private void checkInPlace(byte[] input, Link link) {

@@ -15,7 +15,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.NewerVersionFrames;
+import gotourl.store.embedded.ArbitraryFrames;
 import gotourl.store.embedded.Retention;
 import gotourl.store.embedded.StoreOpener;
 import gotourl.store.embedded.record.AuxiliaryCodec;
@@ -60,7 +60,7 @@ final class CheckpointFuzzer extends CombinedTarget {
     OfJournal(boolean isCompacted) throws Exception {
       open(journal).close();
       for (JournalRecord.Auxiliary record : RecordTarget.laterRecords().subList(1, 4)) {
-        NewerVersionFrames.append(
+        ArbitraryFrames.append(
             journal, (out, segment) -> AuxiliaryCodec.encode(out, segment.epochMillis(), record));
       }
       try (EmbeddedStore store = open(journal)) {

@@ -149,8 +149,7 @@ public final class CredentialCodec {
           default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
         };
     if (in.hasRemaining()) {
-      // Reject the credential, because the unknown field may restrict its permissions.
-      throw new NewerVersionException("a credential has unknown fields");
+      throw new MalformedRecordException("a credential has unknown fields");
     }
     return record;
   }
@@ -159,7 +158,7 @@ public final class CredentialCodec {
     int flags = in.get() & 0xff;
     int scopes = in.get() & 0xff;
     if ((flags & ~FLAGS_KNOWN) != 0 || (scopes & ~SCOPES_KNOWN) != 0) {
-      throw new NewerVersionException("a credential has unknown fields");
+      throw new MalformedRecordException("a credential has unknown fields");
     }
     byte[] hash = new byte[SecretHash.BYTES];
     in.get(hash);

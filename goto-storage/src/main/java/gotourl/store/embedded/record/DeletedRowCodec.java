@@ -57,7 +57,7 @@ public final class DeletedRowCodec {
                 (int) number, new DeletedRow(Varint.read(in), Varint.readZigzag(in)), time)
             : new JournalRecord.RowForgotten((int) number, time);
     if (in.hasRemaining()) {
-      throw new NewerVersionException("a deleted row has unknown fields");
+      throw new MalformedRecordException("a deleted row has unknown fields");
     }
     return record;
   }

@@ -55,7 +55,7 @@ public final class DocumentCodec {
     String name = RecordText.read(in);
     Optional<String> body = kind == SET ? Optional.of(RecordText.read(in)) : Optional.empty();
     if (in.hasRemaining()) {
-      throw new NewerVersionException("a document has unknown fields");
+      throw new MalformedRecordException("a document has unknown fields");
     }
     if (revision < 0 || !DocumentStore.isValid(name, body.orElse(""))) {
       throw new MalformedRecordException("a document is invalid");

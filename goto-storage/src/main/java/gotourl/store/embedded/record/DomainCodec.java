@@ -122,7 +122,7 @@ public final class DomainCodec {
           default -> new JournalRecord.DomainRemoved((int) number, time);
         };
     if (in.hasRemaining()) {
-      throw new NewerVersionException("a domain has unknown fields");
+      throw new MalformedRecordException("a domain has unknown fields");
     }
     return record;
   }
@@ -130,7 +130,7 @@ public final class DomainCodec {
   private static NamedDomain decodeSet(ByteBuffer in, int number) {
     int flags = in.get() & 0xff;
     if (FALLBACKS.hasUnknown(flags)) {
-      throw new NewerVersionException("a domain has unknown fields");
+      throw new MalformedRecordException("a domain has unknown fields");
     }
     String name = readText(in);
     if (name.isEmpty() != (number == DomainKey.DEFAULT_NUMBER)) {
@@ -146,7 +146,7 @@ public final class DomainCodec {
   private static DomainOptions decodeOptions(ByteBuffer in) {
     int flags = in.get() & 0xff;
     if (OTHER_OPTIONS.hasUnknown(flags)) {
-      throw new NewerVersionException("a domain has unknown options");
+      throw new MalformedRecordException("a domain has unknown options");
     }
     return OTHER_OPTIONS.read(in, flags).options();
   }
@@ -155,7 +155,7 @@ public final class DomainCodec {
     if (UrlTemplate.parse(text) instanceof UrlTemplate.Valid(UrlTemplate template)) {
       return template.text();
     }
-    throw new NewerVersionException("a domain has an unknown kind of template");
+    throw new MalformedRecordException("a domain has an unknown kind of template");
   }
 
   private static String readText(ByteBuffer in) {

@@ -317,11 +317,11 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
         number, version, key, target(), settings, metadata, author, created, changed, lineage);
   }
 
-  /** Like {@link #link}, but returns null if the frame requires a newer version of Goto. */
-  public @Nullable Link linkIfUnderstood(LinkKey key, TagTable tags) {
+  /** Like {@link #link}, but returns null if the fields are malformed. */
+  public @Nullable Link linkIfValid(LinkKey key, TagTable tags) {
     try {
       return link(key, tags);
-    } catch (NewerVersionException e) {
+    } catch (MalformedRecordException e) {
       return null;
     }
   }

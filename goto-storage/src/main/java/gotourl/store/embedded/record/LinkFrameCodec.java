@@ -26,20 +26,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
  * Encodes and decodes the optional fields of a link as a sequence of {@code tag varint | length
- * varint | value}. Known fields come first, sorted by tag. Fields from a newer version are
- * preserved after them, so that an edit loses nothing. However, a link with an unknown
- * must-understand field cannot be decoded and is not served.
+ * varint | value}. They are sorted by tag. Those that this class does not decode, such as {@link
+ * RetryField} and {@link VisitsField}, come last.
  *
  * <p>The domain field is part of the key and is handled by {@link DomainField}.
  *
  * @param metadata the metadata, excluding the tags
  * @param tags the numbers of the link's tags
- * @param unknown the raw bytes of the fields that this version does not recognize
+ * @param unknown the raw bytes of the fields that this class does not decode
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
 public record LinkFrameCodec(
@@ -121,9 +119,6 @@ public record LinkFrameCodec(
    */
   private static final int WITHHELD_RULES = 40;
 
-  /**
-   * It must be understood, because a version that does not index it would let two links share it.
-   */
   static final int EXTERNAL_ID = 41;
 
   /** Marks a link that an undo has moved to the trash. */
@@ -139,14 +134,6 @@ public record LinkFrameCodec(
 
   private static final int APPENDS = 1;
   private static final int IGNORES = 2;
-
-  /**
-   * The lowest must-understand field tag. A link with an unknown field of this kind is not served.
-   */
-  static final int MIN_MUST_UNDERSTAND = 32;
-
-  /** The highest must-understand field tag. Unknown fields with higher tags are ignored. */
-  static final int MAX_MUST_UNDERSTAND = 63;
 
   static final int DISABLED = 1;
   static final int TRASHED = 1 << 1;
@@ -369,8 +356,8 @@ public record LinkFrameCodec(
   }
 
   /**
-   * Encodes the number of aliases and their checksum. An older version of Goto may change the list
-   * of codes and carry this field over, and a previous code must not then pass for an alias.
+   * Encodes the number of aliases and their checksum. An early release may have changed the list of
+   * codes and carried this field over, and a previous code must not then pass for an alias.
    */
   private static byte[] aliasMark(List<String> aliases) {
     if (aliases.isEmpty()) {
@@ -428,15 +415,8 @@ public record LinkFrameCodec(
     }
   }
 
-  /**
-   * Returns the unknown fields to copy to a renumbered link (no idempotency key or visit count).
-   */
-  public static byte[] ofNewerVersions(byte[] unknown) {
-    return without(Set.of(RetryField.TAG, VisitsField.TAG), unknown);
-  }
-
-  /** Returns the unknown fields, omitting those with the given tags. */
-  static byte[] without(Set<Integer> tags, byte[] unknown) {
+  /** Returns the unknown fields, omitting the one with this tag. */
+  static byte[] without(int omitted, byte[] unknown) {
     ByteArrayOutputStream rest = new ByteArrayOutputStream(unknown.length);
     ByteBuffer in = ByteBuffer.wrap(unknown);
     while (in.hasRemaining()) {
@@ -444,7 +424,7 @@ public record LinkFrameCodec(
       int tag = Math.clamp(Varint.read(in), 0, Integer.MAX_VALUE);
       int length = (int) Varint.read(in);
       in.position(in.position() + length);
-      if (!tags.contains(tag)) {
+      if (tag != omitted) {
         rest.write(unknown, start, in.position() - start);
       }
     }
@@ -454,18 +434,10 @@ public record LinkFrameCodec(
   /**
    * Reads the fields of a frame whose checksum is valid.
    *
-   * @throws NewerVersionException if a must-understand field or the value of a known field is not
-   *     recognized
+   * @throws MalformedRecordException if a field is truncated or has an invalid value
    */
   static LinkFrameCodec read(byte[] bytes, int from, int count) {
-    if (count == 0) {
-      return NONE;
-    }
-    try {
-      return new Parser(bytes, from, count).all();
-    } catch (MalformedRecordException e) {
-      throw new NewerVersionException(String.valueOf(e.getMessage()));
-    }
+    return count == 0 ? NONE : new Parser(bytes, from, count).all();
   }
 
   private static final class Parser {
@@ -584,9 +556,6 @@ public record LinkFrameCodec(
       }
       hasSettings |= !isMetadata(tag);
       if (!readValue(tag, value)) {
-        if (tag >= MIN_MUST_UNDERSTAND && tag <= MAX_MUST_UNDERSTAND) {
-          throw new MalformedRecordException("required field " + tag + " is unknown");
-        }
         int known = unknown.length;
         unknown = Arrays.copyOf(unknown, known + in.position() - start);
         in.get(start, unknown, known, unknown.length - known);
@@ -661,7 +630,7 @@ public record LinkFrameCodec(
       return true;
     }
 
-    /** Checks a value's range. This also rejects unknown flags, which might restrict the link. */
+    /** Checks a value's range. */
     private static int upTo(int max, long value) {
       if (value < 0 || value > max) {
         throw new MalformedRecordException("a field has the unsupported value " + value);

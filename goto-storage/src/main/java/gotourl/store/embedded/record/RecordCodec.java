@@ -228,7 +228,7 @@ public final class RecordCodec {
         case BIRTH -> decodeBirth(in);
         case CLAIM -> decodeClaim(in);
         case PURGE -> decodePurge(segment, in);
-        default -> throw new NewerVersionException("kind " + kind + " is unknown");
+        default -> throw new MalformedRecordException("kind " + kind + " is unknown");
       };
     } catch (BufferUnderflowException e) {
       throw new MalformedRecordException("the payload is truncated");

@@ -4,7 +4,6 @@ import gotourl.io.Varint;
 import gotourl.link.IdempotencyKey;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +52,6 @@ public final class RetryField {
   public static byte[] carried(byte[] unknown, Instant created, Instant now) {
     return now.isBefore(created.plus(IdempotencyKey.RETENTION))
         ? unknown
-        : LinkFrameCodec.without(Set.of(TAG), unknown);
+        : LinkFrameCodec.without(TAG, unknown);
   }
 }

@@ -92,8 +92,7 @@ final class RulesCodec {
   /**
    * Reads rules up to the end of the buffer.
    *
-   * @throws MalformedRecordException if the rules are invalid or contain a condition from a newer
-   *     version of Goto. The link is then not served, because it might redirect to the wrong target
+   * @throws MalformedRecordException if the rules are invalid
    */
   static Rules read(ByteBuffer in) {
     int count = upTo(Rules.MAX_RULES, Varint.read(in));

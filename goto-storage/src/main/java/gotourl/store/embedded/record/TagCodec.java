@@ -67,7 +67,7 @@ public final class TagCodec {
           default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
         };
     if (in.hasRemaining()) {
-      throw new NewerVersionException("a tag has unknown fields");
+      throw new MalformedRecordException("a tag has unknown fields");
     }
     return record;
   }

@@ -53,9 +53,6 @@ public final class UserCodec {
       }
       return new JournalRecord.OfUser(sequence, (int) number, Optional.empty(), time);
     }
-    if (PackedUser.isNewer(in)) {
-      throw new NewerVersionException("a user has an unknown format");
-    }
     PackedUser user = PackedUser.read(in);
     return new JournalRecord.OfUser(sequence, user.number(), Optional.of(user), time);
   }

@@ -7,7 +7,6 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.record.JournalRecord;
-import gotourl.store.embedded.table.LinkTable.Holder.Unreadable;
 import gotourl.store.embedded.table.StoreTables;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,9 +86,8 @@ public record BackupComparison(long lost, long differing) {
    */
   private static boolean isLost(StoreTables now, Link link) {
     long entry = now.links().entry(link.number());
-    return now.links().hidden(link.key()).filter(Unreadable.NEWER::equals).isEmpty()
-        && (NumberEntry.isLink(entry)
-            || (entry == NumberEntry.NONE && now.links().damage().isDamaged()));
+    return NumberEntry.isLink(entry)
+        || (entry == NumberEntry.NONE && now.links().damage().isDamaged());
   }
 
   static String name(StoreTables tables, LinkKey key) {

@@ -16,7 +16,6 @@ import gotourl.store.embedded.record.LinkKeyHash;
 import gotourl.store.embedded.record.RecordCodec;
 import gotourl.store.embedded.table.Recovery;
 import gotourl.store.embedded.table.StoreTables;
-import gotourl.text.Plural;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -88,11 +87,6 @@ public record Repair(long links, int skipped, int damages, long unreadable, int 
     StoreTables tables = new StoreTables(segments, LinkKeyHash.random(random));
     Recovery recovery = new Recovery(tables, findings);
     Journal.replay(damaged, RecordCodec.CONTENT, segments, recovery);
-    if (!tables.links().newer().isEmpty()) {
-      throw new OpenException(
-          Plural.of(tables.links().newer().frames(), "frame was", "frames were")
-              + " written by a newer version of Goto and would be lost; run the repair with that version");
-    }
     if (recovery.losses() > 0) {
       throw new OpenException(
           "entire segments are missing or invalid; restore them from a backup, or run "

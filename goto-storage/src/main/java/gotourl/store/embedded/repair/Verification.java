@@ -21,16 +21,9 @@ import java.util.stream.Stream;
  * @param damages the number of damaged ranges, including losses
  * @param losses the number of missing or invalid files
  * @param unreadable the number of links known to have no readable frame
- * @param newerFrames the number of valid frames that require a newer version of Goto
  */
 public record Verification(
-    long links,
-    long frames,
-    long bytes,
-    int damages,
-    int losses,
-    long unreadable,
-    long newerFrames) {
+    long links, long frames, long bytes, int damages, int losses, long unreadable) {
 
   /**
    * Verifies a data directory.
@@ -55,7 +48,7 @@ public record Verification(
     try (Disk disk = FileDisk.openExisting(directory);
         Snapshot read = Snapshot.read(disk, findings)) {
       Verification result = of(read);
-      if (result.damages == 0 && result.newerFrames == 0) {
+      if (result.damages == 0) {
         StoreTables tables = read.tables();
         SplitLinks check =
             new SplitLinks(
@@ -89,7 +82,6 @@ public record Verification(
         read.recovery().bytes(),
         read.recovery().damages(),
         read.recovery().losses(),
-        read.tables().links().lost().count(),
-        read.tables().links().newer().frames());
+        read.tables().links().lost().count());
   }
 }

@@ -63,7 +63,7 @@ final class VersionHistory extends VersionSearch {
   /**
    * A link version and the segment that holds the previous version.
    *
-   * @param link null if the version requires a newer release of Goto
+   * @param link null if the version's fields are malformed
    */
   private record Version(@Nullable Link link, long previousSegment) {
 
@@ -141,8 +141,7 @@ final class VersionHistory extends VersionSearch {
   }
 
   private Version version(LinkFrame parsed) {
-    return new Version(
-        parsed.linkIfUnderstood(parsed.key(), table.tags()), parsed.previousSegment());
+    return new Version(parsed.linkIfValid(parsed.key(), table.tags()), parsed.previousSegment());
   }
 
   /**

@@ -49,7 +49,7 @@ final class VersionScan {
         return;
       }
       frame.of(header, kind, payload);
-      Link version = frame.isTombstone() ? null : frame.linkIfUnderstood(frame.key(), tags);
+      Link version = frame.isTombstone() ? null : frame.linkIfValid(frame.key(), tags);
       if (version != null) {
         action.accept(version);
       }

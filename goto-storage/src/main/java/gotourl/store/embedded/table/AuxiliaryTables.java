@@ -159,7 +159,7 @@ public final class AuxiliaryTables {
     visits.doubt(numbersEnd);
   }
 
-  /** Skips one number in each table, because an unrecognized frame may have used it. */
+  /** Skips one number in each table, because a malformed frame may have used it. */
   void skipOneNumber() {
     credentials.skipPossiblyUsedNumbers(0);
     domains.skipPossiblyUsedNumbers(0);

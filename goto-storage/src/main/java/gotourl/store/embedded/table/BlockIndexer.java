@@ -55,13 +55,12 @@ final class BlockIndexer {
   }
 
   private void add(int row, LinkFrame frame) {
-    // Only decoding shows whether a frame requires a newer version of Goto.
-    if (frame.hasOnlyMetadata() && !frame.hasSeveralCodes() && table.newer().isEmpty()) {
+    if (frame.hasOnlyMetadata() && !frame.hasSeveralCodes()) {
       addMetadata(row, frame);
       block.set(Column.STATE, LinkState.ACTIVE.ordinal());
       return;
     }
-    Link link = frame.linkIfUnderstood(frame.key(), table.tags());
+    Link link = frame.linkIfValid(frame.key(), table.tags());
     if (link != null) {
       addMetadata(row, frame);
       addSettings(link.settings());

@@ -5,7 +5,6 @@ import gotourl.journal.SegmentHeader;
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.record.LinkFrame;
 import gotourl.store.embedded.record.LinkFrameCodec;
-import gotourl.store.embedded.record.NewerVersionException;
 import java.nio.ByteBuffer;
 
 /**
@@ -15,7 +14,8 @@ import java.nio.ByteBuffer;
 final class FrameBatch {
 
   interface ErrorListener {
-    void malformed(SegmentHeader segment, int kind, MalformedRecordException reason);
+    void malformed(
+        SegmentHeader segment, int kind, ByteBuffer payload, MalformedRecordException reason);
   }
 
   private static final int FRAMES = 128;
@@ -76,7 +76,8 @@ final class FrameBatch {
       try {
         apply(parse(segment, i), i);
       } catch (MalformedRecordException e) {
-        errors.malformed(segment, kinds[i], e);
+        errors.malformed(
+            segment, kinds[i], ByteBuffer.wrap(payloads, start(i), ends[i] - start(i)), e);
       }
     }
     count = 0;
@@ -87,17 +88,8 @@ final class FrameBatch {
     if (parsed.number() < 0 || parsed.number() > NumberIndex.MAX_NUMBER) {
       throw new MalformedRecordException("invalid link number " + parsed.number());
     }
-    LinkFrameCodec fields;
-    try {
-      fields = parsed.fields();
-    } catch (NewerVersionException e) {
-      // The previous version is outdated, so the link must not be served from it.
-      recovery.link(parsed, positions[i], hashes[i], LinkFrameCodec.NONE);
-      recovery.understood(parsed.number(), positions[i], false);
-      throw e;
-    }
+    LinkFrameCodec fields = parsed.fields();
     recovery.link(parsed, positions[i], hashes[i], fields);
-    recovery.understood(parsed.number(), positions[i], true);
     if (fields.unknown().length > 0) {
       recovery.retry(parsed, fields.unknown());
       recovery.importedVisits(parsed.number(), fields.unknown());
@@ -105,7 +97,10 @@ final class FrameBatch {
   }
 
   private LinkFrame parse(SegmentHeader segment, int i) {
-    int from = i == 0 ? 0 : ends[i - 1];
-    return frame.of(segment, kinds[i], payloads, from, ends[i]);
+    return frame.of(segment, kinds[i], payloads, start(i), ends[i]);
+  }
+
+  private int start(int i) {
+    return i == 0 ? 0 : ends[i - 1];
   }
 }

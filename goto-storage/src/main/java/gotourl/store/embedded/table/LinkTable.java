@@ -64,8 +64,6 @@ public final class LinkTable {
 
   private final DamageLog damage;
 
-  private final NewerFrames newer = new NewerFrames();
-
   private final LostLinks lost = new LostLinks();
 
   private final SupersededBytes superseded = new SupersededBytes();
@@ -98,13 +96,9 @@ public final class LinkTable {
     this.reader = new FrameReader(segments);
   }
 
-  /** Returns whether no damage was found and every frame was understood. Thread-safe. */
+  /** Returns whether no damage was found. Thread-safe. */
   public boolean isIntact() {
-    return inDoubt.isEmpty() && !damage.isDamaged() && newer.isEmpty();
-  }
-
-  public NewerFrames newer() {
-    return newer;
+    return inDoubt.isEmpty() && !damage.isDamaged();
   }
 
   public DamageLog damage() {
@@ -179,9 +173,7 @@ public final class LinkTable {
 
     /** The short code is or may be taken, but its link cannot be read. */
     enum Unreadable implements Holder {
-      DAMAGED,
-      /** Only a newer version of Goto can read the link. */
-      NEWER
+      DAMAGED
     }
   }
 
@@ -239,7 +231,7 @@ public final class LinkTable {
   /** Invalidates the link that this superseded frame was an alias or a previous code of. */
   void invalidateLinkOf(long oldPosition) {
     if (mayBeOtherCode(oldPosition)) {
-      Optional.ofNullable(outdated.linkIfUnderstood(outdated.key(), tags))
+      Optional.ofNullable(outdated.linkIfValid(outdated.key(), tags))
           .flatMap(Link::successor)
           .map(this::servedFrame)
           .ifPresent(link -> searchIndex.changed(link.number()));
@@ -398,7 +390,7 @@ public final class LinkTable {
 
   public @Nullable Link find(LinkKey key) {
     LinkFrame frame = servedFrame(key);
-    return frame == null ? null : frame.linkIfUnderstood(key, tags);
+    return frame == null ? null : frame.linkIfValid(key, tags);
   }
 
   /** Returns the link with this number, or null if it is not being served. Thread-safe. */
@@ -425,7 +417,7 @@ public final class LinkTable {
     if (frame == null) {
       return null;
     }
-    return frame.hasOnlyMetadata() ? frame.bareLink(key) : frame.linkIfUnderstood(key, tags);
+    return frame.hasOnlyMetadata() ? frame.bareLink(key) : frame.linkIfValid(key, tags);
   }
 
   /** Implements {@link gotourl.link.LinkStore#prefetch}. Thread-safe. */
@@ -444,11 +436,9 @@ public final class LinkTable {
     return null;
   }
 
-  /** Returns the reason why {@link #find} does not return an existing link. Thread-safe. */
-  public Optional<Holder.Unreadable> hidden(LinkKey key) {
-    return holder(lookups.get(), hash.of(key)) instanceof Holder.Unreadable unreadable
-        ? Optional.of(unreadable)
-        : Optional.empty();
+  /** Returns whether the short code is or may be taken by an unreadable link. Thread-safe. */
+  public boolean isUnreadable(LinkKey key) {
+    return holder(lookups.get(), hash.of(key)) instanceof Holder.Unreadable;
   }
 
   /** Returns whether an edit or deletion of this link may have been lost to damage. Thread-safe. */
@@ -485,8 +475,8 @@ public final class LinkTable {
 
   private Holder holder(Lookup lookup, HashedKey key) {
     if (lookup.find(key)) {
-      Link link = lookup.frame().linkIfUnderstood(key.key(), tags);
-      return link == null ? Holder.Unreadable.NEWER : new Holder.Held(link, lookup.position());
+      Link link = lookup.frame().linkIfValid(key.key(), tags);
+      return link == null ? Holder.Unreadable.DAMAGED : new Holder.Held(link, lookup.position());
     }
     return lookup.isDamaged() || lost.has(key.hash())
         ? Holder.Unreadable.DAMAGED
@@ -498,9 +488,7 @@ public final class LinkTable {
     return header == null ? LinkFrame.NO_SEGMENT : header.number();
   }
 
-  /**
-   * Returns the frame's fields that this version does not decode. Only the writer may call this.
-   */
+  /** Returns the frame's fields that its codec does not decode. Only the writer may call this. */
   public byte[] unknownFields(long position) {
     return reader.read(position)
         ? new LinkFrame().of(reader).fields().unknown()
@@ -532,7 +520,7 @@ public final class LinkTable {
   }
 
   public long size() {
-    return index.size() - inDoubt.size() - newer.links();
+    return index.size() - inDoubt.size();
   }
 
   public long nextNumber() {

@@ -61,7 +61,7 @@ public final class NumberedLinks {
   }
 
   private @Nullable Link decode(@Nullable LinkFrame newest) {
-    return newest == null ? null : newest.linkIfUnderstood(newest.key(), table.tags());
+    return newest == null ? null : newest.linkIfValid(newest.key(), table.tags());
   }
 
   /** Works like {@link #link}, but returns the frame, which is valid until the next call. */
@@ -121,16 +121,6 @@ public final class NumberedLinks {
       heir = heir(heir.getAsLong());
     }
     return false;
-  }
-
-  /** Returns whether this domain has a link that requires a newer version of Goto. */
-  public boolean hasNewer(int ofDomain) {
-    return table
-        .newer()
-        .numbers()
-        .anyMatch(number ->
-            reader.read(NumberEntry.position(numbers.get(number)))
-                && frame.of(reader).domain() == ofDomain);
   }
 
   /** Reads a frame and checks its link number, since the segment's ordinal may have been reused. */

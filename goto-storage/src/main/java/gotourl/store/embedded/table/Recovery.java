@@ -9,7 +9,6 @@ import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.record.AuxiliaryCodec;
 import gotourl.store.embedded.record.JournalRecord;
 import gotourl.store.embedded.record.LinkFrame;
-import gotourl.store.embedded.record.NewerVersionException;
 import gotourl.store.embedded.record.RecordCodec;
 import gotourl.store.embedded.record.VisitCodec;
 import java.io.IOException;
@@ -87,7 +86,7 @@ public final class Recovery implements ReplayListener {
     try {
       recover(RecordCodec.decode(segment, kind, payload), position);
     } catch (MalformedRecordException e) {
-      malformed(segment, kind, e);
+      malformed(segment, kind, payload, e);
     }
   }
 
@@ -97,21 +96,23 @@ public final class Recovery implements ReplayListener {
     }
   }
 
-  private void malformed(SegmentHeader segment, int kind, MalformedRecordException reason) {
-    if (reason instanceof NewerVersionException) {
-      links.newer().add();
-      if (AuxiliaryCodec.isAuxiliary(kind)) {
-        tables.auxiliary().skipOneNumber();
-      }
-      return;
-    }
+  /** Treats a frame that has a valid checksum but cannot be decoded as damage. */
+  private void malformed(
+      SegmentHeader segment, int kind, ByteBuffer payload, MalformedRecordException reason) {
     countDamage();
+    if (AuxiliaryCodec.isAuxiliary(kind)) {
+      tables.auxiliary().skipOneNumber();
+    }
     if (VisitCodec.isVisits(kind)) {
       tables.auxiliary().visits().doubt(links.nextNumber());
     }
     findings.accept(
         "segment %d: a frame of kind %d cannot be read: %s"
             .formatted(segment.number(), kind, reason.getMessage()));
+    if (LinkFrame.isLink(kind)) {
+      links.raiseNextNumber(segment.base() + LinkTable.MAX_NUMBERS_PER_SEGMENT);
+      suspectLink(segment, kind, payload, false);
+    }
   }
 
   @Override
@@ -169,10 +170,13 @@ public final class Recovery implements ReplayListener {
 
   @Override
   public void suspect(SegmentHeader segment, int kind, ByteBuffer payload, boolean isCertain) {
-    if (!LinkFrame.isLink(kind)) {
-      return;
+    if (LinkFrame.isLink(kind)) {
+      applyBatch();
+      suspectLink(segment, kind, payload, isCertain);
     }
-    applyBatch();
+  }
+
+  private void suspectLink(SegmentHeader segment, int kind, ByteBuffer payload, boolean isCertain) {
     try {
       suspected.of(segment, kind, payload);
     } catch (MalformedRecordException e) {
@@ -224,9 +228,6 @@ public final class Recovery implements ReplayListener {
       findings.accept(
           "the damaged data may include visits, so older links with maxVisits count as "
               + "used up until you set maxVisits again");
-    }
-    if (!links.newer().isEmpty()) {
-      findings.accept(links.newer().toString());
     }
     int secrets = tables.auxiliary().credentials().all().size();
     if (damages > 0 && secrets > 0) {

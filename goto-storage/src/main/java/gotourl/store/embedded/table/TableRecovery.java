@@ -149,19 +149,8 @@ final class TableRecovery {
   private void forgetExternalId(long position) {
     ExternalIdIndex ids = tables.secondary().externalIds();
     if (!ids.isEmpty() && reader.read(position) && known.of(reader).mayHaveExternalId()) {
-      Optional.ofNullable(known.linkIfUnderstood(known.key(), links.tags()))
+      Optional.ofNullable(known.linkIfValid(known.key(), links.tags()))
           .ifPresent(link -> ids.changed(link, null));
-    }
-  }
-
-  /** Records whether this version of Goto can fully decode the link's frame at this position. */
-  void understood(long number, long position, boolean isUnderstood) {
-    if (isUnderstood && links.newer().isEmpty()) {
-      return;
-    }
-    long entry = numbers.get(number);
-    if (NumberEntry.isLink(entry) && NumberEntry.position(entry) == position) {
-      links.newer().link(number, isUnderstood);
     }
   }
 
@@ -295,9 +284,6 @@ final class TableRecovery {
       changedOtherCodes.forEach(links::invalidateLinkOf);
     }
     tagCounts.finish(numbers);
-    links
-        .newer()
-        .finish(number -> NumberEntry.isLink(numbers.get(number)) && !inDoubt.contains(number));
     tables.secondary().crawlable().retainIf(number -> NumberEntry.isLink(numbers.get(number)));
     purging.removeIf(number -> numbers.get(number) == NumberEntry.NONE);
   }

@@ -90,7 +90,7 @@ final class TagCountRecovery {
         counts.computeIfAbsent(number, _ -> new long[1])[0] += more;
       }
     } catch (MalformedRecordException e) {
-      LOG.log(Level.DEBUG, "a link's tags require a newer version of Goto", e);
+      LOG.log(Level.DEBUG, "a link's tags are malformed", e);
     }
   }
 

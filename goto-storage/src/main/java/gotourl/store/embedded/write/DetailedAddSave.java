@@ -7,12 +7,10 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.Tags;
 import gotourl.link.code.LinkKey;
-import gotourl.store.embedded.record.LinkFrameCodec;
 import gotourl.store.embedded.record.NumberedTags;
 import gotourl.store.embedded.record.RetryField;
 import gotourl.store.embedded.record.VisitsField;
 import gotourl.store.embedded.table.StoreTables;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * frame is encoded there too. {@link AddSave} is the fast path for all other links.
  */
 public final class DetailedAddSave extends NewLinkSave {
-
-  /** Fields written by a newer version of Goto, which are copied unchanged. */
-  private final byte[] unknown;
 
   private final Lineage lineage;
 
@@ -35,7 +30,7 @@ public final class DetailedAddSave extends NewLinkSave {
       LinkKey key,
       LinkContent content,
       AddOptions options) {
-    this(recordWriter, tables, key, content, options, Lineage.NONE, LinkFrameCodec.NO_BYTES);
+    this(recordWriter, tables, key, content, options, Lineage.NONE);
   }
 
   DetailedAddSave(
@@ -44,18 +39,16 @@ public final class DetailedAddSave extends NewLinkSave {
       LinkKey key,
       LinkContent content,
       AddOptions options,
-      Lineage lineage,
-      byte[] unknown) {
+      Lineage lineage) {
     super(
         recordWriter,
         tables,
-        maxBytes(key, content) + RetryField.BYTES + unknown.length,
+        maxBytes(key, content) + RetryField.BYTES,
         tables.links().hashed(key).hash(),
         key,
         content,
         options);
     this.lineage = lineage;
-    this.unknown = unknown;
   }
 
   @Override
@@ -79,13 +72,11 @@ public final class DetailedAddSave extends NewLinkSave {
   private void add(Batch batch, Tags interned) {
     LinkContent numbered = content.withMetadata(content.metadata().withTags(interned));
     Link link = recordWriter.newLink(batch, key, numbered, options.origin()).withLineage(lineage);
-    byte[] further =
+    byte[] fields =
         options
             .idempotencyKey()
             .map(RetryField::write)
             .orElseGet(() -> VisitsField.write(options.origin().visits()));
-    byte[] fields = Arrays.copyOf(further, further.length + unknown.length);
-    System.arraycopy(unknown, 0, fields, further.length, unknown.length);
     long position = recordWriter.addVersion(batch, hash(), link, fields);
     change(recordWriter.tags().frames().change());
     added = link;

@@ -18,7 +18,6 @@ import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.record.JournalRecord;
-import gotourl.store.embedded.record.LinkFrameCodec;
 import gotourl.store.embedded.record.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.table.LinkTable.Holder;
 import gotourl.store.embedded.table.LinkTable.Holder.Held;
@@ -88,7 +87,7 @@ public final class MoveSave extends StoreSave<Moved> {
   protected void decide(Batch batch) {
     switch (recordWriter.holder(from)) {
       case Nobody _ -> decided(new Missing());
-      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Unreadable _ -> decidedUnreadable();
       case Held(Link link, long _) when LinkRecordWriter.isStale(link, version) ->
           decided(new Stale(link));
       case Held held -> decide(batch, held);
@@ -144,8 +143,7 @@ public final class MoveSave extends StoreSave<Moved> {
         to.key(),
         moved.content(),
         AddOptions.from(origin),
-        moved.lineage(),
-        LinkFrameCodec.ofNewerVersions(tables().links().unknownFields(held.position())));
+        moved.lineage());
   }
 
   /** Moves the link back to one of its previous codes, reusing that code's link number. */

@@ -100,7 +100,7 @@ public final class RemoveSave extends StoreSave<Removed> {
   protected void decide(Batch batch) {
     switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());
-      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Unreadable _ -> decidedUnreadable();
       case Held held when LinkRecordWriter.isStale(held.link(), version) ->
           decided(new Stale(held.link()));
       case Held held when otherCodes == OtherCodes.NONE && held.link().hasOtherCodes() ->

@@ -67,7 +67,7 @@ public final class ReplaceSave extends StoreSave<Replaced> {
     super(
         tables,
         maxBytes(key.key(), content)
-            // Existing fields are copied, since they may come from a newer version of Goto.
+            // The idempotency key and the imported visits are copied.
             + tables.links().fieldsBytes(key)
             + RecordCodec.FRAME_OVERHEAD_BYTES, // Leave room for a visit count record.
         key);
@@ -81,7 +81,7 @@ public final class ReplaceSave extends StoreSave<Replaced> {
   protected void decide(Batch batch) {
     switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());
-      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Unreadable _ -> decidedUnreadable();
       case Held held when LinkRecordWriter.isStale(held.link(), version) ->
           decided(new Stale(held.link()));
       case Held held -> replace(batch, held, next.apply(held.link()));

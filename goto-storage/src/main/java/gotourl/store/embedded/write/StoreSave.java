@@ -15,7 +15,6 @@ import gotourl.store.embedded.record.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.record.NumberedTags;
 import gotourl.store.embedded.record.RecordCodec;
 import gotourl.store.embedded.table.LinkChange;
-import gotourl.store.embedded.table.LinkTable.Holder.Unreadable;
 import gotourl.store.embedded.table.StoreTables;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +39,9 @@ public abstract class StoreSave<O> extends Save {
 
   /** The retry delay when the operator has to fix something first. */
   private static final Duration RETRY_AFTER_REPAIR = Duration.ofHours(1);
+
+  /** The failure of a change to an unreadable link. */
+  public static final Unsaved DAMAGED = new Unsaved(Unsaved.Cause.DAMAGE, RETRY_AFTER_REPAIR);
 
   private final StoreTables tables;
 
@@ -122,18 +124,8 @@ public abstract class StoreSave<O> extends Save {
   }
 
   /** Rejects the save because the link cannot be read. */
-  final void decidedUnreadable(Unreadable unreadable) {
-    decided(unsaved(unsaved(unreadable)));
-  }
-
-  /** Returns the failure to report when a caller tries to change an unreadable link. */
-  public static Unsaved unsaved(Unreadable unreadable) {
-    return new Unsaved(
-        switch (unreadable) {
-          case DAMAGED -> Unsaved.Cause.DAMAGE;
-          case NEWER -> Unsaved.Cause.NEWER_VERSION;
-        },
-        RETRY_AFTER_REPAIR);
+  final void decidedUnreadable() {
+    decided(unsaved(DAMAGED));
   }
 
   final void decidedTooManyTags() {

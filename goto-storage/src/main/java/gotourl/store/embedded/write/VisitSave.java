@@ -31,7 +31,7 @@ public final class VisitSave extends StoreSave<Charged> {
   protected void decide(Batch batch) {
     switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());
-      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Unreadable _ -> decidedUnreadable();
       case Held held
           when held.link().number() != number
               || held.link()

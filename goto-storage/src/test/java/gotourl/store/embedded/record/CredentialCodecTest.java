@@ -89,10 +89,6 @@ class CredentialCodecTest {
     }
   }
 
-  /**
-   * A newer version of Goto could add a field or flag that restricts an API key. Ignoring it would
-   * give the key too much access, so a record with unknown content must be refused.
-   */
   @Test
   void trailingBytesAndUnknownFlagsAreRefused() {
     int kind =

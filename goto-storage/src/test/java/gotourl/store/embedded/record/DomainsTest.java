@@ -18,7 +18,6 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.NewerVersionFrames;
 import gotourl.store.embedded.Retention;
 import gotourl.store.embedded.StoreBackup;
 import gotourl.store.embedded.repair.Repair;
@@ -31,7 +30,6 @@ import gotourl.support.SimDisk;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -202,38 +200,6 @@ class DomainsTest {
         store.domains().remove(domain.number()).toCompletableFuture();
     saveAll(store);
     assertThat(done(store, removal)).isEqualTo(new Domains.InUse());
-  }
-
-  /**
-   * A link that only a newer version of Goto understands appears in no list, but it must still
-   * prevent the deletion of its domain.
-   */
-  @Test
-  void aLinkThatOnlyALaterVersionUnderstandsKeepsItsDomain() throws Exception {
-    EmbeddedStore store = open();
-    NamedDomain domain = made(store, "d.example", false);
-    NamedDomain other = made(store, "other.example", false);
-    store.close();
-    byte[] mustUnderstand = {LinkFrameCodec.MIN_MUST_UNDERSTAND, 0};
-    NewerVersionFrames.append(
-        disk,
-        (out, segment) ->
-            RecordCodec.encodePut(
-                out,
-                segment,
-                new JournalRecord.Put(
-                    new Link(
-                        segment.base(),
-                        1,
-                        key(domain.domain(), "abc"),
-                        "http://a/",
-                        Instant.EPOCH,
-                        Instant.EPOCH),
-                    LinkFrame.NO_SEGMENT,
-                    mustUnderstand)));
-    EmbeddedStore again = open();
-    assertThat(removed(again, domain.number())).isEqualTo(new Domains.InUse());
-    assertThat(removed(again, other.number())).isEqualTo(new Domains.Gone(other));
   }
 
   @Test

@@ -245,7 +245,7 @@ class RecordCodecTest {
   void invalidFieldsAreRefused() {
     for (byte[] fields :
         new byte[][] {
-          {2, 1, 16}, // a flag from a newer version
+          {2, 1, 16}, // an unknown flag
           {2, 2, 1, 1}, // a trailing byte
           {2, 0}, // a missing value
           {2}, // a missing length

@@ -6,8 +6,8 @@ import gotourl.journal.SegmentHeader;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
+import gotourl.store.embedded.ArbitraryFrames;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.NewerVersionFrames;
 import gotourl.store.embedded.StoreOpener;
 import gotourl.store.embedded.record.FrameFields;
 import gotourl.store.embedded.record.LinkFrame;
@@ -67,10 +67,10 @@ class MalformedRecordsTest {
   @CsvSource({
     "00 ffffffffff7f 0161 00, invalid link number",
     "00 00 0161 02 1100, truncated", // The visit count is empty.
-    "00 00 0161 14 1e12 00 ffffffffffffffffff01 0000 ffffffff07, newer version" // A text has 2 GB.
+    "00 00 0161 14 1e12 00 ffffffffffffffffff01 0000 ffffffff07, cannot be read" // A text has 2 GB.
   })
   void aMalformedLinkIsReported(String payload, String warning) throws Exception {
-    NewerVersionFrames.append(
+    ArbitraryFrames.append(
         disk,
         (out, _) -> {
           out.put(bytes(payload));

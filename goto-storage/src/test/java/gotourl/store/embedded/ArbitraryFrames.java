@@ -20,10 +20,10 @@ import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Random;
 
-/** Simulates a newer version of Goto by appending arbitrary frames to a journal. */
-public final class NewerVersionFrames {
+/** Appends arbitrary frames with valid checksums to a journal. */
+public final class ArbitraryFrames {
 
-  private NewerVersionFrames() {}
+  private ArbitraryFrames() {}
 
   /** A frame to append. */
   public interface Frame {

@@ -2,7 +2,6 @@ package gotourl.store.embedded.record;
 
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.Journal;
@@ -13,10 +12,8 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.ArbitraryFrames;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.EmbeddedStore.StoreStatus;
-import gotourl.store.embedded.NewerVersionFrames;
-import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.Retention;
 import gotourl.store.embedded.repair.Repair;
 import gotourl.store.embedded.repair.Verification;
@@ -37,19 +34,19 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests data from a newer version, which is served if this version understands it. Otherwise it is
- * left unchanged, and is not reported as damage.
- */
-class NewerVersionTest {
+/** Tests that a frame which has a valid checksum but cannot be decoded counts as damage. */
+class MalformedFramesTest {
 
   private static final int UNKNOWN_KIND = 60;
+  private static final int USER_KIND = 18;
+
+  private static final String UNKNOWN_FLAG = "020110";
 
   private static final SegmentHeader SEGMENT =
       new SegmentHeader(RecordCodec.CONTENT, new UUID(0, 0), 1, 0, 0, 0, 0, 0);
@@ -57,8 +54,8 @@ class NewerVersionTest {
   private final SimDisk disk = new SimDisk(1);
 
   /**
-   * Creates the links "plain" and "guarded". Then simulates a newer version of Goto that adds the
-   * given fields, in hexadecimal, to "guarded".
+   * Creates the links "plain" and "guarded". Then saves a version of "guarded" with the given
+   * fields, in hexadecimal.
    */
   private void guarded(String fields) throws Exception {
     EmbeddedStore store = SimStore.open(disk);
@@ -67,10 +64,10 @@ class NewerVersionTest {
     store.saveOnce();
     Link before = ((Peek.Found) store.peek(key("guarded"))).link();
     store.close();
-    NewerVersionFrames.append(disk, replaceOf(before, HexFormat.of().parseHex(fields)));
+    ArbitraryFrames.append(disk, replaceOf(before, HexFormat.of().parseHex(fields)));
   }
 
-  private static NewerVersionFrames.Frame replaceOf(Link before, byte[] fields) {
+  private static ArbitraryFrames.Frame replaceOf(Link before, byte[] fields) {
     return (out, segment) ->
         RecordCodec.encodePut(
             out,
@@ -90,14 +87,12 @@ class NewerVersionTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "200101", // an unknown field that readers are not allowed to skip
-        "3f00", // the highest field tag that readers are not allowed to skip
-        "020110", // an unknown flag
+        UNKNOWN_FLAG,
         "0502b002", // an unknown redirect status
         "0c0461626364", // an unknown password scheme
         "0d0b0104687474700101780000", // an unknown rule condition
       })
-  void aLinkThatIsNotUnderstoodIsNeitherServedNorChanged(String fields) throws Exception {
+  void aLinkWhoseNewestVersionIsMalformedIsNotServed(String fields) throws Exception {
     guarded(fields);
     EmbeddedStore store = SimStore.open(disk);
 
@@ -107,21 +102,31 @@ class NewerVersionTest {
     assertThat(store.size()).isEqualTo(1);
     assertThat(SimStore.history(store, key("guarded"))).isEmpty();
 
+    assertThat(store.status().damagesAtStart()).isOne();
+    assertThat(store.status().linksInDoubt()).isOne();
     assertThat(saved(store, store.add(key("guarded"), "http://other/")))
+        .isInstanceOf(LinkStore.Taken.class);
+  }
+
+  @Test
+  void aMalformedNewLinkKeepsItsCodeAndNumber() throws Exception {
+    SimStore.open(disk).close();
+    Link link = new Link(0, 1, key("new"), "http://new/", Instant.EPOCH, Instant.EPOCH);
+    byte[] fields = HexFormat.of().parseHex(UNKNOWN_FLAG);
+    ArbitraryFrames.append(
+        disk,
+        (out, segment) ->
+            RecordCodec.encodePut(
+                out, segment, new JournalRecord.Put(link, LinkFrame.NO_SEGMENT, fields)));
+    EmbeddedStore store = SimStore.open(disk);
+
+    assertThat(store.peek(key("new"))).isEqualTo(Peek.Absent.ABSENT);
+    assertThat(store.unreadableReason(key("new")))
+        .map(Unsaved::cause)
+        .contains(Unsaved.Cause.DAMAGE);
+    assertThat(saved(store, store.add(key("new"), "http://other/")))
         .isInstanceOf(LinkStore.Reserved.class);
-    for (Object outcome :
-        List.of(
-            saved(store, store.replace(key("guarded"), LinkStore.ANY_VERSION, "http://other/")),
-            saved(store, store.remove(key("guarded"), LinkStore.ANY_VERSION)),
-            saved(store, store.purge(key("guarded"))),
-            store.unreadableReason(key("guarded")).orElseThrow())) {
-      assertThat(outcome)
-          .isInstanceOfSatisfying(
-              Unsaved.class,
-              unsaved -> assertThat(unsaved.cause()).isEqualTo(Unsaved.Cause.NEWER_VERSION));
-    }
-    assertThat(store.unreadableReason(key("plain"))).isEmpty();
-    assertThat(store.unreadableReason(key("nobody"))).isEmpty();
+    assertThat(store.nextNumber()).isPositive();
   }
 
   private static <O> O saved(EmbeddedStore store, CompletionStage<O> stage) {
@@ -129,25 +134,15 @@ class NewerVersionTest {
     return stage.toCompletableFuture().join();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"120101", "1f00", "4000"})
-  void otherUnknownFieldsAreIgnored(String fields) throws Exception {
-    guarded(fields);
-    EmbeddedStore store = SimStore.open(disk);
-    assertThat(store.peek(key("guarded"))).isInstanceOf(Peek.Found.class);
-    assertThat(store.status().newerFrames()).isZero();
-  }
-
   @Test
   void aLaterReadableVersionIsServedAndHistorySkipsTheUnreadableOne() throws Exception {
-    guarded("200101");
+    guarded(UNKNOWN_FLAG);
     Link asItIs =
         new Link(1, 2, key("guarded"), LinkContent.to("http://open/"), now(disk), now(disk));
-    NewerVersionFrames.append(disk, replaceOf(asItIs, LinkFrameCodec.NO_BYTES));
+    ArbitraryFrames.append(disk, replaceOf(asItIs, LinkFrameCodec.NO_BYTES));
     EmbeddedStore store = SimStore.open(disk);
     assertThat(store.size()).isEqualTo(2);
-    assertThat(store.status().newerLinks()).isZero();
-    assertThat(store.status().newerFrames()).isEqualTo(1);
+    assertThat(store.status().linksInDoubt()).isZero();
     assertThat(SimStore.history(store, key("guarded")))
         .extracting(Link::version)
         .containsExactly(3, 1);
@@ -160,44 +155,40 @@ class NewerVersionTest {
     }
   }
 
-  @Test
-  void newerFramesAreCountedSeparatelyFromDamage() throws Exception {
-    guarded("200101");
-    NewerVersionFrames.append(
+  @ParameterizedTest
+  @ValueSource(ints = {UNKNOWN_KIND, USER_KIND})
+  void anotherMalformedFrameIsDamage(int kind) throws Exception {
+    guarded("");
+    ArbitraryFrames.append(
         disk,
-        (out, segment) -> {
-          out.put((byte) 1);
-          return UNKNOWN_KIND;
+        (out, _) -> {
+          out.put(new byte[] {0, 1, 99});
+          return kind;
         });
-    List<String> findings = new ArrayList<>();
-    Verification found = Verification.verify(disk, findings::add);
-    assertThat(found.damages()).isZero();
-    assertThat(found.newerFrames()).isEqualTo(2);
-    assertThat(found.links()).isEqualTo(1);
-    assertThat(findings)
-        .containsExactly(
-            "2 undamaged frames require a newer version of Goto, so 1 link is not served");
 
-    StoreStatus condition = SimStore.open(disk).status();
-    assertThat(condition.damagesAtStart()).isZero();
-    assertThat(condition.damagedFrames()).isZero();
-    assertThat(condition.newerFrames()).isEqualTo(2);
-    assertThat(condition.newerLinks()).isEqualTo(1);
+    Verification found = Verification.verify(disk, _ -> {});
+
+    assertThat(found.damages()).isOne();
+    assertThat(found.links()).isEqualTo(2);
   }
 
   @Test
-  void repairIsRefusedBecauseItWouldLoseNewerFrames() throws Exception {
-    guarded("200101");
+  void aRepairDoesNotServeTheVersionBeforeAMalformedOne() throws Exception {
+    guarded(UNKNOWN_FLAG);
     SimDisk clean = new SimDisk(2);
-    assertThatThrownBy(() -> Repair.repair(disk, clean, line -> {}, new Random(3)))
-        .isInstanceOf(OpenException.class)
-        .hasMessageStartingWith("1 frame was written by a newer version of Goto");
-    assertThat(clean.list()).isEmpty();
+    List<String> findings = new ArrayList<>();
+
+    Repair.repair(disk, clean, findings::add, new Random(3));
+
+    assertThat(findings).anyMatch(line -> line.startsWith("skipped: link guarded"));
+    assertThat(SimStore.links(SimStore.open(clean)))
+        .extracting(Link::target)
+        .containsExactly("http://plain/");
   }
 
   @Test
-  void compactionPreservesNewerFramesUnchanged() throws Exception {
-    guarded("200101");
+  void compactionKeepsAMalformedFrame() throws Exception {
+    guarded(UNKNOWN_FLAG);
     EmbeddedStore store =
         SimStore.open(disk, 1 << 12, new SimStore.TestClock(), new Retention(Duration.ZERO, 0));
     for (int i = 0; i < 600; i++) {
@@ -209,27 +200,22 @@ class NewerVersionTest {
       store.saveOnce();
     }
     store.close();
-    assertThat(disk.list()).noneMatch(file -> file.equals("0000000000000002.seg"));
     assertThat(disk.list()).doesNotContain(CheckpointFile.NAME);
-    assertThat(fieldsOfGuarded()).containsExactly("200101");
+    assertThat(fieldsOfGuarded()).containsExactly(UNKNOWN_FLAG);
     assertThat(SimStore.open(disk).peek(key("guarded"))).isEqualTo(Peek.Absent.ABSENT);
   }
 
-  /**
-   * A newer version of Goto has created an API key that this version cannot read. If this version
-   * gave the same number to a new key, two keys would share it after the next upgrade.
-   */
   @Test
   void theNumberOfAnUnreadableApiKeyIsNotReused() throws Exception {
     guarded("");
-    NewerVersionFrames.append(
+    ArbitraryFrames.append(
         disk,
         (out, segment) -> {
           // Write an API key record with the time 0, the key number 1 and a flag that is unknown.
           out.put(new byte[] {0, 1, (byte) 0x80, 1});
           return CredentialCodec.SECRET;
         });
-    assertThat(Verification.verify(disk, line -> {}).newerFrames()).isEqualTo(1);
+    assertThat(Verification.verify(disk, line -> {}).damages()).isOne();
     try (Segments segments = new Segments()) {
       StoreTables tables = new StoreTables(segments, LinkKeyHash.random(new Random(4)));
       Journal.replay(disk, RecordCodec.CONTENT, segments, new Recovery(tables, line -> {}));
@@ -237,40 +223,45 @@ class NewerVersionTest {
     }
   }
 
-  /**
-   * Startup does not replay the frames that a checkpoint covers. A version of Goto that understands
-   * more frames must therefore ignore checkpoints from older versions. If you change the lists in
-   * this test, increment the last byte of {@code CheckpointFile.MAGIC}.
-   */
+  /** A release that adds to these lists must raise {@link SegmentHeader#FORMAT}. */
   @Test
-  void theKnownFrameKindsAndFlagsAreTiedToTheCheckpointVersion() {
-    assertThat(CheckpointFile.MAGIC & 0xff).isEqualTo(13);
+  void theKnownKindsFlagsAndFieldsAreTiedToTheFormat() {
+    assertThat(SegmentHeader.FORMAT).isEqualTo(1);
     assertThat(
-            understood(0, 128, kind -> RecordCodec.decode(SEGMENT, kind, ByteBuffer.allocate(0))))
+            known(
+                128,
+                "unknown",
+                kind -> RecordCodec.decode(SEGMENT, kind, ByteBuffer.allocate(0)) != null))
         .as("kinds of frames")
         .containsExactly(
             1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 67,
             68, 69);
     assertThat(
-            understood(
-                0, 7, bit -> LinkFrameCodec.read(new byte[] {2, 1, (byte) (1 << bit)}, 0, 3)))
+            known(
+                7,
+                "unsupported",
+                bit -> LinkFrameCodec.read(new byte[] {2, 1, (byte) (1 << bit)}, 0, 3) != null))
         .as("flags of links")
         .containsExactly(0, 1, 2, 3);
-    assertThat(understood(32, 64, tag -> LinkFrameCodec.read(new byte[] {(byte) tag, 0}, 0, 2)))
-        .as("fields that must be understood")
-        .containsExactly(41);
+    assertThat(
+            known(
+                128,
+                "tag",
+                tag -> LinkFrameCodec.read(new byte[] {(byte) tag, 0}, 0, 2).unknown().length == 0))
+        .as("fields that the codec decodes")
+        .containsExactly(
+            1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 16, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27,
+            28, 29, 30, 40, 41, 65, 66, 67, 68, 69);
   }
 
-  private static List<Integer> understood(int from, int to, IntConsumer reading) {
-    return IntStream.range(from, to)
+  /** Returns the numbers that are decoded, or are rejected without this word in the message. */
+  private static List<Integer> known(int limit, String refusal, IntPredicate isDecoded) {
+    return IntStream.range(0, limit)
         .filter(each -> {
           try {
-            reading.accept(each);
-            return true;
-          } catch (NewerVersionException e) {
-            return false;
+            return isDecoded.test(each);
           } catch (MalformedRecordException e) {
-            return true;
+            return !String.valueOf(e.getMessage()).contains(refusal);
           }
         })
         .boxed()
