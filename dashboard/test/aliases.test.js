@@ -93,8 +93,8 @@ browserTest('a renamed link has one row, and its previous code is managed on its
   await page.locator('#select-all').check();
   const download = page.waitForEvent('download');
   await chooseForSelection(page, 'More', 'CSV');
-  // The file has a header, the link, its alias and its previous code, like the export of all links.
-  assert.equal((await readFile(await (await download).path(), 'utf8')).trim().split('\n').length, 4);
+  // The file has a header and one row with all codes of the link, like the export of all links.
+  assert.equal((await readFile(await (await download).path(), 'utf8')).trim().split('\n').length, 2);
 
   await page.goto('/-/#/link?code=returns&tab=edit');
   await choose(page, 'returns', 'Disable');

@@ -10,7 +10,7 @@ import { markStale } from '../api/stale.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { inZone } from '../api/zone.js';
-import { changedText } from './jobs.js';
+import { changedText, isListable } from './jobs.js';
 import { EMPTY_REPORT, readReport } from './report.js';
 import { Upload } from './upload.js';
 import { members } from './zip.js';
@@ -217,7 +217,7 @@ export async function check() {
 }
 
 export async function startImport() {
-  const { content, options } = state;
+  const { content, options, dryRun } = state;
   if (!content) {
     return;
   }
@@ -227,7 +227,8 @@ export async function startImport() {
   addEventListener('beforeunload', askToStay);
   try {
     // Renamed links are always listed, so that the user can find their new codes.
-    const allRows = isSmall(content) || options['onConflict'] === 'rename';
+    const hasUpdates = !!dryRun?.rows.replaced && isListable(dryRun);
+    const allRows = isSmall(content) || hasUpdates || options['onConflict'] === 'rename';
     const job = await inZone((zone) => upload.run(content, { ...withDefaults(options, zone), allRows }));
     state = { ...NOTHING };
     left = state;

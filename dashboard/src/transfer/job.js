@@ -14,6 +14,7 @@ import { columns } from './columns.js';
 import { lastImport, showStep } from './importer.js';
 import { failureOf, jobName } from './job-labels.js';
 import { added, changed, changedText, isUndoable, undo } from './jobs.js';
+import { keptValues, unappliedEdits } from './kept-cells.js';
 import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
 import { EMPTY_REPORT, readReport, saveReport, MAX_SHOWN } from './report.js';
@@ -139,11 +140,13 @@ function importResult(/** @type {Job} */ now) {
         : t.transfer.nothingImported;
   const reading = lastImport?.id === now.id ? lastImport.reading : undefined;
   return result(now, title, [
+    unappliedEdits(now, report.rows),
     seriousWarnings(report.rows),
     redirectWarning(now, report.rows),
     remarks(report.rows, reading, links > 0 && added(now) > 0),
     columns(reading, { withMenus: false }),
     outcomes(now, report.rows),
+    keptValues(report.rows),
   ]);
 }
 

@@ -34,6 +34,12 @@ let listener = null;
 let nextPoll;
 let isWhole = false;
 
+/** The largest import, in rows, whose changes the dashboard lists afterward. */
+const MAX_LISTED_ROWS = 100_000;
+
+export const isListable = (/** @type {Job} */ { rows }) =>
+  rows.new + rows.same + rows.replaced + rows.renamed + rows.taken + rows.refused <= MAX_LISTED_ROWS;
+
 /** Returns the number of links and aliases that an import created. */
 export const added = (/** @type {Job} */ { rows }) => rows.new + rows.renamed;
 

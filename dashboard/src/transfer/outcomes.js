@@ -9,6 +9,7 @@ import { shortLinkText } from '../ui/short-link.js';
 import { technicalDetails } from '../ui/states.js';
 import { many, t } from '../texts.js';
 import { changedFields, hasChangedFields } from './changed-fields.js';
+import { withFieldNames } from './field-names.js';
 import { isPlainAlias, positionOf } from './report.js';
 import { secondLinks } from './warnings.js';
 
@@ -35,7 +36,7 @@ const isSecondCode = (/** @type {ReportRow} */ { code }) => code === 'second-cod
 const explanation = (/** @type {ReportRow} */ row, /** @type {string} */ colour) =>
   hasChangedFields(row)
     ? changedFields(row)
-    : html`<p class="server-message ${colour}" title=${row.words}>${t.transfer.rowMessage(row)}</p>`;
+    : html`<p class="server-message ${colour}" title=${row.words}>${t.transfer.rowMessage(withFieldNames(row))}</p>`;
 
 /**
  * @param {ReportRow} row

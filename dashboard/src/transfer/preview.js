@@ -8,11 +8,13 @@ import { selectField } from '../ui/select-field.js';
 import { failed } from '../ui/states.js';
 import { many, t } from '../texts.js';
 import { charsetSamples, isCharsetSample } from './charset.js';
+import { keptCellOf } from './changed-fields.js';
 import { columnActions, columns, columnsButton, leftOutColumns } from './columns.js';
 import { fileButton } from './drop-zone.js';
 import { startImport, check, chooseMember, leaveFile, setOption, state } from './importer.js';
 import { failureOf } from './job-labels.js';
 import { added, changed, changedText, hasLinks } from './jobs.js';
+import { keptValues, unappliedEdits } from './kept-cells.js';
 import { domainChoice, requestedOptions, options, requiredOptions } from './options.js';
 import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
@@ -91,16 +93,19 @@ function checked(/** @type {Job} */ dryRun) {
   const rows = state.report.rows.filter((row) => !isCharsetSample(row));
   const isReady = hasLinks(dryRun) && !needsChoice(dryRun);
   return html`${verdict(dryRun)}
+    ${unappliedEdits(dryRun, rows)}
     ${seriousWarnings(rows.filter(({ code = '' }) => !WITH_CONTROLS.includes(code)))}
     ${redirectWarning(dryRun, rows)}
     ${isReady ? leftOutColumns(dryRun.reading, rows) : nothing}
     ${missingCodesBox()}
-    ${isReady ? [defaultLinksBox(), conflicts(dryRun)] : nothing}
+    ${isReady ? defaultLinksBox() : nothing}
+    ${needsChoice(dryRun) ? nothing : conflicts(dryRun)}
     ${requiredOptions()}
     ${charsetSamples()}
     ${dryRun.code === 'unknown-charset' ? nothing : columns(dryRun.reading, { withMenus: true })}
     ${columnActions()}
     ${needsChoice(dryRun) || (lacksColumns(dryRun) && dryRun.done <= 1) ? nothing : outcomes(dryRun, rows)}
+    ${keptValues(rows)}
     ${remarks(rows, dryRun.reading, isReady && added(dryRun) > 0)}
     ${isReady ? startControls(dryRun) : nothing}`;
 }
@@ -126,8 +131,15 @@ function verdict(/** @type {Job} */ dryRun) {
       ${lacksOnlyCodes && !hasRowsWithoutCodes() ? columnsButton(t.transfer.generateCodes, mapping) : nothing}
       <details><summary>${t.problems.details}</summary><p class="server-message" lang="en">${dryRun.message}</p></details>`;
   }
-  return hasLinks(dryRun) ? found(dryRun) : nothingFound(dryRun);
+  if (dryRun.code === 'incomplete-sheet') {
+    return [head(t.transfer.noEdits), notice(failureOf(dryRun), true)];
+  }
+  return hasLinks(dryRun) || rows.some(isUnappliedEdit) ? found(dryRun) : nothingFound(dryRun);
 }
+
+const isUnappliedEdit = (/** @type {Api.JobRow} */ row) =>
+  ['mismatched-row', 'missing-link', 'existing-link'].includes(row.code ?? '') ||
+  (keptCellOf(row)?.reason ?? 'kept') !== 'kept';
 
 const readingButton = (/** @type {Api.JobRow} */ row) => html`<button type="button" class="quiet reading"
   @click=${() => setOption(row.values?.[0] ?? '', row.values?.[1] ?? '')}>${messageOf(row)}</button>`;
@@ -175,7 +187,9 @@ function found(/** @type {Job} */ dryRun) {
       ? head(t.transfer.ready(changedText(dryRun)), t.transfer.undoable)
       : clicks > 0
         ? head(many(clicks, t.transfer.clicksReady))
-        : head(t.transfer.nothingNew, nothingNewHint(dryRun));
+        : policy() === 'replace' && state.report.rows.some(isUnappliedEdit)
+          ? head(t.transfer.noEdits)
+          : head(t.transfer.nothingNew, nothingNewHint(dryRun));
   return html`${heading}
     ${dryRun.state === 'done' ? nothing : notice(html`${t.transfer.truncated}${failureOf(dryRun)}`, true)}`;
 }
@@ -194,7 +208,8 @@ function startControls(/** @type {Job} */ dryRun) {
 }
 
 function conflicts(/** @type {Job} */ dryRun) {
-  if (existingRows(dryRun) === 0) {
+  // Another policy may reject the rows or the whole file, and the user must be able to go back.
+  if (existingRows(dryRun) === 0 && policy() === 'keep') {
     return nothing;
   }
   return html`<fieldset class="conflicts">

@@ -4,7 +4,7 @@ import { call, path } from '../api/client.js';
 import { csvLine, csvOf } from '../ui/csv.js';
 import { save } from '../ui/files.js';
 import { isTranslated, t } from '../texts.js';
-import { changedFieldsText, hasChangedFields, loadOwnerNames } from './changed-fields.js';
+import { changedFieldsText, hasChangedFields, keptCellText, loadOwnerNames } from './changed-fields.js';
 import { withFieldNames } from './field-names.js';
 
 /**
@@ -17,7 +17,7 @@ import { withFieldNames } from './field-names.js';
 /** The maximum number of rows shown for each outcome and for each kind of warning. */
 export const MAX_SHOWN = 100;
 
-/** The number of report rows after which the preview parses only warnings. Some serious ones come last. */
+/** The number of rows of one outcome after which the preview no longer parses them. */
 const MAX_READ = 50_000;
 
 /** @type {Report} */
@@ -32,7 +32,7 @@ export const positionOf = (/** @type {ReportRow} */ { row = '' }) => t.transfer.
 
 /**
  * @param {number} id the job ID
- * @param {number} [maxOutcomes] how many rows with an outcome to return
+ * @param {number} [maxOutcomes] how many rows of each outcome to return
  * @returns {AsyncGenerator<ReportRow>}
  */
 async function* rowsOf(id, maxOutcomes = Infinity) {
@@ -40,13 +40,15 @@ async function* rowsOf(id, maxOutcomes = Infinity) {
   const reader = /** @type {ReadableStream<Uint8Array>} */ (body).getReader();
   const decoder = new TextDecoder();
   let rest = '';
-  let outcomes = 0;
+  /** @type {Record<string, number>} */
+  const counts = {};
   try {
     for (let { done, value } = await reader.read(); !done; { done, value } = await reader.read()) {
       const lines = (rest + decoder.decode(value, { stream: true })).split('\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
-        if (!line.includes('"outcome":') || outcomes++ < maxOutcomes) {
+        const outcome = /"outcome":"(\w+)"/.exec(line)?.[1];
+        if (!outcome || (counts[outcome] = (counts[outcome] ?? 0) + 1) <= maxOutcomes) {
           yield JSON.parse(line);
         }
       }
@@ -79,7 +81,7 @@ export async function readReport(id) {
 
 /** The server's message is the most detailed one, so the file has it unless the changed fields say the same. */
 function detailsOf(/** @type {ReportRow} */ row) {
-  const changes = hasChangedFields(row) ? changedFieldsText(row) : undefined;
+  const changes = hasChangedFields(row) ? changedFieldsText(row) : keptCellText(row);
   return isTranslated ? [changes ?? t.transfer.rowMessage(withFieldNames(row)), row.words] : [changes ?? row.words];
 }
 

@@ -5,6 +5,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { many, t } from '../texts.js';
+import { keptCellOf } from './changed-fields.js';
 import { withFieldNames } from './field-names.js';
 import { positionOf } from './report.js';
 
@@ -28,8 +29,8 @@ const CHANGE_CODES = `narrowed-rule hidden-rule overridden-rule combined-setting
 
 const isRemark = (/** @type {ReportRow} */ { remark, heading }) => remark || heading;
 
-export const notice = (/** @type {unknown} */ content, isWarning = false) =>
-  html`<div class=${isWarning ? 'notice warning' : 'notice'}>${icon(isWarning ? 'warning' : 'info')}<div>${content}</div></div>`;
+export const notice = (/** @type {unknown} */ content, isWarning = false, classes = '') =>
+  html`<div class="notice ${isWarning ? 'warning' : ''} ${classes}">${icon(isWarning ? 'warning' : 'info')}<div>${content}</div></div>`;
 
 /** Returns the first value of each message with this code, such as a host or a column. */
 export const valuesWith = (/** @type {ReportRow[]} */ rows, /** @type {string} */ code) =>
@@ -46,11 +47,11 @@ export const secondLinks = (/** @type {ReportRow} */ { values = [] }) => values.
 export const messageOf = (/** @type {ReportRow} */ row) =>
   row.code ? t.transfer.rowMessage(withFieldNames(row.wholeFile ? { ...row, row: '' } : row)) : row.words;
 
-const list = (/** @type {string[]} */ entries, classes = 'remarks') =>
+export const list = (/** @type {unknown[]} */ entries, classes = 'remarks') =>
   html`<ul class=${classes} tabindex=${entries.length > MAX_LISTED ? 0 : nothing}>${entries.map((entry) => html`<li>${entry}</li>`)}</ul>`;
 
 export function seriousWarnings(/** @type {ReportRow[]} */ rows) {
-  const serious = rows.filter((row) => !row.outcome && !isRemark(row));
+  const serious = rows.filter((row) => !row.outcome && !isRemark(row) && !keptCellOf(row));
   const isNotice = (/** @type {ReportRow} */ { code = '' }) => NOTICE_CODES.includes(code);
   const notices = serious.filter(isNotice).map(messageOf);
   const warnings = [...new Set(serious.filter((row) => !isNotice(row)).map(({ code }) => code))].map((code) => {
@@ -84,7 +85,7 @@ export function redirectWarning(/** @type {Api.Job} */ { redirects, rows: counts
       ? [many(redirects[each], t.transfer.redirectCounts[each]) + (each === 'changed' ? named : '')]
       : [],
   );
-  const others = counts.refused + counts.taken + counts.renamed > 0 ? t.transfer.otherRows : nothing;
+  const others = counts.refused + counts.taken + counts.renamed > 0 ? t.transfer.uncountedRows : nothing;
   return entries.length > 0 ? notice(html`${list(entries)}${others}`, hasChanges) : nothing;
 }
 

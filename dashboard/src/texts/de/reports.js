@@ -56,6 +56,12 @@ export const CODES = {
     row
       ? `Der Kurzcode steht weiter oben in der Datei (${position(row)}) mit einem anderen Ziel. Ändern Sie ihn in einer der beiden Zeilen.`
       : 'Der Kurzcode steht weiter oben in der Datei mit einem anderen Ziel.',
+  'mismatched-row': ([column]) =>
+    `Die Zelle in „${column}“ passt nicht zur „shortUrl“ der Zeile. Um einen Link hinzuzufügen, leeren Sie „shortUrl“ und „exportedAs“. Um einen Link umzubenennen oder zu verschieben, bearbeiten Sie ihn in Goto.`,
+  'missing-link': () =>
+    'Der exportierte Link wurde endgültig gelöscht oder liegt auf einem anderen Server. Um ihn zu erstellen, importieren Sie die Zeile mit „Überspringen“.',
+  'existing-link': (fields) =>
+    `Dieser Kurzcode ist bereits mit anderen Werten vorhanden (${fields.join(', ')}). Verwenden Sie einen anderen Kurzcode, oder exportieren Sie den Link, um ihn zu bearbeiten.`,
   'deleted-link': () =>
     'Dieser Link oder Alias wurde hier gelöscht. Importieren Sie einen Link erneut, ohne vorhandene Links zu aktualisieren. Einen Alias fügen Sie seinem Link wieder hinzu.',
   renamed: (code) => `Der Kurzcode ist bereits vergeben. Der Link erhält den Kurzcode ${quoted(code)}.`,
@@ -77,10 +83,8 @@ export const CODES = {
     `Importierte Links, die in dieser Quelle fehlen, bleiben erhalten (insgesamt ${count}): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `„${code}“ steht im Konflikt mit einer Änderung in Goto. Diese Felder behalten ihre Werte: ${fields.join(', ')}`,
-  'outdated-row': ([code, ...fields]) =>
-    `„${code}“ wurde nach dem Export dieser Datei bearbeitet. Die Zeile überschreibt diese Änderungen.${fields.length > 0 ? ` Um diese Felder zu ändern, exportieren Sie den Link erneut: ${fields.join(', ')}` : ''}`,
-  'alias-row': ([alias, link]) =>
-    `„${alias}“ leitet wie sein Link „${link}“ weiter. Um das Ziel zu ändern, bearbeiten Sie die Zeile von „${link}“.`,
+  'outdated-row': ([code]) =>
+    `„${code}“ behält sein Passwort, weil die Zeile älter als die letzte Änderung ist. Bearbeiten Sie den Link, um das Passwort zu entfernen.`,
   'in-trash': ([code]) => `„${code}“ bleibt im Papierkorb. Stellen Sie den Link wieder her, damit er weiterleitet.`,
   'alias-kept': ([code, ...aliases]) =>
     `„${code}“ behält diese Aliasse, weil ein Import nie einen Kurzlink löscht: ${quoted(aliases)}`,
@@ -171,6 +175,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     'Dieses Dateiformat wird nicht unterstützt, oder seine Felder wurden nicht erkannt. Speichern Sie die Links als CSV oder Excel-Arbeitsmappe (.xlsx).',
+  'incomplete-sheet': () =>
+    'Die Spalte „shortUrl“ oder „exportedAs“ fehlt, daher kann Goto nicht erkennen, welche Zellen Sie bearbeitet haben. Exportieren Sie die Links erneut und wiederholen Sie Ihre Änderungen, oder wählen Sie „Überspringen“, um nur die fehlenden Links hinzuzufügen.',
   'unknown-columns': () =>
     'Die Spalten wurden nicht erkannt. Geben Sie an, welche den Kurzcode und welche die Ziel-URL enthält.',
   'ambiguous-columns': () => 'Die Spalten lassen sich auf zwei Arten lesen. Wählen Sie eine davon aus.',

@@ -89,6 +89,7 @@ export const transfer = {
     aliasList: (codes) => `${codes.length === 1 ? 'Alias' : 'Aliasse'}: ${codes.join(', ')}`,
     clicksReady: ['Klick bereit zum Import', 'Klicks bereit zum Import'],
     nothingNew: 'Nichts Neues zu importieren',
+    noEdits: 'Es können keine Änderungen übernommen werden',
     noLinks: 'Keine Links in dieser Datei gefunden',
     chooseReading: 'Lesart der Datei auswählen',
     ambiguous: 'Datumsformat auswählen',
@@ -108,6 +109,28 @@ export const transfer = {
       update:
         'Mit dem alten Dienst synchronisieren: Nur dessen Änderungen seit dem letzten Import werden übernommen, eigene bleiben erhalten',
       rename: 'Beide behalten: Importierte Links erhalten einen neuen Kurzcode, etwa docs-2',
+    },
+    cells: {
+      conflicts: [
+        'Änderung steht im Konflikt mit einer Änderung in Goto',
+        'Änderungen stehen im Konflikt mit Änderungen in Goto',
+      ],
+      inGoto: 'In Goto',
+      inFile: 'In der Datei',
+      reasons: {
+        conflict:
+          'Goto behält seine Werte. Um Ihre zu übernehmen, exportieren Sie die Links erneut und wiederholen Sie diese Änderungen, oder machen Sie den Import rückgängig, der sie geändert hat.',
+        emptied:
+          'Eine leere Zelle gibt einen Link nie für Besucher frei. Tragen Sie „true“ in „enabled“ oder „false“ in „private“ oder „hasPassword“ ein.',
+        privateDomain: 'Diese Links bleiben privat, weil ihre Domain privat ist.',
+        state:
+          'Der Status ergibt sich aus anderen Spalten wie „enabled“ und „validUntil“. Sie können nur „binned“ eintragen, um einen Link in den Papierkorb zu verschieben.',
+        aliases:
+          'Ein früherer Code oder ein deaktivierter Alias lässt sich nicht als Alias hinzufügen. Ändern Sie ihn auf der Seite des Links.',
+        respelled:
+          'Ihre Tabellenkalkulation hat diese Zellen möglicherweise umformatiert, daher behält Goto seine Werte. Falls die Änderung beabsichtigt war, bearbeiten Sie den Link.',
+        kept: 'Diese Werte wurden nach dem Export in Goto geändert und bleiben erhalten.',
+      },
     },
     undoable: 'Sie können den Import später rückgängig machen.',
     start: 'Import starten',
@@ -145,7 +168,7 @@ export const transfer = {
       ],
       changed: ['Link leitet anders weiter als bisher', 'Links leiten anders weiter als bisher'],
     },
-    otherRows: 'Auch abgelehnte, übersprungene und umbenannte Zeilen funktionieren nicht wie bisher.',
+    uncountedRows: 'Abgelehnte, übersprungene und umbenannte Zeilen sind hier nicht mitgezählt.',
     clickCounts: (added, same, refused) => `Klicks: ${added} neu, ${same} bereits importiert, ${refused} abgelehnt`,
 
     options: 'Importoptionen',

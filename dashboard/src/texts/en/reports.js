@@ -53,6 +53,12 @@ const CODES = {
     row
       ? `The short code also appears earlier in the file (${row}) with a different destination. Change it in one of the two rows.`
       : 'The short code appears earlier in the file with a different destination.',
+  'mismatched-row': ([column]) =>
+    `The cell in “${column}” does not match the row’s “shortUrl”. To add a link, clear “shortUrl” and “exportedAs”. To rename or move a link, edit it in Goto.`,
+  'missing-link': () =>
+    'The exported link was permanently deleted or is on another server. To create it, import the row with “Skip” selected.',
+  'existing-link': (fields) =>
+    `This short code already exists with other values (${fields.join(', ')}). Use another short code, or export that link to edit it.`,
   'deleted-link': () =>
     'This link or alias was deleted here. To get a link back, import it without updating the existing links. To get an alias back, add it to its link.',
   renamed: (code) => `The short code is already in use. The link gets the short code ${quoted(code)}.`,
@@ -71,10 +77,8 @@ const CODES = {
     `Imported links that were not found in this source are kept (${count} in total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `“${code}” conflicts with a change made here. These fields keep their values: ${fields.join(', ')}`,
-  'outdated-row': ([code, ...fields]) =>
-    `“${code}” was edited after this file was exported. The row overwrites those edits.${fields.length > 0 ? ` To change these fields, export the link again: ${fields.join(', ')}` : ''}`,
-  'alias-row': ([alias, link]) =>
-    `“${alias}” redirects like its link “${link}”. To change the destination, edit the row of “${link}”.`,
+  'outdated-row': ([code]) =>
+    `“${code}” keeps its password because the row is from before its last change. Edit the link to remove the password.`,
   'in-trash': ([code]) => `“${code}” stays in the trash. Restore the link, so that it redirects.`,
   'alias-kept': ([code, ...aliases]) =>
     `“${code}” keeps these aliases, because an import never deletes a short link: ${quoted(aliases)}`,
@@ -162,6 +166,8 @@ const CODES = {
   'possible-redirects-file': () =>
     'If this is a _redirects file, select that file format in the options, so that its links forward the query.',
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
+  'incomplete-sheet': () =>
+    'The column “shortUrl” or “exportedAs” is missing, so Goto cannot tell which cells you have edited. Export the links again and repeat your edits, or select “Skip” to add only the missing links.',
   'unknown-charset': () => 'The text is not valid in this character encoding. Select the file’s encoding.',
   'charset-sample': (text) => `Check the letters in ${quoted(text)}.`,
 };
@@ -171,3 +177,6 @@ export function rowMessage(/** @type {Api.JobRow} */ { row, outcome, code = '', 
   const text = CODES[code]?.(values);
   return text && row && !outcome ? `${row}: ${text}` : (text ?? words);
 }
+
+/** Returns a plain sentence for the failure of a job, or '' if the server's message says more. */
+export const failure = (/** @type {Api.Job} */ { code }) => (code === 'incomplete-sheet' && CODES[code]?.([])) || '';

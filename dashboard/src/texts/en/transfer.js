@@ -1,11 +1,11 @@
 // The English texts of import and export.
 
-import { rowMessage } from './reports.js';
+import { failure, rowMessage } from './reports.js';
 
 export const transfer = {
   transfer: {
     /** Translates the server's messages, which are in English. */
-    translation: { position: (/** @type {string} */ row) => row, failure: (/** @type {Api.Job} */ _job) => '' },
+    translation: { position: (/** @type {string} */ row) => row, failure },
     rowMessage,
     import: 'Import',
     oldLinks: {
@@ -80,6 +80,7 @@ export const transfer = {
     aliasList: (/** @type {string[]} */ codes) => `${codes.length === 1 ? 'Alias' : 'Aliases'}: ${codes.join(', ')}`,
     clicksReady: ['click ready to import', 'clicks ready to import'],
     nothingNew: 'Nothing new to import',
+    noEdits: 'No edits can be applied',
     noLinks: 'No links found in this file',
     chooseReading: 'Select how to read this file',
     ambiguous: 'Select a date format',
@@ -95,6 +96,24 @@ export const transfer = {
       replace: 'Update: apply the values in this file, such as edits made in a spreadsheet',
       update: 'Sync with the old service: apply only its changes since the last import, and keep edits made here',
       rename: 'Keep both: give imported links a new short code, such as docs-2',
+    },
+    cells: {
+      conflicts: ['edit conflicts with a change in Goto', 'edits conflict with changes in Goto'],
+      inGoto: 'In Goto',
+      inFile: 'In the file',
+      reasons: {
+        conflict:
+          'Goto keeps its values. To use yours, export the links again and repeat these edits, or undo the import that changed them.',
+        emptied:
+          'An empty cell never opens a link to visitors. Enter “true” in “enabled”, or “false” in “private” or “hasPassword”.',
+        privateDomain: 'These links stay private because their domain is private.',
+        state:
+          'The status follows from other columns, such as “enabled” and “validUntil”. You can only enter “binned”, which moves a link to the trash.',
+        aliases: 'A previous code or a disabled alias cannot be added as an alias. Change it on the link’s page.',
+        respelled:
+          'Your spreadsheet may have reformatted these cells, so Goto keeps its values. If you meant a change, edit the link.',
+        kept: 'These values were changed in Goto after the export, and are kept.',
+      },
     },
     undoable: 'You can undo the import later.',
     start: 'Start import',
@@ -126,7 +145,7 @@ export const transfer = {
       binned: ['link is in the trash and will not redirect', 'links are in the trash and will not redirect'],
       changed: ['link redirects differently than before', 'links redirect differently than before'],
     },
-    otherRows: 'Rejected, skipped and renamed rows will not work as before either.',
+    uncountedRows: 'Rejected, skipped and renamed rows are not counted here.',
     clickCounts: (/** @type {string} */ added, /** @type {string} */ same, /** @type {string} */ refused) =>
       `Clicks: ${added} new, ${same} already imported, ${refused} rejected`,
 

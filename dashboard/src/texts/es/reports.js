@@ -53,6 +53,12 @@ export const CODES = {
     row
       ? `El código corto aparece antes en el archivo (${position(row)}) con otro destino. Cámbialo en una de las dos filas.`
       : 'El código corto aparece antes en el archivo con otro destino.',
+  'mismatched-row': ([column]) =>
+    `La celda de «${column}» no corresponde a la «shortUrl» de la fila. Para añadir un enlace, vacía «shortUrl» y «exportedAs». Para renombrar o mover un enlace, edítalo en Goto.`,
+  'missing-link': () =>
+    'El enlace exportado se eliminó definitivamente o está en otro servidor. Para crearlo, importa la fila con «Omitir».',
+  'existing-link': (fields) =>
+    `Este código corto ya existe con otros valores (${fields.join(', ')}). Usa otro código corto o exporta ese enlace para editarlo.`,
   'deleted-link': () =>
     'Este enlace o alias se eliminó aquí. Para recuperar un enlace, impórtalo sin actualizar los existentes. Para recuperar un alias, vuelve a añadirlo a su enlace.',
   renamed: (code) => `El código corto ya está en uso. El enlace recibe el código corto ${quoted(code)}.`,
@@ -71,10 +77,8 @@ export const CODES = {
     `Se conservan los enlaces importados que no están en este origen (${total} en total): ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `«${code}» está en conflicto con un cambio hecho aquí. Estos campos conservan su valor: ${fields.join(', ')}`,
-  'outdated-row': ([code, ...fields]) =>
-    `«${code}» se editó después de exportar este archivo. La fila sobrescribe esos cambios.${fields.length > 0 ? ` Para cambiar estos campos, vuelve a exportar el enlace: ${fields.join(', ')}` : ''}`,
-  'alias-row': ([alias, link]) =>
-    `«${alias}» redirige igual que su enlace «${link}». Para cambiar el destino, edita la fila de «${link}».`,
+  'outdated-row': ([code]) =>
+    `«${code}» conserva su contraseña porque la fila es anterior a su último cambio. Edita el enlace para quitar la contraseña.`,
   'in-trash': ([code]) => `«${code}» sigue en la papelera. Restaura el enlace para que redirija.`,
   'alias-kept': ([code, ...aliases]) =>
     `«${code}» conserva estos alias porque una importación nunca elimina un enlace corto: ${quoted(aliases)}`,
@@ -169,6 +173,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     'Este formato de archivo no es compatible o no se han reconocido sus campos. Guarda los enlaces como CSV o como libro de Excel (.xlsx).',
+  'incomplete-sheet': () =>
+    'Falta la columna «shortUrl» o «exportedAs», así que Goto no puede saber qué celdas has editado. Vuelve a exportar los enlaces y repite los cambios, o selecciona «Omitir» para añadir solo los enlaces que faltan.',
   'unknown-columns': () =>
     'No se han reconocido las columnas. Indica cuál contiene el código corto y cuál la URL de destino.',
   'ambiguous-columns': () => 'Las columnas se pueden leer de dos formas. Selecciona una.',

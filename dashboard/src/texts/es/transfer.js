@@ -86,6 +86,7 @@ export const transfer = {
     aliasList: (codes) => `Alias: ${codes.join(', ')}`,
     clicksReady: forms('clic listo para importar', 'clics listos para importar'),
     nothingNew: 'No hay nada nuevo que importar',
+    noEdits: 'No se puede aplicar ningún cambio',
     noLinks: 'No se han encontrado enlaces en este archivo',
     chooseReading: 'Selecciona cómo leer este archivo',
     ambiguous: 'Selecciona un formato de fecha',
@@ -103,6 +104,28 @@ export const transfer = {
       update:
         'Sincronizar con el servicio anterior: aplicar solo sus cambios desde la última importación y conservar lo editado aquí',
       rename: 'Conservar ambos: dar a los enlaces importados un código corto nuevo, como docs-2',
+    },
+    cells: {
+      conflicts: forms(
+        'cambio entra en conflicto con un cambio en Goto',
+        'cambios entran en conflicto con cambios en Goto',
+      ),
+      inGoto: 'En Goto',
+      inFile: 'En el archivo',
+      reasons: {
+        conflict:
+          'Goto conserva sus valores. Para usar los tuyos, vuelve a exportar los enlaces y repite estos cambios, o deshaz la importación que los modificó.',
+        emptied:
+          'Una celda vacía nunca abre un enlace a los visitantes. Escribe «true» en «enabled», o «false» en «private» o «hasPassword».',
+        privateDomain: 'Estos enlaces siguen siendo privados porque su dominio es privado.',
+        state:
+          'El estado depende de otras columnas, como «enabled» y «validUntil». Solo puedes escribir «binned», que mueve el enlace a la papelera.',
+        aliases:
+          'Un código anterior o un alias desactivado no se puede añadir como alias. Cámbialo en la página del enlace.',
+        respelled:
+          'Puede que tu hoja de cálculo haya cambiado el formato de estas celdas, así que Goto conserva sus valores. Si querías hacer el cambio, edita el enlace.',
+        kept: 'Estos valores se cambiaron en Goto después de la exportación y se conservan.',
+      },
     },
     undoable: 'Puedes deshacer la importación más tarde.',
     start: 'Iniciar importación',
@@ -137,7 +160,7 @@ export const transfer = {
       binned: forms('enlace está en la papelera y no redirigirá', 'enlaces están en la papelera y no redirigirán'),
       changed: forms('enlace no redirige igual que antes', 'enlaces no redirigen igual que antes'),
     },
-    otherRows: 'Las filas rechazadas, omitidas y renombradas tampoco funcionarán como antes.',
+    uncountedRows: 'Aquí no se cuentan las filas rechazadas, omitidas ni renombradas.',
     clickCounts: (added, same, refused) => `Clics nuevos: ${added}; ya importados: ${same}; rechazados: ${refused}`,
 
     options: 'Opciones de importación',

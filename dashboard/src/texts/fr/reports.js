@@ -55,6 +55,12 @@ export const CODES = {
     row
       ? `Le code court figure plus haut dans le fichier (${position(row)}) avec une autre destination. Modifiez-le dans l’une des deux lignes.`
       : 'Le code court figure plus haut dans le fichier avec une autre destination.',
+  'mismatched-row': ([column]) =>
+    `La cellule de « ${column} » ne correspond pas à la « shortUrl » de la ligne. Pour ajouter un lien, videz « shortUrl » et « exportedAs ». Pour renommer ou déplacer un lien, modifiez-le dans Goto.`,
+  'missing-link': () =>
+    'Le lien exporté a été supprimé définitivement ou se trouve sur un autre serveur. Pour le créer, importez la ligne avec « Ignorer ».',
+  'existing-link': (fields) =>
+    `Ce code court existe déjà avec d’autres valeurs (${fields.join(', ')}). Utilisez un autre code court, ou exportez ce lien pour le modifier.`,
   'deleted-link': () =>
     'Ce lien ou cet alias a été supprimé ici. Pour récupérer un lien, importez-le sans mettre à jour les liens existants. Pour récupérer un alias, ajoutez-le de nouveau à son lien.',
   renamed: (code) => `Le code court est déjà utilisé. Le lien reçoit le code court ${quoted(code)}.`,
@@ -74,10 +80,8 @@ export const CODES = {
     `Les liens importés absents de cette source sont conservés (${total} au total) : ${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) =>
     `« ${code} » est en conflit avec une modification faite ici. Ces champs gardent leur valeur : ${fields.join(', ')}`,
-  'outdated-row': ([code, ...fields]) =>
-    `« ${code} » a été modifié après l’export de ce fichier. La ligne écrase ces modifications.${fields.length > 0 ? ` Pour modifier ces champs, exportez de nouveau le lien : ${fields.join(', ')}` : ''}`,
-  'alias-row': ([alias, link]) =>
-    `« ${alias} » redirige comme son lien « ${link} ». Pour changer la destination, modifiez la ligne de « ${link} ».`,
+  'outdated-row': ([code]) =>
+    `« ${code} » conserve son mot de passe, car la ligne est antérieure à sa dernière modification. Modifiez le lien pour retirer le mot de passe.`,
   'in-trash': ([code]) => `« ${code} » reste dans la corbeille. Restaurez le lien pour qu’il redirige.`,
   'alias-kept': ([code, ...aliases]) =>
     `« ${code} » garde ces alias, car un import ne supprime jamais un lien court : ${quoted(aliases)}`,
@@ -170,6 +174,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     'Ce format de fichier n’est pas pris en charge, ou ses champs n’ont pas été reconnus. Enregistrez les liens en CSV ou dans un classeur Excel (.xlsx).',
+  'incomplete-sheet': () =>
+    'La colonne « shortUrl » ou « exportedAs » est absente, Goto ne peut donc pas savoir quelles cellules vous avez modifiées. Exportez de nouveau les liens et refaites vos modifications, ou sélectionnez « Ignorer » pour ajouter seulement les liens manquants.',
   'unknown-columns': () =>
     'Les colonnes n’ont pas été reconnues. Indiquez celles du code court et de l’URL de destination.',
   'ambiguous-columns': () => 'Les colonnes peuvent être lues de deux façons. Sélectionnez-en une.',

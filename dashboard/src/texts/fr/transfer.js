@@ -88,6 +88,7 @@ export const transfer = {
     aliasList: (codes) => `Alias : ${codes.join(', ')}`,
     clicksReady: forms('clic à importer', 'clics à importer'),
     nothingNew: 'Rien de nouveau à importer',
+    noEdits: 'Aucune modification ne peut être appliquée',
     noLinks: 'Aucun lien trouvé dans ce fichier',
     chooseReading: 'Sélectionnez comment lire ce fichier',
     ambiguous: 'Sélectionnez un format de date',
@@ -108,6 +109,28 @@ export const transfer = {
       update:
         'Synchroniser avec l’ancien service : appliquer uniquement ses changements depuis le dernier import et garder les modifications faites ici',
       rename: 'Garder les deux : donner un nouveau code court aux liens importés, comme docs-2',
+    },
+    cells: {
+      conflicts: forms(
+        'modification est en conflit avec un changement dans Goto',
+        'modifications sont en conflit avec des changements dans Goto',
+      ),
+      inGoto: 'Dans Goto',
+      inFile: 'Dans le fichier',
+      reasons: {
+        conflict:
+          'Goto conserve ses valeurs. Pour utiliser les vôtres, exportez de nouveau les liens et refaites ces modifications, ou annulez l’import qui les a changées.',
+        emptied:
+          'Une cellule vide n’ouvre jamais un lien aux visiteurs. Saisissez « true » dans « enabled », ou « false » dans « private » ou « hasPassword ».',
+        privateDomain: 'Ces liens restent privés, car leur domaine est privé.',
+        state:
+          'Le statut découle d’autres colonnes, comme « enabled » et « validUntil ». Vous pouvez seulement saisir « binned », qui place le lien dans la corbeille.',
+        aliases:
+          'Un ancien code ou un alias désactivé ne peut pas être ajouté comme alias. Modifiez-le sur la page du lien.',
+        respelled:
+          'Votre tableur a peut-être reformaté ces cellules, Goto conserve donc ses valeurs. Si la modification était voulue, modifiez le lien.',
+        kept: 'Ces valeurs ont été modifiées dans Goto après l’export et sont conservées.',
+      },
     },
     undoable: 'Vous pourrez annuler l’import plus tard.',
     start: 'Lancer l’import',
@@ -145,7 +168,7 @@ export const transfer = {
       ),
       changed: forms('lien ne redirige plus comme avant', 'liens ne redirigent plus comme avant'),
     },
-    otherRows: 'Les lignes rejetées, ignorées ou renommées ne fonctionneront pas non plus comme avant.',
+    uncountedRows: 'Les lignes rejetées, ignorées ou renommées ne sont pas comptées ici.',
     clickCounts: (added, same, refused) => `Nouveaux clics : ${added}, déjà importés : ${same}, rejetés : ${refused}`,
 
     options: 'Options d’import',

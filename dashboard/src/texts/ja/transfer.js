@@ -75,6 +75,7 @@ export const transfer = {
     aliasList: (codes) => `エイリアス：${codes.join('、')}`,
     clicksReady: { other: '#件のクリックをインポートできます' },
     nothingNew: '新しくインポートするものはありません',
+    noEdits: '反映できる編集はありません',
     noLinks: 'このファイルにはリンクが見つかりません',
     chooseReading: 'ファイルの読み込み方法を選択してください',
     ambiguous: '日付の形式を選択してください',
@@ -90,6 +91,24 @@ export const transfer = {
       replace: '更新：表計算ソフトでの編集など、このファイルの値を反映する',
       update: '移行元のサービスと同期：前回のインポート以降の変更だけを反映し、ここでの編集は残す',
       rename: '両方残す：インポートするリンクに docs-2 などの新しい短縮コードを付ける',
+    },
+    cells: {
+      conflicts: { other: '#件の編集がGotoでの変更と競合しています' },
+      inGoto: 'Goto',
+      inFile: 'ファイル',
+      reasons: {
+        conflict:
+          'Gotoの値が維持されます。ファイルの値を使うには、リンクをもう一度エクスポートして編集し直すか、値を変更したインポートを元に戻してください。',
+        emptied:
+          'セルを空にしてもリンクは訪問者に公開されません。「enabled」に「true」、または「private」や「hasPassword」に「false」を入力してください。',
+        privateDomain: 'ドメインが非公開のため、これらのリンクは非公開のままです。',
+        state:
+          'ステータスは「enabled」や「validUntil」などの列で決まります。入力できるのは、リンクをゴミ箱に移動する「binned」だけです。',
+        aliases: '以前のコードや無効なエイリアスは、エイリアスとして追加できません。リンクのページで変更してください。',
+        respelled:
+          '表計算ソフトがこれらのセルの書式を変えた可能性があるため、Gotoの値が維持されます。意図した変更であれば、リンクを編集してください。',
+        kept: 'これらの値はエクスポート後にGotoで変更されたため、そのまま維持されます。',
+      },
     },
     undoable: 'インポートは後から元に戻せます。',
     start: 'インポートを開始',
@@ -118,7 +137,7 @@ export const transfer = {
       binned: { other: '#件のリンクはゴミ箱にあるため、リダイレクトされません' },
       changed: { other: '#件のリンクは、リダイレクトの動作が以前と異なります' },
     },
-    otherRows: 'エラー、スキップ、コード変更の行も、以前と同じようには動作しません。',
+    uncountedRows: 'エラー、スキップ、コード変更の行は、この件数に含まれません。',
     clickCounts: (added, same, refused) => `クリック：新規 ${added}件、インポート済み ${same}件、エラー ${refused}件`,
     options: 'インポートのオプション',
     pleaseChoose: '選択…',

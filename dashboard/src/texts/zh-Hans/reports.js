@@ -46,6 +46,10 @@ export const CODES = {
     row
       ? `该短码已在文件前面（${position(row)}）出现，且目标网址不同。请修改其中一行的短码。`
       : '该短码已在文件前面出现，且目标网址不同。',
+  'mismatched-row': ([column]) =>
+    `“${column}”单元格与此行的“shortUrl”不符。如需添加链接，请清空“shortUrl”和“exportedAs”。如需重命名或移动链接，请在 Goto 中编辑。`,
+  'missing-link': () => '导出的链接已被永久删除，或位于其他服务器。如需创建，请选择“跳过”后导入此行。',
+  'existing-link': (fields) => `此短码已存在，且值不同（${fields.join('、')}）。请使用其他短码，或导出该链接后再编辑。`,
   'deleted-link': () =>
     '此链接或别名已在此处删除。如需恢复链接，请在不更新现有链接的情况下导入；如需恢复别名，请将其重新添加到链接。',
   renamed: (code) => `该短码已被使用，链接改用短码${quoted(code)}。`,
@@ -60,10 +64,7 @@ export const CODES = {
   'other-creation-time': ([code]) => `“${code}”导入时的创建时间不同，因此其值保持不变。`,
   'not-in-source': ([count, ...codes]) => `此来源中没有的已导入链接将保留（共 ${count} 个）：${quoted(codes)}`,
   'update-conflict': ([code, ...fields]) => `“${code}”与在此处所做的更改冲突。以下字段保持不变：${fields.join('、')}`,
-  'outdated-row': ([code, ...fields]) =>
-    `“${code}”在导出此文件后被编辑过，此行会覆盖这些编辑。${fields.length > 0 ? `要更改以下字段，请重新导出该链接：${fields.join('、')}` : ''}`,
-  'alias-row': ([alias, link]) =>
-    `“${alias}”与其链接“${link}”的跳转目标相同。要更改目标网址，请编辑“${link}”所在的行。`,
+  'outdated-row': ([code]) => `此行早于“${code}”的最近一次更改，因此其密码保持不变。如需移除密码，请编辑该链接。`,
   'in-trash': ([code]) => `“${code}”仍在回收站中。恢复该链接后才会跳转。`,
   'alias-kept': ([code, ...aliases]) => `导入不会删除短链接，因此“${code}”会保留以下别名：${quoted(aliases)}`,
   'domain-stays-public': (name) =>
@@ -134,6 +135,8 @@ export const CODES = {
   'charset-sample': (text) => `请检查${quoted(text)}是否有乱码。`,
 
   'unsupported-file': () => '不支持此文件格式，或无法识别其字段。请将链接另存为 CSV 或 Excel 工作簿（.xlsx）。',
+  'incomplete-sheet': () =>
+    '缺少“shortUrl”或“exportedAs”列，Goto 无法判断哪些单元格被修改过。请重新导出链接并再次修改，或选择“跳过”以仅添加缺少的链接。',
   'unknown-columns': () => '无法识别各列。请指定短码列和目标网址列。',
   'ambiguous-columns': () => '这些列有两种读取方式。请选择其中一种。',
   'ambiguous-date': () => '日期有歧义。请选择日在前还是月在前。',
