@@ -127,3 +127,9 @@ browserTest('links in the trash are exported, and can be restored', async ({ pag
   await policy(page, 'Update').check();
   await page.getByRole('cell', { name: 'Restored from the trash' }).waitFor();
 });
+
+browserTest('an unchanged link is not shown with the title in the file', async ({ page, server }) => {
+  await server.add(link('skipped'));
+  await preview(page, await exported(page, 'search=skipped', 1), { skipped: { title: 'Edited' } });
+  assert.doesNotMatch(await page.getByRole('row', { name: /skipped.*unchanged/ }).innerText(), /Edited/);
+});

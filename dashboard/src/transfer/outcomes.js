@@ -8,7 +8,7 @@ import { redraw } from '../ui/redraw.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { technicalDetails } from '../ui/states.js';
 import { many, t } from '../texts.js';
-import { changedFields, hasChangedFields } from './changed-fields.js';
+import { changedFields, hasChangedFields, keptCellOf } from './changed-fields.js';
 import { withFieldNames } from './field-names.js';
 import { isPlainAlias, positionOf } from './report.js';
 import { secondLinks } from './warnings.js';
@@ -42,35 +42,39 @@ const explanation = (/** @type {ReportRow} */ row, /** @type {string} */ colour)
  * @param {ReportRow} row
  * @param {ReportRow | undefined} second the warning about the row's second code
  * @param {ReportRow[]} aliases
+ * @param {boolean} keepsTarget whether the link keeps another destination than the row has
  */
-function tableRow(row, second, aliases) {
+function tableRow(row, second, aliases, keepsTarget) {
   const { shortCode = '', outcome = 'refused', link } = row;
+  // The report has the file's values, which an existing link does not always get.
+  const details = outcome === 'same' || outcome === 'replaced' ? undefined : link;
   const isPlain = outcome === 'new' || outcome === 'same';
   return html`<tr>
     <th scope="row">
       <bdi>${shortLinkText(link?.domain === DEFAULT_DOMAIN ? defaultHost() : link?.domain, shortCode)}</bdi> <small>${positionOf(row)}</small>
     </th>
     <td class="row-link">
-      ${link?.title ? html`<p><bdi>${link.title}</bdi></p>` : nothing}
-      ${link ? html`<p class="row-target" title=${link.longUrl}>${readable(link.longUrl)}</p>` : nothing}
+      ${details?.title ? html`<p><bdi>${details.title}</bdi></p>` : nothing}
+      ${link && !keepsTarget ? html`<p class="row-target" title=${link.longUrl}>${readable(link.longUrl)}</p>` : nothing}
       ${aliases.length > 0 ? html`<p class="hint">${t.transfer.aliasList(aliases.map((each) => each.shortCode ?? ''))}</p>` : nothing}
       ${isPlain ? nothing : explanation(row, BADGES[outcome])}
       ${second ? html`<p class="server-message">${t.transfer.secondCode(secondLinks(second))}</p>` : nothing}
     </td>
-    <td class="row-tags">${link?.tags.map((tag) => html`${tagLabel(tag)} `)}</td>
-    <td class="row-clicks">${link?.importedVisits ? many(link.importedVisits, t.transfer.clicks) : nothing}</td>
+    <td class="row-tags">${details?.tags.map((tag) => html`${tagLabel(tag)} `)}</td>
+    <td class="row-clicks">${details?.importedVisits ? many(details.importedVisits, t.transfer.clicks) : nothing}</td>
     <td class="row-result"><span class="badge ${BADGES[outcome]}">${t.transfer.outcomes[outcome]}</span></td>
   </tr>`;
 }
 
 function table(/** @type {ReportRow[]} */ shown, /** @type {ReportRow[]} */ all) {
   const seconds = new Map(all.filter(isSecondCode).map((each) => [each.row, each]));
+  const keptTargets = new Set(all.filter((row) => keptCellOf(row)?.field === 'longUrl').map(({ row }) => row));
   const aliases = all.filter(isPlainAlias);
   const aliasesOf = (/** @type {ReportRow} */ row) =>
     aliases.filter(({ link }) => link?.movedTo === row.shortCode && link?.domain === row.link?.domain);
   return html`<div class="report" tabindex="0" role="region" aria-label=${t.transfer.rows}><table>
     <thead><tr>${t.transfer.tableColumns.map((each) => html`<th scope="col">${each}</th>`)}</tr></thead>
-    <tbody>${shown.map((row) => tableRow(row, seconds.get(row.row), aliasesOf(row)))}</tbody>
+    <tbody>${shown.map((row) => tableRow(row, seconds.get(row.row), aliasesOf(row), keptTargets.has(row.row)))}</tbody>
   </table></div>`;
 }
 
