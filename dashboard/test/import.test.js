@@ -352,6 +352,21 @@ browserTest('a file that is not UTF-8 asks for its encoding, and shows the text 
   assert.equal((await server.call('GET', 'links/lodka')).title, 'Łódka');
 });
 
+browserTest('a file that is selected again keeps its encoding only until it is UTF-8', async ({ page }) => {
+  const dropAgain = async (/** @type {Buffer} */ content) => {
+    await page.getByRole('button', { name: 'Change file' }).click();
+    await page.getByLabel('Choose file').setInputFiles(file('doors.csv', content));
+  };
+  const csv = 'code,url,title\ndoors,https://example.org/doors,Türen';
+  await choose(page, 'doors.csv', Buffer.from(csv, 'latin1'));
+  await page.getByRole('combobox', { name: 'Character encoding' }).selectOption('Western European (Windows)');
+  await page.getByRole('cell', { name: 'Türen' }).waitFor();
+  await dropAgain(Buffer.from(`${csv} 2`, 'latin1'));
+  await page.getByRole('cell', { name: 'Türen 2' }).waitFor();
+  await dropAgain(Buffer.from(`${csv} 3`));
+  assert.match(await page.getByRole('cell', { name: 'ren 3' }).innerText(), /Türen 3/);
+});
+
 browserTest('a file with two readings offers both', async ({ page, server }) => {
   const tagged = 'https://example.org/deal?ref=7&utm_source=mail';
   await choose(

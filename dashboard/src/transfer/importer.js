@@ -85,7 +85,8 @@ export async function take(files) {
   void state.upload?.cancel();
   const last = state.file ? state : left;
   const before = last.file?.name === file.name ? last : NOTHING;
-  const { options, areOptionsOpen } = before;
+  const { areOptionsOpen } = before;
+  const { charset, ...options } = before.options;
   const mine = { ...NOTHING, file, options, areOptionsOpen, step: /** @type {const} */ ('checking') };
   state = mine;
   showStep();
@@ -95,6 +96,14 @@ export async function take(files) {
   mine.member = same >= 0 ? same : Math.max(0, sizes.indexOf(Math.max(...sizes)));
   if (state === mine) {
     await open();
+  }
+  // The file may have been saved as UTF-8 since, which most other encodings would read without an error.
+  if (
+    state === mine &&
+    charset &&
+    [mine.dryRun, ...mine.report.rows].some((each) => each?.code === 'unknown-charset')
+  ) {
+    await setOption('charset', charset);
   }
   const mapping = options['columns'];
   if (
