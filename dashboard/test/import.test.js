@@ -47,6 +47,16 @@ browserTest('a file is previewed, and imported after confirmation', async ({ pag
   await heading(page, '2 links imported').waitFor();
 });
 
+browserTest('the result leads to the imported links', async ({ page, server }) => {
+  await server.add({ shortCode: 'older', longUrl: 'https://example.org/older' });
+  await choose(page, 'bitly.csv', bitly('older', 'newer'));
+  await startImport(page);
+  await page.getByRole('link', { name: 'View links' }).click();
+  await eventually(() => page.locator('.row-name a').allInnerTexts(), ['newer']);
+  await page.getByRole('button', { name: /From import \d+/ }).click();
+  await page.getByRole('link', { name: 'older', exact: true }).waitFor();
+});
+
 browserTest('a redirect file with relative destinations asks for its website', async ({ page, server }) => {
   await choose(page, '_redirects', '/handbook/* /docs/:splat 301\n/imprint https://example.org/legal 301\n');
   await heading(page, '1 link ready to import').waitFor();

@@ -71,6 +71,8 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
       return t.links.since(value);
     case 'createdBefore':
       return t.links.until(value);
+    case 'job':
+      return t.links.ofImport(value);
     default:
       return null;
   }

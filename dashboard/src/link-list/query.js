@@ -16,6 +16,7 @@ const FILTERS = [
   'owner',
   'createdAfter',
   'createdBefore',
+  'job',
 ];
 
 /** The longest search text that the server accepts. */

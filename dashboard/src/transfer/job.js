@@ -13,7 +13,7 @@ import { toastError } from '../ui/toasts.js';
 import { columns } from './columns.js';
 import { lastImport, showStep } from './importer.js';
 import { failureOf, jobName } from './job-labels.js';
-import { added, changed, changedText, isUndoable, undo } from './jobs.js';
+import { added, changed, changedText, isListable, isUndoable, undo } from './jobs.js';
 import { keptValues, unappliedEdits } from './kept-cells.js';
 import { outcomes } from './outcomes.js';
 import { progressOf } from './progress.js';
@@ -182,8 +182,13 @@ function otherMessages() {
         ${messages.length < MAX_SHOWN ? nothing : html`<p class="hint">${t.transfer.notAll}</p>`}`;
 }
 
+const linksButton = (/** @type {Job} */ now) =>
+  now.state === 'done' && isListable(now)
+    ? html`<a class="button" href=${link('links', { job: now.id }, '')}>${t.transfer.viewLinks}</a>`
+    : html`<a class="button" href=${link('links', { order: 'newest' })}>${t.transfer.viewAllLinks}</a>`;
+
 const actions = (/** @type {Job} */ now) => html`<div class="actions">
-  ${importedLinks(now) > 0 ? html`<a class="button" href=${link('links', { order: 'newest' })}>${t.transfer.viewLinks}</a>` : nothing}
+  ${importedLinks(now) > 0 ? linksButton(now) : nothing}
   ${
     report.rows.length > 0
       ? html`<button type="button" class="quiet" @click=${() => saveReport(now.id).catch(toastError)}>${icon('download')}${t.transfer.saveReport}</button>`

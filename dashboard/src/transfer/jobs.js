@@ -34,7 +34,7 @@ let listener = null;
 let nextPoll;
 let isWhole = false;
 
-/** The largest import, in rows, whose changes the dashboard lists afterward. */
+/** The largest import, in rows, whose changes are listed afterward. The list's filter `job` has the same limit. */
 const MAX_LISTED_ROWS = 100_000;
 
 export const isListable = (/** @type {Job} */ { rows }) =>

@@ -115,6 +115,7 @@ export const links = {
     targetHost: 'Ziel-Host',
     anonymous: 'Anonym',
     notAnonymous: 'Nicht anonym',
+    ofImport: (id) => `Aus Import ${id}`,
     options: 'Anpassen',
     onlyTopSorted:
       'Nur die meistgeklickten Links sind sortiert. Die übrigen folgen, die neuesten zuerst. Mit einem Filter wird die Reihenfolge genau.',

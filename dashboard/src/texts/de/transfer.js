@@ -296,6 +296,7 @@ export const transfer = {
     clicksImported: ['Klick importiert', 'Klicks importiert'],
     nothingImported: 'Keine neuen Links importiert',
     viewLinks: 'Links anzeigen',
+    viewAllLinks: 'Alle Links anzeigen',
     saveReport: 'Bericht herunterladen',
     undoImport: 'Import rückgängig machen',
     more: 'Weitere Datei importieren',

@@ -116,6 +116,7 @@ export const links = {
     targetHost: 'Destination host',
     anonymous: 'Anonymous',
     notAnonymous: 'Not anonymous',
+    ofImport: (/** @type {string} */ id) => `From import ${id}`,
     options: 'Customize',
     onlyTopSorted:
       'Only the most clicked links are sorted. The others follow, newest first. Add a filter for an exact order.',

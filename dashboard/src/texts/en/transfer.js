@@ -274,6 +274,7 @@ export const transfer = {
     clicksImported: ['click imported', 'clicks imported'],
     nothingImported: 'No new links imported',
     viewLinks: 'View links',
+    viewAllLinks: 'View all links',
     saveReport: 'Download report',
     undoImport: 'Undo import',
     more: 'Import another file',

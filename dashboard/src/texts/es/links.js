@@ -118,6 +118,7 @@ export const links = {
     targetHost: 'Host de destino',
     anonymous: 'Anónimo',
     notAnonymous: 'No anónimo',
+    ofImport: (id) => `De la importación ${id}`,
     options: 'Personalizar',
     onlyTopSorted:
       'Solo se ordenan los enlaces con más clics. Los demás siguen, de más reciente a más antiguo. Añade un filtro para obtener un orden exacto.',

@@ -288,6 +288,7 @@ export const transfer = {
     clicksImported: forms('clic importado', 'clics importados'),
     nothingImported: 'No se han importado enlaces nuevos',
     viewLinks: 'Ver enlaces',
+    viewAllLinks: 'Ver todos los enlaces',
     saveReport: 'Descargar informe',
     undoImport: 'Deshacer importación',
     more: 'Importar otro archivo',

@@ -117,6 +117,7 @@ export const links = {
     targetHost: 'Hôte de destination',
     anonymous: 'Anonyme',
     notAnonymous: 'Non anonyme',
+    ofImport: (id) => `Issus de l’import ${id}`,
     options: 'Personnaliser',
     onlyTopSorted:
       'Seuls les liens les plus cliqués sont triés. Les autres suivent, du plus récent au plus ancien. Ajoutez un filtre pour un ordre exact.',

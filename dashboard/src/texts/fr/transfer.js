@@ -296,6 +296,7 @@ export const transfer = {
     clicksImported: forms('clic importé', 'clics importés'),
     nothingImported: 'Aucun nouveau lien importé',
     viewLinks: 'Voir les liens',
+    viewAllLinks: 'Voir tous les liens',
     saveReport: 'Télécharger le rapport',
     undoImport: 'Annuler l’import',
     more: 'Importer un autre fichier',

@@ -113,6 +113,7 @@ export const links = {
     targetHost: 'リンク先のホスト',
     anonymous: '匿名',
     notAnonymous: '匿名以外',
+    ofImport: (id) => `インポート ${id} のリンク`,
     options: 'カスタマイズ',
     onlyTopSorted:
       'クリック数の多いリンクのみ並べ替え、残りは新しい順に表示しています。正確に並べ替えるには絞り込んでください。',

@@ -263,6 +263,7 @@ export const transfer = {
     clicksImported: { other: '#件のクリックをインポートしました' },
     nothingImported: '新しくインポートしたリンクはありません',
     viewLinks: 'リンクを表示',
+    viewAllLinks: 'すべてのリンクを表示',
     saveReport: 'レポートを保存',
     undoImport: 'インポートを元に戻す',
     more: '別のファイルをインポート',

@@ -111,6 +111,7 @@ export const links = {
     targetHost: '目标主机',
     anonymous: '匿名',
     notAnonymous: '非匿名',
+    ofImport: (id) => `来自导入任务 ${id}`,
     options: '自定义',
     onlyTopSorted: '仅对点击最多的链接排序，其余链接按从新到旧排列。添加筛选条件可获得准确排序。',
     order: '排序方式',

@@ -238,6 +238,7 @@ export const transfer = {
     clicksImported: { other: '已导入 # 次点击' },
     nothingImported: '未导入新链接',
     viewLinks: '查看链接',
+    viewAllLinks: '查看所有链接',
     saveReport: '下载报告',
     undoImport: '撤销导入',
     more: '导入其他文件',

@@ -168,7 +168,7 @@ public final class Api {
                     new TagReferences(shares, webhooks, services.keys()),
                     transfer,
                     features,
-                    urls,
+                    new ListFilters(urls, jobs),
                     queries),
                 new ClickApi(
                     callers::ofShare,
@@ -183,7 +183,7 @@ public final class Api {
                 new WebhookApi(webhooks),
                 access,
                 new ServerApi(server, audit),
-                new JobApi(transfer, jobs, backup, audit, new ListFilters(urls), queries));
+                new JobApi(transfer, jobs, backup, audit, new ListFilters(urls, jobs), queries));
     this.auditor = new RouteAuditor(audit, services::knownUsers, this::get);
   }
 

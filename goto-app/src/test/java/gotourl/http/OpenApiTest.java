@@ -644,6 +644,7 @@ class OpenApiTest {
             + "&site=https://example.org&expiry=end&hosts=match&defaultLinks=on";
     for (ApiClient client : clients) {
       client.send("POST", imports + parameters, source, type);
+      client.get(LINKS + "?job=1");
       client.send("POST", imports, "neither this nor that", type);
       client.send("POST", imports + "?from=x", source, type);
       client.send("POST", imports, source, "Content-Type: text/html");

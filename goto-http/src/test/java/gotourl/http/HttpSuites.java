@@ -18,6 +18,7 @@ import gotourl.http.api.link.BulkChangeTest;
 import gotourl.http.api.link.BulkTest;
 import gotourl.http.api.link.SearchSpellingsTest;
 import gotourl.http.api.transfer.ApiImportHostsTest;
+import gotourl.http.api.transfer.ApiImportedLinksTest;
 import gotourl.http.click.ApiReportsTest;
 import gotourl.http.click.ApiSharesTest;
 import gotourl.http.click.ShareDomainsTest;
@@ -164,6 +165,11 @@ abstract class HttpSuites {
   @Nested
   class ImportedHosts extends ApiImportHostsTest {
     ImportedHosts() throws IOException {}
+  }
+
+  @Nested
+  class ImportedLinks extends ApiImportedLinksTest {
+    ImportedLinks() throws IOException {}
   }
 
   @Nested

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.link.LinkFilter;
 import gotourl.link.UnreachableException;
 import gotourl.link.service.LinkReplacement;
 import gotourl.owner.Owner;
@@ -19,11 +20,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,9 @@ public final class Jobs {
    * admin can start one more while only other callers have jobs.
    */
   static final int MAX_RUNNING = 2;
+
+  /** The largest import whose links can be listed. Each page reads its undo log of about 2 MB. */
+  private static final int MAX_LISTED_ROWS = 100_000;
 
   /** Reports the progress of a running job, and cancels it. */
   public interface Work {
@@ -295,6 +302,34 @@ public final class Jobs {
    */
   public InputStream report(long id) throws IOException {
     return store.report(id);
+  }
+
+  /**
+   * Returns a condition for the links that an import has created or changed. It is empty unless the
+   * job is a successful import of at most {@link #MAX_LISTED_ROWS} rows that still has its undo
+   * log.
+   */
+  public Optional<LinkFilter.Condition> importedBy(JobSummary job) throws IOException {
+    long rows = job.report().rows() - job.report().clicks().rows();
+    if (job.kind() != Kind.IMPORT
+        || job.state() != State.DONE
+        || job.isDryRun()
+        || rows > MAX_LISTED_ROWS) {
+      return Optional.empty();
+    }
+    LongStream.Builder saved = LongStream.builder();
+    try {
+      var _ =
+          UndoLogReader.read(
+              store.undoLog(job.id()), "the undo log", link -> saved.add(link.number()));
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+    long[] numbers = saved.build().sorted().toArray();
+    // A link gets a new number when it is renamed, and its ID is its first number.
+    return Optional.of(link ->
+        Arrays.binarySearch(numbers, link.number()) >= 0
+            || Arrays.binarySearch(numbers, link.id()) >= 0);
   }
 
   /**

@@ -104,8 +104,14 @@ final class UndoLogReader {
    * Passes each saved link to {@code each}, and returns the announced links that have no outcome.
    */
   List<Announced> read(Consumer<Saved> each) throws IOException {
+    return read(Files.newInputStream(file), file.toString(), each);
+  }
+
+  /** Reads a log like {@link #read(Consumer)}, and closes the stream. */
+  static List<Announced> read(InputStream log, String name, Consumer<Saved> each)
+      throws IOException {
     Queue<Announced> announced = new ArrayDeque<>();
-    try (DataInputStream in = open(Files.newInputStream(file), file.toString())) {
+    try (DataInputStream in = open(log, name)) {
       in.readLong();
       in.readLong();
       long number = 0;

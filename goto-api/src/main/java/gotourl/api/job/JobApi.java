@@ -179,8 +179,7 @@ public final class JobApi {
               Counts for up to two seconds, and changes nothing. To count further links, repeat \
               the request with the returned cursor.\
               """)
-          .query(ListFilters.PARAMETERS)
-          .query(ListFilters.CURSOR)
+          .query(ListFilters.WITH_CURSOR)
           .returns(200, "ReplacementPreview")
           .handler((api, call) -> api.replacements.preview(call));
     }

@@ -73,13 +73,14 @@ public final class LinkApi {
       TagReferences tagReferences,
       Transfer transfer,
       Features features,
-      ShortUrls urls,
+      ListFilters filters,
       QueryPool queries) {
+    ShortUrls urls = filters.urls();
     ResultMapper mapper =
         new ResultMapper(
             urls, links::states, links.brokenLinks(), totals, directory, features.places());
     LinkCreation creation = new LinkCreation(passwords, quotas, urls.domains());
-    this.links = new LinksResource(creation, retries, mapper, urls, ranking, queries);
+    this.links = new LinksResource(creation, retries, mapper, filters, ranking, queries);
     this.bulk = new BulkCreation(creation, mapper, urls);
     this.changes = new BulkChange(passwords, mapper, urls);
     this.link = new LinkResource(passwords, mapper, directory);

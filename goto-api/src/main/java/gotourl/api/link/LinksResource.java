@@ -25,7 +25,6 @@ import gotourl.link.LinkStore.Total;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
-import gotourl.link.ShortUrls;
 import gotourl.link.Shortened;
 import gotourl.link.ranking.RankCursor;
 import gotourl.link.ranking.Ranking;
@@ -64,7 +63,7 @@ final class LinksResource {
   private final LinkCreation creation;
   private final IdempotentCreation retries;
   private final ResultMapper mapper;
-  private final ShortUrls urls;
+  private final ListFilters filters;
   private final QueryPool queries;
   private final Ranking ranking;
 
@@ -72,19 +71,19 @@ final class LinksResource {
       LinkCreation creation,
       IdempotentCreation retries,
       ResultMapper mapper,
-      ShortUrls urls,
+      ListFilters filters,
       Ranking ranking,
       QueryPool queries) {
     this.creation = creation;
     this.retries = retries;
     this.mapper = mapper;
-    this.urls = urls;
+    this.filters = filters;
     this.queries = queries;
     this.ranking = ranking;
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    ListQuery.Listing listing = ListQuery.read(call, urls, new OwnerText(call.access()));
+    ListQuery.Listing listing = ListQuery.read(call, filters.urls(), filters.jobs());
     Optional<Total> total =
         listing.wantsTotal() ? count(call, listing.request()) : Optional.empty();
     PageExtras extras = new PageExtras(listing.fields(), listing.days(), total);

@@ -170,7 +170,13 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       ListParameter::readExternalIdPrefix,
       "Selects the links whose externalId is this value, or begins with it and a colon. "
           + "cust_42 matches cust_42 and cust_42:welcome, but not cust_421.",
-      JsonType.text(1, ExternalId.MAX_LENGTH));
+      JsonType.text(1, ExternalId.MAX_LENGTH)),
+  JOB(
+      "job",
+      ListParameter::readJob,
+      "Selects the links that the import with this job ID has created or changed. "
+          + "The import must have succeeded, and have at most 100,000 rows.",
+      JsonType.integer(1, Integer.MAX_VALUE));
 
   static final int DEFAULT_LIMIT = 100;
 
@@ -201,6 +207,10 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
 
   private static void readDays(String text, ListQuery query) throws InvalidValueException {
     query.days = DAYS.integer(text);
+  }
+
+  private static void readJob(String text, ListQuery query) throws InvalidValueException {
+    query.job = JOB.integer(text);
   }
 
   private static void readOrder(String text, ListQuery query) throws InvalidValueException {

@@ -7,6 +7,7 @@ import gotourl.api.message.ClickDays;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.RequestField;
+import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonObject;
 import gotourl.link.Cursor;
@@ -19,10 +20,15 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.TextFilter;
+import gotourl.link.UnreachableException;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.RankCursor;
 import gotourl.link.ranking.RankCursor.Measure;
 import gotourl.link.service.LinkService;
+import gotourl.transfer.JobSummary;
+import gotourl.transfer.Jobs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -39,6 +45,7 @@ final class ListQuery {
   Order order = Order.NEWEST;
   @Nullable Measure rankedBy;
   int days;
+  int job;
   ZoneId zone = ClickDays.DEFAULT_ZONE;
   @Nullable String cursor;
   @Nullable TextFilter search;
@@ -77,11 +84,14 @@ final class ListQuery {
       JsonObject<LinkView> fields) {}
 
   /** Reads a request for a page of links. */
-  static Listing read(RoutedCall call, ShortUrls urls, OwnerText owners) throws ApiException {
+  static Listing read(RoutedCall call, ShortUrls urls, Jobs jobs) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ListQuery query = read(call, faults);
     Optional<NamedDomain> domain = domain(query.domain, call.access(), faults);
-    LinkFilter ofOwner = query.ownerFilter(owners, faults);
+    LinkFilter ofOwner = query.ownerFilter(new OwnerText(call.access()), faults);
+    if (query.job != 0) {
+      query.addJobCondition(jobs, call.access(), faults);
+    }
     Optional<RankCursor> ranked =
         Optional.ofNullable(query.rankedBy).map(measure -> query.fromRank(measure, faults));
     Cursor from = ranked.isPresent() ? Cursor.start(query.order) : query.from(faults);
@@ -116,6 +126,23 @@ final class ListQuery {
       String name = ListParameter.OWNER.label();
       faults.add(FieldError.shape(name, invalid.reason()));
       return LinkFilter.ALL;
+    }
+  }
+
+  private void addJobCondition(Jobs jobs, CallerAccess access, FieldErrors faults)
+      throws ApiException {
+    try {
+      JobSummary seen = jobs.find(job).filter(access.jobs()::sees).orElse(null);
+      Optional<LinkFilter.Condition> imported =
+          seen == null ? Optional.empty() : jobs.importedBy(seen);
+      String reason = "must be a recent, successful import of at most 100,000 rows";
+      imported.ifPresentOrElse(
+          simpleConditions::add,
+          () -> faults.add(FieldError.shape(ListParameter.JOB.label(), reason)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (UnreachableException e) {
+      throw new ApiException(StoreFailures.unreachable(e));
     }
   }
 
