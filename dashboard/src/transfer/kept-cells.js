@@ -22,7 +22,9 @@ const item = (/** @type {Cell} */ { row, shortCode, label, values }) => html`
   <p><strong><bdi translate="no">${shortCode}</bdi></strong> · ${label} <small class="soft">${positionOf(row)}</small></p>
   ${comparedValues(values)}`;
 
-const cellList = (/** @type {Cell[]} */ cells) => html`${list(cells.map(item), 'remarks differences kept-cells')}
+const cellList = (
+  /** @type {Cell[]} */ cells,
+) => html`${list(cells.map(item), 'remarks verbatim differences kept-cells')}
   ${cells.length < MAX_SHOWN ? nothing : html`<p class="hint">${t.transfer.notAll}</p>`}`;
 
 /** Renders one notice for each reason why edits are not applied, which says once what to do. */

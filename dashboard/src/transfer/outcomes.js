@@ -48,10 +48,12 @@ function tableRow(row, second, aliases, keepsTarget) {
   const { shortCode = '', outcome = 'refused', link } = row;
   // The report has the file's values, which an existing link does not always get.
   const details = outcome === 'same' || outcome === 'replaced' ? undefined : link;
+  const shortLink = shortLinkText(link?.domain === DEFAULT_DOMAIN ? defaultHost() : link?.domain, shortCode);
+  const codeStart = shortLink.indexOf('/') + 1;
   const isPlain = outcome === 'new' || outcome === 'same';
   return html`<tr>
     <th scope="row">
-      <bdi>${shortLinkText(link?.domain === DEFAULT_DOMAIN ? defaultHost() : link?.domain, shortCode)}</bdi> <small>${positionOf(row)}</small>
+      <bdi>${shortLink.slice(0, codeStart)}<wbr>${shortLink.slice(codeStart)}</bdi> <small>${positionOf(row)}</small>
     </th>
     <td class="row-link">
       ${details?.title ? html`<p><bdi>${details.title}</bdi></p>` : nothing}

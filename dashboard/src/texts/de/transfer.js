@@ -119,7 +119,7 @@ export const transfer = {
       inFile: 'In der Datei',
       reasons: {
         conflict:
-          'Goto behält seine Werte. Um Ihre zu übernehmen, exportieren Sie die Links erneut und wiederholen Sie diese Änderungen, oder machen Sie den Import rückgängig, der sie geändert hat.',
+          'Goto behält seine Werte. Um Ihre zu übernehmen, exportieren Sie die Links erneut und wiederholen Sie diese Änderungen. Falls ein früherer Import die Werte geändert hat, können Sie stattdessen diesen rückgängig machen.',
         emptied:
           'Eine leere Zelle gibt einen Link nie für Besucher frei. Tragen Sie „true“ in „enabled“ oder „false“ in „private“ oder „hasPassword“ ein.',
         privateDomain: 'Diese Links bleiben privat, weil ihre Domain privat ist.',

@@ -103,7 +103,7 @@ export const transfer = {
       inFile: 'In the file',
       reasons: {
         conflict:
-          'Goto keeps its values. To use yours, export the links again and repeat these edits, or undo the import that changed them.',
+          'Goto keeps its values. To use yours, export the links again and repeat these edits. If an earlier import changed the values, you can undo it instead.',
         emptied:
           'An empty cell never opens a link to visitors. Enter “true” in “enabled”, or “false” in “private” or “hasPassword”.',
         privateDomain: 'These links stay private because their domain is private.',

@@ -114,7 +114,7 @@ export const transfer = {
       inFile: 'En el archivo',
       reasons: {
         conflict:
-          'Goto conserva sus valores. Para usar los tuyos, vuelve a exportar los enlaces y repite estos cambios, o deshaz la importación que los modificó.',
+          'Goto conserva sus valores. Para usar los tuyos, vuelve a exportar los enlaces y repite estos cambios. Si los valores cambiaron en una importación anterior, también puedes deshacerla.',
         emptied:
           'Una celda vacía nunca abre un enlace a los visitantes. Escribe «true» en «enabled», o «false» en «private» o «hasPassword».',
         privateDomain: 'Estos enlaces siguen siendo privados porque su dominio es privado.',

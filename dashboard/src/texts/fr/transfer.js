@@ -119,7 +119,7 @@ export const transfer = {
       inFile: 'Dans le fichier',
       reasons: {
         conflict:
-          'Goto conserve ses valeurs. Pour utiliser les vôtres, exportez de nouveau les liens et refaites ces modifications, ou annulez l’import qui les a changées.',
+          'Goto conserve ses valeurs. Pour utiliser les vôtres, exportez de nouveau les liens et refaites ces modifications. Si un import précédent a changé les valeurs, vous pouvez aussi l’annuler.',
         emptied:
           'Une cellule vide n’ouvre jamais un lien aux visiteurs. Saisissez « true » dans « enabled », ou « false » dans « private » ou « hasPassword ».',
         privateDomain: 'Ces liens restent privés, car leur domaine est privé.',

@@ -84,7 +84,8 @@ export const transfer = {
       inGoto: 'Goto 中',
       inFile: '文件中',
       reasons: {
-        conflict: 'Goto 会保留现有的值。如需使用文件中的值，请重新导出链接并再次修改，或撤销更改了这些值的导入。',
+        conflict:
+          'Goto 会保留现有的值。如需使用文件中的值，请重新导出链接并再次修改。如果这些值是由之前的导入更改的，也可以撤销该导入。',
         emptied: '清空单元格不会向访客开放链接。请在“enabled”中输入“true”，或在“private”或“hasPassword”中输入“false”。',
         privateDomain: '这些链接的域名是私有的，因此它们仍为私有。',
         state: '状态由“enabled”和“validUntil”等其他列决定。只能输入“binned”，将链接移至回收站。',
