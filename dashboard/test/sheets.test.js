@@ -61,7 +61,7 @@ browserTest('applied cells, conflicts and kept values are shown before and after
       /^1 edit conflicts.*export the links again.*merge-a · Title line \d\s+In Goto\s+Theirs\s+In the file\s+Mine$/s,
     );
     const kept = await notice(page, 'are kept').innerText();
-    assert.match(kept, /merge-b · Expires line \d\s+In Goto\s+Jun 1\d, 2090.*\s+In the file\s+none/);
+    assert.match(kept, /merge-b · Expires line \d\s+In Goto\s+15 Jun 2090.*\s+In the file\s+none/);
     assert.match(kept, /merge-c · In trash line \d\s+In Goto\s+Yes\s+In the file\s+No/);
     assert.match(await page.getByRole('row').nth(1).innerText(), /merge-a.*Tags:.*none.*new.*updated/s);
     assert.doesNotMatch(await page.getByRole('table').innerText(), /Mine|example\.org\/merge-b/);

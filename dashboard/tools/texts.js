@@ -84,9 +84,10 @@ export const serverCodes = async () => ({
     /"([a-z]+(?:-[a-z]+)+)"/g,
   ),
   'settings.server.translation.settings': found(await source('docs/reference/settings.md'), /^\| `-([a-z\d-]+)/gm),
-  // Changed fields are shown with the labels of the fields.
+  // Changed fields and kept cells are shown with the labels of the fields.
   'reports.js': (await constantsOf('transfer/model/Diagnostic')).filter(
-    (code) => !['none', 'changed-fields'].includes(code),
+    (code) =>
+      !['none', 'changed-fields', 'kept-value', 'edit-conflict', 'respelled-cell', 'ignored-edit'].includes(code),
   ),
 });
 
