@@ -12,6 +12,9 @@ enum CellWarning {
   CONFLICT(
       Code.EDIT_CONFLICT,
       "the edit conflicts with a change in Goto after the export; export again and repeat the edit, or undo the import that changed it"),
+  IN_TRASH(
+      Code.EDIT_CONFLICT,
+      "it was moved to the trash after the export; restore it, so that the row's edits take effect"),
   RESPELLED(
       Code.RESPELLED_CELL,
       "the spreadsheet may have reformatted the cell; if you meant that change, edit the link"),

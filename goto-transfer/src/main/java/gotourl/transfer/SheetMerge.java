@@ -69,7 +69,10 @@ final class SheetMerge {
       warnings.add(CellWarning.KEPT.of(old, new Change(LinkField.SHORT_CODE.label(), code(), old)));
     }
     merge.kept().forEach(field -> warn(CellWarning.KEPT, difference(field, file)));
-    merge.conflicts().forEach(field -> warn(CellWarning.CONFLICT, difference(field, file)));
+    for (LinkField field : merge.conflicts()) {
+      boolean isInTrash = field == LinkField.STATE && link.settings().trashed();
+      warn(isInTrash ? CellWarning.IN_TRASH : CellWarning.CONFLICT, difference(field, file));
+    }
     LinkContent merged = merge.patch().without(LinkField.ALIASES).applyTo(link.content());
     String state = states.of(link.withContent(merged)).label();
     if (!cells.text(LinkField.STATE).isEmpty()

@@ -170,6 +170,16 @@ class SheetMergeTest {
   }
 
   @Test
+  void anEditOfALinkThatIsNowInTheTrashSaysToRestoreIt() throws Exception {
+    Sheet sheet = server.sheet().set("a", "note", "edited");
+    server.edit("a", content -> LinkField.STATE.restore(content, true));
+
+    assertThat(
+            server.report(ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE), true, sheet.text()))
+        .contains("edit-conflict", "restore it");
+  }
+
+  @Test
   void aLinkCannotBeMadePublicInAPrivateDomain() throws Exception {
     LinkKey key = server.addDomain("corp.example", DomainOptions.NONE.withPrivate(true), "b");
     server.create(key, LinkContent.to("http://b/"));
