@@ -12,6 +12,7 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.field.LinkField;
 import gotourl.support.MemoryStore;
 import gotourl.support.TagCounts;
+import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.RoundTrips.Sheet;
 import gotourl.transfer.model.Diagnostic.Code;
 import java.nio.file.Path;
