@@ -336,6 +336,14 @@ class SheetMergeTest {
         .containsExactly("same", "ignored-edit [c, aliases, on, on off]");
   }
 
+  @Test
+  void theClicksOfALinkIncludeThoseOfACodeThatNoLongerRedirects() throws Exception {
+    server.click(server.key("a"), 2);
+    server.rename("a", "b", false);
+
+    assertThat(server.sheet().row("b")).containsEntry("clicks", "2");
+  }
+
   @ParameterizedTest
   @CsvSource({"tags,1.10,1.1", "title,1/2,2-Jan", "externalId,5123456789012,5.12346E+12"})
   void aRespelledTextKeepsItsValueWithAWarning(String column, String text, String cell)

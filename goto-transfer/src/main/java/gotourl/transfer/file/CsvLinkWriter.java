@@ -77,7 +77,7 @@ public final class CsvLinkWriter implements FormatWriter {
     links.forEach((link, domain) -> {
       if (link.isCurrentCode()) {
         Link shown = ExportedValues.shown(LinkWithCodes.of(link, find), domain.isPrivate());
-        rows.write(cells(shown, domain.name()));
+        rows.write(cells(shown, domain.name(), clicks.applyAsLong(link)));
         reportOmissions(link, shown);
         count[0]++;
       }
@@ -86,10 +86,11 @@ public final class CsvLinkWriter implements FormatWriter {
     return count[0];
   }
 
-  private List<String> cells(Link link, String domain) {
+  private List<String> cells(Link link, String domain, long total) {
     List<String> cells = new ArrayList<>(ExportedColumns.ALL.size() + 1);
     for (LinkField column : ExportedColumns.ALL) {
-      cells.add(FieldValues.text(column, value(column, link)));
+      Object value = column == LinkField.CLICKS ? Long.valueOf(total) : value(column, link);
+      cells.add(FieldValues.text(column, value));
     }
     cells.add(ExportedValues.of(link, domain, cells.get(STATE)).toCell(cells.get(SHORT_URL)));
     return cells;
@@ -106,7 +107,6 @@ public final class CsvLinkWriter implements FormatWriter {
       case HAS_PASSWORD -> settings.password().isPresent() ? true : null;
       case PRIVATE -> settings.isPrivate() ? true : null;
       case RULES -> settings.rules().isEmpty() ? null : settings.rules().rules().size();
-      case CLICKS -> clicks.applyAsLong(link);
       case FORMER_CODES -> values.codes().previousCodes(link);
       default -> values.get(column, link);
     };
