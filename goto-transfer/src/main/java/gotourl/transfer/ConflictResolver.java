@@ -261,7 +261,9 @@ final class ConflictResolver implements AutoCloseable {
 
   /** Finds out what {@link ImportWriter#save} will do with the row of a link. */
   Destination destination(LinkValidator.Valid link) {
-    Optional<CodeHolder> holder = holder(link.key(), link);
+    // The row of a sheet edits its link even if an undo has moved that to the trash.
+    Optional<CodeHolder> holder =
+        link.stated().base().isPresent() ? anyHolder(link.key(), link) : holder(link.key(), link);
     Destination taken = new Destination(link.key(), Optional.empty(), false);
     if (replaces() || holder.isEmpty()) {
       LinkKey key = holder.map(each -> each.link().key()).orElse(link.key());

@@ -284,6 +284,20 @@ class SheetMergeTest {
   }
 
   @Test
+  void addingAnAliasToAnUndoneLinkLeavesItsOtherAliasesAlone() throws Exception {
+    server.load(KEEP, "code,url,aliases\nmenu,http://m/,lunch\n");
+    long job = server.lastJob();
+    Sheet sheet = server.sheet().set("menu", "aliases", "lunch card");
+    server.undo(job);
+    long number = server.link("lunch").number();
+
+    server.replace(sheet);
+
+    assertThat(server.link("menu").metadata().aliases()).containsExactly("lunch", "card");
+    assertThat(server.link("lunch").number()).isEqualTo(number);
+  }
+
+  @Test
   void aReplacedAliasIsAddedOnceAndTheOldOneIsKept() throws Exception {
     server.replace(server.sheet().set("a", "aliases", "12-24"));
     Sheet sheet = server.sheet().set("a", "aliases", "12-25");
