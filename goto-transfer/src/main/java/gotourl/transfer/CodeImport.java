@@ -200,11 +200,11 @@ final class CodeImport implements AutoCloseable {
     if (holder.isPresent() && !holder.get().givesWayTo(row.content())) {
       return holder.get().belongsTo(link);
     }
-    if (conflicts.hasEarlierRow(key) || conflicts.hasOtherSpelling(key, row, link)) {
+    if (conflicts.hasEarlierRow(key)) {
       return false;
     }
-    holder.ifPresent(this::delete);
-    return true;
+    holder.ifPresent(this::delete); // Until it is deleted, it hides the other spellings.
+    return !conflicts.hasOtherSpelling(key, row, link);
   }
 
   /** Saves the row of a link, unless its settings do not suit the code that the link has here. */

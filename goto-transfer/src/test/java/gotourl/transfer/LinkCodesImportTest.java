@@ -375,6 +375,18 @@ class LinkCodesImportTest {
     assertThat(counts(load(REPLACE, file))).isEqualTo("2 new, 1 replaced, 1 taken");
   }
 
+  @Test
+  void anUndoneLinkDoesNotHideAnotherSpellingOfAnAlias() throws Exception {
+    load(KEEP, row("ab", "http://one/"));
+    load(KEEP, row("a_b", "http://undone/"));
+    undo();
+    ignoreSeparators();
+
+    load(KEEP, "code,url,aliases\nmenu,http://a/,a_b\n");
+
+    assertThat(link("menu").otherKeys()).isEmpty();
+  }
+
   private void ignoreSeparators() {
     store
         .domains()
