@@ -65,7 +65,10 @@ class ResetClicksCommandTest {
         .containsExactly("The link's imported click total of 7 stays.");
 
     server.runWithInput(
-        "code,url,clicks\nold,https://example.org/,0\n", "import", "-", "-on-conflict=replace");
+        "code,url,importedVisits\nold,https://example.org/,0\n",
+        "import",
+        "-",
+        "-on-conflict=replace");
     assertThat(server.run("reset-clicks", "old").err()).isEmpty();
   }
 
