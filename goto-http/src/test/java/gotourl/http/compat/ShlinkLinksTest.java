@@ -274,4 +274,9 @@ class ShlinkLinksTest {
     assertThat(shlink.accounts.admin().get("domains/b.example").field("unknownRedirect"))
         .isEqualTo("https://example.org/{path}");
   }
+
+  @Test
+  void theListOfDomainsHasTheHeaderThatStopsAnImportFromGoto() throws IOException {
+    assertThat(admin.get("domains").response().all("Goto-Adapter")).containsExactly("shlink");
+  }
 }
