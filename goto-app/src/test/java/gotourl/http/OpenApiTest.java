@@ -695,6 +695,27 @@ class OpenApiTest {
         client.get(guessed.header("Location") + "/report");
       }
     }
+    previewConflict(clients[0]);
+  }
+
+  private static void previewConflict(ApiClient client) throws IOException {
+    client.post("{\"shortCode\": \"sheet\", \"longUrl\": \"https://exported.example/\"}");
+    String sheet =
+        client
+            .send(
+                "POST",
+                "/-/api/v1/links.csv",
+                "{\"links\": [{\"shortCode\": \"sheet\"}]}",
+                "Content-Type: application/json")
+            .response()
+            .body();
+    client.patch(LINKS + "/sheet", "{\"longUrl\": \"https://theirs.example/\"}");
+    client.send(
+        "POST",
+        "/-/api/v1/import?dryRun=true&onConflict=replace",
+        sheet.replace("exported.example", "mine.example"),
+        "Content-Type: text/csv");
+    client.delete(LINKS + "/sheet?purge=true");
   }
 
   private static void draw(String link, ApiClient... clients) throws IOException {

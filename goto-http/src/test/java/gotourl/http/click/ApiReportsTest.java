@@ -186,8 +186,7 @@ public class ApiReportsTest {
 
     String csv = admin.get(API + "export?form=csv").response().body();
 
-    assertThat(csv.lines().map(line -> line.split(",", -1)[33]))
-        .containsExactly("clicks", "", "10");
+    assertThat(csv.lines().map(line -> line.split(",", -1)[32])).containsExactly("clicks", "10");
     try (TestServer other = new TestServer(Setup.USUAL, secrets)) {
       var there = new ApiClient(other, admin.secret());
       there.send("POST", API + "import?from=csv", csv, type);

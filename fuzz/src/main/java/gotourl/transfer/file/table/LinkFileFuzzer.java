@@ -120,9 +120,10 @@ final class LinkFileFuzzer implements FuzzTarget {
     }
   }
 
+  /** Returns the texts of the links that a CSV export has a row for. */
   private static List<List<Object>> texts(List<SourceLink> links) {
     return links.stream()
-        .filter(link -> link.settings().isCurrentCode())
+        .filter(link -> link.settings().isCurrentCode() && !link.settings().trashed())
         .map(link ->
             List.<Object>of(link.code(), link.target(), link.title(), link.note(), link.tags()))
         .toList();

@@ -50,6 +50,11 @@ public class ApiLinksCsvTest {
     return lines.stream().skip(1).map(line -> line.substring(0, line.indexOf(','))).toList();
   }
 
+  /** Removes the cell {@code exportedAs}, which can contain any letters. */
+  private static String withoutChecksums(String line) {
+    return line.substring(0, line.lastIndexOf(','));
+  }
+
   private Reply downloadWithKey(String limit, String link) throws IOException {
     Reply key = admin.post("secrets", "{'name': 'limited', 'scopes': ['read'], " + limit + "}");
     return accounts.withKey(key).post("links.csv", selection(link));
@@ -57,21 +62,28 @@ public class ApiLinksCsvTest {
 
   @Test
   void aSelectionHasItsLinesOfTheWholeExportInTheSameOrder() throws IOException {
-    admin.delete("links/docs");
     List<String> all = lines(admin.get("export?form=csv"));
 
     List<String> some = lines(admin.post("links.csv", selection(MENU, "{'shortCode': 'docs'}")));
 
-    assertThat(codes(some)).containsExactly("old", "docs", "menu", "lunch");
+    assertThat(codes(some)).containsExactly("docs", "menu");
     assertThat(some).isEqualTo(all.stream().filter(line -> !line.startsWith("other,")).toList());
+  }
+
+  @Test
+  void onlyASelectionIncludesALinkInTheTrash() throws IOException {
+    admin.delete("links/docs");
+
+    assertThat(codes(lines(admin.get("export?form=csv")))).containsExactly("other", "menu");
+    assertThat(codes(lines(admin.post("links.csv", selection("{'shortCode': 'docs'}")))))
+        .containsExactly("docs");
   }
 
   @Test
   void anyCodeSelectsItsLinkOnce() throws IOException {
     String old = "{'shortCode': 'old'}";
     for (String body : List.of(selection(old), selection(MENU, old, MENU))) {
-      assertThat(codes(lines(admin.post("links.csv", body))))
-          .containsExactly("old", "menu", "lunch");
+      assertThat(codes(lines(admin.post("links.csv", body)))).containsExactly("menu");
     }
   }
 
@@ -91,7 +103,8 @@ public class ApiLinksCsvTest {
   void aKeyThatIsLimitedToADomainLearnsNothingAboutTheOthers() throws IOException {
     List<String> lines = lines(downloadWithKey("'domains': ['shop.example']", MENU));
 
-    assertThat(codes(lines)).containsExactly("menu", "lunch");
-    assertThat(lines).noneMatch(line -> line.contains("old"));
+    assertThat(codes(lines)).containsExactly("menu");
+    assertThat(lines.getLast()).contains(",lunch,");
+    assertThat(lines).noneMatch(line -> withoutChecksums(line).contains("old"));
   }
 }

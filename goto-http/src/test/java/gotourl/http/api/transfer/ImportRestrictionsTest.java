@@ -1,6 +1,7 @@
 package gotourl.http.api.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import gotourl.access.Scope;
 import gotourl.http.fixture.ApiClient;
@@ -63,19 +64,21 @@ class ImportRestrictionsTest {
   }
 
   @Test
-  void aCsvExportShowsTheValuesOfALinkInTheRowsOfItsOtherCodes() throws IOException {
+  void aCsvExportHasOneRowForALinkAndItsOtherCodes() throws IOException {
     edit(PLANS, "'aliases': ['next']");
     edit(PLANS, "'shortCode': 'roadmap'");
     edit("links/roadmap", "'longUrl': 'https://new.test/', 'private': true, 'maxVisits': 77");
 
     assertThat(download("export?form=csv").lines().skip(1))
-        .hasSize(3)
-        .allSatisfy(row -> assertThat(row).contains(",https://new.test/,", ",77,", ",true,"));
+        .singleElement(STRING)
+        .startsWith("roadmap,")
+        .contains(",https://new.test/,", ",77,", ",true,", ",next,", ",plans,");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"csv", "goto"})
-  void anExportWithOtherCodesRestoresTheSameLinks(String format) throws IOException {
+  @CsvSource({"goto, 3", "csv, 2"}) // A CSV export omits the disabled alias.
+  void anExportWithOtherCodesRestoresTheSameLinks(String format, int otherCodes)
+      throws IOException {
     edit(PLANS, "'aliases': ['next', 'a/b/c/d/e/f']");
     edit(PLANS, "'shortCode': 'roadmap'");
     edit("links/next", "'enabled': false");
@@ -94,12 +97,12 @@ class ImportRestrictionsTest {
     assertThat(download("export?form=csv").lines())
         .containsExactlyInAnyOrderElementsOf(before.lines().toList());
     assertThat(download("export").lines().filter(row -> row.contains("movedTo")))
-        .hasSize(3)
+        .hasSize(otherCodes)
         .noneMatch(row -> row.contains("private") || row.contains("maxVisits"));
   }
 
   @Test
-  void theRowOfAPreviousCodeDoesNotNeedThePasswordOfItsLink() throws IOException {
+  void aLinkThatIsImportedWithoutItsPasswordGetsItsPreviousCode() throws IOException {
     edit(PLANS, "'shortCode': 'roadmap', 'password': 'secret'");
     // The user accepts that the link loses its password.
     String file =
@@ -130,12 +133,17 @@ class ImportRestrictionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"export?form=csv", PLANS})
-  void anOlderFileFromGotoKeepsALinkPrivate(String source) throws IOException {
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "export?form=csv | kept-value [plans, private, true, false]",
+        PLANS + "| stays-private [plans]"
+      })
+  void anOlderFileFromGotoKeepsALinkPrivate(String source, String warning) throws IOException {
     String older = download(source);
     edit(PLANS, "'private': true");
 
-    assertThat(importWarnings(older, REPLACE)).containsExactly("stays-private [plans]");
+    assertThat(importWarnings(older, REPLACE)).containsExactly(warning);
     assertThat(server.get("/plans").status()).isEqualTo(401);
   }
 
@@ -143,8 +151,7 @@ class ImportRestrictionsTest {
   void anEditedExportOfTheCurrentVersionPublishesALink() throws IOException {
     edit(PLANS, "'private': true");
     String edited =
-        download("export?form=csv")
-            .replace(",true,0,false,false,,\r\n", ",false,0,false,false,,\r\n");
+        download("export?form=csv").replace(",true,0,false,false,", ",false,0,false,false,");
 
     assertThat(importWarnings(edited, REPLACE)).containsExactly("more-public [plans, private]");
     assertThat(server.get("/plans").status()).isEqualTo(302);

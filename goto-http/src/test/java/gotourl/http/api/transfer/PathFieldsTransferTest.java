@@ -49,20 +49,34 @@ class PathFieldsTransferTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"goto", "csv"})
-  void anExportRestoresBothFields(String format) throws IOException {
+  void anExportRecreatesBothFields(String format) throws IOException {
     String export = api.get(API + "export?form=" + format).response().body();
+    assertThat(api.delete(JIRA + "?purge=true").status()).isEqualTo(204);
+
+    importFile(export, "keep");
+
+    assertBothFields();
+  }
+
+  @Test
+  void anExportInGotosFormatRestoresBothFields() throws IOException {
+    String export = api.get(API + "export").response().body();
     clearInBulk();
 
+    importFile(export, "replace");
+
+    assertBothFields();
+  }
+
+  private void importFile(String export, String onConflict) throws IOException {
     assertThat(
             api.send(
                     "POST",
-                    API + "import?onConflict=replace",
+                    API + "import?onConflict=" + onConflict,
                     export,
                     "Content-Type: application/octet-stream")
                 .status())
         .isEqualTo(200);
-
-    assertBothFields();
   }
 
   @Test
