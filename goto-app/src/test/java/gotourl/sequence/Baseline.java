@@ -80,6 +80,10 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
     return baseline != null && !baseline.values.equals(unknownValues());
   }
 
+  static boolean wasDisabled(@Nullable Baseline baseline) {
+    return baseline != null && Objects.equals(baseline.values.get(Field.ENABLED), false);
+  }
+
   private static Map<Field, Object> valuesOf(Content content) {
     Map<Field, Object> values = new EnumMap<>(Field.class);
     for (Field field : Field.values()) {
@@ -103,10 +107,7 @@ record Baseline(String code, @Nullable String createdAt, Map<Field, Object> valu
       return new Merge(merged, link.baseline);
     }
     Content source = overlay.content();
-    Map<Field, Object> base =
-        overlay.isCurrent() && !hasValues(link.baseline)
-            ? valuesOf(link.content())
-            : link.baseline == null ? assumed(link, row) : link.baseline.values;
+    Map<Field, Object> base = link.baseline == null ? assumed(link, row) : link.baseline.values;
     Baseline next =
         link.baseline == null
             ? of(row)

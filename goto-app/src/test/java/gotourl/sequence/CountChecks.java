@@ -2,6 +2,7 @@ package gotourl.sequence;
 
 import static gotourl.sequence.Mismatch.expect;
 
+import de.siegmar.fastcsv.reader.CsvReader;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,17 +128,14 @@ record CountChecks(Server server, Model model) {
     return model.links.stream().filter(link -> !link.isTrashed());
   }
 
-  /**
-   * Checks that the "clicks" column of a CSV export adds up to the number of clicks in the model.
-   */
+  /** Checks that a CSV export has one row for each link outside the trash, with its clicks. */
   static void checkCsv(String file, Model model) {
-    // No quoted cell follows the clicks, so they are found from the end of the line.
-    List<String> cells =
-        file.lines().map(line -> line.replaceFirst(".*,([^,]*)(,[^,]*){4}$", "$1")).toList();
-    expect("the fifth column from the end of the CSV export", cells.getFirst(), "clicks");
     expect(
-        "the sum of the clicks in the CSV export",
-        cells.stream().skip(1).filter(cell -> !cell.isEmpty()).mapToInt(Integer::parseInt).sum(),
-        model.links.stream().mapToInt(link -> link.clicks).sum());
+        "the clicks in the CSV export",
+        CsvReader.builder().ofNamedCsvRecord(file).stream()
+            .map(row -> row.getField("shortUrl") + " " + row.getField("clicks"))
+            .sorted()
+            .toList(),
+        model.inCsv().stream().map(row -> row.url.shortUrl() + " " + row.clicks).sorted().toList());
   }
 }

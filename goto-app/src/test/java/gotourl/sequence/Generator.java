@@ -7,6 +7,7 @@ import gotourl.sequence.CodeOperations.ToggleAlias;
 import gotourl.sequence.JobOperations.Export;
 import gotourl.sequence.JobOperations.ImportExport;
 import gotourl.sequence.JobOperations.ImportRows;
+import gotourl.sequence.JobOperations.ImportSheet;
 import gotourl.sequence.JobOperations.ReplaceHost;
 import gotourl.sequence.JobOperations.RestoreFromBackup;
 import gotourl.sequence.JobOperations.Row;
@@ -106,6 +107,7 @@ final class Generator {
     add(2, this::replaceHost);
     if (!usesExternalIds) {
       add(10, this::exportOrImport);
+      add(8, this::editExport);
     }
     add(5, this::importRows);
     add(8, this::updateRows);
@@ -183,6 +185,27 @@ final class Generator {
     return !model.exports.containsKey(format) || chance(5)
         ? new Export(format)
         : new ImportExport(format, onConflict());
+  }
+
+  /** Edits some cells of the latest CSV export, and imports it. */
+  private Operation editExport() {
+    Model export = model.exports.get(ExportFile.CSV);
+    return export == null || export.inCsv().isEmpty() || chance(6)
+        ? new Export(ExportFile.CSV)
+        : new ImportSheet(some(4, () -> sheetEdit(pick(export.inCsv()).url)));
+  }
+
+  private SheetEdit sheetEdit(Url url) {
+    return switch (random.nextInt(5)) {
+      case 0 -> SheetEdit.of(url, Change.target(target()));
+      case 1 -> SheetEdit.of(url, Change.title(chance(3) ? "" : title()));
+      case 2 -> SheetEdit.of(url, Change.tags(some(2, () -> pick(TAGS))));
+      case 3 -> SheetEdit.of(url, Change.enabled(random.nextBoolean()));
+      default ->
+          SheetEdit.addingAlias(
+              url,
+              pick(CODES.stream().filter(code -> !code.equalsIgnoreCase(url.code())).toList()));
+    };
   }
 
   private Operation backUpOrRestore() {

@@ -1,7 +1,6 @@
 package gotourl.sequence;
 
 import static gotourl.sequence.Mismatch.expect;
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import gotourl.sequence.ModelImport.OnConflict;
@@ -49,30 +48,7 @@ final class JobOperations {
     @Override
     public boolean send(Server server, Model model) {
       String file = server.exports.get(format);
-      if (file != null && format == ExportFile.CSV) {
-        model.revisions = Revisions.of(file, server.export(format));
-      }
-      boolean isAccepted = file != null && importFile(server, format.mediaType, file, onConflict);
-      if (isAccepted && format == ExportFile.CSV) {
-        acceptTagsOfRefusedLinks(server, model);
-      }
-      return isAccepted;
-    }
-
-    /**
-     * An alias is saved while it waits for the row of its link, and that creates its tags. If the
-     * link is then refused, the tags stay without links, as they do after an undo.
-     */
-    private void acceptTagsOfRefusedLinks(Server server, Model model) {
-      List<String> possible =
-          requireNonNull(model.exports.get(format)).links.stream()
-              .filter(link -> !link.content().variant().isEmpty() && link.urls().count() > 1)
-              .flatMap(link -> link.content().tags().stream())
-              .toList();
-      server.get("tags").objects("tags").stream()
-          .map(tag -> tag.text("name"))
-          .filter(possible::contains)
-          .forEach(model.tags::add);
+      return file != null && importFile(server, format.mediaType, file, onConflict);
     }
 
     @Override
@@ -86,16 +62,43 @@ final class JobOperations {
         configureDefaultDomain(model, export);
         return importWithDomains(model, export, export.links, ModelImport.Source.GOTO, onConflict);
       }
-      List<ModelLink> rows =
-          export.links.stream()
-              .map(link -> link.inCsv(export.isPrivate(link.url.domain())))
-              .toList();
-      return ModelImport.run(model, ModelImport.Source.CSV, onConflict, rows);
+      return onConflict == OnConflict.REPLACE
+          ? new ImportSheet(List.of()).apply(model)
+          : ModelImport.run(model, ModelImport.Source.CSV, onConflict, export.inCsv());
     }
 
     @Override
     public String toString() {
       return "import the latest %s export with onConflict=%s".formatted(format.form, onConflict);
+    }
+  }
+
+  /** Edits a copy of the most recent CSV export, and imports it with {@code onConflict=replace}. */
+  record ImportSheet(List<SheetEdit> edits) implements Operation {
+    @Override
+    public boolean send(Server server, Model model) {
+      String file = server.exports.get(ExportFile.CSV);
+      if (file == null) {
+        return false;
+      }
+      for (SheetEdit edit : edits) {
+        file = edit.applyTo(file);
+      }
+      return importFile(server, ExportFile.CSV.mediaType, file, OnConflict.REPLACE);
+    }
+
+    @Override
+    public boolean apply(Model model) {
+      Model export = model.exports.get(ExportFile.CSV);
+      if (export != null) {
+        ModelImport.runSheet(model, export.inCsv(), edits);
+      }
+      return export != null;
+    }
+
+    @Override
+    public String toString() {
+      return "import the latest csv export with onConflict=replace, after entering " + edits;
     }
   }
 

@@ -35,8 +35,6 @@ final class Model {
 
   @Nullable Model backup;
 
-  Revisions revisions = Revisions.NONE;
-
   /**
    * A shared statistics page of the link with this ID. If the link is deleted and then imported
    * again, {@code origin} and {@code url} identify the recreated link.
@@ -123,6 +121,14 @@ final class Model {
     return find(url).map(link -> link.url).orElse(url);
   }
 
+  /** Returns the rows of a CSV export, which has one for each link outside the trash. */
+  List<ModelLink> inCsv() {
+    return links.stream()
+        .filter(link -> !link.isTrashed())
+        .map(link -> link.inCsv(isPrivate(link)))
+        .toList();
+  }
+
   Stream<Url> urls() {
     return links.stream().flatMap(ModelLink::urls);
   }
@@ -189,6 +195,10 @@ final class Model {
 
   void share(ModelLink link) {
     shares.put(sharesCreated++, new Shared(link));
+  }
+
+  boolean isShared(ModelLink link) {
+    return shares.values().stream().anyMatch(share -> share.origin == link.origin);
   }
 
   /**

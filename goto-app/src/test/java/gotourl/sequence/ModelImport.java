@@ -1,5 +1,6 @@
 package gotourl.sequence;
 
+import gotourl.sequence.Baseline.Field;
 import gotourl.sequence.ModelLink.OtherCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,6 +41,8 @@ final class ModelImport {
 
     /** Like {@link #GOTO}, but a row changes only the link that it was made from. */
     BACKUP,
+
+    /** Goto's CSV export. A code that its link cannot get is left out, and is no conflict. */
     CSV,
 
     /**
@@ -104,6 +107,39 @@ final class ModelImport {
       model.jobs.removeLast();
     }
     return !run.hasStopped;
+  }
+
+  /** Imports the edited rows of a CSV export with {@code replace}, which never creates a link. */
+  static void runSheet(Model model, List<ModelLink> exported, List<SheetEdit> edits) {
+    ModelImport run = new ModelImport(model, Source.CSV, OnConflict.REPLACE);
+    ModelJob.run(model, () -> exported.forEach(base -> run.merge(base, edits)));
+  }
+
+  /** Applies each edited cell whose field still has the exported value in the row's link. */
+  private void merge(ModelLink base, List<SheetEdit> edits) {
+    ModelLink link = model.find(base.url).orElse(null);
+    if (link == null || !Objects.equals(link.createdAt, base.createdAt)) {
+      return;
+    }
+    ModelLink row = base.copy();
+    edits.stream().filter(it -> it.url().equals(base.url)).forEach(it -> it.effect().accept(row));
+    Content merged = link.content();
+    for (Field field : Field.values()) {
+      if (field.of(link.content()).equals(field.of(base.content()))) {
+        merged = field.copy(row.content(), merged);
+      }
+    }
+    boolean takesAliases = redirectingAliases(link).equals(redirectingAliases(base));
+    row.otherCodes.entrySet().removeIf(it -> !takesAliases || !it.getValue().isAlias());
+    if (addCodes(link, row) || !merged.equals(link.content())) {
+      link.addVersion(merged);
+      model.tags.addAll(merged.tags());
+    }
+    addLeftovers(row, link);
+  }
+
+  private static Set<Url> redirectingAliases(ModelLink link) {
+    return Set.copyOf(link.aliases().stream().filter(link::isReachedBy).toList());
   }
 
   /** Adds a row. All creation times in a test are close enough for an update to accept them. */
@@ -209,7 +245,7 @@ final class ModelImport {
 
   private void apply(ModelLink link, Match match) {
     ModelLink row = new ModelLink(match.row.id, match.to, match.row.content());
-    row.exportedUrl = match.row.url;
+    row.visitsCounted = match.row.visitsCounted;
     row.otherCodes.putAll(match.row.otherCodes);
     if (!match.by.equals(match.row.url)) {
       row.saveCode(match.row.url, OtherCode.ALIAS);
@@ -220,7 +256,7 @@ final class ModelImport {
   }
 
   private void add(ModelLink row, boolean mayDefer) {
-    ModelLink holder = claim(row.url, row, null).orElse(null);
+    ModelLink holder = blocker(row.url, row).orElse(null);
     if (holder == null) {
       addLeftovers(row, create(row, row.url));
     } else if (appliesTo(holder, row)) {
@@ -282,14 +318,48 @@ final class ModelImport {
     }
   }
 
+  /**
+   * Works like {@link #claim} for the row's main code, but spares a link that the row can reuse.
+   */
+  private Optional<ModelLink> blocker(Url url, ModelLink row) {
+    return reusable(url, row).isPresent() ? Optional.empty() : claim(url, row, null);
+  }
+
+  /**
+   * Finds the link that an undo has moved to the trash, and that the row takes out of it. A link
+   * that has neither clicks nor shares makes way for a row with another creation time.
+   */
+  private Optional<ModelLink> reusable(Url url, ModelLink row) {
+    return model
+        .find(url)
+        .filter(link -> link.url.equals(url) && link.isUndone(url) && !row.isTrashed())
+        .filter(link ->
+            row.createdAt == null
+                || row.createdAt.equals(link.createdAt)
+                || link.clicks > 0
+                || model.isShared(link));
+  }
+
+  /** Gives the row a new link, or replaces all values and codes of a {@link #reusable} one. */
   private ModelLink create(ModelLink row, Url url) {
-    ModelLink link = model.create(url, row.content());
-    link.createdAt = row.createdAt;
-    link.visitsCounted = row.visitsCounted;
+    ModelLink link = reusable(url, row).orElse(null);
+    boolean isNew = link == null;
+    if (link == null) {
+      link = model.create(url, row.content());
+      link.createdAt = row.createdAt;
+      link.visitsCounted = row.visitsCounted;
+    } else {
+      for (Url code : List.copyOf(link.otherCodes.keySet())) {
+        model.release(link, code);
+      }
+      link.reuses++;
+      model.save(link, row.content());
+      countVisits(link, row);
+    }
     // The values of a later version were edited in Goto, so they do not come from a source.
     link.baseline = row.version() == 1 ? Baseline.of(row) : Baseline.unknown(row);
     addCodes(link, row);
-    if (source != Source.ROWS) {
+    if (isNew && source != Source.ROWS) {
       link.origin = row.origin;
       model.reviveShares(link);
     }
@@ -319,13 +389,17 @@ final class ModelImport {
       link.baseline = merge.baseline();
       model.tags.addAll(merge.content().tags());
     }
+    countVisits(link, row);
+  }
+
+  /** Counts the visits that the row has more than its link, as far as the link's limit allows. */
+  private static void countVisits(ModelLink link, ModelLink row) {
+    int allowed = Math.min(row.visitsCounted, link.content().maxVisits());
+    link.visitsCounted = Math.max(link.visitsCounted, allowed);
   }
 
   private void replace(ModelLink link, ModelLink row) {
     Content content = Overlay.of(model, source, row, link).content();
-    boolean hasFollowed =
-        !content.tags().equals(link.content().tags())
-            || content.isArchived() != link.content().isArchived();
     if (addCodes(link, row) || !content.shown().equals(link.content().shown())) {
       link.addVersion(content);
       model.tags.addAll(content.tags());
@@ -333,14 +407,7 @@ final class ModelImport {
     row.otherCodes.forEach((url, state) -> {
       OtherCode code = link.otherCodes.get(url);
       if (code != null && source != Source.ROWS) {
-        // An outdated row neither enables a code nor takes it out of the trash.
-        boolean isOutdated =
-            source == Source.CSV && (hasFollowed || model.revisions.compare(url, url) < 0);
-        OtherCode allowed =
-            state
-                .withEnabled(state.isEnabled() && code.isEnabled())
-                .withTrash(code.trash().isTrashed() ? code.trash() : state.trash());
-        link.saveCode(url, code.withStateOf(isOutdated ? allowed : state));
+        link.saveCode(url, code.withStateOf(state));
       }
     });
   }
@@ -348,7 +415,7 @@ final class ModelImport {
   private ModelLink rename(ModelLink row) {
     for (int suffix = 2; ; suffix++) {
       Url url = row.url.withCode(row.url.code() + "-" + suffix);
-      Optional<ModelLink> holder = claim(url, row, null);
+      Optional<ModelLink> holder = blocker(url, row);
       if (holder.isEmpty()) {
         return create(row, url);
       }
@@ -389,7 +456,7 @@ final class ModelImport {
             .filter(it -> it.url.equals(code) && importedCode(it, copy).equals(Optional.of(code)))
             .ifPresent(_ -> matched.add(copy));
         add(copy, true);
-      } else {
+      } else if (source != Source.CSV) {
         hasStopped |= onConflict == OnConflict.FAIL;
       }
     }

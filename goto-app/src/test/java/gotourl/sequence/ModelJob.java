@@ -25,7 +25,7 @@ record ModelJob(Model before, Model after) {
   private void undo(ModelLink link, ModelLink left) {
     boolean isAsLeft = link.latest() == left.latest();
     ModelLink old = before.withId(link.id).orElse(null);
-    if (old == null) {
+    if (old == null || old.reuses != left.reuses) {
       if (isAsLeft && !link.isTrashed()) {
         link.save(link.content().withTrash(Trash.UNDONE));
       }

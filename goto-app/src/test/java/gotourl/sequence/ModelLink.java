@@ -54,9 +54,6 @@ final class ModelLink {
 
   Url url;
 
-  /** The short URL of a row in its file, even if an update applies it to another spelling. */
-  Url exportedUrl;
-
   /** The URL that the link was created with, or null if that code has been deleted. */
   @Nullable Url firstUrl;
 
@@ -73,6 +70,9 @@ final class ModelLink {
 
   /** Is null unless an import has recorded the values of the link's source. */
   @Nullable Baseline baseline;
+
+  /** How often an import has taken the link out of the trash, and so reported it as new. */
+  int reuses;
 
   int clicks;
   int visitsCounted;
@@ -92,7 +92,6 @@ final class ModelLink {
     this.id = id;
     this.origin = id;
     this.url = url;
-    this.exportedUrl = url;
     this.firstUrl = url;
     history.add(content);
   }
@@ -103,6 +102,7 @@ final class ModelLink {
     copy.history.addAll(0, history.subList(0, latest()));
     copy.codeVersions.putAll(codeVersions);
     copy.baseline = baseline;
+    copy.reuses = reuses;
     copy.clicks = clicks;
     copy.visitsCounted = visitsCounted;
     copy.origin = origin;
@@ -113,15 +113,11 @@ final class ModelLink {
     return copy;
   }
 
-  /**
-   * Returns a copy of the link as it appears in an export, which does not record why a link or a
-   * code is in the trash.
-   */
-  ModelLink inCsv(boolean isInPrivateDomain) {
+  /** Returns the link's row in a CSV export, which lists only the codes that redirect. */
+  ModelLink inCsv(boolean isPrivate) {
     ModelLink row = copy();
-    row.history.set(
-        latest(), content().shown().withPrivate(content().isPrivate() || isInPrivateDomain));
-    row.otherCodes.replaceAll((_, code) -> code.withTrash(code.trash().shown()));
+    row.history.set(latest(), content().withPrivate(isPrivate));
+    row.otherCodes.values().removeIf(code -> !code.redirects());
     return row;
   }
 
@@ -175,6 +171,12 @@ final class ModelLink {
 
   boolean isUndone(Url code) {
     return trashStates(code).anyMatch(Trash.UNDONE::equals);
+  }
+
+  /** Returns whether a user has disabled or trashed this alias or previous code by itself. */
+  boolean isClosed(Url code) {
+    OtherCode other = otherCodes.get(code);
+    return other != null && !other.redirects() && other.trash() != Trash.UNDONE;
   }
 
   private Stream<Trash> trashStates(Url code) {

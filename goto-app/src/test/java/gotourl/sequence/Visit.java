@@ -51,10 +51,17 @@ record Visit(Optional<ModelLink> link, boolean needsSignIn) {
         .or(() -> similar(model, onDefault).filter(isBorrowed));
   }
 
-  /** Finds the code that matches a URL exactly, unless its import was undone. */
+  /**
+   * Finds the code that matches a URL exactly, unless its import was undone. A code that a user has
+   * disabled or trashed stays closed, even if its link was undone.
+   */
   private static Optional<Url> exact(Model model, Url url) {
     return Optional.of(url.stored())
-        .filter(code -> model.find(code).filter(link -> !link.isUndone(code)).isPresent());
+        .filter(code ->
+            model
+                .find(code)
+                .filter(link -> !link.isUndone(code) || link.isClosed(code))
+                .isPresent());
   }
 
   /**
