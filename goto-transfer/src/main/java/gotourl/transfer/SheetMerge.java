@@ -9,6 +9,7 @@ import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class SheetMerge {
 
   private final Link link;
+  private final DomainList domains;
   private final NamedDomain domain;
   private final StatedFields stated;
   private final ExportedCells cells;
@@ -52,7 +54,8 @@ final class SheetMerge {
   /** Blocks if the link has other codes. A new row has no base, and so no exported values. */
   SheetMerge(LinkStore store, Link link, StatedFields stated) {
     this.link = link;
-    this.domain = store.domains().current().of(link.key().domain()).orElse(NamedDomain.BLANK);
+    this.domains = store.domains().current();
+    this.domain = domains.of(link.key().domain()).orElse(NamedDomain.BLANK);
     this.stated = stated;
     this.cells = stated.cells();
     this.base = stated.base().orElse(ExportedValues.NONE);
@@ -66,7 +69,12 @@ final class SheetMerge {
     LinkMerge merge = LinkMerge.of(link, file, differences(file));
     if (!row.sourceKey().equals(link.key())) {
       String old = row.sourceKey().code();
-      warnings.add(CellWarning.KEPT.of(old, new Change(LinkField.SHORT_CODE.label(), code(), old)));
+      String oldDomain = domains.of(row.sourceKey().domain()).orElse(NamedDomain.BLANK).name();
+      Change kept =
+          old.equals(code())
+              ? new Change(LinkField.DOMAIN.label(), domain.name(), oldDomain)
+              : new Change(LinkField.SHORT_CODE.label(), code(), old);
+      warnings.add(CellWarning.KEPT.of(old, kept));
     }
     merge.kept().forEach(field -> warn(CellWarning.KEPT, difference(field, file)));
     for (LinkField field : merge.conflicts()) {

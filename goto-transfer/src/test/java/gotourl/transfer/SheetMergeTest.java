@@ -12,8 +12,8 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.field.LinkField;
 import gotourl.support.MemoryStore;
 import gotourl.support.TagCounts;
-import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.RoundTrips.Sheet;
+import gotourl.transfer.file.table.TableOptions;
 import gotourl.transfer.model.Diagnostic.Code;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -175,8 +175,7 @@ class SheetMergeTest {
     Sheet sheet = server.sheet().set("a", "note", "edited");
     server.edit("a", content -> LinkField.STATE.restore(content, true));
 
-    assertThat(
-            server.report(ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE), true, sheet.text()))
+    assertThat(server.report(ImportOptions.DEFAULT.onConflict(REPLACE), true, sheet.text()))
         .contains("edit-conflict", "restore it");
   }
 
@@ -205,6 +204,54 @@ class SheetMergeTest {
     assertThat(server.failure(REPLACE, file).code()).isEqualTo(Code.INCOMPLETE_SHEET.word());
     assertThat(server.link("a").version()).isEqualTo(1);
     assertThat(other.load(KEEP, file)).containsExactly("new");
+  }
+
+  @Test
+  void anExportThatIsCutOffAfterEnabledOnlyAddsLinks() throws Exception {
+    Sheet sheet =
+        server.sheet().keep("shortCode", "shortUrl", "longUrl", "title", "note", "enabled");
+
+    assertThat(server.failure(REPLACE, sheet.text()).code())
+        .isEqualTo(Code.INCOMPLETE_SHEET.word());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"longUrl,url=longUrl", "longUrl,title=title", "New URL,url=New URL", "Destination,"})
+  void aSheetIsMergedHoweverItsColumnsAreNamed(String heading, String mapping) throws Exception {
+    String file = server.sheet().set("a", "title", "New").text().replaceFirst("longUrl", heading);
+    set(LinkField.LONG_URL, "http://b/");
+    ImportOptions usual = ImportOptions.DEFAULT;
+    ImportOptions options =
+        new ImportOptions(
+            usual.format(),
+            REPLACE,
+            false,
+            usual.domains(),
+            usual.hosts(),
+            usual.charset(),
+            usual.zone(),
+            mapping == null ? usual.table() : TableOptions.ofMapping(mapping),
+            usual.site(),
+            false,
+            false);
+
+    assertThat(server.load(options, file))
+        .containsExactly(NEW_TITLE, "kept-value [a, longUrl, http://b/, http://a/]");
+  }
+
+  @Test
+  void aCopiedRowHasNoneOfItsOriginalsHistory() throws Exception {
+    set(LinkField.MAX_VISITS, 1L);
+    set(LinkField.IMPORTED_VISITS, 500L);
+    server.rename("a", "b", true);
+    server.useVisit("b");
+    Sheet sheet = server.sheet();
+    sheet.row("b").putAll(Map.of("shortCode", "c", "shortUrl", "", "exportedAs", ""));
+
+    assertThat(server.replace(sheet)).containsExactly("new");
+    assertThat(server.visitsCounted("c")).isZero();
+    assertThat(server.link("c").metadata().importedVisits()).isZero();
+    assertThat(server.link("c").created()).isAfter(server.link("b").created());
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package gotourl.transfer.model;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +27,9 @@ public final class Respelling {
   /** Matches a number with a decimal point, whose digits may be grouped by commas. */
   private static final Pattern NUMBER =
       Pattern.compile(
-          "[-+]?(?=\\.?\\d)(?:\\d{1,3}(?:,\\d{3}){1,99}|\\d{0,300})(?:\\.\\d{0,300})?(?:[eE][-+]?\\d{1,3})?");
+          "[-+]?(?=\\.?\\d)(?:\\d{1,3}(?:,\\d{3}){1,99}|\\d{0,300})(?:\\.\\d{0,300})?(?:[eE][-+]?\\d{1,9})?");
+
+  private static final Pattern FRACTION = Pattern.compile("(\\d{1,9}) (\\d{1,9})/([1-9]\\d{0,8})");
 
   private static final Pattern UNITS = Pattern.compile("[\\p{Sc}%]");
   private static final Pattern TOKEN = Pattern.compile("\\d+|\\p{L}+|[^\\s\\p{Z}]");
@@ -66,9 +69,26 @@ public final class Respelling {
 
   private static Stream<BigDecimal> readings(String text) {
     String plain = UNITS.matcher(text).replaceAll("").replace('\u00A0', ' ').strip();
+    Matcher fraction = FRACTION.matcher(plain);
+    if (fraction.matches()) {
+      return Stream.of(
+          new BigDecimal(fraction.group(2))
+              .divide(new BigDecimal(fraction.group(3)), MathContext.DECIMAL64)
+              .add(new BigDecimal(fraction.group(1))));
+    }
     return Stream.of(plain, plain.replace(',', '\0').replace('.', ',').replace('\0', '.'))
         .filter(NUMBER.asMatchPredicate())
-        .map(number -> new BigDecimal(number.replace(",", "")));
+        .map(number -> stored(number.replace(",", "")))
+        .flatMap(number ->
+            text.endsWith("%") ? Stream.of(number, number.movePointLeft(2)) : Stream.of(number));
+  }
+
+  /** Returns the number within the range that a spreadsheet can store. */
+  private static BigDecimal stored(String number) {
+    double value = Double.parseDouble(number);
+    return Double.isInfinite(value)
+        ? BigDecimal.valueOf(Math.copySign(Double.MAX_VALUE, value))
+        : value == 0 ? BigDecimal.ZERO : new BigDecimal(number);
   }
 
   private static boolean isRounded(BigDecimal exact, BigDecimal shown) {

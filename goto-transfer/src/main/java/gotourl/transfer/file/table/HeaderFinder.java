@@ -196,7 +196,7 @@ public final class HeaderFinder {
     }
     List<String> others = new ArrayList<>(names);
     places.values().forEach(place -> others.set(place, ""));
-    TableHeader known = TableHeader.of(others, rows, places.keySet());
+    TableHeader known = TableHeader.of(others, rows, places.keySet(), TableHeader.isOurs(names));
     if (places.containsKey(TableColumn.CODE)) {
       known.indexes().remove(TableColumn.SHORT_URL);
       known.indexes().remove(TableColumn.CUSTOM_URL);
@@ -209,7 +209,7 @@ public final class HeaderFinder {
     }
     known.indexes().putAll(places);
     return known.hasTargets()
-        ? Optional.of(new TableHeader(known.indexes(), names, rows, false))
+        ? Optional.of(new TableHeader(known.indexes(), names, rows, known.isOurs()))
         : Optional.empty();
   }
 

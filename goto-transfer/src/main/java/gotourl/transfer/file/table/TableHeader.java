@@ -30,7 +30,11 @@ public record TableHeader(
    * spreadsheet's user has removed the other columns. Other products may have similar names.
    */
   private static final List<Set<String>> OURS =
-      List.of(Set.of("movedTo"), Set.of("version", "changedAt"), Set.of("enabled", "state"));
+      List.of(
+          Set.of("movedTo"),
+          Set.of("version", "changedAt"),
+          Set.of("enabled", "state"),
+          Set.of("shortCode", "shortUrl", "note", "enabled"));
 
   /** The normalized names that no other product has in any spelling. */
   private static final Set<String> ONLY_OURS = Set.of("visitscounted", "formercodes", "exportedas");
@@ -72,18 +76,24 @@ public record TableHeader(
 
   /** Interprets a row as a header. The result may lack required columns. */
   public static TableHeader of(List<String> cells, int rows) {
-    return of(cells, rows, Set.of());
+    return of(cells, rows, Set.of(), isOurs(cells));
+  }
+
+  /** Returns whether Goto's export wrote this header. Its base counts whatever was renamed. */
+  static boolean isOurs(List<String> cells) {
+    List<String> names = cells.stream().map(Whitespace::trim).toList();
+    List<String> plain = names.stream().map(ColumnName::normalize).toList();
+    return plain.contains("exportedas")
+        || (plain.contains("longurl")
+            && (plain.contains("shortcode") || plain.contains("shorturl"))
+            && (plain.stream().anyMatch(ONLY_OURS::contains)
+                || OURS.stream().anyMatch(names::containsAll)));
   }
 
   /** Interprets the cells that remain after the user has mapped some columns. */
-  static TableHeader of(List<String> cells, int rows, Set<TableColumn> mapped) {
+  static TableHeader of(List<String> cells, int rows, Set<TableColumn> mapped, boolean isOurs) {
     List<String> names = cells.stream().map(Whitespace::trim).toList();
     List<String> plain = names.stream().map(ColumnName::normalize).toList();
-    boolean isOurs =
-        plain.contains("longurl")
-            && (plain.contains("shortcode") || plain.contains("shorturl"))
-            && (plain.stream().anyMatch(ONLY_OURS::contains)
-                || OURS.stream().anyMatch(names::containsAll));
     int newest = plain.stream().mapToInt(TableColumn::generation).reduce(1, Math::max);
     // Generation 0 would take "link" for the target. ColumnCheck does so if "value" has no URLs.
     int generation = isKeyValue(plain) && hasLink(plain) ? 1 : 0;
@@ -362,7 +372,7 @@ public record TableHeader(
         IntStream.range(0, names.size())
             .mapToObj(i -> filled.get(i) && !chosen.containsValue(i) ? names.get(i) : "")
             .toList();
-    Map<TableColumn, Integer> own = of(present, rows, chosen.keySet()).indexes;
+    Map<TableColumn, Integer> own = of(present, rows, chosen.keySet(), isOurs(present)).indexes;
     own.keySet().removeIf(column -> hasCodes(chosen) && CODES.contains(column));
     if (filled.get(indexes.getOrDefault(TableColumn.CODE, names.size()))) {
       // Beside a code and an empty target, "link" is the short URL.

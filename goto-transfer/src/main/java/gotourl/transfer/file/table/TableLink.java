@@ -423,6 +423,9 @@ final class TableLink {
     }
     code = withSecretKey(code(given.code(), path));
     metadata = isArchived ? metadata.withArchived(true) : metadata;
+    // A row that a sheet adds may be a copy, whose history belongs to another link.
+    boolean isAdded = exportedAs.filter(String::isEmpty).isPresent() && shortUrl.isEmpty();
+    metadata = isAdded ? metadata.withImportedVisits(0) : metadata;
     // In Goto's own files, an archived link is known to be active.
     if (isArchived
         && !isOurs
@@ -450,7 +453,7 @@ final class TableLink {
         settings,
         rules,
         isOurs || metadata.aliases().isEmpty() ? metadata : metadata.withAliases(List.of()),
-        origin(),
+        isAdded ? ImportOrigin.LOCAL : origin(),
         LinkContent.NO_AUTHOR,
         otherNames(given, customUrls, host(given, address), linkDomain),
         ownerName,
