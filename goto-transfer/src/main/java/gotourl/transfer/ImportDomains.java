@@ -241,7 +241,9 @@ final class ImportDomains {
   /** Reports what a link that is about to be saved means for published URLs. */
   void report(RowPosition row, LinkValidator.Valid link) {
     NamedDomain destination = find(link.details().domain()).orElseThrow();
-    report.checkHiding(row, link.key(), link.content());
+    if (link.stated().base().map(base -> base.mayGainUrls(link.content())).orElse(true)) {
+      report.checkHiding(row, link.key(), link.content());
+    }
     Host host = host(link.details().sourceDomain());
     if (host.name.isEmpty() || host.name.equals(destination.name()) || !report.tryAdd(host.name)) {
       return;

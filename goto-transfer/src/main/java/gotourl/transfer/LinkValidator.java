@@ -253,7 +253,7 @@ final class LinkValidator {
     if (!link.metadata().aliases().isEmpty()) {
       content = withAliases(domain, link, content);
     }
-    if (!isCopy) {
+    if (!isCopy && link.stated().base().isEmpty()) {
       ImportBaseline baseline = FieldChecksums.baseline(key, link.origin(), content);
       content = content.withMetadata(content.metadata().withBaseline(baseline));
     }

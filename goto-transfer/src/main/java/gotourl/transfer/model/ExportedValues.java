@@ -40,6 +40,15 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
               FieldChecksums.FIELDS.stream())
           .toList();
 
+  /** A later {@code validUntil} can take a link out of the trash. */
+  private static final List<LinkField> DECIDE_URLS =
+      List.of(
+          LinkField.PRIVATE,
+          LinkField.EXTRA_PATH,
+          LinkField.TEMPLATE,
+          LinkField.STATE,
+          LinkField.VALID_UNTIL);
+
   /** Names the format, and keeps a spreadsheet from taking the cell for a number or a formula. */
   private static final String PREFIX = "g";
 
@@ -103,6 +112,12 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
   /** Returns whether these values were exported from the link, whose row names this domain. */
   public boolean areOf(Link link, String domain) {
     return link.isCurrentCode() && identity == identity(domain, link.created());
+  }
+
+  /** Returns whether a row with this content has edited anything that decides the link's URLs. */
+  public boolean mayGainUrls(LinkContent row) {
+    return !row.settings().isCurrentCode()
+        || DECIDE_URLS.stream().anyMatch(field -> checksum(field, row) != get(field));
   }
 
   /** Returns the cell for the row with this short URL. */

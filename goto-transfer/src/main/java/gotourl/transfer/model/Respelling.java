@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,13 +52,11 @@ public final class Respelling {
   }
 
   private static boolean isSameFlag(String text, String cell) {
-    try {
-      return text.length() > 3
-          && cell.length() > 3
-          && SourceValue.flag(text) == SourceValue.flag(cell);
-    } catch (InvalidRowException notBothFlags) {
-      return false;
-    }
+    Optional<Boolean> flag = SourceValue.findFlag(text);
+    return flag.isPresent()
+        && text.length() > 3
+        && cell.length() > 3
+        && flag.equals(SourceValue.findFlag(cell));
   }
 
   /** Returns whether the cell is the number with a decimal point or comma, to the digits shown. */

@@ -2,6 +2,7 @@ package gotourl.transfer.model;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -99,13 +100,15 @@ public final class SourceValue {
 
   /** Parses a boolean, including PostgreSQL's format and the words of spreadsheets. */
   public static boolean flag(String text) throws InvalidRowException {
+    return findFlag(text)
+        .orElseThrow(
+            () -> new InvalidRowException(QuotedText.of(text.strip()) + " must be true or false"));
+  }
+
+  static Optional<Boolean> findFlag(String text) {
     String word = text.strip().toLowerCase(Locale.ROOT);
-    if (FALSE.contains(word)) {
-      return false;
-    }
-    if (!TRUE.contains(word)) {
-      throw new InvalidRowException(QuotedText.of(text.strip()) + " must be true or false");
-    }
-    return true;
+    return FALSE.contains(word) || TRUE.contains(word)
+        ? Optional.of(TRUE.contains(word))
+        : Optional.empty();
   }
 }
