@@ -53,7 +53,7 @@ final class ImportedTotals {
       return 0;
     }
     long rise = inSource(updated.metadata()) - inSource(link.metadata());
-    long lacking = row.origin().visits() - store.visits(link.number());
+    long lacking = (long) row.origin().visits() - store.visits(link.number());
     return Math.clamp(Math.max(rise, lacking), 0, Integer.MAX_VALUE);
   }
 

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +101,7 @@ class LibreOfficeTest {
     Process office =
         new ProcessBuilder(
                 "soffice",
-                "-env:UserInstallation=" + profile.getParent().toUri(),
+                "-env:UserInstallation=" + Objects.requireNonNull(profile.getParent()).toUri(),
                 "--headless",
                 "--infilter=CSV:44,34,76,1,," + LANGUAGES.get(language) + ",false,true",
                 "--convert-to",

@@ -23,9 +23,11 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,9 +86,13 @@ public abstract class MergeContract {
   /** The edits that happen after an import has planned its write to a link, by that link's key. */
   private final Map<LinkKey, Runnable> races = new ConcurrentHashMap<>();
 
+  @SuppressWarnings("NullAway.Init") // The test sets it first.
   private LinkStore store;
+
+  @SuppressWarnings("NullAway.Init") // The test sets it first.
   private RoundTrips server;
-  private OnConflict mode;
+
+  private OnConflict mode = OnConflict.REPLACE;
 
   /** Returns an empty store. */
   protected abstract LinkStore store() throws Exception;
@@ -137,7 +143,7 @@ public abstract class MergeContract {
       entry.row.put("code", entry.code);
       for (LinkField field : VALUES.keySet()) {
         boolean isInFile = isSheet() || field != LinkField.PASSWORD;
-        String value = isInFile ? pick(VALUES.get(field)) : "false";
+        String value = isInFile ? pick(Objects.requireNonNull(VALUES.get(field))) : "false";
         List.of(entry.link, entry.base, entry.file).forEach(values -> values.put(field, value));
         content = field.restore(content, parse(field, value));
         if (isInFile) {
@@ -164,12 +170,14 @@ public abstract class MergeContract {
         String value =
             reverts
                 ? entry.base.get(field)
-                : field == LinkField.PASSWORD ? "false" : pick(VALUES.get(field));
+                : field == LinkField.PASSWORD
+                    ? "false"
+                    : pick(Objects.requireNonNull(VALUES.get(field)));
         entry.file.put(field, value);
         entry.row.put(column(field), value);
       } else if (isSheet()
           && random.nextInt(4) == 0
-          && entry.file.get(field).equals(entry.base.get(field))) {
+          && Objects.equals(entry.file.get(field), entry.base.get(field))) {
         entry.row.compute(column(field), (_, cell) -> RESPELLED.getOrDefault(cell, cell));
       }
     }
@@ -201,14 +209,14 @@ public abstract class MergeContract {
 
   private Runnable edit(Entry entry) {
     LinkField field = pick(List.copyOf(VALUES.keySet()));
-    String value = pick(VALUES.get(field));
+    String value = pick(Objects.requireNonNull(VALUES.get(field)));
     return () -> {
       save(entry, field, parse(field, value));
       entry.link.put(field, value);
     };
   }
 
-  private void save(Entry entry, LinkField field, Object value) {
+  private void save(Entry entry, LinkField field, @Nullable Object value) {
     Link link = current(entry).orElseThrow();
     LinkContent content = field.restore(link.content(), value).withAuthor(1);
     assertThat(new LinkWriter(store, store).replace(link, content))
@@ -240,8 +248,9 @@ public abstract class MergeContract {
     assertThat(link.settings().trashed()).isEqualTo(entry.isTrashed);
     for (LinkField field : VALUES.keySet()) {
       String base = entry.base.get(field);
-      String file = entry.file.get(field);
-      String expected = entry.link.get(field).equals(base) ? file : entry.link.get(field);
+      String file = Objects.requireNonNull(entry.file.get(field));
+      String before = Objects.requireNonNull(entry.link.get(field));
+      String expected = before.equals(base) ? file : before;
       String what =
           "%s of %s, with the base %s and %s".formatted(field, entry.code, base, entry.row);
       assertThat(text(field, link.content())).as(what).isEqualTo(expected);
@@ -279,7 +288,7 @@ public abstract class MergeContract {
         : FieldValues.text(field, field.get(content));
   }
 
-  private static Object parse(LinkField field, String text) {
+  private static @Nullable Object parse(LinkField field, String text) {
     return text.isEmpty()
         ? null
         : switch (field) {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -424,7 +425,7 @@ class SheetMergeTest {
     set(LinkField.PASSWORD, PASSWORD);
   }
 
-  private void set(LinkField field, Object value) {
+  private void set(LinkField field, @Nullable Object value) {
     server.edit("a", content -> field.restore(content, value));
   }
 }

@@ -105,7 +105,7 @@ final class SnapshotFormat {
             .withLineage(new Lineage(link.lineage().first(), List.of(), List.of()));
     int length = LinkCodec.write(brief, buffer).remaining();
     out.writeInt(length);
-    out.write(buffer.array(), 0, length);
+    out.write(buffer.array(), buffer.arrayOffset(), length);
     INT.list().write(out, saved.tags().stream().sorted().toList());
   }
 

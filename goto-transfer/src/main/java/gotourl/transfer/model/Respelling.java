@@ -114,8 +114,8 @@ public final class Respelling {
 
   /** Removes a number from the list. A year can gain or lose its century. */
   private static boolean tryTake(List<Integer> numbers, Integer number) {
-    return numbers.remove(number)
-        || numbers.remove((Integer) (number >= 1000 ? number % 100 : number + 2000));
+    return numbers.remove(/* element */ number)
+        || numbers.remove(/* element */ (Integer) (number >= 1000 ? number % 100 : number + 2000));
   }
 
   private static boolean addsOrRemovesWords(String text, String cell) {

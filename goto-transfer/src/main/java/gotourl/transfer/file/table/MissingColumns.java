@@ -112,7 +112,7 @@ final class MissingColumns {
     }
     List<TableRow> redirects =
         rows.stream().filter(row -> RedirectCells.isRedirectStatus(row.url(code))).toList();
-    if (2 * redirects.size() < rows.stream().filter(row -> !row.url(code).isEmpty()).count()
+    if (2L * redirects.size() < rows.stream().filter(row -> !row.url(code).isEmpty()).count()
         || redirects.isEmpty()) {
       return Optional.empty();
     }
