@@ -58,7 +58,7 @@ class JsonResultsTest {
     assertThat(run("dump", data).lines())
         .allMatch(line ->
             line.matches(
-                "\\{\"file\":\"[^\"]+\",\"offset\":\\d+,\"kind\":\"[a-z]+\",\"text\":.*}"));
+                "\\{\"file\":\"[^\"]+\",\"offset\":\\d+,\"kind\":\"[a-z-]+\",\"text\":.*}"));
   }
 
   @Test
