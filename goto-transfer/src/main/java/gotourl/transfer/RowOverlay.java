@@ -4,6 +4,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkState;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
 import gotourl.transfer.LinkValidator.Valid;
@@ -34,7 +35,7 @@ record RowOverlay(
     List<LinkField> guarded = new ArrayList<>();
     List<LinkField> respelled = new ArrayList<>();
     LinkContent content = row.content().keepingCodesOf(link);
-    LinkPatch kept = LinkPatch.between(content, own).filter(FieldChecksums.FIELDS::contains);
+    LinkPatch kept = LinkPatch.between(content, own).filter(Checksums.FIELDS::contains);
     for (LinkField field : kept.fields()) {
       if (!states(row, field, link) || isUnedited(field, row, link, state, isInPrivateDomain)) {
         continue;

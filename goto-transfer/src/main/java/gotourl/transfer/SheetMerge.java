@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import static gotourl.transfer.model.FieldChecksums.DEFAULT;
+import static gotourl.link.field.Checksums.DEFAULT;
 
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -11,15 +11,16 @@ import gotourl.link.LinkWithCodes;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
+import gotourl.link.service.LinkMerge;
+import gotourl.link.service.LinkMerge.Changed;
 import gotourl.transfer.FieldChanges.Change;
-import gotourl.transfer.LinkMerge.Changed;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.ExportedValues;
-import gotourl.transfer.model.FieldChecksums;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.StatedFields;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class SheetMerge {
     String state = states.of(link.withContent(merged)).label();
     if (!cells.text(LinkField.STATE).isEmpty()
         && !cells.shows(LinkField.STATE, state)
-        && FieldChecksums.checksum(cells.text(LinkField.STATE)) != base.state()) {
+        && Checksums.of(cells.text(LinkField.STATE)) != base.state()) {
       warn(
           CellWarning.READ_ONLY,
           new Change(LinkField.STATE.label(), state, cells.text(LinkField.STATE)));
@@ -194,9 +195,7 @@ final class SheetMerge {
     }
     Changed changed =
         Changed.of(
-            base.get(LinkField.ALIASES),
-            ExportedValues.checksum(own),
-            ExportedValues.checksum(listed));
+            base.get(LinkField.ALIASES), Checksums.ofAliases(own), Checksums.ofAliases(listed));
     if (changed == Changed.IN_GOTO || (changed == Changed.IN_BOTH && addsAlias)) {
       return changed;
     }

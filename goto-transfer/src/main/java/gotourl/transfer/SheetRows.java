@@ -2,8 +2,10 @@ package gotourl.transfer;
 
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.service.CodeHolder;
+import gotourl.link.service.LinkMerge;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.ExportedCells;
@@ -76,7 +78,7 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
   private boolean addsAliases(SourceLink row, ExportedValues base) {
     List<String> listed = row.metadata().aliases();
     return !listed.isEmpty()
-        && ExportedValues.checksum(listed) != base.get(LinkField.ALIASES)
+        && Checksums.ofAliases(listed) != base.get(LinkField.ALIASES)
         && find(row)
             .map(CodeHolder::link)
             .filter(link -> base.areOf(link, domains.existing(row.domain()).name()))

@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import static gotourl.transfer.model.FieldChecksums.FIELDS;
+import static gotourl.link.field.Checksums.FIELDS;
 import static java.time.temporal.ChronoUnit.MILLIS;
 
 import gotourl.link.ImportBaseline;
@@ -9,8 +9,10 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
-import gotourl.transfer.LinkMerge.Changed;
+import gotourl.link.service.LinkMerge;
+import gotourl.link.service.LinkMerge.Changed;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.FieldChecksums;
 import java.util.EnumMap;
@@ -97,8 +99,8 @@ record SyncMerge(LinkContent content, Set<LinkField> conflicts) {
     for (int i = 0; i < base.length; i++) {
       if (!isUnedited || FIELDS.get(i) == LinkField.TAGS) {
         boolean matters =
-            stated[i] != FieldChecksums.DEFAULT || FieldChecksums.STOPS.contains(FIELDS.get(i));
-        base[i] = matters ? FieldChecksums.UNKNOWN : FieldChecksums.DEFAULT;
+            stated[i] != Checksums.DEFAULT || FieldChecksums.STOPS.contains(FIELDS.get(i));
+        base[i] = matters ? Checksums.UNKNOWN : Checksums.DEFAULT;
       }
     }
     return base;

@@ -12,6 +12,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.rule.KnownPlaces;
 import gotourl.link.service.LinkWriter;
@@ -23,7 +24,6 @@ import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.DomainChoice;
-import gotourl.transfer.model.FieldChecksums;
 import gotourl.transfer.model.Row;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
@@ -372,7 +372,7 @@ class LinkMergeTest {
   @Test
   void everyFieldThatAnImportCanSetIsMerged() {
     assertThat(LinkField.SIMPLE)
-        .filteredOn(field -> !FieldChecksums.FIELDS.contains(field))
+        .filteredOn(field -> !Checksums.FIELDS.contains(field))
         .containsExactlyInAnyOrder(LinkField.IMPORTED_VISITS, LinkField.ALIASES);
   }
 

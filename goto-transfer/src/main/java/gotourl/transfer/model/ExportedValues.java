@@ -5,16 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkWithCodes;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
-import gotourl.link.field.LinkPatch;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -24,7 +22,7 @@ import java.util.zip.CRC32C;
  *
  * @param identity the checksum of the link's domain and creation time
  * @param state the checksum of the cell {@code state}
- * @param checksums the checksum of each of the {@link #FIELDS} that does not have its default
+ * @param checksums the checksum of each field that does not have its default
  */
 public record ExportedValues(int identity, int state, Map<LinkField, Integer> checksums) {
 
@@ -32,13 +30,6 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
 
   /** Stands for the base of a new row, whose link would have only defaults. */
   public static final ExportedValues NONE = new ExportedValues(0, 0, Map.of());
-
-  /** The fields that a sheet can change. Their positions are in users' files. */
-  private static final List<LinkField> FIELDS =
-      Stream.concat(
-              Stream.of(LinkField.ALIASES, LinkField.IMPORTED_VISITS),
-              FieldChecksums.FIELDS.stream())
-          .toList();
 
   /** A later {@code validUntil} can take a link out of the trash. */
   private static final List<LinkField> DECIDE_URLS =
@@ -53,7 +44,6 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
   private static final String PREFIX = "g";
 
   private static final int HEAD_BYTES = 3 * Integer.BYTES;
-  private static final int FIELD_BYTES = 1 + Integer.BYTES;
 
   /**
    * Returns a link as its row shows it, which is without the codes that do not redirect. The file
@@ -79,34 +69,28 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
 
   /** Returns the values of a row that shows this link, whose state has this label. */
   public static ExportedValues of(Link shown, String domain, String state) {
-    Map<LinkField, Integer> checksums = new EnumMap<>(LinkField.class);
-    for (LinkField field : LinkPatch.between(LinkContent.to(""), shown.content()).fields()) {
-      checksums.put(field, checksum(field, shown.content()));
-    }
     return new ExportedValues(
-        identity(domain, shown.created()), FieldChecksums.checksum(state), checksums);
+        identity(domain, shown.created()),
+        Checksums.of(state),
+        Checksums.of(asShown(shown.content())));
   }
 
   private static int identity(String domain, Instant created) {
-    return FieldChecksums.checksum(domain + " " + created.toEpochMilli());
+    return Checksums.of(domain + " " + created.toEpochMilli());
   }
 
-  /** Returns the checksum of a value as it is shown, which includes a fetched title. */
+  /** Returns the checksum of a value as it is shown. */
   public static int checksum(LinkField field, LinkContent content) {
-    return switch (field) {
-      case ALIASES -> checksum(content.metadata().aliases());
-      case TITLE -> FieldChecksums.checksum(content.metadata().title());
-      default -> FieldChecksums.checksum(FieldChecksums.text(field, content));
-    };
+    return Checksums.of(field, asShown(content));
   }
 
-  /** Returns the checksum of aliases, whose order means nothing. */
-  public static int checksum(List<String> aliases) {
-    return FieldChecksums.checksum(String.join(" ", aliases.stream().sorted().toList()));
+  /** A row shows a fetched title like a typed one. */
+  private static LinkContent asShown(LinkContent content) {
+    return content.withMetadata(content.metadata().asTyped());
   }
 
   public int get(LinkField field) {
-    return checksums.getOrDefault(field, FieldChecksums.DEFAULT);
+    return checksums.getOrDefault(field, Checksums.DEFAULT);
   }
 
   /** Returns whether these values were exported from the link, whose row names this domain. */
@@ -122,9 +106,9 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
 
   /** Returns the cell for the row with this short URL. */
   public String toCell(String shortUrl) {
-    ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + FIELD_BYTES * checksums.size());
+    ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + Checksums.FIELD_BYTES * checksums.size());
     out.putInt(0).putInt(identity).putInt(state);
-    checksums.forEach((field, checksum) -> out.put((byte) FIELDS.indexOf(field)).putInt(checksum));
+    Checksums.write(checksums, out);
     out.putInt(0, seal(out.array(), shortUrl));
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
   }
@@ -144,17 +128,7 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
     if (bytes.length < HEAD_BYTES || in.getInt() != seal(bytes, shortUrl)) {
       return Optional.empty();
     }
-    int identity = in.getInt();
-    int state = in.getInt();
-    Map<LinkField, Integer> checksums = new EnumMap<>(LinkField.class);
-    while (in.remaining() >= FIELD_BYTES) {
-      int position = Byte.toUnsignedInt(in.get());
-      if (position >= FIELDS.size()) {
-        return Optional.empty();
-      }
-      checksums.put(FIELDS.get(position), in.getInt());
-    }
-    return Optional.of(new ExportedValues(identity, state, checksums));
+    return Optional.of(new ExportedValues(in.getInt(), in.getInt(), Checksums.read(in)));
   }
 
   /** Returns the first checksum of a cell, which covers the short URL and the other bytes. */

@@ -1,88 +1,40 @@
 package gotourl.transfer.model;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static gotourl.link.field.Checksums.DEFAULT;
+import static gotourl.link.field.Checksums.FIELDS;
+import static gotourl.link.field.Checksums.FIELD_BYTES;
+import static gotourl.link.field.Checksums.UNKNOWN;
 
 import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.PasswordHash;
-import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
-import gotourl.link.rule.Condition.ConditionText;
-import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * Computes, encodes and decodes the checksums in an {@link ImportBaseline}. The format is field 66
- * in docs/internals/records.md. An array of checksums is in the order of {@link #FIELDS}.
+ * in docs/internals/records.md. An array of checksums is in the order of {@link Checksums#FIELDS}.
  */
 public final class FieldChecksums {
-
-  /**
-   * The fields that an update merges. Their positions are stored, so only append to this list.
-   * {@code STATE} stands for whether the link is in the trash.
-   */
-  public static final List<LinkField> FIELDS =
-      List.of(
-          LinkField.LONG_URL,
-          LinkField.TITLE,
-          LinkField.NOTE,
-          LinkField.TAGS,
-          LinkField.OWNER,
-          LinkField.STATE,
-          LinkField.ENABLED,
-          LinkField.VALID_SINCE,
-          LinkField.VALID_UNTIL,
-          LinkField.FORWARD_QUERY,
-          LinkField.REDIRECT_STATUS,
-          LinkField.CACHE_SECONDS,
-          LinkField.CRAWLABLE,
-          LinkField.MAX_VISITS,
-          LinkField.RULES,
-          LinkField.PASSWORD,
-          LinkField.OG_TITLE,
-          LinkField.OG_DESCRIPTION,
-          LinkField.OG_IMAGE,
-          LinkField.EXTRA_PATH,
-          LinkField.TEMPLATE,
-          LinkField.PRIVATE,
-          LinkField.ARCHIVED,
-          LinkField.CONFIRM_VISIT,
-          LinkField.EXPIRED_URL,
-          LinkField.EXTERNAL_ID);
 
   /** The fields that stop a link from redirecting, so that it matters if a row lacks them. */
   public static final List<LinkField> STOPS =
       List.of(
           LinkField.ENABLED, LinkField.VALID_SINCE, LinkField.VALID_UNTIL, LinkField.MAX_VISITS);
 
-  /** The checksum of a field with its default value. All other values have odd checksums. */
-  public static final int DEFAULT = 0;
-
-  /** A checksum that matches no value. */
-  public static final int UNKNOWN = 2;
-
-  private static final LinkContent BLANK = LinkContent.to("");
-
-  private static final String MAIN_LANGUAGE = "mainLanguage";
-
   /** The number of the entry that holds a count of visits instead of a checksum. */
   private static final byte PAST_VISITS = (byte) 255;
 
   private static final int ROW_BYTES = Short.BYTES;
-  private static final int FIELD_BYTES = 1 + Integer.BYTES;
 
   private FieldChecksums() {}
 
@@ -94,7 +46,7 @@ public final class FieldChecksums {
             && content.metadata().equals(LinkMetadata.EMPTY);
     return encode(
         ImportBaseline.row(key, origin),
-        isBare ? new int[] {checksum(content.target())} : of(content));
+        isBare ? new int[] {Checksums.of(content.target())} : of(content));
   }
 
   /** Returns the baseline of the same row as {@code row}, but with other checksums. */
@@ -174,66 +126,18 @@ public final class FieldChecksums {
 
   public static int[] of(LinkContent content) {
     int[] checksums = new int[FIELDS.size()];
-    for (LinkField field : LinkPatch.between(BLANK, content).fields()) {
+    for (LinkField field : LinkPatch.between(LinkContent.to(""), content).fields()) {
       int position = FIELDS.indexOf(field);
       if (position >= 0) {
-        checksums[position] = checksum(text(field, content));
+        checksums[position] = Checksums.of(field, content);
       }
     }
     return checksums;
   }
 
-  /** Returns the value as a text that is empty for the default. A fetched title is no edit. */
-  static String text(LinkField field, LinkContent content) {
-    LinkSettings settings = content.settings();
-    LinkMetadata metadata = content.metadata();
-    return switch (field) {
-      case LONG_URL -> content.target();
-      case TITLE -> metadata.fetchedTitle().isEmpty() ? metadata.title() : "";
-      case TAGS -> {
-        List<TagName> tags = metadata.tags().names();
-        String[] names = new String[tags.size()];
-        Arrays.setAll(names, i -> tags.get(i).folded());
-        Arrays.sort(names);
-        yield String.join(",", names);
-      }
-      case STATE -> settings.trashed() ? "true" : "";
-      case RULES -> settings.rules().isEmpty() ? "" : text(settings.rules().texts(), MAIN_LANGUAGE);
-      case PASSWORD -> settings.password().map(PasswordHash::text).orElse("");
-      default -> {
-        Object value = field.getUnlessDefault(settings, metadata);
-        yield value instanceof Instant time
-            ? Long.toString(time.toEpochMilli())
-            : Objects.toString(value, "");
-      }
-    };
-  }
-
   /** Returns the checksums of Shlink's rules as releases up to 0.6.0 and 0.2.0 imported them. */
   public static IntStream ofEarlierImports(Rules rules) {
     return Stream.of("preferredLanguage", "language")
-        .mapToInt(type -> checksum(text(rules.texts(), type)));
-  }
-
-  private static String text(List<RuleText> rules, String mainLanguage) {
-    StringBuilder text = new StringBuilder();
-    for (RuleText rule : rules) {
-      text.append(rule.target());
-      for (ConditionText each : rule.conditions()) {
-        String type = each.type().equals(MAIN_LANGUAGE) ? mainLanguage : each.type();
-        text.append(' ').append(String.join(" ", type, each.name(), each.value()));
-      }
-      text.append('\n');
-    }
-    return text.toString();
-  }
-
-  public static int checksum(String text) {
-    if (text.isEmpty()) {
-      return DEFAULT;
-    }
-    CRC32C checksum = new CRC32C();
-    checksum.update(text.getBytes(UTF_8));
-    return (int) checksum.getValue() | 1;
+        .mapToInt(type -> Checksums.ofRules(rules.texts(), type));
   }
 }

@@ -1,4 +1,4 @@
-package gotourl.transfer;
+package gotourl.link.service;
 
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -18,25 +18,25 @@ import java.util.Set;
  * @param conflicts the fields whose changes in the file are not applied, because they contradict a
  *     change in Goto
  */
-record LinkMerge(LinkPatch patch, Set<LinkField> kept, Set<LinkField> conflicts) {
+public record LinkMerge(LinkPatch patch, Set<LinkField> kept, Set<LinkField> conflicts) {
 
   private static final List<LinkField> DATES =
       List.of(LinkField.VALID_SINCE, LinkField.VALID_UNTIL);
 
   /** Where a field was changed, if the file and the link have different values. */
-  enum Changed {
+  public enum Changed {
     IN_FILE,
     IN_GOTO,
     IN_BOTH;
 
     /** Compares the checksums of the base, the link's value and the file's value. */
-    static Changed of(int base, int link, int file) {
+    public static Changed of(int base, int link, int file) {
       return link == base ? IN_FILE : file == base ? IN_GOTO : IN_BOTH;
     }
   }
 
   /** Merges the fields in which {@code file} differs from the link. */
-  static LinkMerge of(Link link, LinkContent file, Map<LinkField, Changed> differences) {
+  public static LinkMerge of(Link link, LinkContent file, Map<LinkField, Changed> differences) {
     LinkPatch patch = LinkPatch.NONE;
     Set<LinkField> kept = EnumSet.noneOf(LinkField.class);
     Set<LinkField> conflicts = EnumSet.noneOf(LinkField.class);
