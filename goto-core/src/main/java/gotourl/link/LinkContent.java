@@ -66,6 +66,7 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
       bytes += Footprint.of(tag.text());
     }
     bytes += metadata.baseline().isNone() ? 0 : Footprint.OBJECT + metadata.baseline().size();
+    bytes += metadata.applyBase().isNone() ? 0 : Footprint.OBJECT + metadata.applyBase().size();
     return bytes + Footprint.of(metadata.otherCodes());
   }
 
@@ -89,9 +90,13 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
     return new LinkContent(target, settings, other, author);
   }
 
+  public LinkContent withApplyBase(ApplyBase base) {
+    return base.equals(metadata.applyBase()) ? this : withMetadata(metadata.withApplyBase(base));
+  }
+
   /**
    * Returns whether the contents are equal, ignoring the author, previous codes, whether the title
-   * was fetched, the import baseline and {@link LinkSettings#isUndone}.
+   * was fetched, the bases of merges and {@link LinkSettings#isUndone}.
    */
   public boolean hasSameContentAs(LinkContent other) {
     return target.equals(other.target)
@@ -105,6 +110,7 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
         .previousCodes(List.of())
         .fetchedTitle(Optional.empty())
         .baseline(ImportBaseline.NONE)
+        .applyBase(ApplyBase.NONE)
         .build();
   }
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param baseline what the source of an import had, if the link was imported
  * @param archived whether the link is hidden from the dashboard's default list
  * @param externalId the text of the link's {@link ExternalId}, or empty if it has none
+ * @param applyBase what the file of {@code goto apply} had, if one has written the link
  */
 @RecordBuilder
 public record LinkMetadata(
@@ -36,7 +37,8 @@ public record LinkMetadata(
     Optional<FetchedTitle> fetchedTitle,
     ImportBaseline baseline,
     boolean archived,
-    String externalId)
+    String externalId,
+    ApplyBase applyBase)
     implements LinkMetadataBuilder.With {
 
   /**
@@ -92,7 +94,8 @@ public record LinkMetadata(
         Optional.empty(),
         ImportBaseline.NONE,
         false,
-        "");
+        "",
+        ApplyBase.NONE);
   }
 
   public LinkMetadata(String title, String note, Tags tags, long importedVisits) {

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.link.Aliases;
+import gotourl.link.ApplyBase;
 import gotourl.link.DomainMoveRules;
 import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
@@ -299,7 +300,8 @@ final class LinkValidator {
             link.metadata().fetchedTitle(),
             ImportBaseline.NONE,
             link.metadata().archived(),
-            link.settings().isCurrentCode() ? link.metadata().externalId() : "");
+            link.settings().isCurrentCode() ? link.metadata().externalId() : "",
+            ApplyBase.NONE);
   }
 
   private static void refusePartial(SourceLink link) throws InvalidRowException {

@@ -3,6 +3,7 @@ package gotourl.link.field;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.io.Varint;
+import gotourl.link.ApplyBase;
 import gotourl.link.FetchedTitle;
 import gotourl.link.ImportBaseline;
 import gotourl.link.Lineage;
@@ -81,6 +82,7 @@ public final class LinkCodec {
     Varint.write(out, metadata.tags().names().size());
     metadata.tags().names().forEach(tag -> writeValue(tag.text()));
     Varint.writeText(out, metadata.baseline().toBytes());
+    Varint.writeText(out, metadata.applyBase().toBytes());
     LinkField.SIMPLE.forEach(field -> writeValue(field.get(settings, metadata)));
     writeValue(metadata.fetchedTitle().isPresent());
     metadata.fetchedTitle().ifPresent(title -> out.put(title.toBytes()));
@@ -136,9 +138,10 @@ public final class LinkCodec {
         LinkMetadata.EMPTY
             .withPreviousCodes(previous.stream().map(String.class::cast).toList())
             .withTags(Tags.of(readList(in, () -> TagName.ofStored(required(in, String.class)))));
-    int baselineBytes = (int) Varint.read(in);
-    metadata = metadata.withBaseline(ImportBaseline.read(in.slice(in.position(), baselineBytes)));
-    in.position(in.position() + baselineBytes);
+    metadata =
+        metadata
+            .withBaseline(ImportBaseline.read(readBytes(in)))
+            .withApplyBase(ApplyBase.read(readBytes(in)));
     LinkContent content = new LinkContent(target, settings, metadata, author);
     for (LinkField field : LinkField.SIMPLE) {
       Object value = readValue(in);
@@ -191,5 +194,11 @@ public final class LinkCodec {
       case LIST -> readList(in, () -> required(in, Object.class));
       default -> throw new IllegalArgumentException("an encoded link is damaged");
     };
+  }
+
+  private static ByteBuffer readBytes(ByteBuffer in) {
+    int length = (int) Varint.read(in);
+    in.position(in.position() + length);
+    return in.slice(in.position() - length, length);
   }
 }

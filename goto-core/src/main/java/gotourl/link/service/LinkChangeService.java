@@ -88,9 +88,9 @@ public final class LinkChangeService {
 
   /**
    * Applies the edit if the link's current version is one of {@code versions}. A link in the trash
-   * can only be restored or get a new owner. An edit that changes nothing counts as saved but
-   * creates no new version. An edit may repeat the current target, even if that would be refused as
-   * a new one.
+   * can only be restored or get a new owner, unless the edit has a base. An edit that changes
+   * nothing counts as saved but creates no new version. An edit may repeat the current target, even
+   * if that would be refused as a new one.
    *
    * <p>If the key is a previous code, the edit may change only its metadata and its {@code enabled}
    * and {@code trashed} settings.
@@ -262,12 +262,17 @@ public final class LinkChangeService {
     }
     boolean becomesTyped = link.metadata().hasFetchedText() && !content.metadata().hasFetchedText();
     if (code.isEmpty() && !becomesTyped && content.hasSameContentAs(link.content())) {
-      return new Saved(link);
+      // A new base alone is no change, so the link keeps its author, and nobody gets an event.
+      LinkContent based = link.content().withApplyBase(content.metadata().applyBase());
+      return guard.isDryRun() || based.equals(link.content())
+          ? new Saved(link)
+          : writer.save(link, based);
     }
     Owner owner = content.metadata().owner();
     Link keepingOwner = link.withContent(content).withOwner(link.owner());
     if (link.settings().trashed()
         && content.settings().trashed()
+        && change.base().isEmpty()
         && (code.isPresent() || !keepingOwner.content().hasSameContentAs(link.content()))) {
       return new InTrash(link);
     }

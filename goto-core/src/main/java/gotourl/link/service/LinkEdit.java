@@ -1,5 +1,6 @@
 package gotourl.link.service;
 
+import gotourl.link.ApplyBase;
 import gotourl.link.FetchedTitle;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -16,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  *     {@link LinkChangeService} can check them against the link.
  * @param author the number of the credential making the change, or {@link LinkContent#NO_AUTHOR}
  * @param fetchedTitle the origin of the patch's title, or empty if that title is typed
+ * @param base the base that {@code goto apply} saves with the edit, or empty to keep the link's
  */
 public record LinkEdit(
-    LinkPatch patch, int author, Optional<NewCode> code, Optional<FetchedTitle> fetchedTitle) {
+    LinkPatch patch,
+    int author,
+    Optional<NewCode> code,
+    Optional<FetchedTitle> fetchedTitle,
+    Optional<ApplyBase> base) {
 
   /**
    * A new code or domain for a link. The old code stays reserved.
@@ -39,7 +45,7 @@ public record LinkEdit(
   public static final LinkEdit NONE = new LinkEdit(LinkPatch.NONE, LinkContent.NO_AUTHOR);
 
   public LinkEdit(LinkPatch patch, int author) {
-    this(patch, author, Optional.empty(), Optional.empty());
+    this(patch, author, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   static LinkEdit ofTrashed(boolean trashed, int author) {
@@ -66,16 +72,21 @@ public record LinkEdit(
             .with(LinkField.STATE, false)
             // The same title may have been fetched then and typed since, or the reverse.
             .with(LinkField.TITLE, LinkField.TITLE.get(earlier));
-    return new LinkEdit(patch, author, Optional.empty(), earlier.metadata().fetchedTitle());
+    return new LinkEdit(
+        patch, author, Optional.empty(), earlier.metadata().fetchedTitle(), Optional.empty());
   }
 
   /** Returns a copy that also sets this field. */
   public LinkEdit with(LinkField field, @Nullable Object value) {
-    return new LinkEdit(patch.with(field, value), author, code, fetchedTitle);
+    return new LinkEdit(patch.with(field, value), author, code, fetchedTitle, base);
   }
 
   public LinkEdit withCode(Optional<NewCode> other) {
-    return new LinkEdit(patch, author, other, fetchedTitle);
+    return new LinkEdit(patch, author, other, fetchedTitle, base);
+  }
+
+  public LinkEdit withBase(ApplyBase other) {
+    return new LinkEdit(patch, author, code, fetchedTitle, Optional.of(other));
   }
 
   Optional<String> target() {
@@ -93,12 +104,13 @@ public record LinkEdit(
               case LONG_URL -> false;
               default -> !field.isSetting();
             });
-    return new LinkEdit(own, author, code, fetchedTitle);
+    return new LinkEdit(own, author, code, fetchedTitle, base);
   }
 
   /** Returns the edited content. Its aliases are unchanged, because they still need a check. */
   LinkContent of(LinkContent content) {
     LinkContent edited = patch.without(LinkField.ALIASES).applyTo(content).withAuthor(author);
+    edited = base.map(edited::withApplyBase).orElse(edited);
     if (!patch.fields().contains(LinkField.TITLE)) {
       return edited;
     }

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
+import gotourl.link.ApplyBase;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.Edited;
 import gotourl.link.ImportOrigin;
@@ -39,6 +40,7 @@ import java.util.function.Function;
  * <ul>
  *   <li>A link never overwrites an alias or a previous code, or the reverse.
  *   <li>New content never drops the link's other codes by accident.
+ *   <li>A link keeps its {@link ApplyBase} until it loses that tag, or an edit saves another.
  *   <li>The other codes follow the link's owner and tags.
  *   <li>Deleting an imported link or one of its codes is recorded in {@link DeletedRows}.
  * </ul>
@@ -78,7 +80,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * @throws IllegalArgumentException if the content would change the link that the code belongs to
    */
   public Replaced replace(Link link, LinkContent content) {
-    return save(link, content.keepingCodesOf(link));
+    return save(link, content.keepingCodesOf(link).withApplyBase(link.metadata().applyBase()));
   }
 
   /** Works like {@link #replace}, but a link may also take over a code that no link lists. */
@@ -93,7 +95,9 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * undo of the changes since that version may do this. A link keeps its other codes.
    */
   public Replaced revert(Link link, LinkContent earlier) {
-    return write(link, earlier.settings().isCurrentCode() ? earlier.keepingCodesOf(link) : earlier);
+    LinkContent content =
+        earlier.settings().isCurrentCode() ? earlier.keepingCodesOf(link) : earlier;
+    return write(link, content.withApplyBase(link.metadata().applyBase()));
   }
 
   /** Stops listing a code that has become a separate link. */
@@ -106,11 +110,20 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
   private Replaced write(Link link, LinkContent content) {
     return isTooLarge(content)
         ? TOO_LARGE
-        : following(link, await(writes.replace(link.key(), link.version(), content)));
+        : following(
+            link, await(writes.replace(link.key(), link.version(), withValidBase(link, content))));
+  }
+
+  /** Drops a base whose tag the link loses, or has lost because the tag was renamed or deleted. */
+  private static LinkContent withValidBase(Link link, LinkContent content) {
+    ApplyBase base = content.metadata().applyBase();
+    return base.isOfAny(content.metadata().tags()) && base.isOfAny(link.metadata().tags())
+        ? content
+        : content.withApplyBase(ApplyBase.NONE);
   }
 
   /**
-   * Each field has its own limit, but a journal frame has no room for these three at their largest.
+   * Each field has its own limit, but a journal frame has no room for all these at their largest.
    */
   private static boolean isTooLarge(LinkContent content) {
     LinkSettings settings = content.settings();
@@ -119,6 +132,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
     }
     int others =
         settings.expiredUrl().orElse("").length()
+            + content.metadata().applyBase().size()
             + content.metadata().externalId().getBytes(StandardCharsets.UTF_8).length;
     return others > 0 && !RulesReader.hasRoomFor(settings.rules(), others);
   }
@@ -149,7 +163,10 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
     } catch (UnreachableException e) {
       return Unsaved.unreachable(e);
     }
-    return following(link, await(writes.move(link.key(), link.version(), to, content, keepsAlias)));
+    return following(
+        link,
+        await(
+            writes.move(link.key(), link.version(), to, withValidBase(link, content), keepsAlias)));
   }
 
   private <O> O following(Link before, O outcome) {

@@ -2,6 +2,7 @@ package gotourl.store.embedded.record;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
+import gotourl.link.ApplyBase;
 import gotourl.link.FetchedTitle;
 import gotourl.link.ImportBaseline;
 import gotourl.link.Lineage;
@@ -131,6 +132,7 @@ public record LinkFrameCodec(
 
   private static final int CONFIRM_VISIT = 68;
   private static final int EXPIRED_URL = 69;
+  private static final int APPLY_BASE = 70;
 
   private static final int APPENDS = 1;
   private static final int IGNORES = 2;
@@ -171,6 +173,7 @@ public record LinkFrameCodec(
         || tag == LINEAGE
         || tag == EXTERNAL_ID
         || tag == IMPORT_BASELINE
+        || tag == APPLY_BASE
         || tag == ARCHIVED;
   }
 
@@ -196,6 +199,7 @@ public record LinkFrameCodec(
         && metadata.otherCodes().isEmpty()
         && metadata.owner().isNone()
         && !metadata.archived()
+        && metadata.applyBase().isNone()
         && lineage.equals(Lineage.NONE);
   }
 
@@ -212,6 +216,7 @@ public record LinkFrameCodec(
     bytes += settings.confirmsVisit() ? 3 : 0;
     bytes += settings.expiredUrl().map(url -> 4 + maxBytes(url)).orElse(0);
     bytes += metadata.baseline().isNone() ? 0 : 3 + metadata.baseline().size();
+    bytes += metadata.applyBase().isNone() ? 0 : 3 + metadata.applyBase().size();
     bytes += metadata.fetchedTitle().isEmpty() ? 0 : 2 + FetchedTitle.BYTES;
     bytes += lineage.equals(Lineage.NONE) ? 0 : 3 + lineage.toBytes().length;
     for (String code : metadata.otherCodes()) {
@@ -307,6 +312,7 @@ public record LinkFrameCodec(
     writeBytes(out, ARCHIVED, metadata.archived() ? new byte[] {1} : NO_BYTES);
     writeBytes(out, CONFIRM_VISIT, settings.confirmsVisit() ? new byte[] {1} : NO_BYTES);
     writeText(out, EXPIRED_URL, settings.expiredUrl().orElse(""));
+    writeBytes(out, APPLY_BASE, metadata.applyBase().toBytes());
     out.put(unknown);
     byte[] block = new byte[out.position()];
     out.get(0, block);
@@ -466,6 +472,7 @@ public record LinkFrameCodec(
     private String title = "";
     private Optional<FetchedTitle> fetchedTitle = Optional.empty();
     private ImportBaseline baseline = ImportBaseline.NONE;
+    private ApplyBase applyBase = ApplyBase.NONE;
     private String note = "";
     private String externalId = "";
     private int author = LinkContent.NO_AUTHOR;
@@ -499,7 +506,8 @@ public record LinkFrameCodec(
                 fetchedTitle,
                 baseline,
                 isArchived,
-                externalId);
+                externalId,
+                applyBase);
         return new LinkFrameCodec(
             hasSettings ? settings() : LinkSettings.NONE,
             otherCodes.isEmpty() ? metadata : metadata.withOtherCodes(otherCodes, aliases()),
@@ -578,6 +586,7 @@ public record LinkFrameCodec(
         case UNDONE -> isUndone = value.get() == 1;
         case FETCHED_TITLE -> fetchedTitle = Optional.of(FetchedTitle.read(value));
         case IMPORT_BASELINE -> baseline = ImportBaseline.read(value);
+        case APPLY_BASE -> applyBase = ApplyBase.read(value);
         case LINEAGE -> lineage = Lineage.read(value);
         case NOTE -> note = text(value);
         case EXTERNAL_ID -> externalId = text(value);

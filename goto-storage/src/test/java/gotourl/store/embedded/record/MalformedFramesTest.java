@@ -251,7 +251,7 @@ class MalformedFramesTest {
         .as("fields that the codec decodes")
         .containsExactly(
             1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 16, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27,
-            28, 29, 30, 40, 41, 65, 66, 67, 68, 69);
+            28, 29, 30, 40, 41, 65, 66, 67, 68, 69, 70);
   }
 
   /** Returns the numbers that are decoded, or are rejected without this word in the message. */
