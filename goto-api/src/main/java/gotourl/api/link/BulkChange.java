@@ -70,7 +70,7 @@ final class BulkChange {
   private static final String BIN = "bin";
 
   /** The limit on concurrent rows. Each garbage collection copies the stacks of their threads. */
-  private static final int MAX_CHANGES = 256;
+  static final int MAX_CHANGES = 256;
 
   /** The limit on concurrent moves, which is as many as the store saves in one batch. */
   private static final int MAX_MOVES = 16;
@@ -230,12 +230,18 @@ final class BulkChange {
     }
   }
 
+  interface BlockingRow {
+    RowResult get() throws ApiException;
+  }
+
   /** Fails only the row whose link cannot be read, so that the other rows still get results. */
-  private static Supplier<CompletionStage<RowResult>> onThread(Supplier<RowResult> change) {
+  static Supplier<CompletionStage<RowResult>> onThread(BlockingRow change) {
     return () ->
         Blocking.start(() -> {
           try {
             return change.get();
+          } catch (ApiException refused) {
+            return RowResult.problem(refused.response());
           } catch (UnreachableException e) {
             return RowResult.problem(StoreFailures.unreachable(e));
           }
@@ -243,13 +249,13 @@ final class BulkChange {
   }
 
   /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
-  private static Edited settled(Edited outcome) {
+  static Edited settled(Edited outcome) {
     return outcome instanceof Unsaved unsaved
         ? await(unsaved.<Edited>settle(Saved::new, still -> still))
         : outcome;
   }
 
-  private static Removal settled(Removal outcome) {
+  static Removal settled(Removal outcome) {
     return outcome instanceof Unsaved unsaved
         ? await(unsaved.<Removal>settle(Deleted::new, still -> still))
         : outcome;

@@ -19,6 +19,7 @@ import gotourl.link.service.UrlGuard;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Creates many links in one {@link BulkCall}. Each row holds the JSON fields of one new link. */
 final class BulkCreation {
@@ -56,13 +57,19 @@ final class BulkCreation {
           new BatchRunner.Keys(creation.conflictKeys(request)),
           BulkCall.MAX_PENDING,
           0,
-          () -> start(request, call, call.access().guard(isDryRun)));
+          () -> {
+            UrlGuard guard = call.access().guard(isDryRun);
+            return start(request, call, guard, outcome -> created(outcome, guard));
+          });
     };
   }
 
   /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
-  private CompletionStage<RowResult> start(
-      LinkCreation.Validated request, RoutedCall call, UrlGuard guard) {
+  CompletionStage<RowResult> start(
+      LinkCreation.Validated request,
+      RoutedCall call,
+      UrlGuard guard,
+      Function<Shortened, RowResult> success) {
     try {
       return creation
           .begin(request, call, guard)
@@ -70,20 +77,23 @@ final class BulkCreation {
               outcome instanceof Unsaved unsaved
                   ? unsaved.<Shortened>settle(Saved::new, still -> still)
                   : completedFuture(outcome))
-          .thenApply(shortened -> settle(shortened, guard, call));
+          .thenApply(outcome -> {
+            creation.settle(outcome, call);
+            return outcome instanceof Saved || outcome instanceof Existing
+                ? success.apply(outcome)
+                : RowResult.problem(mapper.of(outcome, call.access())).unlessQueueFull(outcome);
+          });
     } catch (ApiException refused) {
       return completedFuture(RowResult.problem(refused.response()));
     }
   }
 
-  private RowResult settle(Shortened shortened, UrlGuard guard, RoutedCall call) {
-    creation.settle(shortened, call);
-    return switch (shortened) {
-      case Saved(Link link) -> RowResult.link(201, link.key(), urls, mapper.warnings(guard));
+  private RowResult created(Shortened outcome, UrlGuard guard) {
+    return switch (outcome) {
       case Existing(Link link) when guard.hasDraft() ->
           RowResult.done(200, link.key(), mapper.warnings(guard));
       case Existing(Link link) -> RowResult.link(200, link.key(), urls, List.of());
-      default -> RowResult.problem(mapper.of(shortened, call.access())).unlessQueueFull(shortened);
+      default -> RowResult.link(201, ((Saved) outcome).link().key(), urls, mapper.warnings(guard));
     };
   }
 }

@@ -136,12 +136,17 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
    * duration does not confirm a guess.
    */
   PasswordHash hash(String password) throws ApiException {
-    PasswordHash fresh = await(passwords.hash(password).orElseThrow(FieldValidation::busy));
+    PasswordHash fresh = hashAnew(password);
     PasswordHash stored = editedLink().flatMap(link -> link.settings().password()).orElse(null);
-    return stored != null
-            && await(passwords.check(stored, password).orElseThrow(FieldValidation::busy))
-        ? stored
-        : fresh;
+    return stored != null && matches(stored, password) ? stored : fresh;
+  }
+
+  PasswordHash hashAnew(String password) throws ApiException {
+    return await(passwords.hash(password).orElseThrow(FieldValidation::busy));
+  }
+
+  boolean matches(PasswordHash hash, String password) throws ApiException {
+    return await(passwords.check(hash, password).orElseThrow(FieldValidation::busy));
   }
 
   private static ApiException busy() {

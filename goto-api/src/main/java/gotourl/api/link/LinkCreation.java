@@ -69,6 +69,17 @@ final class LinkCreation {
       throws ApiException {
     FieldValidation rules = new FieldValidation(access, passwords);
     LinkInput input = LinkJson.read(body, Purpose.CREATE, rules, new OwnerText(access), faults);
+    return validate(input, body.get(LinkField.EXTRA_PATH.label()) != null, faults, access, options);
+  }
+
+  /** Checks that the caller may create a link whose fields have been read. */
+  Validated validate(
+      LinkInput input,
+      boolean namesExtraPath,
+      FieldErrors faults,
+      CallerAccess access,
+      AddOptions options)
+      throws ApiException {
     if (input.domain == null) {
       access.checkDefaultDomain(LinkField.DOMAIN.label()).ifPresent(faults::add);
     }
@@ -79,7 +90,7 @@ final class LinkCreation {
     return new Validated(
         input,
         input.domain == null ? access.links().domain() : input.domain,
-        body.get(LinkField.EXTRA_PATH.label()) != null,
+        namesExtraPath,
         acceptsUnowned ? options.changingReuse(ReuseRule::orUnowned) : options,
         acceptsUnowned ? IDENTICAL_OR_UNOWNED : ReuseRule.IDENTICAL);
   }

@@ -303,7 +303,7 @@ final class LinkJson {
     faults.add(FieldError.value(until, "must be after " + since));
   }
 
-  private static void apply(LinkField row, @Nullable Object json, Reading reading)
+  static void apply(LinkField row, @Nullable Object json, Reading reading)
       throws InvalidValueException {
     if (json == null && row.access() == Access.REQUIRED) {
       throw InvalidValueException.shape("must not be null");

@@ -54,6 +54,16 @@ final class RowResultWriter {
 
   static final JsonType<?> RESULT = ROW;
 
+  private record Applied(Row row, ApplyResult result) {}
+
+  private static final JsonObject<Applied> APPLIED =
+      new JsonObject<Applied>()
+          .include(ROW.only(List.of("row", "status", "warnings", "problem")), Applied::row)
+          .include(ApplyResult.JSON, Applied::result)
+          .named("ApplyResult", "What one row does to its link.");
+
+  static final JsonType<?> APPLY_RESULT = APPLIED;
+
   private final JsonGenerator json;
   private final boolean isArray;
 
@@ -67,12 +77,18 @@ final class RowResultWriter {
 
   void done(long row, int status, String code, @Nullable String url, List<Warning> warnings)
       throws IOException {
-    write(new Row(row, status, code, url, warnings.isEmpty() ? null : warnings, null));
+    write(ROW, new Row(row, status, code, url, warnings.isEmpty() ? null : warnings, null));
+  }
+
+  void applied(long row, int status, List<Warning> warnings, ApplyResult result)
+      throws IOException {
+    Row head = new Row(row, status, null, null, warnings.isEmpty() ? null : warnings, null);
+    write(APPLIED, new Applied(head, result));
   }
 
   /** Writes the result of a failed row, embedding the error response's body as "problem". */
   void problem(long row, ApiResponse response) throws IOException {
-    write(new Row(row, response.status(), null, null, null, response));
+    write(ROW, new Row(row, response.status(), null, null, null, response));
   }
 
   void flush() throws IOException {
@@ -94,9 +110,9 @@ final class RowResultWriter {
     }
   }
 
-  private void write(Row row) throws IOException {
+  private <T> void write(JsonType<T> type, T row) throws IOException {
     try {
-      ROW.write(json, row);
+      type.write(json, row);
       json.writeRaw('\n');
     } catch (JacksonException e) {
       throw JsonWriter.ioFailure(e);

@@ -1,8 +1,10 @@
 package gotourl.link.apply;
 
 import gotourl.link.LinkContent;
+import gotourl.link.apply.ApplyPlan.Difference;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
+import gotourl.link.field.LinkPatch;
 import java.util.List;
 import java.util.Set;
 
@@ -14,9 +16,23 @@ import java.util.Set;
  */
 public record ApplyEntry(LinkKey key, LinkContent content, Set<LinkField> omitted) {
 
+  /** The fields that an entry can have. {@code hasPassword} only demands that there is one. */
+  public static final List<LinkField> FIELDS =
+      LinkField.ALL.stream()
+          .filter(field -> field.access().allowsCreate() || field == LinkField.HAS_PASSWORD)
+          .filter(field -> field.access() != LinkField.Access.CREATE_OPTION)
+          .toList();
+
   /** The fields that keep their values if the file omits them. The others get their defaults. */
   public static final Set<LinkField> OPTIONAL =
       Set.of(LinkField.PASSWORD, LinkField.PRIVATE, LinkField.OWNER);
+
+  /** Returns the values of a new link that differ from the defaults. */
+  public List<Difference> creation() {
+    return LinkPatch.between(LinkContent.to(""), content).fields().stream()
+        .map(field -> new Difference(field, null, field.get(content)))
+        .toList();
+  }
 
   ApplyEntry withAliases(List<String> aliases) {
     return new ApplyEntry(key, LinkField.ALIASES.restore(content, aliases), omitted);

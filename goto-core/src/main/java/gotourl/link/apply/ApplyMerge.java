@@ -11,6 +11,7 @@ import gotourl.link.ApplyBase;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkWithCodes;
+import gotourl.link.PasswordHash;
 import gotourl.link.TagName;
 import gotourl.link.apply.ApplyPlan.Difference;
 import gotourl.link.code.DomainKey;
@@ -65,8 +66,12 @@ public final class ApplyMerge {
     this.own = ALIASES.restore(link.content(), aliases(false).toList());
   }
 
-  public Optional<ApplyValues> base() {
-    return base;
+  /** Returns the hashes of the link's password and of the one that the file had. */
+  public List<PasswordHash> passwords() {
+    return Stream.of(link.settings().password(), base.flatMap(ApplyValues::password))
+        .flatMap(Optional::stream)
+        .distinct()
+        .toList();
   }
 
   /** Plans to give the link the values that its entry has changed. */
@@ -251,6 +256,14 @@ public final class ApplyMerge {
     if (base.isEmpty() || (!difference.isEmpty() && compare(STATE, trashed) != Changed.IN_FILE)) {
       return new ApplyPlan(List.of(), difference, List.of(), List.of(), List.of(), List.of());
     }
+    if (!difference.isEmpty()
+        && !overwrites
+        && link.allKeys().noneMatch(key -> ApplyValues.checksum(key) == base.get().key())) {
+      // Someone has deleted the code that the file knows, so its entry may only look like a new
+      // one.
+      List<Difference> conflict = List.of(new Difference(SHORT_CODE, link.key(), null));
+      return new ApplyPlan(List.of(), List.of(), conflict, List.of(), List.of(), List.of());
+    }
     LinkPatch patch = difference.isEmpty() ? LinkPatch.NONE : LinkPatch.NONE.with(STATE, true);
     List<LinkEdit> edits = edit(base.get().with(STATE, trashed), patch);
     return new ApplyPlan(difference, List.of(), List.of(), List.of(), List.of(), edits);
@@ -275,22 +288,23 @@ public final class ApplyMerge {
         ALIASES.restore(
             released, aliases(false).filter(released.metadata().aliases()::contains).toList());
     Map<LinkField, Integer> checksums = new EnumMap<>(LinkField.class);
+    List<Difference> changes = new ArrayList<>();
     List<Difference> conflicts = new ArrayList<>();
     for (LinkField field : patch.fields()) {
       checksums.put(field, Checksums.of(field, released));
-      if (compare(field, Checksums.UNKNOWN) != Changed.IN_FILE) {
-        conflicts.add(new Difference(field, field.get(own), field.get(released)));
-      }
+      (compare(field, Checksums.UNKNOWN) == Changed.IN_FILE ? changes : conflicts)
+          .add(new Difference(field, field.get(own), field.get(released)));
     }
     List<Link> deleted =
         whole.otherCodes().stream()
             .filter(code -> codes.contains(code.key()) && !isAlias(code.key()))
             .toList();
-    if (compareKey(Checksums.UNKNOWN) != Changed.IN_FILE) {
-      deleted.forEach(code -> conflicts.add(new Difference(SHORT_CODE, link.key(), code.key())));
+    for (Link code : deleted) {
+      (compareKey(Checksums.UNKNOWN) == Changed.IN_FILE ? changes : conflicts)
+          .add(new Difference(SHORT_CODE, link.key(), code.key()));
     }
     List<LinkEdit> edits = List.of(new LinkEdit(patch, author).withBase(baseWith(checksums)));
-    return new ApplyPlan(List.of(), List.of(), conflicts, List.of(), deleted, edits);
+    return new ApplyPlan(changes, List.of(), conflicts, List.of(), deleted, edits);
   }
 
   private boolean isAlias(LinkKey key) {

@@ -4,6 +4,7 @@ import gotourl.link.Link;
 import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkEdit;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,11 @@ public record ApplyPlan(
    * {@code STATE} stands for being in the trash.
    */
   public record Difference(LinkField field, @Nullable Object link, @Nullable Object file) {}
+
+  public ApplyPlan keeping(Difference other) {
+    List<Difference> more = Stream.concat(kept.stream(), Stream.of(other)).toList();
+    return new ApplyPlan(changes, more, conflicts, enabled, deleted, edits);
+  }
 
   public boolean writes() {
     return !edits.isEmpty() || !enabled.isEmpty();
