@@ -5,28 +5,30 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.transfer.model.QuotedText;
-import java.io.BufferedWriter;
+import java.io.BufferedOutputStream;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.Reader;
-import java.io.Writer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
@@ -34,6 +36,9 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.resolver.ScalarResolver;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -46,7 +51,7 @@ import tools.jackson.core.JacksonException;
 public final class YamlToJson {
 
   /** Limits the size of the output, which aliases can make much larger than the input. */
-  private static final int MAX_JSON_CHARS = 1 << 28;
+  private static final int MAX_JSON_BYTES = 1 << 28;
 
   /** Limits a single value with the comments before it, because the parser holds it in memory. */
   private static final int MAX_VALUE_CHARS = 1 << 19;
@@ -65,9 +70,20 @@ public final class YamlToJson {
 
   private static final int BUFFER_CHARS = 1 << 13;
 
+  private static final ScalarResolver RESOLVER = new CoreSchema().getScalarResolver();
+
+  private static final Set<String> OWN_TAGS =
+      Stream.of("str", "null", "bool", "int", "float", "timestamp", "seq", "map", "merge")
+          .map(name -> Tag.PREFIX + name)
+          .collect(Collectors.toSet());
+
   private final Iterator<Event> events;
-  private final Writer json;
-  private final int maxJsonChars;
+  private final OutputStream json;
+  private final int maxJsonBytes;
+
+  /** The keys that need a value, or null unless the conversion is strict. */
+  private final @Nullable Set<String> needValues;
+
   private final Map<String, String> anchors = new HashMap<>();
 
   /** The JSON of the anchored or merged values that are being read. */
@@ -81,17 +97,19 @@ public final class YamlToJson {
   private int line = 1;
   private int valueChars;
   private int anchorChars;
-  private int jsonChars;
+  private int jsonBytes;
 
-  private YamlToJson(Reader yaml, Writer json, int maxJsonChars) {
+  private YamlToJson(
+      Reader yaml, OutputStream json, int maxJsonBytes, @Nullable Set<String> needValues) {
     LoadSettings settings =
         LoadSettings.builder()
             .setBufferSize(BUFFER_CHARS)
-            .setCodePointLimit(MAX_JSON_CHARS)
+            .setCodePointLimit(MAX_JSON_BYTES)
             .build();
     this.events = new Parse(settings).parseReader(new LimitedReader(yaml)).iterator();
-    this.json = json;
-    this.maxJsonChars = maxJsonChars;
+    this.json = new BufferedOutputStream(json);
+    this.maxJsonBytes = maxJsonBytes;
+    this.needValues = needValues;
   }
 
   /**
@@ -101,16 +119,23 @@ public final class YamlToJson {
    *     been written
    */
   public static void convert(InputStream yaml, OutputStream json) throws IOException {
-    convert(yaml, json, MAX_JSON_CHARS);
+    convert(yaml, json, MAX_JSON_BYTES);
   }
 
-  static void convert(InputStream yaml, OutputStream json, int maxJsonChars) throws IOException {
-    Writer out = new BufferedWriter(new OutputStreamWriter(json, UTF_8));
-    try {
-      new YamlToJson(new InputStreamReader(yaml, UTF_8), out, maxJsonChars).documents();
-    } finally {
-      out.flush();
-    }
+  static void convert(InputStream yaml, OutputStream json, int maxJsonBytes) throws IOException {
+    new YamlToJson(new InputStreamReader(yaml, UTF_8), json, maxJsonBytes, null).documents();
+  }
+
+  /**
+   * Works like {@link #convert}, but finds null as YAML's core schema does, and refuses the tags of
+   * other programs.
+   *
+   * @param needValues the keys whose value must not be empty, as it is before {@code #} or after an
+   *     anchor
+   */
+  public static void convertStrictly(
+      Reader yaml, OutputStream json, int maxJsonBytes, Set<String> needValues) throws IOException {
+    new YamlToJson(yaml, json, maxJsonBytes, needValues).documents();
   }
 
   private void documents() throws IOException {
@@ -133,12 +158,26 @@ public final class YamlToJson {
         case IOException cause -> cause;
         case null, default -> invalid(QuotedText.escaped(String.valueOf(e.getMessage())));
       };
+    } finally {
+      json.flush();
     }
   }
 
-  private Event next() {
+  private Event next() throws IOException {
     valueChars = 0;
-    return events.next();
+    Event event = events.next();
+    Optional<String> tag =
+        switch (event) {
+          case ScalarEvent scalar -> scalar.getTag();
+          case CollectionStartEvent start -> start.getTag();
+          default -> Optional.empty();
+        };
+    if (needValues != null && tag.isPresent() && !OWN_TAGS.contains(tag.get())) {
+      moveTo(event);
+      throw invalid(
+          "it has a tag that YAML does not define; if the ! belongs to the text, put that in quotes");
+    }
+    return event;
   }
 
   private static int line(Mark mark) {
@@ -169,8 +208,16 @@ public final class YamlToJson {
     }
   }
 
-  private static String scalar(ScalarEvent scalar) {
+  private String scalar(ScalarEvent scalar) {
     String text = scalar.getValue();
+    if (needValues != null
+        && scalar
+            .getTag()
+            .map(Tag::new)
+            .orElseGet(() -> RESOLVER.resolve(text, scalar.isPlain()))
+            .equals(Tag.NULL)) {
+      return "null";
+    }
     if (!scalar.isPlain() || scalar.getTag().isPresent()) {
       return JsonTree.write(text);
     }
@@ -208,7 +255,16 @@ public final class YamlToJson {
       write(keyChars == 0 ? "" : ",");
       String key = key(event);
       write(key + ":");
-      value(next(), depth + 1);
+      Event value = next();
+      if (event instanceof ScalarEvent name
+          && needValues != null
+          && needValues.contains(name.getValue())
+          && isEmpty(value)) {
+        throw invalid(
+            name.getValue()
+                + " has no value; put a text that begins with # or & in quotes, or write null");
+      }
+      value(value, depth + 1);
       keyChars += key.length() + ENTRY_CHARS;
       if (keyChars <= MAX_KEY_CHARS) {
         keys.add(key);
@@ -221,6 +277,13 @@ public final class YamlToJson {
       merge(merged, keys);
     }
     write("}");
+  }
+
+  private static boolean isEmpty(Event event) {
+    return event instanceof ScalarEvent scalar
+        && scalar.isPlain()
+        && scalar.getValue().isEmpty()
+        && scalar.getTag().isEmpty();
   }
 
   /** Returns a key as a JSON string. */
@@ -316,16 +379,17 @@ public final class YamlToJson {
   }
 
   private void write(String text) throws IOException {
-    jsonChars += text.length();
-    if (jsonChars > maxJsonChars) {
-      throw invalid("with aliases expanded, it has more than " + maxJsonChars + " characters");
+    byte[] bytes = text.getBytes(UTF_8);
+    jsonBytes += bytes.length;
+    if (jsonBytes > maxJsonBytes) {
+      throw invalid("as JSON with aliases expanded, it has more than " + maxJsonBytes + " bytes");
     }
     if (openRecordings > 0) {
       recording.append(text);
       requireRoomForAnchors();
     }
     if (!isMerging) {
-      json.write(text);
+      json.write(bytes);
     }
   }
 
