@@ -55,7 +55,7 @@ final class CompletionCommand implements Command {
    */
   static List<String> choices(Command command) {
     String first =
-        command.fullInfo().arguments().stream().findFirst().orElse("").replaceAll("[\\[\\]]", "");
+        command.fullInfo().arguments().stream().findFirst().orElse("").replaceAll("[\\[\\].]", "");
     return first.matches("[a-z][a-z0-9|-]*") ? List.of(first.split("\\|", -1)) : List.of();
   }
 

@@ -80,6 +80,11 @@ public record Terminal(
     return console != null && console.isTerminal();
   }
 
+  /** Prints the beginning of a line. */
+  public void print(String part) {
+    out.print(encodable(oneLine(part), out));
+  }
+
   public void println(String line) {
     printLines(List.of(line));
   }

@@ -1,7 +1,5 @@
 package gotourl.cli.apply;
 
-import gotourl.cli.apply.ApplyPlan.Item;
-import gotourl.cli.apply.ApplyPlan.Value;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
@@ -9,17 +7,20 @@ import gotourl.cli.command.CommandOption;
 import gotourl.cli.output.ResultPrinter;
 import gotourl.cli.remote.RemoteCommand;
 import gotourl.console.CommandException;
-import gotourl.json.JsonTree;
+import gotourl.console.Terminal;
 import gotourl.link.TagName;
+import gotourl.link.apply.ApplyEntry;
+import gotourl.link.field.LinkField;
 import gotourl.text.Plural;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** {@code goto apply}: syncs the links that have a tag with a file. */
 public final class ApplyCommand extends RemoteCommand {
@@ -28,63 +29,101 @@ public final class ApplyCommand extends RemoteCommand {
   private static final CommandOption DRY_RUN =
       CommandOption.flag("dry-run", "print the plan, and change nothing");
   private static final CommandOption CHECK =
-      CommandOption.flag("check", "like -dry-run, but exit with 1 if the plan has changes");
+      CommandOption.flag(
+          "check", "like -dry-run, but exit with 1 if the links differ from the file");
   private static final CommandOption FORCE =
       CommandOption.flag(
           "force", "accept an empty file, or one that removes more than half of the links");
+  private static final CommandOption OVERWRITE =
+      CommandOption.flag("overwrite", "also replace the values that were changed in Goto");
   private static final CommandOption INIT =
       CommandOption.flag("init", "create FILE from the links that have the tag now");
 
   @Override
   public CommandInfo info() {
     return clientInfo(
-        "apply FILE",
+        "apply FILE...",
         "Syncs the links that have a tag with a YAML or JSON file.",
-        "FILE is a list of links, which is read as JSON if its name ends with .json. A link that "
-            + "has left the file goes to the trash, and links without the tag are never changed. "
-            + "If the file has an error, nothing is changed. See docs/use/links-in-git.md.",
-        "The fields are " + String.join(", ", ApplyPlan.fieldNames()) + ".");
+        "FILE is a list of links, which is read as JSON if its name ends with .json. Several files "
+            + "are read as one list. Only what has changed in the file is applied, and a link that "
+            + "has left it goes to the trash. After an error or a conflict with a change in Goto, "
+            + "nothing is changed. See docs/use/links-in-git.md.",
+        "The fields are "
+            + ApplyEntry.FIELDS.stream().map(LinkField::label).collect(Collectors.joining(", "))
+            + ".");
   }
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(TAG, DRY_RUN, CHECK, FORCE, INIT);
+    return List.of(TAG, DRY_RUN, CHECK, FORCE, OVERWRITE, INIT);
   }
 
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    Path file = CommandInput.path(input.first());
+    List<Path> files = new ArrayList<>();
+    for (String name : input.arguments()) {
+      files.add(CommandInput.path(name));
+    }
     TagName tag = tag(input);
     boolean isDryRun = input.isOn(DRY_RUN) || input.isOn(CHECK);
     if (input.isOn(INIT)) {
-      if (isDryRun || input.isOn(FORCE)) {
-        throw CommandException.usageError("-init cannot be used with -dry-run, -check or -force");
+      if (isDryRun || input.isOn(FORCE) || input.isOn(OVERWRITE) || files.size() > 1) {
+        throw CommandException.usageError(
+            "-init cannot be used with -dry-run, -check, -force, -overwrite or several files");
       }
-      int links = LinkListWriter.write(api, file, tag);
+      int links = LinkListWriter.write(api, files.getFirst(), tag);
       results.print(
-          Map.of("file", file.toString(), "links", links),
-          "wrote " + Plural.of(links, "link") + " to " + file);
+          Map.of("file", files.getFirst().toString(), "links", links),
+          "wrote " + Plural.of(links, "link") + " to " + files.getFirst());
       return;
     }
-    ApplyPlan plan = ApplyPlan.of(api, file, tag, results.terminal()::printError);
-    List<Item> items = new ArrayList<>(plan.items());
-    print(items, results);
+    PlanRequests requests = new PlanRequests(api, tag, input.isOn(OVERWRITE), new LineErrors());
+    ApplyPlan plan = ApplyPlan.of(requests, files, results.terminal()::printError);
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    Stream.concat(plan.changes(), plan.kept())
+        .forEach(item -> {
+          counts.merge(item.action(), 1, Integer::sum);
+          if (!results.json()) {
+            results.terminal().printLines(item.lines());
+          }
+        });
     Optional<String> removal = plan.massRemoval();
     if (removal.isPresent() && !input.isOn(FORCE)) {
       throw new CommandException(removal.get() + "; if you intend that, add -force");
     }
+    Optional<String> gap = gap(plan);
     if (!isDryRun) {
-      List<Item> passwords = plan.save();
-      print(passwords, results);
-      items.addAll(passwords);
+      if (gap.isPresent()) {
+        throw new CommandException(gap.get() + "; nothing was changed");
+      }
+      plan.save();
     }
-    results.print(
-        Map.of("dryRun", isDryRun, "changes", items.stream().map(ApplyCommand::json).toList()),
-        summary(items, isDryRun) + api.locationSuffix());
-    if (input.isOn(CHECK) && !items.isEmpty()) {
-      throw new CommandException("the links differ from " + file);
+    gap.ifPresent(results.terminal()::printError);
+    if (results.json()) {
+      printJson(plan, isDryRun, results.terminal());
+    } else {
+      results.terminal().println(summary(counts, isDryRun) + api.locationSuffix());
     }
+    if (input.isOn(CHECK) && (!counts.isEmpty() || gap.isPresent())) {
+      throw new CommandException(
+          (counts.isEmpty() ? "the links may differ from " : "the links differ from ")
+              + String.join(", ", input.arguments()));
+    }
+  }
+
+  /** Returns what the server has left out of the plan, because the caller may only read. */
+  private static Optional<String> gap(ApplyPlan plan) {
+    String omitted =
+        Stream.of(
+                plan.isValidated() ? "" : "validate the changes",
+                plan.hasComparedPasswords() ? "" : "compare passwords")
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(" or "));
+    return omitted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "cannot " + omitted + " without the permission to create and change these links");
   }
 
   private static TagName tag(CommandInput input) throws CommandException {
@@ -99,47 +138,34 @@ public final class ApplyCommand extends RemoteCommand {
     };
   }
 
-  private static void print(List<Item> items, ResultPrinter results) {
-    if (!results.json()) {
-      items.forEach(item -> results.terminal().printLines(lines(item)));
-    }
+  /** Prints one item at a time, because a whole plan can be too large for the heap. */
+  private static void printJson(ApplyPlan plan, boolean isDryRun, Terminal terminal) {
+    terminal.print("{\"dryRun\":" + isDryRun);
+    printArray("changes", plan.changes(), terminal);
+    printArray("kept", plan.kept(), terminal);
+    terminal.println("}");
   }
 
-  private static List<String> lines(Item item) {
-    List<String> lines = new ArrayList<>(List.of(item.action() + " " + item.link()));
-    for (Value value : item.values()) {
-      String before = item.action().equals("create") ? "" : JsonTree.write(value.before()) + " -> ";
-      lines.add("  " + value.field() + ": " + before + JsonTree.write(value.after()));
+  private static void printArray(String name, Stream<PlanItem> items, Terminal terminal) {
+    terminal.print(",\"" + name + "\":[");
+    for (Iterator<PlanItem> rest = items.iterator(); rest.hasNext(); ) {
+      terminal.print(rest.next().json() + (rest.hasNext() ? "," : ""));
     }
-    return lines;
+    terminal.print("]");
   }
 
-  private static Map<String, @Nullable Object> json(Item item) {
-    Map<String, @Nullable Object> before = new LinkedHashMap<>();
-    Map<String, @Nullable Object> after = new LinkedHashMap<>();
-    for (Value value : item.values()) {
-      before.put(value.field(), value.before());
-      after.put(value.field(), value.after());
-    }
-    Map<String, @Nullable Object> json = new LinkedHashMap<>(Map.of("action", item.action()));
-    json.putAll(item.code());
-    json.put("old", before);
-    json.put("new", after);
-    return json;
-  }
-
-  private static String summary(List<Item> items, boolean isDryRun) {
-    if (items.isEmpty()) {
-      return "no changes";
-    }
-    String counts =
-        items.stream()
-            .collect(Collectors.groupingBy(Item::action, LinkedHashMap::new, Collectors.counting()))
-            .entrySet()
-            .stream()
-            .map(count -> count.getKey() + " " + count.getValue())
-            .collect(Collectors.joining(", "));
-    return "%s %s: %s"
-        .formatted(isDryRun ? "would apply" : "applied", Plural.of(items.size(), "change"), counts);
+  private static String summary(Map<String, Integer> actions, boolean isDryRun) {
+    Map<String, Integer> counts = new LinkedHashMap<>(actions);
+    Integer kept = counts.remove(PlanItem.KEEP);
+    String changes =
+        "%s %s: %s"
+            .formatted(
+                isDryRun ? "would apply" : "applied",
+                Plural.of(counts.values().stream().mapToInt(Integer::intValue).sum(), "change"),
+                counts.entrySet().stream()
+                    .map(count -> count.getKey() + " " + count.getValue())
+                    .collect(Collectors.joining(", ")));
+    return (counts.isEmpty() ? "no changes" : changes)
+        + (kept == null ? "" : "; kept the differences of " + Plural.of(kept, "link"));
   }
 }

@@ -1,158 +1,153 @@
 package gotourl.cli.apply;
 
-import static gotourl.cli.apply.PlannedChange.only;
-import static gotourl.link.field.LinkField.EXTERNAL_ID;
-import static gotourl.link.field.LinkField.HAS_PASSWORD;
-import static gotourl.link.field.LinkField.PASSWORD;
-import static gotourl.link.field.LinkField.PRIVATE;
-import static gotourl.link.field.LinkField.SHORT_CODE;
+import static java.util.stream.Collectors.toSet;
 
-import gotourl.cli.apply.PlannedChange.ClearExternalId;
-import gotourl.cli.apply.PlannedChange.Create;
-import gotourl.cli.apply.PlannedChange.Release;
-import gotourl.cli.apply.PlannedChange.SendPassword;
-import gotourl.cli.apply.PlannedChange.Trash;
-import gotourl.cli.apply.PlannedChange.Update;
+import gotourl.cli.apply.LinkListFile.Entry;
+import gotourl.cli.apply.PlanRequests.Step;
+import gotourl.cli.apply.PlanRow.Create;
+import gotourl.cli.apply.PlanRow.Release;
+import gotourl.cli.apply.PlanRow.Unlisted;
+import gotourl.cli.apply.PlanRow.Update;
 import gotourl.cli.apply.TaggedLinks.Stored;
-import gotourl.cli.client.ApiClient;
 import gotourl.console.CommandException;
-import gotourl.link.TagName;
+import gotourl.json.JsonTree;
 import gotourl.link.field.LinkField;
 import gotourl.text.Plural;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The changes that sync the tagged links with a file. The server has validated them. */
+/** What a run changes and keeps. The server has merged each link, and found no conflict. */
 final class ApplyPlan {
-  /** A change as it is printed. */
-  record Item(String action, String link, Map<String, @Nullable Object> code, List<Value> values) {}
-
-  /** The old and new JSON values of a field, with passwords hidden. */
-  record Value(String field, @Nullable Object before, @Nullable Object after) {}
-
-  private static final String HIDDEN = "(hidden)";
 
   private final PlanRequests requests;
+  private final List<Step> steps;
+
+  /** The current codes of the links that have an entry. */
+  private final Set<FullCode> listed;
+
+  private final Set<FullCode> trashed;
+  private final long listedOutsideTrash;
   private final boolean isFileEmpty;
 
-  private ApplyPlan(PlanRequests requests, boolean isFileEmpty) {
+  private ApplyPlan(
+      PlanRequests requests, List<PlanRow> rows, List<Step> steps, boolean isFileEmpty) {
     this.requests = requests;
+    this.steps = steps;
     this.isFileEmpty = isFileEmpty;
+    List<Stored> links =
+        rows.stream()
+            .flatMap(
+                row -> row instanceof Update(Stored link, _) ? Stream.of(link) : Stream.empty())
+            .toList();
+    this.listed = links.stream().map(Stored::code).collect(toSet());
+    this.listedOutsideTrash = links.stream().filter(link -> !link.isInTrash()).count();
+    this.trashed =
+        steps.stream()
+            .filter(step -> step.row() instanceof Unlisted && step.result().containsKey("changes"))
+            .map(step -> step.row().code())
+            .collect(toSet());
   }
 
-  /** Returns the names of the fields that a file can have. */
-  static List<String> fieldNames() {
-    return LinkListFile.FIELDS.stream().map(LinkField::label).toList();
-  }
-
-  /** Compares the file with the server, and changes nothing. Throws if the file has any error. */
-  static ApplyPlan of(ApiClient api, Path file, TagName tag, Consumer<String> warnings)
+  /** Compares the files with the server, and changes nothing. Throws for an error or a conflict. */
+  static ApplyPlan of(PlanRequests requests, List<Path> files, Consumer<String> warnings)
       throws CommandException {
-    LineErrors errors = new LineErrors();
-    List<LinkListFile.Entry> entries = LinkListFile.read(file, errors);
-    TaggedLinks server = TaggedLinks.read(api, tag);
-    PlanRequests requests =
-        new PlanRequests(api, server, ApplyPlanner.plan(entries, server, errors));
-    requests.validate(errors, warnings);
+    LineErrors errors = requests.errors();
+    List<Entry> entries = LinkListFile.read(files, errors);
+    TaggedLinks server = TaggedLinks.read(requests.api(), requests.tag());
+    List<PlanRow> rows = ApplyPlanner.plan(entries, server, errors);
+    ApplyPlan plan =
+        new ApplyPlan(requests, rows, requests.plan(rows, warnings), entries.isEmpty());
+    plan.refuseExposure(server);
     errors.throwIfAny("nothing was changed");
-    return new ApplyPlan(requests, entries.isEmpty());
+    return plan;
+  }
+
+  /**
+   * Refuses a new link that takes the place of a protected one, without saying what protects it.
+   */
+  private void refuseExposure(TaggedLinks server) {
+    Map<String, List<Stored>> byDestination =
+        server.all().stream()
+            .filter(link ->
+                link.protection().isPresent()
+                    && (link.isInTrash() || trashed.contains(link.code())))
+            .collect(Collectors.groupingBy(link -> link.protection().orElseThrow().longUrl()));
+    for (Step step : byDestination.isEmpty() ? List.<Step>of() : steps) {
+      if (step.row() instanceof Create(WantedLink wanted)) {
+        PlanItem.change(step, _ -> false).stream()
+            .flatMap(item -> item.values().stream())
+            .filter(value -> value.field().equals(LinkField.LONG_URL.label()))
+            .flatMap(url ->
+                byDestination.getOrDefault(JsonTree.display(url.after()), List.of()).stream())
+            .flatMap(old ->
+                wanted
+                    .omitted(old.protection().orElseThrow())
+                    .map(field -> exposure(wanted, old, field))
+                    .stream())
+            .findFirst()
+            .ifPresent(text -> requests.errors().add(wanted.entry().start(), text));
+      }
+    }
+  }
+
+  private static String exposure(WantedLink wanted, Stored old, LinkField field) {
+    return "%s would be a new link to the destination of %s, which %s; to rename that link, give both the same externalId first, and otherwise set %s"
+        .formatted(
+            wanted.code(),
+            old.code(),
+            field == LinkField.PASSWORD ? "has a password" : "is private",
+            field == LinkField.PASSWORD ? "password, even to null" : "private to true or false");
   }
 
   /** Returns why the plan looks like an accident, such as a truncated or wrong file. */
   Optional<String> massRemoval() {
-    long links = requests.server().all().stream().filter(link -> !link.isInTrash()).count();
-    int removed = only(Trash.class, requests.changes()).size();
     if (isFileEmpty) {
       return Optional.of("the file has no links");
     }
-    return 2L * removed > links
+    return trashed.size() > listedOutsideTrash
         ? Optional.of(
             "the file would move %d of %s to the trash"
-                .formatted(removed, Plural.of(links, "link")))
+                .formatted(trashed.size(), Plural.of(trashed.size() + listedOutsideTrash, "link")))
         : Optional.empty();
   }
 
-  /** Applies the plan, and returns the changes of passwords, which it could not foresee. */
-  List<Item> save() throws CommandException {
-    requests.save();
-    return requests.savePasswords().stream()
-        .map(code -> item("update", code, List.of(new Value(PASSWORD.label(), HIDDEN, HIDDEN))))
-        .toList();
+  Stream<PlanItem> changes() {
+    return steps.stream()
+        .flatMap(step -> PlanItem.change(step, link -> listed.contains(link.code())).stream());
   }
 
-  List<Item> items() {
-    return requests.changes().stream().flatMap(ApplyPlan::items).toList();
+  /** Returns the links that differ from the file, because someone has changed them in Goto. */
+  Stream<PlanItem> kept() {
+    return steps.stream().flatMap(step -> PlanItem.kept(step).stream());
   }
 
-  private static Stream<Item> items(PlannedChange change) {
-    return switch (change) {
-      case Create(WantedLink wanted, var fields) ->
-          Stream.of(item("create", wanted.code(), values(null, fields)));
-      case Release(FullCode code, Stored link) ->
-          Stream.of(
-              item("release", code, List.of(new Value("movedTo", link.code().toString(), null))));
-      case ClearExternalId(Stored link, boolean isLeaving) -> {
-        Value cleared = new Value(EXTERNAL_ID.label(), link.get(EXTERNAL_ID), null);
-        yield isLeaving ? Stream.of(item("update", link.code(), List.of(cleared))) : Stream.empty();
-      }
-      case SendPassword _ -> Stream.empty();
-      case Trash(Stored link) -> Stream.of(item("trash", link.code(), List.of()));
-      case Update update -> {
-        Stored link = update.link();
-        Map<LinkField, @Nullable Object> fields = new LinkedHashMap<>();
-        if (update.renames()) {
-          fields.put(SHORT_CODE, update.wanted().code().code());
-        }
-        fields.putAll(update.fields());
-        yield Stream.concat(
-            Stream.of(
-                    item(
-                        link.isInTrash() ? "restore" : "update",
-                        link.code(),
-                        Stream.concat(values(link, fields).stream(), keptProtections(update))
-                            .toList()))
-                .filter(_ -> link.isInTrash() || !fields.isEmpty()),
-            update.enabled().stream().map(alias -> item("restore", alias.code(), List.of())));
-      }
-    };
+  /** Returns whether the caller could save all changes, so that the server has tried them. */
+  boolean isValidated() {
+    return steps.stream().noneMatch(step -> step.result().containsKey("validated"));
   }
 
-  /** Shows what protects a link that looks new in the file, although its entry does not say so. */
-  private static Stream<Value> keptProtections(Update update) {
-    return Stream.of(Map.entry(PASSWORD, HAS_PASSWORD), Map.entry(PRIVATE, PRIVATE))
-        .filter(_ -> update.link().isInTrash() || update.renames())
-        .filter(pair -> !update.wanted().values().containsKey(pair.getKey()))
-        .filter(pair -> Boolean.TRUE.equals(update.link().get(pair.getValue())))
-        .map(pair -> new Value(pair.getValue().label(), true, true));
+  boolean hasComparedPasswords() {
+    return steps.stream().noneMatch(step -> step.result().containsKey("passwordCompared"));
   }
 
-  private static Item item(String action, FullCode code, List<Value> values) {
-    return new Item(action, code.toString(), code.row(), values);
-  }
-
-  private static List<Value> values(
-      @Nullable Stored link, Map<LinkField, @Nullable Object> fields) {
-    List<Value> values = new ArrayList<>();
-    fields.forEach((field, value) -> {
-      if (field == PASSWORD) {
-        boolean hadOne = link != null && Boolean.TRUE.equals(link.get(HAS_PASSWORD));
-        values.add(new Value(field.label(), hadOne ? HIDDEN : null, value == null ? null : HIDDEN));
-      } else {
-        Object before = link == null ? null : orDefault(field, link.get(field));
-        values.add(new Value(field.label(), before, orDefault(field, value)));
-      }
-    });
-    return values;
-  }
-
-  private static @Nullable Object orDefault(LinkField field, @Nullable Object value) {
-    return value == null ? field.defaultValue() : value;
+  /**
+   * Codes and IDs are released before they are needed. Links go to the trash last, so that an
+   * interrupted run removes nothing early.
+   */
+  void save() throws CommandException {
+    List<PlanRow> rows =
+        steps.stream().filter(step -> step.result().containsKey("saves")).map(Step::row).toList();
+    for (Class<?> kind : List.of(Release.class, Update.class, Create.class, Unlisted.class)) {
+      requests.save(rows.stream().filter(kind::isInstance).toList());
+      requests
+          .errors()
+          .throwIfAny("the file was applied only in part, and the next run completes it");
+    }
   }
 }

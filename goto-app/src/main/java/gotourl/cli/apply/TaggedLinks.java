@@ -6,150 +6,173 @@ import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.HttpReply;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
-import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
 import gotourl.link.ListRequest;
 import gotourl.link.TagName;
-import gotourl.link.code.CodeReference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.field.LinkField;
-import java.util.ArrayList;
+import gotourl.text.Plural;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The server's links with one tag, including those in the trash, and their domains. */
+/**
+ * The server's links with one tag, including those in the trash, and their domains. It keeps only
+ * what matching them with entries needs.
+ */
 final class TaggedLinks {
-  /** A link, an alias or a previous code, with the fields that the API has returned. */
-  record Stored(FullCode code, Map<String, @Nullable Object> json) {
-    @Nullable Object get(LinkField field) {
-      return json.get(field.label());
-    }
 
-    List<String> texts(LinkField field) {
-      return get(field) instanceof List<?> items
-          ? items.stream().map(String::valueOf).toList()
-          : List.of();
-    }
+  /**
+   * A link with its codes.
+   *
+   * @param externalId empty if it has none
+   * @param protection present if it has a password or is private
+   */
+  record Stored(
+      FullCode code,
+      List<FullCode> aliases,
+      List<FullCode> previousCodes,
+      String externalId,
+      boolean isInTrash,
+      Optional<Protection> protection) {}
 
-    boolean isInTrash() {
-      return "binned".equals(get(LinkField.STATE));
-    }
-
-    /** Returns the title, or null if it was fetched. */
-    @Nullable Object typedTitle() {
-      return json.containsKey(TITLE_FETCHED) ? null : get(LinkField.TITLE);
-    }
-
-    List<FullCode> aliases() {
-      return codes(LinkField.ALIASES);
-    }
-
-    List<FullCode> previousCodes() {
-      boolean hasMoved = get(LinkField.ALL_FORMER_CODES) != null;
-      return codes(hasMoved ? LinkField.ALL_FORMER_CODES : LinkField.FORMER_CODES);
-    }
-
-    private List<FullCode> codes(LinkField field) {
-      return texts(field).stream()
-          .map(CodeReference::parse)
-          .map(other -> new FullCode(other.domain().orElse(code.domain()), other.code()))
-          .toList();
-    }
-  }
+  /** What keeps visitors from a destination. */
+  record Protection(String longUrl, boolean hasPassword, boolean isPrivate) {}
 
   /** The options of a domain that decide how its links are stored. */
-  record Domain(String name, DomainKey key, boolean ignoresSeparators, String defaultExtraPath) {
-    /** Returns the {@code extraPath} that a new link gets if it has none. */
-    String extraPath(String target, List<FullCode> codes) {
-      boolean takesPaths =
-          target.matches("https?://.*") && codes.stream().noneMatch(TaggedLinks::isTooDeepForPaths);
-      return takesPaths && !defaultExtraPath.isEmpty() ? defaultExtraPath : "none";
-    }
-  }
+  record Domain(
+      String name,
+      DomainKey key,
+      boolean ignoresSeparators,
+      boolean isPrivate,
+      String defaultExtraPath) {}
 
-  private static final String TITLE_FETCHED = "titleFetched";
+  /** The limit on links with the tag. It leaves room for a whole file in the trash. */
+  private static final int MAX_LINKS = 2 * LinkListFile.MAX_LINKS;
+
+  private static final String PRIVATE_DOMAIN = "privateDomain";
+
+  private static final List<LinkField> FIELDS =
+      List.of(
+          LinkField.SHORT_CODE,
+          LinkField.DOMAIN,
+          LinkField.ALIASES,
+          LinkField.FORMER_CODES,
+          LinkField.ALL_FORMER_CODES,
+          LinkField.EXTERNAL_ID,
+          LinkField.STATE,
+          LinkField.MOVED_TO,
+          LinkField.LONG_URL,
+          LinkField.HAS_PASSWORD,
+          LinkField.PRIVATE);
 
   private final ApiClient api;
-  private final TagName tag;
   private final Map<FullCode, Stored> links = new LinkedHashMap<>();
 
   /** The link of each alias and previous code. */
   private final Map<FullCode, Stored> holders = new HashMap<>();
 
-  /** The aliases and previous codes that are disabled or in the trash on their own. */
-  private final Map<FullCode, Stored> inactive = new HashMap<>();
-
-  private final Map<List<String>, Stored> externalIds = new HashMap<>();
+  private final Map<String, List<Stored>> externalIds = new HashMap<>();
   private final Map<String, Optional<Domain>> domains = new HashMap<>();
-  private final Map<String, List<String>> owners = new HashMap<>();
 
-  private TaggedLinks(ApiClient api, TagName tag) {
+  TaggedLinks(ApiClient api) {
     this.api = api;
-    this.tag = tag;
   }
 
   static TaggedLinks read(ApiClient api, TagName tag) throws CommandException {
-    TaggedLinks tagged = new TaggedLinks(api, tag);
-    Stream<String> fields =
-        Stream.concat(
-            LinkField.ALL.stream()
-                .filter(field -> !field.access().isWriteOnly() && field != LinkField.CLICKS)
-                .map(LinkField::label),
-            Stream.of(TITLE_FETCHED));
-    tagged.list(
-        fields, Map.of(), Integer.MAX_VALUE, page -> page.list("links").forEach(tagged::add));
+    TaggedLinks tagged = new TaggedLinks(api);
+    list(
+        api,
+        tag,
+        FIELDS,
+        PRIVATE_DOMAIN,
+        json -> {
+          if (json.get(LinkField.MOVED_TO.label()) == null) {
+            tagged.add(json);
+          }
+          if (tagged.links.size() > MAX_LINKS) {
+            throw new CommandException(
+                "more than %s have the tag, including the trash; split the links by tag"
+                    .formatted(Plural.of(MAX_LINKS, "link")));
+          }
+        });
     return tagged;
   }
 
-  private void list(
-      Stream<String> fields,
-      Map<String, List<String>> filters,
-      int limit,
-      ApiClient.PageReader reader)
+  interface RowReader {
+    void read(Map<String, @Nullable Object> json) throws CommandException;
+  }
+
+  /** Lists some fields of the links, aliases and previous codes with the tag, oldest first. */
+  static void list(
+      ApiClient api, TagName tag, List<LinkField> fields, String otherField, RowReader reader)
       throws CommandException {
-    Map<String, List<String>> query = new HashMap<>(filters);
-    query.put("tag", List.of(tag.text()));
-    query.put("order", List.of("oldest"));
-    query.put("groupCodes", List.of(Boolean.toString(!filters.isEmpty())));
-    query.put("fields", List.of(fields.collect(joining(","))));
-    query.put(
-        "state",
-        List.of(Stream.of(LinkState.values()).map(LinkState::label).collect(joining(","))));
-    var _ = api.readPages("links", "links", query, ListRequest.MAX_LIMIT, limit, reader);
+    Map<String, List<String>> query =
+        Map.of(
+            "tag", List.of(tag.text()),
+            "order", List.of("oldest"),
+            "groupCodes", List.of("false"),
+            "fields",
+                List.of(
+                    fields.stream()
+                        .map(LinkField::label)
+                        .collect(joining(",", otherField + ",", ""))),
+            "state",
+                List.of(Stream.of(LinkState.values()).map(LinkState::label).collect(joining(","))));
+    var _ =
+        api.readPages(
+            "links",
+            "links",
+            query,
+            ListRequest.MAX_LIMIT,
+            Integer.MAX_VALUE,
+            page -> {
+              for (Map<String, @Nullable Object> json : page.list("links")) {
+                reader.read(json);
+              }
+            });
+  }
+
+  static boolean isInTrash(Map<String, @Nullable Object> json) {
+    return "binned".equals(json.get(LinkField.STATE.label()));
   }
 
   private void add(Map<String, @Nullable Object> json) {
-    Object domain = Objects.requireNonNullElse(json.get("domain"), DomainKey.DEFAULT_NAME);
-    Stored row =
-        new Stored(new FullCode(domain.toString(), JsonTree.text(json, "shortCode")), json);
-    if (row.get(LinkField.MOVED_TO) == null) {
-      links.put(row.code, row);
-      if (row.get(LinkField.EXTERNAL_ID) instanceof String id) {
-        externalIds.put(List.of(row.code.domain(), id), row);
-      }
-      row.aliases().forEach(code -> holders.put(code, row));
-      row.previousCodes().forEach(code -> holders.put(code, row));
-    } else if (row.isInTrash() || Boolean.FALSE.equals(row.get(LinkField.ENABLED))) {
-      inactive.put(row.code, row);
+    FullCode code = FullCode.of(json);
+    boolean hasMoved = json.get(LinkField.ALL_FORMER_CODES.label()) != null;
+    Protection protection =
+        new Protection(
+            JsonTree.text(json, LinkField.LONG_URL.label()),
+            isTrue(json, LinkField.HAS_PASSWORD.label()),
+            isTrue(json, LinkField.PRIVATE.label()) || isTrue(json, PRIVATE_DOMAIN));
+    Stored link =
+        new Stored(
+            code,
+            code.others(json.get(LinkField.ALIASES.label())),
+            code.others(
+                json.get((hasMoved ? LinkField.ALL_FORMER_CODES : LinkField.FORMER_CODES).label())),
+            JsonTree.text(json, LinkField.EXTERNAL_ID.label()),
+            isInTrash(json),
+            Optional.of(protection).filter(it -> it.hasPassword || it.isPrivate));
+    links.put(code, link);
+    if (!link.externalId.isEmpty()) {
+      externalIds.merge(
+          link.externalId,
+          List.of(link),
+          (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
     }
+    link.aliases.forEach(alias -> holders.put(alias, link));
+    link.previousCodes.forEach(previous -> holders.put(previous, link));
   }
 
-  static boolean isTooDeepForPaths(FullCode code) {
-    return LinkSettings.NONE
-        .withExtraPath(LinkSettings.ExtraPath.APPEND)
-        .isTooDeepForPaths(code.code());
-  }
-
-  TagName tag() {
-    return tag;
+  private static boolean isTrue(Map<String, @Nullable Object> json, String name) {
+    return Boolean.TRUE.equals(json.get(name));
   }
 
   /** Returns the links, oldest first. */
@@ -167,17 +190,13 @@ final class TaggedLinks {
     return Optional.ofNullable(holders.get(code));
   }
 
-  Optional<Stored> withExternalId(String domain, @Nullable Object id) {
-    return Optional.ofNullable(externalIds.get(List.of(domain, JsonTree.display(id))));
+  /** Returns the links that have the ID, of which each domain has at most one. */
+  List<Stored> withExternalId(String id) {
+    return externalIds.getOrDefault(id, List.of());
   }
 
   boolean hasCode(FullCode code) {
     return links.containsKey(code) || holders.containsKey(code);
-  }
-
-  /** Returns an alias or previous code if it is disabled or in the trash on its own. */
-  Optional<Stored> inactive(FullCode code) {
-    return Optional.ofNullable(inactive.get(code));
   }
 
   /** Finds a domain by any name that the server accepts for it. */
@@ -196,30 +215,8 @@ final class TaggedLinks {
     return new Domain(
         JsonTree.text(json, "name"),
         DomainKey.ofDefault(Boolean.FALSE.equals(json.get("caseSensitive"))),
-        Boolean.TRUE.equals(json.get(DomainOption.IGNORE_SEPARATORS.label())),
+        isTrue(json, DomainOption.IGNORE_SEPARATORS.label()),
+        isTrue(json, "private"),
         JsonTree.text(json, DomainOption.DEFAULT_EXTRA_PATH.label()));
-  }
-
-  /** Returns whether the link has this owner. The list's filter resolves an email or "me". */
-  boolean isOwner(String name, Stored link) throws CommandException {
-    List<String> known = owners.get(name);
-    if (known == null) {
-      List<String> found = new ArrayList<>();
-      try {
-        list(
-            Stream.of(LinkField.OWNER.label()),
-            Map.of("owner", List.of(name)),
-            1,
-            page -> page.list("links").forEach(row -> found.add(JsonTree.text(row, "owner"))));
-      } catch (CommandException e) {
-        // The dry run reports an invalid owner with its line.
-        if (e.httpStatus() != 400 && e.httpStatus() != 422) {
-          throw e;
-        }
-      }
-      owners.put(name, found);
-      known = found;
-    }
-    return known.contains(JsonTree.display(link.get(LinkField.OWNER)));
   }
 }

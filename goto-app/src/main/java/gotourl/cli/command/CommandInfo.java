@@ -36,6 +36,12 @@ public record CommandInfo(
     return arguments.stream().filter(argument -> !argument.startsWith("[")).count();
   }
 
+  /** Returns whether another argument may follow that many. One that ends with "..." repeats. */
+  boolean acceptsMoreThan(int count) {
+    return count < arguments.size()
+        || (!arguments.isEmpty() && arguments.getLast().endsWith("..."));
+  }
+
   List<Setting> settings() {
     return Stream.of(Setting.values()).filter(setting -> setting.appliesTo(use)).toList();
   }

@@ -178,7 +178,9 @@ public final class CommandLineParser {
   }
 
   private void addArgument(String word) {
-    if (arguments.size() < (name.equals(HELP) ? 1 : command.fullInfo().arguments().size())) {
+    if (name.equals(HELP)
+        ? arguments.isEmpty()
+        : command.fullInfo().acceptsMoreThan(arguments.size())) {
       arguments.add(word);
     } else if (!sawUnknownWord) {
       errors.add("unexpected argument \"" + word + "\"");
