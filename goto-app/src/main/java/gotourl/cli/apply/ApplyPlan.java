@@ -8,9 +8,9 @@ import gotourl.cli.apply.PlanRow.Create;
 import gotourl.cli.apply.PlanRow.Release;
 import gotourl.cli.apply.PlanRow.Unlisted;
 import gotourl.cli.apply.PlanRow.Update;
+import gotourl.cli.apply.TaggedLinks.Protection;
 import gotourl.cli.apply.TaggedLinks.Stored;
 import gotourl.console.CommandException;
-import gotourl.json.JsonTree;
 import gotourl.link.field.LinkField;
 import gotourl.text.Plural;
 import java.nio.file.Path;
@@ -69,31 +69,38 @@ final class ApplyPlan {
   }
 
   /**
-   * Refuses a new link that takes the place of a protected one, without saying what protects it.
+   * Refuses a new or restored link that takes the place of a protected one, without saying what
+   * protects it.
    */
   private void refuseExposure(TaggedLinks server) {
     Map<String, List<Stored>> byDestination =
         server.all().stream()
-            .filter(link ->
-                link.protection().isPresent()
-                    && (link.isInTrash() || trashed.contains(link.code())))
+            .filter(link -> link.protection().filter(Protection::exists).isPresent())
+            .filter(link -> link.isInTrash() || trashed.contains(link.code()))
             .collect(Collectors.groupingBy(link -> link.protection().orElseThrow().longUrl()));
     for (Step step : byDestination.isEmpty() ? List.<Step>of() : steps) {
-      if (step.row() instanceof Create(WantedLink wanted)) {
-        PlanItem.change(step, _ -> false).stream()
-            .flatMap(item -> item.values().stream())
-            .filter(value -> value.field().equals(LinkField.LONG_URL.label()))
-            .flatMap(url ->
-                byDestination.getOrDefault(JsonTree.display(url.after()), List.of()).stream())
-            .flatMap(old ->
-                wanted
-                    .omitted(old.protection().orElseThrow())
-                    .map(field -> exposure(wanted, old, field))
-                    .stream())
-            .findFirst()
-            .ifPresent(text -> requests.errors().add(wanted.entry().start(), text));
+      switch (step.row()) {
+        case Create(WantedLink wanted) ->
+            refuseExposure(step, wanted, Protection.NONE, byDestination);
+        case Update(Stored link, WantedLink wanted) when link.isInTrash() ->
+            refuseExposure(step, wanted, link.protection().orElseThrow(), byDestination);
+        default -> {}
       }
     }
+  }
+
+  private void refuseExposure(
+      Step step, WantedLink wanted, Protection own, Map<String, List<Stored>> byDestination) {
+    PlanItem.change(step, _ -> false).stream()
+        .map(item -> item.newValue(LinkField.LONG_URL).orElse(own.longUrl()))
+        .flatMap(url -> byDestination.getOrDefault(url, List.of()).stream())
+        .flatMap(old ->
+            wanted
+                .omitted(old.protection().orElseThrow(), own)
+                .map(field -> exposure(wanted, old, field))
+                .stream())
+        .findFirst()
+        .ifPresent(text -> requests.errors().add(wanted.entry().start(), text));
   }
 
   private static String exposure(WantedLink wanted, Stored old, LinkField field) {
@@ -145,9 +152,7 @@ final class ApplyPlan {
         steps.stream().filter(step -> step.result().containsKey("saves")).map(Step::row).toList();
     for (Class<?> kind : List.of(Release.class, Update.class, Create.class, Unlisted.class)) {
       requests.save(rows.stream().filter(kind::isInstance).toList());
-      requests
-          .errors()
-          .throwIfAny("the file was applied only in part, and the next run completes it");
+      requests.errors().throwIfAny("the file was applied only in part");
     }
   }
 }

@@ -7,6 +7,7 @@ import gotourl.cli.apply.PlanRow.Unlisted;
 import gotourl.cli.apply.PlanRow.Update;
 import gotourl.cli.apply.TaggedLinks.Stored;
 import gotourl.json.JsonTree;
+import gotourl.link.field.LinkField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -97,6 +98,14 @@ record PlanItem(String action, FullCode code, List<Value> values) {
             .filter(value -> !List.of(0L, List.of()).contains(value.before))
             .toList();
     return new PlanItem(TRASH, link.code(), values);
+  }
+
+  /** Returns the text that the change gives a field, if it changes that field. */
+  Optional<String> newValue(LinkField field) {
+    return values.stream()
+        .filter(value -> value.field.equals(field.label()))
+        .map(value -> JsonTree.display(value.after))
+        .findFirst();
   }
 
   List<String> lines() {

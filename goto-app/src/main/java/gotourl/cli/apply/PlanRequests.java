@@ -2,6 +2,8 @@ package gotourl.cli.apply;
 
 import static java.util.stream.Collectors.joining;
 
+import gotourl.cli.apply.PlanRow.Release;
+import gotourl.cli.apply.PlanRow.Unlisted;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.ErrorMapper;
 import gotourl.console.CommandException;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -122,12 +125,23 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
         field.equals(PlanItem.BINNED)
             ? "the link was moved to the trash%s, but the file changes it; restore it or remove its entry"
                 .formatted(by)
-            : "%s is %s in Goto%s, but %s in the file; copy Goto's value into the file"
+            : "%s is %s in Goto%s, but %s"
                 .formatted(
                     field,
                     JsonTree.write(conflict.get("link")),
                     by,
-                    JsonTree.write(conflict.get("file")));
+                    fileSide(row, conflict.get("file")));
     errors.add(row.place(field), row.code() + ": " + text + ", or pass -overwrite");
+  }
+
+  /** Returns what the file says in a conflict, and how to make it agree with Goto. */
+  private static String fileSide(PlanRow row, @Nullable Object value) {
+    return switch (row) {
+      case Release(_, Optional<FullCode> released, _) ->
+          "the file gives %s to another link; leave it with this one"
+              .formatted(released.map(code -> QuotedText.code(code.code())).orElse("it"));
+      case Unlisted _ -> "the file lacks that code; copy it into the file";
+      default -> JsonTree.write(value) + " in the file; copy Goto's value into the file";
+    };
   }
 }

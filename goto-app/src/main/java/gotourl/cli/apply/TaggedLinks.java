@@ -32,7 +32,7 @@ final class TaggedLinks {
    * A link with its codes.
    *
    * @param externalId empty if it has none
-   * @param protection present if it has a password or is private
+   * @param protection present if it has a password, is private or is in the trash
    */
   record Stored(
       FullCode code,
@@ -43,7 +43,13 @@ final class TaggedLinks {
       Optional<Protection> protection) {}
 
   /** What keeps visitors from a destination. */
-  record Protection(String longUrl, boolean hasPassword, boolean isPrivate) {}
+  record Protection(String longUrl, boolean hasPassword, boolean isPrivate) {
+    static final Protection NONE = new Protection("", false, false);
+
+    boolean exists() {
+      return hasPassword || isPrivate;
+    }
+  }
 
   /** The options of a domain that decide how its links are stored. */
   record Domain(
@@ -159,7 +165,7 @@ final class TaggedLinks {
                 json.get((hasMoved ? LinkField.ALL_FORMER_CODES : LinkField.FORMER_CODES).label())),
             JsonTree.text(json, LinkField.EXTERNAL_ID.label()),
             isInTrash(json),
-            Optional.of(protection).filter(it -> it.hasPassword || it.isPrivate));
+            Optional.of(protection).filter(it -> it.exists() || isInTrash(json)));
     links.put(code, link);
     if (!link.externalId.isEmpty()) {
       externalIds.merge(

@@ -95,13 +95,13 @@ record WantedLink(
     return entry.place(one.equals(code) ? SHORT_CODE : ALIASES);
   }
 
-  /** Returns the field that the entry must state, unless it has that protection or declines it. */
-  Optional<LinkField> omitted(Protection protection) {
+  /** Returns a field that the entry must state, because its own link lacks that protection. */
+  Optional<LinkField> omitted(Protection other, Protection own) {
     return Stream.of(LinkField.PASSWORD, LinkField.PRIVATE)
         .filter(field ->
             field == LinkField.PASSWORD
-                ? protection.hasPassword()
-                : protection.isPrivate() && !domain.isPrivate())
+                ? other.hasPassword() && !own.hasPassword()
+                : other.isPrivate() && !own.isPrivate() && !domain.isPrivate())
         .filter(field -> !entry.has(field))
         .findFirst();
   }

@@ -134,7 +134,20 @@ class ApplyConflictTest extends ApplyFixture {
     converge(links("a", "b"));
     asAdmin("edit", "a", "-aliases=x");
 
-    assertThat(refusal(links("a", "b aliases: [x]"))).contains("line 2: a: aliases is [\"x\"]");
+    assertThat(refusal(links("a", "b aliases: [x]")))
+        .contains(
+            "line 2: a: aliases is [\"x\"] in Goto",
+            "but the file gives code \"x\" to another link");
+  }
+
+  @Test
+  void aLinkWhoseListedCodeWasDeletedIsNotReplaced() throws IOException {
+    converge(links("old", "b"));
+    asAdmin("edit", "old", "-code=new");
+    asAdmin("rm", "-release", "old");
+
+    assertThat(refusal(links("old", "b")))
+        .contains("new: shortCode is \"new\" in Goto", "but the file lacks that code");
   }
 
   @Test

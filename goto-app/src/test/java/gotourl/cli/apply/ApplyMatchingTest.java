@@ -190,4 +190,16 @@ class ApplyMatchingTest extends ApplyFixture {
 
     assertThat(converge(links("board27 " + consent, "b"))).startsWith("create board27");
   }
+
+  @Test
+  void aRestoredLinkNeverExposesAProtectedDestination() throws IOException {
+    converge(links("board private: true", "spare"));
+    converge(links("board"));
+
+    assertThat(refusal(links("spare"), "-force"))
+        .contains("destination of board, which is private");
+
+    assertThat(converge(links("spare private: true"))).startsWith("restore spare");
+    assertThat(converge(links("board"))).startsWith("restore board");
+  }
 }
