@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -161,22 +160,14 @@ class RollingUpgradeTest {
 
   private void upgrade(ClusterLoad load) throws Exception {
     assertThat(run(CURRENT, "cluster", "init"))
-        .contains(HAS_NEW_SCHEMA ? "incomplete, because 2 servers" : "already up to date");
+        .contains(HAS_NEW_SCHEMA ? "upgraded the tables from version 9" : "already up to date")
+        .doesNotContain("incomplete");
     serve(0, CURRENT);
     load.awaitMore(Kind.EDIT, 4);
     assertBothVersionsListEachOthersLinks();
     assertBothVersionsServeNewerLinks();
     assertBothVersionsEditEachOthersPrivateLink();
     serve(1, CURRENT);
-    if (HAS_NEW_SCHEMA) {
-      await(TIMEOUT, this::hasLoggedCompletion, Boolean::booleanValue);
-    }
-  }
-
-  private boolean hasLoggedCompletion() {
-    return Stream.of(processes)
-        .flatMap(server -> server.err().all().stream())
-        .anyMatch(line -> line.contains("completed the upgrade"));
   }
 
   private GotoProcess start(String jar, Path home, String... words) throws IOException {

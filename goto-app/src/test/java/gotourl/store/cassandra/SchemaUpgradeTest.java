@@ -147,7 +147,8 @@ class SchemaUpgradeTest {
     assertThat(countResets()).doesNotContain(0L);
 
     setLease(Instant.now().plusSeconds(600));
-    assertThat(run(ExitCode.DONE, "cluster", "init")).contains("8 to 9", "incomplete");
+    assertThat(run(ExitCode.DONE, "cluster", "init"))
+        .contains("8 to " + Schema.versions().size(), "incomplete");
     try (GotoProcess server = serve()) {
       Files.write(dir.resolve("goto-data/admin-secret"), SCHEMA_8_RESETS.lines("admin-secret"));
       assertResponses(SCHEMA_8_RESETS, server);
@@ -223,7 +224,8 @@ class SchemaUpgradeTest {
       return "already up to date";
     }
     String tables = "from version " + released.schema() + " to " + Schema.versions().size();
-    return tables + ".* completed the upgrade";
+    // The versions after 9 only add to the tables.
+    return released.schema() < 9 ? tables + ".* completed the upgrade" : tables;
   }
 
   private GotoProcess serve() throws Exception {

@@ -123,7 +123,11 @@ public final class LinkHints {
     return "crawlable:" + domain;
   }
 
-  /** Returns a link's hints. The due times match {@link gotourl.link.LinkFilter.Overdue}. */
+  /**
+   * Returns a link's hints. The due times match {@link gotourl.link.LinkFilter.Overdue}. A link
+   * that a file lists keeps its hint in the trash, because renaming or deleting the file's tag ends
+   * that protection without saving the link.
+   */
   static Set<Hint> of(Link link) {
     Set<Hint> hints = new HashSet<>();
     LinkSettings settings = link.settings();

@@ -48,7 +48,8 @@ final class LinkColumns {
       """
       domain, code, number, version, claim, target, disabled, binned, password, rules, moved_to, \
       tags, former_codes, author, created, changed, withheld_enabled, withheld_private_domain, \
-      withheld_rules, x_fetched_title, x_lineage, y_counted, x_undone, x_import_baseline\
+      withheld_rules, x_fetched_title, x_lineage, y_counted, x_undone, x_import_baseline, \
+      apply_base\
       """;
 
   /** All columns of a version. Their order is fixed, so that servers share prepared statements. */

@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.data.UdtValue;
 import com.datastax.oss.driver.api.core.type.ListType;
 import com.datastax.oss.driver.api.core.type.UserDefinedType;
+import gotourl.link.ApplyBase;
 import gotourl.link.FetchedTitle;
 import gotourl.link.ImportBaseline;
 import gotourl.link.Lineage;
@@ -110,6 +111,9 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
     if (!metadata.baseline().isNone()) {
       row.setByteBuffer("x_import_baseline", ByteBuffer.wrap(metadata.baseline().toBytes()));
     }
+    if (!metadata.applyBase().isNone()) {
+      row.setByteBuffer("apply_base", ByteBuffer.wrap(metadata.applyBase().toBytes()));
+    }
     if (!metadata.tags().isEmpty()) {
       row.setSet("tags", NumberedTagSet.numbers(metadata.tags()), Integer.class);
     }
@@ -179,6 +183,10 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
                 Optional.ofNullable(row.getByteBuffer("x_import_baseline"))
                     .map(ImportBaseline::read)
                     .orElse(ImportBaseline.NONE))
+            .withApplyBase(
+                Optional.ofNullable(row.getByteBuffer("apply_base"))
+                    .map(ApplyBase::read)
+                    .orElse(ApplyBase.NONE))
             .withTags(NumberedTagSet.of(numbers, tags))
             .withOtherCodes(orEmpty(row.getList("former_codes", String.class)), simple.aliases());
     return numbers.isEmpty() && metadata.equals(LinkMetadata.EMPTY) ? LinkMetadata.EMPTY : metadata;
