@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinkCodec {
 
   /** A number that rises with each new field. Raise its first term after any other change. */
-  public static final int VERSION = 1 + LinkField.SIMPLE.size();
+  public static final int VERSION = 2 + LinkField.SIMPLE.size();
 
   /** The limit on an encoded link, which is above the size of the largest valid one. */
   public static final int MAX_BYTES = 192 << 10;
