@@ -185,7 +185,7 @@ class ClusterMigrationTest {
     done(store.credentials().users().put(PackedUser.of(TestUsers.user(user, "ada@example.org"))));
     for (int i = 0; i < LINKS; i++) {
       LinkKey key = i % 5 == 0 ? key(other, "d" + i) : key("c" + i);
-      saved(store.add(key, RandomLinkContent.of(random, "https://example.org/" + i)));
+      saved(store.add(key, RandomLinkContent.stored(random, "https://example.org/" + i)));
     }
     saved(store.add(key("tagged"), tagged("https://example.org/t", "News", "sale")));
     saved(store.replace(key("tagged"), 1, tagged("https://example.org/t2", "News")));

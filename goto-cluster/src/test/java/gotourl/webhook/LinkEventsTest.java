@@ -17,6 +17,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.support.SampleBases;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
 import java.util.HashSet;
@@ -94,6 +95,22 @@ class LinkEventsTest {
           assertThat(request.summary()).isEqualTo("link.updated new");
           assertThat(request.at("data.previous.shortCode")).isEqualTo("old");
         });
+  }
+
+  @Test
+  void aNewApplyBaseHasNoEventAndIsInNone() throws IOException {
+    Link link = bench.add("a", tagged("git"));
+    bench.subscribe(settings("/"));
+    Link based = bench.replace(link, link.content().withApplyBase(SampleBases.listed(1)));
+    assertThat(bench.deliver()).isEmpty();
+
+    bench.replace(
+        based,
+        based.content().withTarget("https://example.org/new").withApplyBase(SampleBases.listed(2)));
+
+    Request request = bench.deliver().getFirst();
+    assertThat(request.at("data.previous")).isEqualTo(Map.of("longUrl", link.target()));
+    assertThat(request.body()).doesNotContainIgnoringCase("base");
   }
 
   @Test

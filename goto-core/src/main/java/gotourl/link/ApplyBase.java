@@ -3,20 +3,24 @@ package gotourl.link;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * What the file of {@code goto apply} has last said about a link. It begins with the checksum of
- * the file's tag, and a byte that is 1 if the file lists the link. {@code ApplyValues} interprets
- * the rest. Other changes leave it as it is, but it counts only while the link has that tag.
+ * What the file of {@code goto apply} has last said about a link. It has the checksum of the file's
+ * tag, a byte that is 1 if the file lists the link, and values that {@code ApplyValues} interprets.
+ * Other changes leave it as it is, but it counts only while the link has that tag.
+ *
+ * <p>The bytes begin with the two versions of {@link #savedAloneAfter}. Bases are equal if the file
+ * has said the same, whatever those are.
  */
 public final class ApplyBase {
 
   /** The base of a link that no file manages. */
   public static final ApplyBase NONE = new ApplyBase(new byte[0]);
 
-  private static final int HEAD_BYTES = Integer.BYTES + 1;
+  private static final int TAG_OFFSET = 2 * Integer.BYTES;
+  private static final int LISTED_OFFSET = TAG_OFFSET + Integer.BYTES;
+  private static final int HEAD_BYTES = LISTED_OFFSET + 1;
 
   private final byte[] bytes;
 
@@ -26,7 +30,7 @@ public final class ApplyBase {
 
   /** Returns a base with the remaining bytes of {@code values}. */
   public static ApplyBase of(TagName tag, boolean isListed, ByteBuffer values) {
-    ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + values.remaining());
+    ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + values.remaining()).position(TAG_OFFSET);
     return new ApplyBase(
         out.putInt(checksum(tag)).put((byte) (isListed ? 1 : 0)).put(values).array());
   }
@@ -44,8 +48,26 @@ public final class ApplyBase {
     return (int) checksum.getValue();
   }
 
+  /** Returns this base for the link's next version, which changes nothing else and is no edit. */
+  public ApplyBase savedAloneAfter(Link link) {
+    return bytes.length < HEAD_BYTES
+        ? this
+        : new ApplyBase(
+            ByteBuffer.wrap(toBytes())
+                .putInt(link.version() + 1)
+                .putInt(link.editedVersion())
+                .array());
+  }
+
+  /** See {@link Link#editedVersion}. The argument is the version that has this base. */
+  int editedVersion(int version) {
+    return bytes.length >= HEAD_BYTES && ByteBuffer.wrap(bytes).getInt() == version
+        ? ByteBuffer.wrap(bytes).getInt(Integer.BYTES)
+        : version;
+  }
+
   public boolean isOf(TagName tag) {
-    return bytes.length >= HEAD_BYTES && ByteBuffer.wrap(bytes).getInt() == checksum(tag);
+    return bytes.length >= HEAD_BYTES && ByteBuffer.wrap(bytes).getInt(TAG_OFFSET) == checksum(tag);
   }
 
   public boolean isOfAny(Tags tags) {
@@ -54,7 +76,7 @@ public final class ApplyBase {
 
   /** Returns whether a file lists the link that has these tags. */
   public boolean isListed(Tags tags) {
-    return isOfAny(tags) && bytes[Integer.BYTES] == 1;
+    return isOfAny(tags) && bytes[LISTED_OFFSET] == 1;
   }
 
   public ByteBuffer values() {
@@ -76,12 +98,16 @@ public final class ApplyBase {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof ApplyBase base && Arrays.equals(bytes, base.bytes);
+    return other instanceof ApplyBase base && compared().equals(base.compared());
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(bytes);
+    return compared().hashCode();
+  }
+
+  private ByteBuffer compared() {
+    return ByteBuffer.wrap(bytes).position(bytes.length < HEAD_BYTES ? 0 : TAG_OFFSET);
   }
 
   /** Omits the bytes, because they can have the hash of a password. */

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  * title or the target without knowing about it.
  *
  * @param version the version of the link that saved the title, or 0 if that is unknown
- * @param editedVersion the last version before it that was not a title update
+ * @param editedVersion the last version before it that was an edit
  */
 public record FetchedTitle(int titleChecksum, int targetChecksum, int version, int editedVersion) {
 

@@ -134,7 +134,7 @@ public record Link(
         && settings.validUntil().filter(end -> !end.isAfter(changed)).isPresent();
   }
 
-  /** Returns the link's last version that changed more than a fetched title. */
+  /** Returns the link's last version that changed more than a fetched title or its base. */
   public int editedVersion() {
     return metadata.editedVersion(version);
   }

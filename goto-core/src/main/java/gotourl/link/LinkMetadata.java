@@ -135,7 +135,7 @@ public record LinkMetadata(
     return fetchedTitle
         .filter(fetched -> fetched.version() == version)
         .map(FetchedTitle::editedVersion)
-        .orElse(version);
+        .orElse(applyBase.editedVersion(version));
   }
 
   /**

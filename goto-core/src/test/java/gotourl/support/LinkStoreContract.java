@@ -7,6 +7,7 @@ import static gotourl.support.TagCounts.tagged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
+import gotourl.link.ApplyBase;
 import gotourl.link.DeletedRow;
 import gotourl.link.DeletedRowStore;
 import gotourl.link.DocumentStore;
@@ -345,14 +346,14 @@ public abstract class LinkStoreContract {
   @Test
   void aLinkHasTheContentThatWasSaved() {
     Random random = new Random(Seed.next("aLinkHasTheContentThatWasSaved"));
-    LinkContent first = RandomLinkContent.of(random, "http://a/");
+    LinkContent first = RandomLinkContent.stored(random, "http://a/");
     Link link = added(store.add(key("a"), first));
     assertThat(link.content()).isEqualTo(first);
     assertThat(look(key("a"))).isEqualTo(new Peek.Found(link));
     assertThat(join(store.find(key("a")))).isEqualTo(Optional.of(link));
     assertThat(Listings.newest(store)).containsExactly(link);
 
-    LinkContent second = RandomLinkContent.of(random, "http://b/");
+    LinkContent second = RandomLinkContent.stored(random, "http://b/");
     Link changed = saved(store.replace(key("a"), 1, second));
     assertThat(changed.content()).isEqualTo(second);
     assertThat(look(key("a"))).isEqualTo(new Peek.Found(changed));
@@ -366,10 +367,10 @@ public abstract class LinkStoreContract {
   void theHistoryHasEveryVersionNewestFirst() {
     Random random = new Random(Seed.next("theHistoryHasEveryVersionNewestFirst"));
     List<Link> versions = new ArrayList<>();
-    versions.addFirst(added(store.add(key("a"), RandomLinkContent.of(random, "http://a/"))));
+    versions.addFirst(added(store.add(key("a"), RandomLinkContent.stored(random, "http://a/"))));
     for (int i = 1; i < 5; i++) {
       versions.addFirst(
-          saved(store.replace(key("a"), i, RandomLinkContent.of(random, "http://a/" + i))));
+          saved(store.replace(key("a"), i, RandomLinkContent.stored(random, "http://a/" + i))));
       added(store.add(key("other" + i), "http://b/"));
     }
     assertThat(Listings.page(store.history(key("a"))))
@@ -386,11 +387,12 @@ public abstract class LinkStoreContract {
     for (int i = 0; i < 20; i++) {
       LinkKey key = key("a" + i);
       List<Link> versions = new ArrayList<>();
-      versions.add(added(store.add(key, RandomLinkContent.of(random, "http://a/" + i))));
+      versions.add(added(store.add(key, RandomLinkContent.stored(random, "http://a/" + i))));
       for (int version = 1; version < 5; version++) {
         versions.add(
             saved(
-                store.replace(key, version, RandomLinkContent.of(random, "http://a/" + version))));
+                store.replace(
+                    key, version, RandomLinkContent.stored(random, "http://a/" + version))));
       }
       wanted.put(key, 1 + i % 5);
       expected.add(versions.get(i % 5));
@@ -1254,6 +1256,42 @@ public abstract class LinkStoreContract {
     added(store.add(key("a"), imported));
     assertThat(store.findLatest(key("a")).toCompletableFuture().join().map(Link::content))
         .hasValue(imported);
+  }
+
+  @Test
+  void anApplyBaseMovesWithItsLinkAndEndsWithIt() {
+    LinkContent plain = LinkContent.to("https://example.com/");
+    Link first = added(store.add(key("a"), SampleBases.applied(plain, SampleBases.listed(1))));
+    ApplyBase base = SampleBases.listed(2).savedAloneAfter(first);
+    LinkContent content = SampleBases.applied(plain, base);
+    saved(store.replace(key("a"), 1, content));
+    assertThat(join(store.findLatest(key("a"))).map(Link::editedVersion)).hasValue(1);
+
+    join(store.move(key("a"), 2, key("b"), content, true));
+
+    Link moved = join(store.findLatest(key("b"))).orElseThrow();
+    assertThat(moved.metadata().applyBase().toBytes()).isEqualTo(base.toBytes());
+    assertThat(moved.editedVersion()).isEqualTo(moved.version());
+    assertThat(join(store.findLatest(key("a"))).orElseThrow().metadata().applyBase())
+        .isEqualTo(ApplyBase.NONE);
+
+    join(store.remove(key("b"), moved.version()));
+    added(store.add(key("b"), plain));
+    assertThat(join(store.findLatest(key("b"))).map(Link::content)).hasValue(plain);
+  }
+
+  @Test
+  void aLinkInTheTrashIsNotOverdueWhileAFileListsIt() {
+    LinkContent trashed =
+        LinkContent.to("https://example.com/").withSettings(LinkSettings.NONE.withTrashed(true));
+    Link listed = added(store.add(key("a"), SampleBases.applied(trashed, SampleBases.listed(1))));
+    Link unlisted = added(store.add(key("b"), SampleBases.applied(trashed, SampleBases.UNLISTED)));
+    Overdue overdue = new Overdue(unlisted.changed().plusSeconds(9), Instant.MIN);
+    assertThat(passing(overdue)).containsExactly(unlisted);
+
+    join(store.tags().rename(SampleBases.TAG, TagName.ofStored("other")));
+
+    assertThat(passing(overdue)).map(Link::key).containsExactly(listed.key(), unlisted.key());
   }
 
   @Test

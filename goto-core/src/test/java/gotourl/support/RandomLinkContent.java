@@ -1,17 +1,20 @@
 package gotourl.support;
 
+import gotourl.link.ApplyBase;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.PasswordHash;
 import gotourl.link.SocialPreview;
+import gotourl.link.TagName;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +71,20 @@ public final class RandomLinkContent {
         settings(random),
         new LinkMetadata(text(random, 40), text(random, 200)).withOwner(owner(random)),
         random.nextInt(3));
+  }
+
+  /**
+   * Works like {@link #of}, but may add an {@link ApplyBase}, which only a store keeps as it is.
+   */
+  public static LinkContent stored(Random random, String target) {
+    LinkContent content = of(random, target);
+    if (random.nextBoolean()) {
+      return content;
+    }
+    byte[] values = new byte[random.nextInt(300)];
+    random.nextBytes(values);
+    return content.withApplyBase(
+        ApplyBase.of(TagName.ofStored("git"), random.nextBoolean(), ByteBuffer.wrap(values)));
   }
 
   private static LinkSettings settings(Random random) {

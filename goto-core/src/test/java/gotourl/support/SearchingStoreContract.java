@@ -5,6 +5,7 @@ import static gotourl.support.TagCounts.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
+import gotourl.link.ApplyBase;
 import gotourl.link.ImportBaseline;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -172,6 +173,15 @@ public abstract class SearchingStoreContract extends ExternalIdContract {
     added(store.add(key("b"), link.content().withMetadata(link.metadata().withBaseline(baseline))));
 
     assertThat(join(store.add(key("c"), link.content(), REUSING))).isEqualTo(new Existing(titled));
+  }
+
+  @Test
+  void reuseIgnoresTheApplyBase() {
+    LinkContent content = SampleBases.applied(awaitReuse().content(), SampleBases.listed(1));
+    Link applied = added(store.add(key("b"), content));
+
+    assertThat(join(store.add(key("c"), content.withApplyBase(ApplyBase.NONE), REUSING)))
+        .isEqualTo(new Existing(applied));
   }
 
   @Test

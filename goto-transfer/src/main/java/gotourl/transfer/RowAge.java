@@ -20,7 +20,7 @@ enum RowAge {
     }
     int version = row.version().orElse(link.version());
     if (version != link.version()) {
-      // A fetched title creates a version, but is no edit.
+      // A fetched title or a new base of goto apply creates a version, but is no edit.
       return version > link.version() ? OTHER : version < link.editedVersion() ? OLDER : CURRENT;
     }
     return row.changed()

@@ -150,7 +150,10 @@ final class UndoDecisions implements AutoCloseable {
     };
   }
 
-  /** Returns whether nobody has changed the link since the job. A fetched title does not count. */
+  /**
+   * Returns whether nobody has changed the link since the job. A fetched title or a new base of
+   * {@code goto apply} does not count.
+   */
   private static boolean isAsLeft(Changed changed, Link now) {
     return now.editedVersion() == changed.last();
   }

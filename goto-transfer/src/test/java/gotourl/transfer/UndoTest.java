@@ -13,12 +13,16 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
+import gotourl.link.service.LinkEdit;
+import gotourl.link.service.LinkService;
+import gotourl.link.service.VersionMatch;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.Keys;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.RandomLinkContent;
+import gotourl.support.SampleBases;
 import gotourl.support.Seed;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.State;
@@ -45,6 +49,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -104,6 +109,31 @@ class UndoTest {
 
     assertThat(store.find(link.key()).toCompletableFuture().join().map(Link::target))
         .hasValue("https://example.org/old");
+  }
+
+  @Test
+  void anImportAndItsUndoKeepTheApplyBaseAndANewBaseIsNoEdit() throws Exception {
+    LinkContent old = LinkContent.to("https://example.org/old");
+    store
+        .add(Keys.key("a"), SampleBases.applied(old, SampleBases.listed(1)))
+        .toCompletableFuture()
+        .join();
+    String tagged =
+        "{\"shortCode\":\"%s\",\"longUrl\":\"https://example.org/new\",\"tags\":[\"git\"]}\n";
+    JobSummary job = replaceBy(tagged.formatted("a"), tagged.formatted("b"));
+    assertThat(link("a").target()).isEqualTo("https://example.org/new");
+    assertThat(link("a").metadata().applyBase()).isEqualTo(SampleBases.listed(1));
+    for (String code : List.of("a", "b")) {
+      new LinkService(store, POLICY)
+          .changes()
+          .edit(Keys.key(code), VersionMatch.ANY, LinkEdit.NONE.withBase(SampleBases.listed(2)));
+    }
+
+    undo(job.id());
+
+    assertThat(link("a").target()).isEqualTo(old.target());
+    assertThat(link("a").metadata().applyBase()).isEqualTo(SampleBases.listed(2));
+    assertThat(link("b").settings().trashed()).isTrue();
   }
 
   @Test

@@ -16,6 +16,7 @@ import gotourl.link.rule.RulesReader;
 import gotourl.store.cassandra.table.LinkKeyState;
 import gotourl.store.cassandra.table.LinkPartition;
 import gotourl.store.cassandra.table.TagList;
+import gotourl.support.SampleBases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -127,6 +128,26 @@ class LinkPartitionTest {
           .matches(
               row -> row.getInt(0) > 0 && row.getInt(1) > 0 && row.getInt(2) > 0 && row.isNull(3));
     }
+  }
+
+  /** A server of 0.9.0 does not know the column, so its time to live does not cover the base. */
+  @Test
+  void aBaseThatOutlivesItsVersionBelongsToNoOtherVersionOrLink() {
+    Link plain = link("applied", 1, 1);
+    Link link = plain.withContent(plain.content().withApplyBase(SampleBases.listed(1)));
+    Link next = link("applied", 1, 2);
+    assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+    assertThat(links.replace(links.read(link.key()), link, next, 0, UUID.randomUUID())).isTrue();
+    assertThat(links.versions(link.key(), 1)).containsExactly(next, link);
+
+    String where =
+        " FROM links WHERE domain = 0 AND code = 'applied' AND number = 1 AND version = 1";
+    keyspace.session.run(SimpleStatement.newInstance("DELETE target, created, changed" + where));
+    assertThat(links.versions(link.key(), 1)).containsExactly(next);
+
+    assertThat(links.remove(links.read(link.key()), next, UUID.randomUUID())).isTrue();
+    assertThat(links.add(links.read(link.key()), plain, 0, UUID.randomUUID())).isTrue();
+    assertThat(links.read(link.key()).link()).isEqualTo(plain);
   }
 
   @Test

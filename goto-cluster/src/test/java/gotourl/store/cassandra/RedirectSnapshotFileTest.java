@@ -41,7 +41,7 @@ class RedirectSnapshotFileTest {
       LinkContent content =
           i == 1
               ? SampleLinkFields.withAll()
-              : RandomLinkContent.of(random, "https://example.com/" + i);
+              : RandomLinkContent.stored(random, "https://example.com/" + i);
       links.add(
           new SavedLink(
               new Link(

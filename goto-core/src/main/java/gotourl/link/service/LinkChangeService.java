@@ -262,11 +262,9 @@ public final class LinkChangeService {
     }
     boolean becomesTyped = link.metadata().hasFetchedText() && !content.metadata().hasFetchedText();
     if (code.isEmpty() && !becomesTyped && content.hasSameContentAs(link.content())) {
-      // A new base alone is no change, so the link keeps its author, and nobody gets an event.
-      LinkContent based = link.content().withApplyBase(content.metadata().applyBase());
-      return guard.isDryRun() || based.equals(link.content())
+      return guard.isDryRun() || change.base().isEmpty()
           ? new Saved(link)
-          : writer.save(link, based);
+          : writer.saveBase(link, change.base().get());
     }
     Owner owner = content.metadata().owner();
     Link keepingOwner = link.withContent(content).withOwner(link.owner());
@@ -323,7 +321,7 @@ public final class LinkChangeService {
 
   /**
    * Returns whether the caller has seen the link's current version. A fetched title is not a
-   * conflict, or a client could not edit the link that it has just saved.
+   * conflict, or a client could not edit the link that it has just saved. Neither is a new base.
    */
   private static boolean isCurrent(VersionMatch versions, Link link) {
     return versions.any()

@@ -104,7 +104,7 @@ public record LinkEdit(
               case LONG_URL -> false;
               default -> !field.isSetting();
             });
-    return new LinkEdit(own, author, code, fetchedTitle, base);
+    return new LinkEdit(own, author, code, fetchedTitle, Optional.empty());
   }
 
   /** Returns the edited content. Its aliases are unchanged, because they still need a check. */

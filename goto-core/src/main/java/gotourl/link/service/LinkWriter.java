@@ -107,19 +107,37 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
         link.content().withMetadata(link.metadata().withoutCode(link.key().referenceTo(code))));
   }
 
-  private Replaced write(Link link, LinkContent content) {
-    return isTooLarge(content)
-        ? TOO_LARGE
-        : following(
-            link, await(writes.replace(link.key(), link.version(), withValidBase(link, content))));
+  /**
+   * Saves only a base, unless the link has it. That is no edit, so the link keeps its author and
+   * its {@link Link#editedVersion}, and webhooks get no event.
+   */
+  Replaced saveBase(Link link, ApplyBase base) {
+    LinkContent content =
+        withValidBase(link, link.content().withApplyBase(base.savedAloneAfter(link)));
+    ApplyBase valid = content.metadata().applyBase();
+    return valid.isNone() || valid.equals(link.metadata().applyBase())
+        ? new Saved(link)
+        : write(link, content);
   }
 
-  /** Drops a base whose tag the link loses, or has lost because the tag was renamed or deleted. */
+  private Replaced write(Link link, LinkContent wanted) {
+    LinkContent content = withValidBase(link, wanted);
+    return isTooLarge(content)
+        ? TOO_LARGE
+        : following(link, await(writes.replace(link.key(), link.version(), content)));
+  }
+
+  /**
+   * Drops the base of an alias or previous code, and one whose tag the content lacks. An old base
+   * also goes if its tag was renamed or deleted, so that adding the tag again does not revive it.
+   */
   private static LinkContent withValidBase(Link link, LinkContent content) {
     ApplyBase base = content.metadata().applyBase();
-    return base.isOfAny(content.metadata().tags()) && base.isOfAny(link.metadata().tags())
-        ? content
-        : content.withApplyBase(ApplyBase.NONE);
+    boolean isValid =
+        content.settings().isCurrentCode()
+            && base.isOfAny(content.metadata().tags())
+            && (base.isOfAny(link.metadata().tags()) || !base.equals(link.metadata().applyBase()));
+    return isValid ? content : content.withApplyBase(ApplyBase.NONE);
   }
 
   /**
@@ -151,7 +169,8 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
   }
 
   /** Changes the code or domain of a link. See {@link LinkWrites#move}. */
-  Moved move(Link link, LinkKey to, LinkContent content, boolean keepsAlias) {
+  Moved move(Link link, LinkKey to, LinkContent wanted, boolean keepsAlias) {
+    LinkContent content = withValidBase(link, wanted);
     if (isTooLarge(content)) {
       return TOO_LARGE;
     }
@@ -163,10 +182,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
     } catch (UnreachableException e) {
       return Unsaved.unreachable(e);
     }
-    return following(
-        link,
-        await(
-            writes.move(link.key(), link.version(), to, withValidBase(link, content), keepsAlias)));
+    return following(link, await(writes.move(link.key(), link.version(), to, content, keepsAlias)));
   }
 
   private <O> O following(Link before, O outcome) {

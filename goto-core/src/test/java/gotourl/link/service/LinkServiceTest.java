@@ -2,6 +2,7 @@ package gotourl.link.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.ApplyBase;
 import gotourl.link.Edited;
 import gotourl.link.Edited.TargetRefused;
 import gotourl.link.Edited.TooManyConflicts;
@@ -26,6 +27,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.support.Keys;
 import gotourl.support.Listings;
 import gotourl.support.MemoryStore;
+import gotourl.support.SampleBases;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -234,6 +236,49 @@ class LinkServiceTest {
     assertThat(restored.link().target()).isEqualTo(A + 0);
     assertThat(restored.link().settings().password())
         .isEqualTo(Optional.ofNullable(hashes.get(expected)));
+  }
+
+  @Test
+  void editsRestoresAndRenamesKeepTheCurrentApplyBase() {
+    ApplyBase base = SampleBases.listed(2);
+    now(store.add(KEY, SampleBases.applied(LinkContent.to(A), SampleBases.listed(1))));
+    links.changes().edit(KEY, VersionMatch.ANY, to(B).withBase(base));
+
+    links.changes().edit(KEY, VersionMatch.ANY, LinkEdit.NONE.with(LinkField.NOTE, "Note"));
+    links.changes().restore(KEY, VersionMatch.ANY, 1, 1);
+    LinkEdit rename = LinkEdit.NONE.withCode(Optional.of(new LinkEdit.NewCode("guide", true)));
+    Link link = ((Saved) links.changes().edit(KEY, VersionMatch.ANY, rename)).link();
+
+    assertThat(link.target()).isEqualTo(A);
+    assertThat(link.metadata().applyBase()).isEqualTo(base);
+
+    links.changes().edit(KEY, VersionMatch.ANY, LinkEdit.NONE.withBase(base));
+    assertThat(now(store.find(KEY)).orElseThrow().metadata().applyBase()).isEqualTo(ApplyBase.NONE);
+  }
+
+  @Test
+  void savingOnlyAnApplyBaseIsNoEdit() {
+    now(store.add(KEY, SampleBases.applied(LinkContent.to(A).withAuthor(7), ApplyBase.NONE)));
+    LinkEdit first = LinkEdit.NONE.withBase(SampleBases.listed(1));
+    links.changes(links.guard(LinkFilter.ALL, true)).edit(KEY, VersionMatch.ANY, first);
+    assertThat(version()).isEqualTo(1);
+
+    Link link = ((Saved) links.changes().edit(KEY, VersionMatch.ANY, first)).link();
+    links.changes().edit(KEY, VersionMatch.ANY, first);
+    assertThat(version()).isEqualTo(2);
+    now(
+        store.replace(
+            KEY, 2, link.content().withMetadata(link.metadata().withTitleFrom(A, "A", 3))));
+    LinkEdit second = LinkEdit.NONE.withBase(SampleBases.listed(2));
+    link = ((Saved) links.changes().edit(KEY, VersionMatch.ANY, second)).link();
+
+    assertThat(link.metadata().applyBase()).isEqualTo(SampleBases.listed(2));
+    assertThat(link.author()).isEqualTo(7);
+    assertThat(link.version()).isEqualTo(4);
+    assertThat(link.editedVersion()).isEqualTo(1);
+
+    link = ((Saved) links.changes().edit(KEY, VersionMatch.ANY, to(B))).link();
+    assertThat(link.editedVersion()).isEqualTo(5);
   }
 
   @Test

@@ -15,6 +15,7 @@ import gotourl.link.service.TrashCleanup.Options;
 import gotourl.link.service.TrashCleanup.Round;
 import gotourl.support.Keys;
 import gotourl.support.MemoryStore;
+import gotourl.support.SampleBases;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +48,31 @@ class TrashCleanupTest {
     assertThat(round(MONTH, Duration.ZERO)).isEqualTo(new Round(1, 0, true));
     assertThat(store.peek(Keys.key("docs"))).isEqualTo(Peek.Absent.ABSENT);
     assertThat(store.size()).isEqualTo(1);
+  }
+
+  @Test
+  void linksThatAFileListsStayInTheTrashAndDoNotHoldUpTheOthers() throws Exception {
+    LinkContent trashed = draft(LinkSettings.NONE.withTrashed(true));
+    int listed = 2 * TrashCleanup.PAGE_LINKS + 1;
+    for (int i = 0; i < listed; i++) {
+      now(store.add(Keys.key("listed" + i), SampleBases.applied(trashed, SampleBases.listed(1))));
+    }
+    now(store.add(Keys.key("unlisted"), SampleBases.applied(trashed, SampleBases.UNLISTED)));
+    now = START.plus(MONTH).plusMillis(1);
+
+    assertThat(round(MONTH, MONTH)).isEqualTo(new Round(1, 0, true));
+    assertThat(round(MONTH, MONTH)).isEqualTo(new Round(0, 0, true));
+    assertThat(store.size()).isEqualTo(listed);
+    assertThat(rests).isEmpty();
+  }
+
+  @Test
+  void anExpiredLinkThatAFileListsGoesToTheTrashAndStaysThere() throws Exception {
+    now(store.add(Keys.key("docs"), SampleBases.applied(draft(ENDED), SampleBases.listed(1))));
+    now = START.plus(MONTH).plusMillis(1);
+    assertThat(round(MONTH, MONTH)).isEqualTo(new Round(0, 1, true));
+    now = now.plus(MONTH).plusMillis(1);
+    assertThat(round(MONTH, MONTH)).isEqualTo(new Round(0, 0, true));
   }
 
   @Test

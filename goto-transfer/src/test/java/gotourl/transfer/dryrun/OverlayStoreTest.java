@@ -22,6 +22,7 @@ import gotourl.link.rule.Rules;
 import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import gotourl.support.RandomLinkContent;
+import gotourl.support.SampleBases;
 import gotourl.support.SampleValues;
 import gotourl.transfer.model.TransferException;
 import java.nio.ByteBuffer;
@@ -74,7 +75,8 @@ class OverlayStoreTest {
 
   private static Object write(Random random, LinkStore store) {
     LinkKey key = key(CODES.get(random.nextInt(CODES.size())));
-    LinkContent content = RandomLinkContent.of(random, "https://example.org/" + random.nextInt(9));
+    LinkContent content =
+        RandomLinkContent.stored(random, "https://example.org/" + random.nextInt(9));
     // The code "c" is an alias, which "a" may list.
     if (key.code().equals("c")) {
       content = content.movedTo("a", true);
@@ -182,6 +184,7 @@ class OverlayStoreTest {
             .withTitleFrom(content.target(), "Fetched", 2)
             .withTags(Tags.of(List.of(TagName.ofStored("Sale"))))
             .withPreviousCodes(List.of("old"))
+            .withApplyBase(SampleBases.listed(1))
             .withBaseline(ImportBaseline.read(ByteBuffer.wrap(new byte[] {1, 2})));
     assertDiffersInEveryComponent(settings, LinkSettings.NONE);
     assertDiffersInEveryComponent(metadata, LinkMetadata.EMPTY);

@@ -92,7 +92,7 @@ public final class RecordTarget implements FuzzTarget {
     Random random = new Random(1);
     for (int i = 1; i < 20; i++) {
       LinkContent content =
-          i == 1 ? SampleLinkFields.withAll() : RandomLinkContent.of(random, TARGET);
+          i == 1 ? SampleLinkFields.withAll() : RandomLinkContent.stored(random, TARGET);
       Link link =
           new Link(1_001, i, key, content, Instant.EPOCH, Instant.EPOCH).withLineage(lineage);
       seeds.add(

@@ -9,6 +9,7 @@ import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import gotourl.journal.SegmentHeader;
+import gotourl.link.ApplyBase;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -21,6 +22,7 @@ import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
 import gotourl.support.FormatDoc;
+import gotourl.support.SampleBases;
 import gotourl.support.TagCounts;
 import gotourl.visitor.LanguageRange;
 import java.io.IOException;
@@ -92,6 +94,16 @@ class FormatDocTest {
             out,
             SEGMENT,
             new JournalRecord.Put(limited, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES)));
+    ApplyBase base = SampleBases.listed(7).savedAloneAfter(added);
+    row(
+        "67 that add with an apply base of the tag `git`, listed, with the value 7, saved alone as version 2",
+        RecordCodec.encodePut(
+            out,
+            SEGMENT,
+            new JournalRecord.Put(
+                added.withContent(added.content().withApplyBase(base)),
+                LinkFrame.NO_SEGMENT,
+                LinkFrameCodec.NO_BYTES)));
     Rules rules =
         new Rules(
             List.of(

@@ -27,6 +27,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
 import gotourl.support.RandomLinkContent;
+import gotourl.support.SampleBases;
 import gotourl.support.Seed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,7 @@ class RecordCodecTest {
   void settingsAndMetadataAreReadBack() {
     Random random = new Random(Seed.next("settingsAndMetadataAreReadBack"));
     for (int i = 0; i < 2_000; i++) {
-      LinkContent draft = RandomLinkContent.of(random, "http://example.org/");
+      LinkContent draft = RandomLinkContent.stored(random, "http://example.org/");
       byte[] unknown = random.nextBoolean() ? LinkFrameCodec.NO_BYTES : new byte[] {9, 1, 7};
       assertReadBack(link(draft, 1), unknown);
       assertReadBack(link(draft, 2), unknown);
@@ -113,6 +114,8 @@ class RecordCodecTest {
         new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE)
             .withAliases(codes)
             .withExternalId("x")
+            .withApplyBase(
+                SampleBases.UNLISTED) // LinkWriter takes its size from that of the rules.
             .withOwner(Owner.ofGroup("😀".repeat(Owner.MAX_GROUP_LENGTH)));
     LinkContent draft = new LinkContent(target, settings, metadata, Integer.MAX_VALUE);
     Lineage lineage =
