@@ -65,9 +65,10 @@ final class ApplyEntryReader {
       JsonField<Optional<Object>> input =
           field == HAS_PASSWORD
               ? JsonField.of(
-                  field.label(),
-                  FLAG.readBy(Optional::ofNullable),
-                  "True if the link must have a password, which the entry need not state.")
+                      field.label(),
+                      FLAG.readBy(Optional::ofNullable),
+                      "True if the link must have a password, which the entry need not state.")
+                  .ignoringNull()
               : LinkJson.input(field, Purpose.CREATE);
       entry =
           entry.input(

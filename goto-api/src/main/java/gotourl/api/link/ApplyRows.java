@@ -89,26 +89,31 @@ final class ApplyRows implements BulkCall.RowOperation {
 
   private static final JsonField<String> LINK =
       JsonField.of(
-          "link",
-          TEXT,
-          "The current code of a link with the tag, as CODE or DOMAIN:CODE. Without it, the entry is created.");
+              "link",
+              TEXT,
+              "The current code of a link with the tag, as CODE or DOMAIN:CODE. Without it, the entry is created.")
+          .ignoringNull();
 
   private static final JsonField<Object> ENTRY =
       JsonField.of(
-          "entry",
-          ApplyEntryReader.ENTRY.readBy(json -> json instanceof Map<?, ?> ? json : notAnObject()));
+              "entry",
+              ApplyEntryReader.ENTRY.readBy(
+                  json -> json instanceof Map<?, ?> ? json : notAnObject()))
+          .ignoringNull();
 
   private static final JsonField<List<String>> RELEASE_CODES =
       JsonField.of(
-          "releaseCodes",
-          TEXT.list(),
-          "The aliases and previous codes that the file gives to other links, spelled like link.");
+              "releaseCodes",
+              TEXT.list(),
+              "The aliases and previous codes that the file gives to other links, spelled like link.")
+          .ignoringNull();
 
   private static final JsonField<Boolean> RELEASE_ID =
       JsonField.of(
-          "releaseExternalId",
-          FLAG,
-          "True if the file gives the link's external ID to another link.");
+              "releaseExternalId",
+              FLAG,
+              "True if the file gives the link's external ID to another link.")
+          .ignoringNull();
 
   static final JsonObject<RequestValues> ROW =
       JsonObject.request(Order.AS_SENT, LINK, ENTRY, RELEASE_CODES, RELEASE_ID)
