@@ -291,6 +291,15 @@ class CommandLineParserTest {
   }
 
   @Test
+  void aRepeatedArgumentIsStillRequiredOnce() {
+    assertThat(invalid("apply").errors()).containsExactly("\"goto apply\" requires FILE...");
+    assertThat(invalid("apply", "a", "b", "c", "-http", ":1").errors())
+        .singleElement()
+        .asString()
+        .startsWith("-http does not apply");
+  }
+
+  @Test
   void anInapplicableFlagIsAnErrorInAnyPosition() {
     for (String words : List.of("-http :1 verify", "verify -http :1", "import -http :1 f")) {
       assertThat(invalid(words.split(" ")).errors())

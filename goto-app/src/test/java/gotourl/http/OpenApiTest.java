@@ -192,6 +192,7 @@ class OpenApiTest {
     all.postRows(BODY + "\n{\"x\":1}");
     useBulkLinks(all, reader, writer, stranger);
     useChanges(all, reader, stranger, new ApiClient(server, secrets.of(Scope.CREATE), file));
+    useApply(all, reader, writer, stranger);
     useDomains(all, reader, stranger);
     useExternalIds(all, reader, writer, stranger);
     all.send("POST", LINKS + "?reuse=true", BODY, "Content-Type: application/json");
@@ -443,6 +444,20 @@ class OpenApiTest {
       client.send("POST", bulk, "[" + "{},".repeat(1_000) + "{}]", json);
       client.send("POST", bulk, "[]", "Content-Type: text/plain");
       client.send("POST", bulk, "[]", json, "Expect: x");
+    }
+  }
+
+  private static void useApply(ApiClient... clients) throws IOException {
+    String entry = "\"entry\":{\"shortCode\":\"filed\",\"longUrl\":\"https://example.org/\"}}";
+    String rows = "{" + entry + "\n{\"link\":\"filed\"," + entry + "\n{\"x\":1}";
+    for (ApiClient client : clients) {
+      for (String route : List.of("apply-plan", "apply")) {
+        String path = "/-/api/v1/" + route + "?tag=git&overwrite=false";
+        client.send("POST", path, rows, "Content-Type: " + ApiClient.ROWS);
+        client.send("POST", path + "&x=1", rows, "Content-Type: " + ApiClient.ROWS);
+        client.send("POST", path, rows, "Content-Type: text/plain");
+        client.send("POST", path, rows, "Content-Type: " + ApiClient.ROWS, "Expect: x");
+      }
     }
   }
 
@@ -1315,6 +1330,8 @@ class OpenApiTest {
         });
     assertThat(closed)
         .containsExactly(
+            "ApplyEntry",
+            "ApplyRow",
             "DomainChange",
             "Handover",
             "IdentityRequest",

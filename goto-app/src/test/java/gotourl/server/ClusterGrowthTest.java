@@ -122,6 +122,11 @@ class ClusterGrowthTest {
     String name(Caller caller) {
       return "%s %s %s %s".formatted(caller, operation.method(), path, body).strip();
     }
+
+    String headers() {
+      boolean needsNdjson = Set.of("planApply", "apply").contains(operation.id());
+      return (needsNdjson ? JSON.replace("/json", "/x-ndjson") : JSON) + "\r\n";
+    }
   }
 
   private record Result(Request request, int status, Cost cost) {
@@ -369,7 +374,7 @@ class ClusterGrowthTest {
       String body = fill(request.body, values);
       var _ = costs.take();
       Reply reply =
-          server.api(request.operation.method(), path[0], JSON + "\r\n" + credential, body);
+          server.api(request.operation.method(), path[0], request.headers() + credential, body);
       results.put(request.name(caller), new Result(request, reply.status(), costs.take()));
       if (caller != Caller.SHARE && !request.operation.id().equals("deleteCurrentSession")) {
         assertThat(reply.status()).as(request.name(caller)).isNotEqualTo(401);

@@ -83,6 +83,10 @@ class ApiNullFieldsTest {
     String secret = String.valueOf(admin.post("secrets", "{" + key + "}").field("secret"));
     check("SignIn", accounts.anonymous(), "POST", "session", "'secret': '" + secret + "'");
     check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'remove': 'bin'");
+    String entry = "'shortCode': 'planned', " + url;
+    check("ApplyRow", admin, "POST", "apply-plan?tag=old", "'entry': {" + entry + "}");
+    check("ApplyRow", admin, "POST", "apply-plan?tag=old", "'link': 'a'");
+    checkApplyEntry(entry);
     String confirmation = "'currentPassword': '" + PASSWORD + "'";
     check("PasswordConfirmation", member, "POST", "account/two-factor-setup", confirmation);
     checkTwoFactorConfirmation(member.post("account/two-factor-setup", "{" + confirmation + "}"));
@@ -110,6 +114,20 @@ class ApiNullFieldsTest {
     checked.add("TwoFactorConfirmation");
     String body = TestTwoFactor.finish(accounts, setup).replace("false", "null");
     assertThat(accounts.anonymous().post("session/two-factor", body).status()).isLessThan(300);
+  }
+
+  /** An entry is nested in its row, and a null also counts as omitted while its link is new. */
+  private void checkApplyEntry(String members) throws IOException {
+    checked.add("ApplyEntry");
+    String row = "{'entry': {%s}}";
+    Reply reply =
+        admin.postRows(
+            "apply-plan?tag=old",
+            row.formatted(members),
+            row.formatted(withNulls("ApplyEntry", members)));
+    assertThat(reply.rows().getLast())
+        .containsEntry("status", 200L)
+        .containsEntry("changes", reply.rows().getFirst().get("changes"));
   }
 
   private List<String> requestsWithOptionalFields() {
@@ -158,6 +176,9 @@ class ApiNullFieldsTest {
     if (path.equals("changes")) {
       Reply rows = caller.post(path, "[" + body + "]");
       return new HashMap<>(rows.list(ApiClient.ITEMS).getFirst());
+    }
+    if (path.startsWith("apply-plan")) {
+      return new HashMap<>(caller.postRows(path, body).rows().getFirst());
     }
     Reply reply = caller.send(method, path.replace("#", unique), body);
     Map<String, @Nullable Object> result = new HashMap<>(reply.json());

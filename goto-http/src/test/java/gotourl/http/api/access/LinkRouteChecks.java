@@ -163,6 +163,8 @@ public final class LinkRouteChecks {
       case "DELETE /links/{shortCode}/broken/dismissal" ->
           each(kind -> dismisses(kind, 200, () -> ada.delete(kind.path() + "/broken/dismissal")));
       case "POST /changes" -> each(this::changesInBulk);
+      case "POST /apply-plan" -> each(this::plansEntry);
+      case "POST /apply" -> each(this::appliesEntry);
       case "GET /stats" -> statistics();
       case "GET /stats/live" -> liveStreams();
       case "GET /stats/destinations" ->
@@ -349,6 +351,40 @@ public final class LinkRouteChecks {
     }
     assertThat(team.stored(kind.code).metadata().title().equals("Bulk")).isEqualTo(changes(kind));
     assertThat(team.find("doomed").isEmpty()).isEqualTo(changes(kind));
+    admin.delete("links/doomed?purge=true");
+  }
+
+  /** Sends an entry with another target for a new link that has the owner of this kind. */
+  private Reply sendEntry(String route, Kind kind) throws IOException {
+    team.create("doomed", owner(kind));
+    return ada.postRows(
+        route + "?tag=doomed&overwrite=true",
+        "{'link': 'doomed', 'entry': {'shortCode': 'doomed', 'longUrl': 'https://new.example/'}}");
+  }
+
+  /** A hidden link gets the status of one that no longer exists. */
+  private long entryStatus(Kind kind) {
+    return !sees(kind) ? 412 : changes(kind) || team.role.equals("viewer") ? 200 : 403;
+  }
+
+  private void plansEntry(Kind kind) throws IOException {
+    Reply reply = sendEntry("apply-plan", kind);
+    assertThat(reply.rows().getFirst()).as("%s", kind).containsEntry("status", entryStatus(kind));
+    assertThat(reply.response().body().contains("doomed.example"))
+        .isEqualTo(entryStatus(kind) == 200);
+    assertThat(team.stored("doomed").version()).isEqualTo(1);
+    admin.delete("links/doomed?purge=true");
+  }
+
+  private void appliesEntry(Kind kind) throws IOException {
+    Reply reply = sendEntry("apply", kind);
+    if (team.role.equals("viewer")) {
+      assertThat(reply.status()).isEqualTo(403);
+    } else {
+      assertThat(reply.rows().getFirst()).as("%s", kind).containsEntry("status", entryStatus(kind));
+    }
+    assertThat(team.stored("doomed").target())
+        .isEqualTo(changes(kind) ? "https://new.example/" : "https://doomed.example/");
     admin.delete("links/doomed?purge=true");
   }
 

@@ -138,6 +138,8 @@ class RoutePermissionsTest {
       POST /links/{shortCode}/broken/dismissal            | write     | write-all
       DELETE /links/{shortCode}/broken/dismissal          | write     | write-all
       POST /changes                                       | write     | write-all | changes [{'shortCode': 'LINK', 'domain': 'DOMAIN'}]
+      POST /apply-plan                                    | read
+      POST /apply                                         | share
       POST /qr.zip                                        | read
       POST /links.csv                                     | read
       GET /qr.svg                                         | create
