@@ -88,7 +88,7 @@ class RollingUpgradeTest {
   @Test
   void everythingSurvivesAnUpgrade() throws Exception {
     String release = Builds.release(LATEST_RELEASE);
-    run(release, "cluster", "init");
+    run(release, "cluster", "init", "-sync", "never"); // The test nodes sync only periodically.
     serve(0, release);
     serve(1, release);
     secret = Files.readString(dir.resolve("0/goto-data/admin-secret")).strip();
