@@ -122,6 +122,16 @@ class ApplyConflictTest extends ApplyFixture {
   }
 
   @Test
+  void aNewAliasConflictsWithAMoveToAnotherDomain() throws IOException {
+    addShop();
+    converge(links("a"));
+    asAdmin("edit", "a", "-to-domain=shop.example");
+
+    assertThat(apply(links("a")).out()).startsWith("keep shop.example/a");
+    assertThat(refusal(links("a aliases: [x]"))).contains("domain is \"shop.example\" in Goto");
+  }
+
+  @Test
   void changingADeletedLinkIsAConflict() throws IOException {
     converge(links("a"));
     asAdmin("rm", "a");

@@ -78,12 +78,9 @@ public final class ApplyMerge {
   public ApplyPlan merge(ApplyEntry written, DomainKey domain) {
     List<LinkKey> listed =
         written.content().metadata().aliases().stream().map(written.key()::withCode).toList();
-    Optional<Changed> key =
-        Optional.of(written.key())
-            .filter(to -> !to.equals(link.key()))
-            .map(to -> compareKey(ApplyValues.checksum(to)));
-    boolean renames = key.equals(Optional.of(Changed.IN_FILE));
     ApplyEntry entry = written.withAliases(wantedAliases(written.key(), listed));
+    Optional<Changed> key = keyDifference(entry);
+    boolean renames = key.equals(Optional.of(Changed.IN_FILE));
     Map<LinkField, Changed> differences = differences(entry, written, renames);
     LinkMerge merge = LinkMerge.of(link, entry.content(), differences);
     LinkPatch patch = merge.patch();
@@ -131,6 +128,17 @@ public final class ApplyMerge {
         .toList();
   }
 
+  /** A new alias conflicts with a move in Goto, because it cannot be in another domain. */
+  private Optional<Changed> keyDifference(ApplyEntry entry) {
+    boolean needsDomain =
+        entry.key().domain() != link.key().domain()
+            && !entry.content().metadata().aliases().isEmpty();
+    return Optional.of(entry.key())
+        .filter(to -> !to.equals(link.key()))
+        .map(to -> compareKey(ApplyValues.checksum(to)))
+        .map(changed -> changed == Changed.IN_GOTO && needsDomain ? Changed.IN_BOTH : changed);
+  }
+
   private Map<LinkField, Changed> differences(
       ApplyEntry entry, ApplyEntry written, boolean renames) {
     LinkContent file = entry.content();
@@ -150,12 +158,10 @@ public final class ApplyMerge {
       differences.put(TITLE, isCleared ? Changed.IN_GOTO : Changed.IN_FILE);
     }
     if (entry.key().domain() != link.key().domain()) {
-      // A move turns the aliases into previous codes, and an alias cannot be in another domain.
+      // A move turns the aliases into previous codes, so those of two domains always differ.
       differences.remove(ALIASES);
-      if (!file.metadata().aliases().isEmpty()) {
-        differences.put(ALIASES, renames ? Changed.IN_FILE : Changed.IN_BOTH);
-      } else if (!renames && !own.metadata().aliases().isEmpty()) {
-        differences.put(ALIASES, Changed.IN_GOTO);
+      if (!(renames ? file : own).metadata().aliases().isEmpty()) {
+        differences.put(ALIASES, renames ? Changed.IN_FILE : Changed.IN_GOTO);
       }
     } else if (compare(ALIASES, Checksums.of(ALIASES, written.content())) == Changed.IN_GOTO) {
       differences.replace(ALIASES, Changed.IN_GOTO); // Someone may have made one of them the code.
@@ -218,9 +224,8 @@ public final class ApplyMerge {
     LinkPatch rest = patch.without(ALIASES);
     LinkPatch onlyAliases = patch.filter(ALIASES::equals);
     if (!entry.omitted().contains(PRIVATE) && !link.settings().isPrivate()) {
-      rest =
-          rest.with(
-              PRIVATE, PRIVATE.get(entry.content())); // Leaving a private domain would set it.
+      // Leaving a private domain would make the link private.
+      rest = rest.with(PRIVATE, PRIVATE.get(entry.content()));
     }
     LinkEdit rename =
         new LinkEdit(rest, author)
@@ -259,8 +264,7 @@ public final class ApplyMerge {
     if (!difference.isEmpty()
         && !overwrites
         && link.allKeys().noneMatch(key -> ApplyValues.checksum(key) == base.get().key())) {
-      // Someone has deleted the code that the file knows, so its entry may only look like a new
-      // one.
+      // Someone has deleted the code that the file knows, so its entry may only look new.
       List<Difference> conflict = List.of(new Difference(SHORT_CODE, link.key(), null));
       return new ApplyPlan(List.of(), List.of(), conflict, List.of(), List.of(), List.of());
     }
