@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Matches the entries of a file with the tagged links. The server compares their values. */
 final class ApplyPlanner {
@@ -51,7 +52,7 @@ final class ApplyPlanner {
       WantedLink.of(entry, server, errors).ifPresent(planner::claimCodes);
     }
     planner.file.forEach(planner::plan);
-    planner.file.forEach(planner::freeExternalId);
+    List.copyOf(planner.rows).forEach(planner::freeExternalId);
     server.all().stream()
         .filter(link -> !planner.kept.containsKey(link.code()))
         .forEach(link -> planner.rows.add(new Unlisted(link)));
@@ -139,16 +140,20 @@ final class ApplyPlanner {
         .link(wanted.code())
         .or(() ->
             wanted.aliases().stream().flatMap(alias -> server.link(alias).stream()).findFirst())
-        .or(() -> idHolder(wanted).or(() -> onlyIdHolder(wanted)).filter(this::hasLeftFile))
+        .or(() ->
+            idHolder(wanted, wanted.code())
+                .or(() -> onlyIdHolder(wanted))
+                .filter(this::hasLeftFile))
         .or(() ->
             server
                 .holder(wanted.code())
                 .filter(link -> link.previousCodes().contains(wanted.code()) && hasLeftFile(link)));
   }
 
-  private Optional<Stored> idHolder(WantedLink wanted) {
+  /** Returns the link that has the entry's external ID in the domain of this code. */
+  private Optional<Stored> idHolder(WantedLink wanted, FullCode code) {
     return server.withExternalId(wanted.externalId()).stream()
-        .filter(link -> link.code().domain().equals(wanted.code().domain()))
+        .filter(link -> link.code().domain().equals(code.domain()))
         .findFirst();
   }
 
@@ -164,10 +169,31 @@ final class ApplyPlanner {
     return !claims.containsKey(link.code()) && !kept.containsKey(link.code());
   }
 
-  private void freeExternalId(WantedLink wanted) {
-    idHolder(wanted)
+  private void freeExternalId(PlanRow row) {
+    switch (row) {
+      case Create(WantedLink wanted) -> freeExternalId(wanted, row.code());
+      case Update(_, WantedLink wanted) -> freeExternalId(wanted, row.code());
+      default -> {}
+    }
+  }
+
+  /**
+   * Frees the ID in the entry's domain, and in that of the link's current code, where a link stays
+   * if someone has moved it. There, a link whose own entry has the ID keeps it.
+   */
+  private void freeExternalId(WantedLink wanted, FullCode current) {
+    Stream.of(wanted.code(), current)
+        .flatMap(code -> idHolder(wanted, code).stream())
+        .distinct()
         .filter(holder -> !wanted.equals(kept.get(holder.code())))
-        .ifPresent(holder ->
+        .filter(holder ->
+            holder.code().domain().equals(wanted.code().domain()) || givesUpExternalId(holder))
+        .forEach(holder ->
             rows.add(new Release(holder, Optional.empty(), wanted.entry().place(EXTERNAL_ID))));
+  }
+
+  private boolean givesUpExternalId(Stored link) {
+    WantedLink entry = kept.get(link.code());
+    return entry == null || !entry.externalId().equals(link.externalId());
   }
 }

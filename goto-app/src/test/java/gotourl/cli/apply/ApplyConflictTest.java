@@ -132,6 +132,18 @@ class ApplyConflictTest extends ApplyFixture {
   }
 
   @Test
+  void aLinkThatSomeoneHasMovedTakesAnExternalIdInItsNewDomain() throws IOException {
+    addShop();
+    converge(links("a externalId: 1", "b externalId: 2, domain: shop.example"));
+    asAdmin("edit", "a", "-to-domain=shop.example");
+
+    assertThat(apply(links("a externalId: 2", "b externalId: 1, domain: shop.example")).err())
+        .isEmpty();
+
+    assertThat(field("shop.example/a", "externalId")).isEqualTo("2");
+  }
+
+  @Test
   void changingADeletedLinkIsAConflict() throws IOException {
     converge(links("a"));
     asAdmin("rm", "a");
