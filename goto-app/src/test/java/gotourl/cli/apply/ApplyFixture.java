@@ -23,9 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ApplyFixture {
   @TempDir Path dir;
 
+  @SuppressWarnings("NullAway.Init") // start() initializes it.
   CliTestServer server;
 
   /** An API key that is limited to the tag. */
+  @SuppressWarnings("NullAway.Init") // start() initializes it.
   String key;
 
   @BeforeEach
