@@ -34,7 +34,7 @@ enum CellWarning {
     this.reason = reason;
   }
 
-  /** Returns the warning for the link with this code, given its value and that of the file. */
+  /** Returns the warning for the link with this code, given its value and the file's value. */
   AccessWarning of(String code, Change difference) {
     return new AccessWarning(
         "%s keeps %s \"%s\" instead of \"%s\", because %s"

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * What a row of {@code goto apply} does to its link.
  *
  * @param saves whether the row writes anything, which may be only the link's base
- * @param clicks those of a link that goes to the trash
+ * @param clicks the clicks of a link that goes to the trash
  */
 record ApplyResult(
     List<Value> changes,

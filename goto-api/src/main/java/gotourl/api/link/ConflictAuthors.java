@@ -36,10 +36,12 @@ final class ConflictAuthors {
         || !(await(access.links().history(whole.link())) instanceof Page history)) {
       return Optional.empty();
     }
-    // Disabling an alias changes only its own record.
+    // Disabling an alias or previous code changes only its own record.
     Stream<Link> disabled =
         whole.otherCodes().stream()
-            .filter(code -> field == LinkField.ALIASES && !code.isActiveAlias());
+            .filter(code ->
+                (field == LinkField.ALIASES || field == LinkField.SHORT_CODE)
+                    && !code.isActiveAlias());
     return Stream.concat(firstWithValue(history.links(), field).stream(), disabled)
         .max(Comparator.comparing(Link::changed))
         .map(version -> new Change(name(version.author()), version.changed()));

@@ -14,6 +14,7 @@ import gotourl.console.CommandException;
 import gotourl.link.field.LinkField;
 import gotourl.text.Plural;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,10 +74,16 @@ final class ApplyPlan {
    * protects it.
    */
   private void refuseExposure(TaggedLinks server) {
+    Set<FullCode> losingCodes = new HashSet<>(trashed);
+    for (Step step : steps) {
+      if (step.row() instanceof Release release && release.released().isPresent()) {
+        losingCodes.add(release.code());
+      }
+    }
     Map<String, List<Stored>> byDestination =
         server.all().stream()
             .filter(link -> link.protection().filter(Protection::exists).isPresent())
-            .filter(link -> link.isInTrash() || trashed.contains(link.code()))
+            .filter(link -> link.isInTrash() || losingCodes.contains(link.code()))
             .collect(Collectors.groupingBy(link -> link.protection().orElseThrow().longUrl()));
     for (Step step : byDestination.isEmpty() ? List.<Step>of() : steps) {
       switch (step.row()) {

@@ -37,6 +37,9 @@ final class ApplyPlanner {
   /** The entry of each link that stays, by the link's current code. */
   private final Map<FullCode, WantedLink> kept = new HashMap<>();
 
+  /** The link of each entry that has one, by the entry's code. */
+  private final Map<FullCode, Stored> matches = new HashMap<>();
+
   private final List<PlanRow> rows = new ArrayList<>();
 
   private ApplyPlanner(TaggedLinks server, LineErrors errors) {
@@ -51,6 +54,7 @@ final class ApplyPlanner {
     for (Entry entry : entries) {
       WantedLink.of(entry, server, errors).ifPresent(planner::claimCodes);
     }
+    planner.file.forEach(wanted -> planner.keep(wanted, planner.match(wanted)));
     planner.file.forEach(planner::plan);
     List.copyOf(planner.rows).forEach(planner::freeExternalId);
     server.all().stream()
@@ -111,9 +115,17 @@ final class ApplyPlanner {
     return isAllowed ? code : first;
   }
 
+  private void keep(WantedLink wanted, Optional<Stored> link) {
+    link.ifPresent(found -> {
+      kept.put(found.code(), wanted);
+      matches.put(wanted.code(), found);
+    });
+  }
+
   private void plan(WantedLink wanted) {
-    Optional<Stored> link = match(wanted);
-    link.ifPresent(found -> kept.put(found.code(), wanted));
+    Optional<Stored> link =
+        Optional.ofNullable(matches.get(wanted.code())).or(() -> matchByOtherCode(wanted));
+    keep(wanted, link);
     for (FullCode code : wanted.codes()) {
       if (server.link(code).isPresent() && !server.link(code).equals(link)) {
         errors.add(
@@ -133,7 +145,7 @@ final class ApplyPlanner {
 
   /**
    * Finds the link with the entry's code. Failing that, the entry renames a link whose code has
-   * become its alias, or a link that has left the file and has its external ID or had its code.
+   * become its alias, or a link that has left the file and has its external ID.
    */
   private Optional<Stored> match(WantedLink wanted) {
     return server
@@ -143,11 +155,22 @@ final class ApplyPlanner {
         .or(() ->
             idHolder(wanted, wanted.code())
                 .or(() -> onlyIdHolder(wanted))
-                .filter(this::hasLeftFile))
-        .or(() ->
+                .filter(this::hasLeftFile));
+  }
+
+  /**
+   * Finds a link that has left the file, and that the entry's code already leads to. Someone may
+   * also have renamed the link whose code has become the entry's alias.
+   */
+  private Optional<Stored> matchByOtherCode(WantedLink wanted) {
+    return wanted.codes().stream()
+        .flatMap(code ->
             server
-                .holder(wanted.code())
-                .filter(link -> link.previousCodes().contains(wanted.code()) && hasLeftFile(link)));
+                .holder(code)
+                .filter(link -> code.equals(wanted.code()) || link.previousCodes().contains(code))
+                .stream())
+        .filter(this::hasLeftFile)
+        .findFirst();
   }
 
   /** Returns the link that has the entry's external ID in the domain of this code. */
@@ -178,8 +201,8 @@ final class ApplyPlanner {
   }
 
   /**
-   * Frees the ID in the entry's domain, and in that of the link's current code, where a link stays
-   * if someone has moved it. There, a link whose own entry has the ID keeps it.
+   * Frees the ID in the entry's domain and in the link's current domain, where a link stays if
+   * someone has moved it. There, a link whose own entry has the ID keeps it.
    */
   private void freeExternalId(WantedLink wanted, FullCode current) {
     Stream.of(wanted.code(), current)

@@ -4,12 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import gotourl.cli.apply.PlanRow.Release;
 import gotourl.cli.apply.PlanRow.Unlisted;
+import gotourl.cli.apply.PlanRow.Update;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.ErrorMapper;
 import gotourl.console.CommandException;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.link.TagName;
+import gotourl.link.field.LinkField;
 import gotourl.transfer.model.QuotedText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,7 +54,7 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
           });
     } catch (CommandException e) {
       throw e.httpStatus() == 404
-          ? e.withAdvice("this command needs a server of version 0.10.0 or later")
+          ? new CommandException("this command needs a server of version 0.10.0 or later", e)
           : e;
     }
     return steps;
@@ -99,6 +101,9 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
     if (status == 429 || status >= 500) {
       throw CommandException.temporary(row.place("").before(message));
     }
+    if (status == 409 && row instanceof PlanRow.Create) {
+      message += " If that link belongs to this entry, give it the tag.";
+    }
     List<Map<String, @Nullable Object>> fields = JsonTree.objects(problem.get("errors"));
     if (fields.size() > 1) {
       for (Map<String, @Nullable Object> error : fields) {
@@ -130,17 +135,20 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
                     field,
                     JsonTree.write(conflict.get("link")),
                     by,
-                    fileSide(row, conflict.get("file")));
+                    fileSide(row, field, conflict.get("file")));
     errors.add(row.place(field), row.code() + ": " + text + ", or pass -overwrite");
   }
 
   /** Returns what the file says in a conflict, and how to make it agree with Goto. */
-  private static String fileSide(PlanRow row, @Nullable Object value) {
+  private static String fileSide(PlanRow row, String field, @Nullable Object value) {
     return switch (row) {
       case Release(_, Optional<FullCode> released, _) ->
           "the file gives %s to another link; leave it with this one"
               .formatted(released.map(code -> QuotedText.code(code.code())).orElse("it"));
-      case Unlisted _ -> "the file lacks that code; copy it into the file";
+      case Unlisted _ ->
+          "the file lacks the link; give it an entry with that value or delete it in Goto";
+      case Update _ when field.equals(LinkField.PASSWORD.label()) ->
+          "the file has another one; remove it from the file";
       default -> JsonTree.write(value) + " in the file; copy Goto's value into the file";
     };
   }

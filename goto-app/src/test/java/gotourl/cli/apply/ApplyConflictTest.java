@@ -13,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code goto apply} treats the changes that someone else has made in Goto. */
 class ApplyConflictTest extends ApplyFixture {
@@ -169,7 +172,38 @@ class ApplyConflictTest extends ApplyFixture {
     asAdmin("rm", "-release", "old");
 
     assertThat(refusal(links("old", "b")))
-        .contains("new: shortCode is \"new\" in Goto", "but the file lacks that code");
+        .contains("new: shortCode is \"new\" in Goto", "but the file lacks the link");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-enabled=off,enabled", "-url=https://t.test/fixed,longUrl", "-code=other,shortCode"})
+  void aLinkThatWasEditedInGotoIsNotReplacedOrRemoved(String edit, String field)
+      throws IOException {
+    converge(links("old", "b"));
+    asAdmin("edit", "old", edit);
+
+    assertThat(refusal(links("new", "b"))).contains(field + " is ", "but the file lacks the link");
+    assertThat(converge(links("b"), "-overwrite")).anyMatch(line -> line.startsWith("trash"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a externalId: 1, domain: shop.example, aliases: [off]", "off externalId: 1"})
+  void aMoveOrRenameDoesNotEnableADisabledAlias(String entry) throws IOException {
+    addShop();
+    converge(links("a externalId: 1, aliases: [off]"));
+    asAdmin("edit", "off", "-enabled=off");
+
+    assertThat(refusal(links(entry))).contains("or pass -overwrite");
+  }
+
+  @Test
+  void twoRenamesOfALinkConflict() throws IOException {
+    converge(links("a"));
+    asAdmin("edit", "a", "-code=theirs");
+
+    assertThat(refusal(links("mine aliases: [a]")))
+        .contains("\"theirs\" in Goto", "\"mine\" in the file");
   }
 
   @Test

@@ -36,7 +36,23 @@ class ApplyMatchingTest extends ApplyFixture {
     assertThat(field("y", "movedTo")).isEqualTo("a");
     assertThat(field("z", "movedTo")).isNull();
     assertThat(field("w", "state")).isEqualTo("active");
-    assertThat(field("c", "state")).isEqualTo("binned");
+    assertThat(field("c", "movedTo")).isEqualTo("w");
+  }
+
+  @Test
+  void anExternalIdMatchesBeforeAnAlias() throws IOException {
+    converge(links("a externalId: 1, aliases: [x]"));
+
+    converge(links("x", "b externalId: 1"));
+
+    assertThat(field("a", "movedTo")).isEqualTo("b");
+  }
+
+  @Test
+  void anAliasOfAProtectedLinkDoesNotBecomeAnOpenLink() throws IOException {
+    converge(links("a private: true, aliases: [x]"));
+
+    assertThat(refusal(links("a", "x"))).contains("which is private");
   }
 
   @Test

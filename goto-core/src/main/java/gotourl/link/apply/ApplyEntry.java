@@ -12,7 +12,7 @@ import java.util.Set;
  * One link of the file, as the server would store it. Its password is the hash that the link or its
  * base has, if one of those matches.
  *
- * @param omitted those of the {@link #OPTIONAL} fields that the file says nothing about
+ * @param omitted the {@link #OPTIONAL} fields that the file says nothing about
  */
 public record ApplyEntry(LinkKey key, LinkContent content, Set<LinkField> omitted) {
 

@@ -128,7 +128,10 @@ public final class ApplyMerge {
         .toList();
   }
 
-  /** A new alias conflicts with a move in Goto, because it cannot be in another domain. */
+  /**
+   * A new alias conflicts with a move that was made in Goto, because it cannot be in another
+   * domain. A new code conflicts if someone has disabled it.
+   */
   private Optional<Changed> keyDifference(ApplyEntry entry) {
     boolean needsDomain =
         entry.key().domain() != link.key().domain()
@@ -136,7 +139,10 @@ public final class ApplyMerge {
     return Optional.of(entry.key())
         .filter(to -> !to.equals(link.key()))
         .map(to -> compareKey(ApplyValues.checksum(to)))
-        .map(changed -> changed == Changed.IN_GOTO && needsDomain ? Changed.IN_BOTH : changed);
+        .map(changed ->
+            (changed == Changed.IN_GOTO ? needsDomain : !overwrites && isInactive(entry.key()))
+                ? Changed.IN_BOTH
+                : changed);
   }
 
   private Map<LinkField, Changed> differences(
@@ -158,10 +164,14 @@ public final class ApplyMerge {
       differences.put(TITLE, isCleared ? Changed.IN_GOTO : Changed.IN_FILE);
     }
     if (entry.key().domain() != link.key().domain()) {
-      // A move turns the aliases into previous codes, so those of two domains always differ.
+      // A move turns the aliases into previous codes, so two domains never share an alias.
       differences.remove(ALIASES);
       if (!(renames ? file : own).metadata().aliases().isEmpty()) {
-        differences.put(ALIASES, renames ? Changed.IN_FILE : Changed.IN_GOTO);
+        boolean conflicts =
+            isEditedInGoto(ALIASES)
+                && Checksums.of(ALIASES, own) != Checksums.of(ALIASES, written.content());
+        differences.put(
+            ALIASES, !renames ? Changed.IN_GOTO : conflicts ? Changed.IN_BOTH : Changed.IN_FILE);
       }
     } else if (compare(ALIASES, Checksums.of(ALIASES, written.content())) == Changed.IN_GOTO) {
       differences.replace(ALIASES, Changed.IN_GOTO); // Someone may have made one of them the code.
@@ -224,7 +234,7 @@ public final class ApplyMerge {
     LinkPatch rest = patch.without(ALIASES);
     LinkPatch onlyAliases = patch.filter(ALIASES::equals);
     if (!entry.omitted().contains(PRIVATE) && !link.settings().isPrivate()) {
-      // Leaving a private domain would make the link private.
+      // A link that leaves a private domain would otherwise stay private.
       rest = rest.with(PRIVATE, PRIVATE.get(entry.content()));
     }
     LinkEdit rename =
@@ -261,16 +271,30 @@ public final class ApplyMerge {
     if (base.isEmpty() || (!difference.isEmpty() && compare(STATE, trashed) != Changed.IN_FILE)) {
       return new ApplyPlan(List.of(), difference, List.of(), List.of(), List.of(), List.of());
     }
-    if (!difference.isEmpty()
-        && !overwrites
-        && link.allKeys().noneMatch(key -> ApplyValues.checksum(key) == base.get().key())) {
-      // Someone has deleted the code that the file knows, so its entry may only look new.
-      List<Difference> conflict = List.of(new Difference(SHORT_CODE, link.key(), null));
-      return new ApplyPlan(List.of(), List.of(), conflict, List.of(), List.of(), List.of());
+    List<Difference> conflicts = difference.isEmpty() ? List.of() : editsInGoto();
+    if (!conflicts.isEmpty()) {
+      return new ApplyPlan(List.of(), List.of(), conflicts, List.of(), List.of(), List.of());
     }
     LinkPatch patch = difference.isEmpty() ? LinkPatch.NONE : LinkPatch.NONE.with(STATE, true);
     List<LinkEdit> edits = edit(base.get().with(STATE, trashed), patch);
     return new ApplyPlan(difference, List.of(), List.of(), List.of(), List.of(), edits);
+  }
+
+  /** Removing the link would discard these, and a new entry may be meant to take its place. */
+  private List<Difference> editsInGoto() {
+    Stream<Difference> key =
+        compareKey(Checksums.UNKNOWN) == Changed.IN_FILE
+            ? Stream.empty()
+            : Stream.of(new Difference(SHORT_CODE, link.key(), null));
+    Stream<Difference> values =
+        Stream.concat(Stream.of(ALIASES), Checksums.FIELDS.stream())
+            .filter(this::isEditedInGoto)
+            .map(field -> new Difference(field, field.get(own), null));
+    return Stream.concat(key, values).toList();
+  }
+
+  private boolean isEditedInGoto(LinkField field) {
+    return compare(field, Checksums.UNKNOWN) != Changed.IN_FILE;
   }
 
   /**
@@ -296,7 +320,7 @@ public final class ApplyMerge {
     List<Difference> conflicts = new ArrayList<>();
     for (LinkField field : patch.fields()) {
       checksums.put(field, Checksums.of(field, released));
-      (compare(field, Checksums.UNKNOWN) == Changed.IN_FILE ? changes : conflicts)
+      (isEditedInGoto(field) ? conflicts : changes)
           .add(new Difference(field, field.get(own), field.get(released)));
     }
     List<Link> deleted =

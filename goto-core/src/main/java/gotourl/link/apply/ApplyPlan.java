@@ -26,7 +26,7 @@ public record ApplyPlan(
     List<LinkEdit> edits) {
 
   /**
-   * The values of a field in the link and in the file. Those of {@code SHORT_CODE} are keys, and
+   * The values of a field in the link and in the file. For {@code SHORT_CODE} they are keys, and
    * {@code STATE} stands for being in the trash.
    */
   public record Difference(LinkField field, @Nullable Object link, @Nullable Object file) {}

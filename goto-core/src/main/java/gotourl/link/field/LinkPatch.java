@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A change of a link, as the new value of each field that it sets. The fields are among {@link
- * LinkField#CONTENT}, and their values are those of {@link LinkField#get(LinkContent)}. Instances
- * are immutable.
+ * LinkField#CONTENT}, and their values are as in {@link LinkField#get(LinkContent)}. Instances are
+ * immutable.
  */
 public final class LinkPatch {
 

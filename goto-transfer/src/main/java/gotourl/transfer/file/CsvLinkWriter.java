@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * them. An import keeps the existing link's rules and password, and otherwise rejects the row,
  * because the imported link would redirect elsewhere or be unprotected.
  *
- * <p>Each link has one row, which lists those of its aliases and previous codes that redirect, and
- * ends with its {@link ExportedValues}.
+ * <p>Each link has one row, which lists the aliases and previous codes that redirect, and ends with
+ * its {@link ExportedValues}.
  */
 public final class CsvLinkWriter implements FormatWriter {
 

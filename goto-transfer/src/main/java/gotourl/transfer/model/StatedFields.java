@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * What a row says about a link that already exists. The link keeps every field that the row does
- * not state. The fields are those of {@link LinkField#CONTENT}.
+ * not state. The fields are in {@link LinkField#CONTENT}.
  *
  * @param fields the fields that the row states even if it gives them their default. It also states
  *     each field to which it gives another value.
