@@ -60,7 +60,8 @@ class ApiDocTest {
           "ownership",
           "webhooks",
           "broken-links",
-          "replacements");
+          "replacements",
+          "apply");
 
   private static final Pattern BLOCK = Pattern.compile("```http\n(.*?)```", Pattern.DOTALL);
   private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
