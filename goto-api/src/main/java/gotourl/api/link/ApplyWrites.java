@@ -27,7 +27,6 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
 import gotourl.link.service.LinkEdit;
-import gotourl.link.service.LinkService;
 import gotourl.link.service.UrlGuard;
 import gotourl.link.service.VersionMatch;
 import java.util.ArrayList;
@@ -49,14 +48,12 @@ final class ApplyWrites {
       LinkPatch.NONE.with(LinkField.ENABLED, true).with(LinkField.STATE, false);
 
   private final CallerAccess access;
-  private final LinkService links;
   private final ResultMapper mapper;
   private final TagName tag;
   private final List<Warning> warnings = new ArrayList<>();
 
   ApplyWrites(CallerAccess access, ResultMapper mapper, TagName tag) {
     this.access = access;
-    this.links = access.links();
     this.mapper = mapper;
     this.tag = tag;
   }
@@ -84,7 +81,8 @@ final class ApplyWrites {
       current = next;
     }
     for (Link code : plan.deleted()) {
-      Removal outcome = BulkChange.settled(links.changes().remove(code.key(), versionOf(code)));
+      Removal outcome =
+          BulkChange.settled(access.links().changes().remove(code.key(), versionOf(code)));
       if (!(outcome instanceof Deleted)) {
         return failure(mapper.of(outcome, true), outcome);
       }
@@ -133,7 +131,7 @@ final class ApplyWrites {
 
   /** Tries the aliases of a link that has yet to move to the key's domain, on a new link there. */
   private Optional<RowResult> tryAliases(Link link, LinkKey key, LinkEdit edit) {
-    DomainKey domain = links.domains().current().of(key.domain()).orElseThrow().domain();
+    DomainKey domain = access.links().domains().current().of(key.domain()).orElseThrow().domain();
     LinkContent content =
         withoutHeld(edit.patch(), key, Optional.of(link)).applyTo(LinkContent.to(link.target()));
     Shortened outcome =
@@ -161,13 +159,14 @@ final class ApplyWrites {
             .filter(EXTERNAL_ID::equals)
             .applyTo(link.map(Link::content).orElse(LinkContent.to("")));
     return needsId
-            && isOtherWithTag(ExternalId.of(key.domain(), content).flatMap(links::find), link)
+            && isOtherWithTag(
+                ExternalId.of(key.domain(), content).flatMap(access.links()::find), link)
         ? free.with(EXTERNAL_ID, null)
         : free;
   }
 
   boolean isHeld(LinkKey code, Optional<Link> link) {
-    return isOtherWithTag(links.findLatest(code).map(links::linkOf), link);
+    return isOtherWithTag(access.links().findLatest(code).map(access.links()::linkOf), link);
   }
 
   private boolean isOtherWithTag(Optional<Link> holder, Optional<Link> link) {
@@ -179,7 +178,7 @@ final class ApplyWrites {
   private Edited edit(Link link, LinkEdit edit, boolean isDryRun) {
     UrlGuard guard = access.guard(isDryRun);
     Edited outcome =
-        BulkChange.settled(links.changes(guard).edit(link.key(), versionOf(link), edit));
+        BulkChange.settled(access.links().changes(guard).edit(link.key(), versionOf(link), edit));
     warnings.addAll(mapper.warnings(guard));
     return outcome;
   }

@@ -79,7 +79,7 @@ public final class ApplyCommand extends RemoteCommand {
       return;
     }
     PlanRequests requests = new PlanRequests(api, tag, input.isOn(OVERWRITE), new LineErrors());
-    ApplyPlan plan = ApplyPlan.of(requests, files, results.terminal()::printError);
+    FilePlan plan = FilePlan.of(requests, files, results.terminal()::printError);
     Map<String, Integer> counts = new LinkedHashMap<>();
     Stream.concat(plan.changes(), plan.kept())
         .forEach(item -> {
@@ -113,7 +113,7 @@ public final class ApplyCommand extends RemoteCommand {
   }
 
   /** Returns what the server has left out of the plan, because the caller may only read. */
-  private static Optional<String> gap(ApplyPlan plan) {
+  private static Optional<String> gap(FilePlan plan) {
     String omitted =
         Stream.of(
                 plan.isValidated() ? "" : "validate the changes",
@@ -139,7 +139,7 @@ public final class ApplyCommand extends RemoteCommand {
   }
 
   /** Prints one item at a time, because a whole plan can be too large for the heap. */
-  private static void printJson(ApplyPlan plan, boolean isDryRun, Terminal terminal) {
+  private static void printJson(FilePlan plan, boolean isDryRun, Terminal terminal) {
     terminal.print("{\"dryRun\":" + isDryRun);
     printArray("changes", plan.changes(), terminal);
     printArray("kept", plan.kept(), terminal);

@@ -118,6 +118,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a run changes and keeps. The server has merged each link, and found no conflict. */
-final class ApplyPlan {
+final class FilePlan {
 
   private final PlanRequests requests;
   private final List<Step> steps;
@@ -36,7 +36,7 @@ final class ApplyPlan {
   private final long listedOutsideTrash;
   private final boolean isFileEmpty;
 
-  private ApplyPlan(
+  private FilePlan(
       PlanRequests requests, List<PlanRow> rows, List<Step> steps, boolean isFileEmpty) {
     this.requests = requests;
     this.steps = steps;
@@ -56,14 +56,13 @@ final class ApplyPlan {
   }
 
   /** Compares the files with the server, and changes nothing. Throws for an error or a conflict. */
-  static ApplyPlan of(PlanRequests requests, List<Path> files, Consumer<String> warnings)
+  static FilePlan of(PlanRequests requests, List<Path> files, Consumer<String> warnings)
       throws CommandException {
     LineErrors errors = requests.errors();
     List<Entry> entries = LinkListFile.read(files, errors);
     TaggedLinks server = TaggedLinks.read(requests.api(), requests.tag());
     List<PlanRow> rows = ApplyPlanner.plan(entries, server, errors);
-    ApplyPlan plan =
-        new ApplyPlan(requests, rows, requests.plan(rows, warnings), entries.isEmpty());
+    FilePlan plan = new FilePlan(requests, rows, requests.plan(rows, warnings), entries.isEmpty());
     plan.refuseExposure(server);
     errors.throwIfAny("nothing was changed");
     return plan;
