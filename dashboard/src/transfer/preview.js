@@ -131,7 +131,7 @@ function verdict(/** @type {Job} */ dryRun) {
       ${lacksOnlyCodes && !hasRowsWithoutCodes() ? columnsButton(t.transfer.generateCodes, mapping) : nothing}
       <details><summary>${t.problems.details}</summary><p class="server-message" lang="en">${dryRun.message}</p></details>`;
   }
-  if (dryRun.code === 'incomplete-sheet') {
+  if (dryRun.code === 'incomplete-sheet' || dryRun.code === 'own-sheet') {
     return [head(t.transfer.noEdits), notice(failureOf(dryRun), true)];
   }
   return hasLinks(dryRun) || rows.some(isUnappliedEdit) ? found(dryRun) : nothingFound(dryRun);

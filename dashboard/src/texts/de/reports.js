@@ -21,6 +21,8 @@ const restrictions = (/** @type {string[]} */ names) => names.map((name) => REST
 /** The texts by the code of a row, a warning or a job. @type {Record<string, (values: string[]) => string>} */
 export const CODES = {
   'missing-code': () => 'Der Kurzcode fehlt.',
+  'repeated-url': (url) =>
+    `Eine andere Zeile hat bereits den Kurzcode, der für ${quoted(url)} erzeugt wird. Geben Sie dieser Zeile einen eigenen Kurzcode.`,
   'missing-url': () => 'Die Ziel-URL fehlt.',
   'invalid-code': () => 'Der Kurzcode ist reserviert, zu lang oder enthält unzulässige Zeichen, etwa Leerzeichen.',
   'invalid-url': (url) => `Die Ziel-URL ${quoted(url)} ist ungültig oder auf diesem Server nicht erlaubt.`,
@@ -59,7 +61,7 @@ export const CODES = {
   'mismatched-row': ([column]) =>
     `Die Zelle in „${column}“ passt nicht zur „shortUrl“ der Zeile. Um einen Link hinzuzufügen, leeren Sie „shortUrl“ und „exportedAs“. Um einen Link umzubenennen oder zu verschieben, bearbeiten Sie ihn in Goto.`,
   'missing-link': () =>
-    'Der exportierte Link wurde endgültig gelöscht oder liegt auf einem anderen Server. Um ihn zu erstellen, importieren Sie die Zeile mit „Überspringen“.',
+    'Der exportierte Link wurde endgültig gelöscht oder liegt auf einem anderen Server. Wenn sein Kurzcode frei ist, wählen Sie „Überspringen“, um ihn zu erstellen.',
   'existing-link': (fields) =>
     `Dieser Kurzcode ist bereits mit anderen Werten vorhanden (${fields.join(', ')}). Verwenden Sie einen anderen Kurzcode, oder exportieren Sie den Link, um ihn zu bearbeiten.`,
   'deleted-link': () =>
@@ -110,6 +112,11 @@ export const CODES = {
     `„${code}“ verdeckt einen Pfad, den ein anderer Link an ein anderes Ziel weiterleitet.`,
   'lacks-default-links': ([host]) =>
     `In der Quelle funktionieren die Links der Standarddomain auch auf ${host}. Aktivieren Sie in den Einstellungen von ${host} „Links der Standarddomain bereitstellen“, damit das so bleibt.`,
+  'read-only-cell': ([code, column]) =>
+    `„${code}“ behält „${column}“, weil sich diese Spalte nicht in einer Tabelle ändern lässt.`,
+  'admin-added': ([name]) => `Der Import fügt den Admin „${name}“ hinzu.`,
+  'key-added': ([name, scopes, user]) =>
+    `Der Import fügt den API-Schlüssel „${name}“${user ? ` von „${user}“` : ''} hinzu (${scopes}).`,
   'shared-again': ([code]) =>
     `Die geteilte Statistik von „${code}“ wird wieder öffentlich. Sie können sie in den Einstellungen widerrufen.`,
   'outcome-unknown': (code) =>
@@ -151,6 +158,8 @@ export const CODES = {
   'trailing-slash': () => 'Links mit Pfadweiterleitung ignorieren einen Schrägstrich direkt nach dem Code.',
   'slashes-kept': () => 'Schrägstriche im Pfad bleiben erhalten. golink kodiert sie als %2F.',
   'ignored-value': (value) => `Der Wert ${quoted(value)} ist nicht verwendbar und wird ignoriert.`,
+  'utm-conflict': ([name, value]) =>
+    `Die UTM-Spalten werden nicht hinzugefügt, weil das Ziel für ${name} einen anderen Wert als „${value}“ hat. Korrigieren Sie die Zelle oder das Ziel.`,
   'ignored-tag': (tag) =>
     `Der Tag ${quoted(tag)} wird ignoriert, weil er ungültig ist oder der Link zu viele Tags hat.`,
   'ignored-row': (cell) => `Die Zeile ${quoted(cell)} wird als Überschrift übersprungen.`,
@@ -175,6 +184,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     'Dieses Dateiformat wird nicht unterstützt, oder seine Felder wurden nicht erkannt. Speichern Sie die Links als CSV oder Excel-Arbeitsmappe (.xlsx).',
+  'own-sheet': () =>
+    'Diese Datei wurde von diesem Server exportiert, daher gibt es keinen alten Dienst zum Synchronisieren. Wählen Sie „Aktualisieren“, um Ihre Änderungen zu übernehmen.',
   'incomplete-sheet': () =>
     'Die Spalte „shortUrl“ oder „exportedAs“ fehlt, daher kann Goto nicht erkennen, welche Zellen Sie bearbeitet haben. Exportieren Sie die Links erneut und wiederholen Sie Ihre Änderungen, oder wählen Sie „Überspringen“, um nur die fehlenden Links hinzuzufügen.',
   'unknown-columns': () =>

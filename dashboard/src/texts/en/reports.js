@@ -56,7 +56,7 @@ const CODES = {
   'mismatched-row': ([column]) =>
     `The cell in “${column}” does not match the row’s “shortUrl”. To add a link, clear “shortUrl” and “exportedAs”. To rename or move a link, edit it in Goto.`,
   'missing-link': () =>
-    'The exported link was permanently deleted or is on another server. To create it, import the row with “Skip” selected.',
+    'The exported link was permanently deleted or is on another server. If its short code is free, select “Skip” to create it.',
   'existing-link': (fields) =>
     `This short code already exists with other values (${fields.join(', ')}). Use another short code, or export that link to edit it.`,
   'deleted-link': () =>
@@ -103,6 +103,8 @@ const CODES = {
   'hides-forwarded-path': ([code]) => `“${code}” hides a path that another link forwards to a different destination.`,
   'lacks-default-links': ([host]) =>
     `In the source, the default domain’s links also work on ${host}. To keep them working, turn on “Serve the default domain’s links” in the settings of ${host}.`,
+  'read-only-cell': ([code, column]) =>
+    `“${code}” keeps its “${column}”, because a spreadsheet cannot change that column.`,
   'admin-added': ([name]) => `The import adds the admin “${name}”.`,
   'key-added': ([name, scopes, user]) =>
     `The import adds the API key “${name}”${user ? ` of “${user}”` : ''} (${scopes}).`,
@@ -168,6 +170,8 @@ const CODES = {
   'generated-codes': () => 'The file has no column with short codes. Each link gets a new short code.',
   'incomplete-sheet': () =>
     'The column “shortUrl” or “exportedAs” is missing, so Goto cannot tell which cells you have edited. Export the links again and repeat your edits, or select “Skip” to add only the missing links.',
+  'own-sheet': () =>
+    'This file was exported from this server, so there is no old service to sync with. Select “Update” to apply your edits.',
   'unknown-charset': () => 'The text is not valid in this character encoding. Select the file’s encoding.',
   'charset-sample': (text) => `Check the letters in ${quoted(text)}.`,
 };
@@ -179,4 +183,5 @@ export function rowMessage(/** @type {Api.JobRow} */ { row, outcome, code = '', 
 }
 
 /** Returns a plain sentence for the failure of a job, or '' if the server's message says more. */
-export const failure = (/** @type {Api.Job} */ { code }) => (code === 'incomplete-sheet' && CODES[code]?.([])) || '';
+export const failure = (/** @type {Api.Job} */ { code }) =>
+  ((code === 'incomplete-sheet' || code === 'own-sheet') && CODES[code]?.([])) || '';

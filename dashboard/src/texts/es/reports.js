@@ -20,6 +20,8 @@ const restrictions = (/** @type {string[]} */ names) => names.map((name) => REST
 /** The texts by the code of a row, a warning or a job. @type {Record<string, (values: string[]) => string>} */
 export const CODES = {
   'missing-code': () => 'Falta el código corto.',
+  'repeated-url': (url) =>
+    `Otra fila ya tiene el código corto que se genera para ${quoted(url)}. Asigna a esta fila un código corto propio.`,
   'missing-url': () => 'Falta la URL de destino.',
   'invalid-code': () =>
     'El código corto está reservado, es demasiado largo o contiene caracteres no permitidos, como espacios.',
@@ -56,7 +58,7 @@ export const CODES = {
   'mismatched-row': ([column]) =>
     `La celda de «${column}» no corresponde a la «shortUrl» de la fila. Para añadir un enlace, vacía «shortUrl» y «exportedAs». Para renombrar o mover un enlace, edítalo en Goto.`,
   'missing-link': () =>
-    'El enlace exportado se eliminó definitivamente o está en otro servidor. Para crearlo, importa la fila con «Omitir».',
+    'El enlace exportado se eliminó definitivamente o está en otro servidor. Si su código corto está libre, selecciona «Omitir» para crearlo.',
   'existing-link': (fields) =>
     `Este código corto ya existe con otros valores (${fields.join(', ')}). Usa otro código corto o exporta ese enlace para editarlo.`,
   'deleted-link': () =>
@@ -103,6 +105,11 @@ export const CODES = {
   'hides-forwarded-path': ([code]) => `«${code}» oculta una ruta que otro enlace reenvía a un destino distinto.`,
   'lacks-default-links': ([host]) =>
     `En el origen, los enlaces del dominio predeterminado también funcionan en ${host}. Para que sigan funcionando, activa «Servir los enlaces del dominio predeterminado» en la configuración de ${host}.`,
+  'read-only-cell': ([code, column]) =>
+    `«${code}» conserva «${column}» porque esa columna no se puede cambiar en una hoja de cálculo.`,
+  'admin-added': ([name]) => `La importación añade al administrador «${name}».`,
+  'key-added': ([name, scopes, user]) =>
+    `La importación añade la clave de API «${name}»${user ? ` de «${user}»` : ''} (${scopes}).`,
   'shared-again': ([code]) =>
     `Las estadísticas compartidas de «${code}» vuelven a ser públicas. Puedes revocarlas en la configuración.`,
   'outcome-unknown': (code) =>
@@ -148,6 +155,8 @@ export const CODES = {
   'trailing-slash': () => 'Los enlaces con reenvío de ruta ignoran una barra final justo después del código.',
   'slashes-kept': () => 'Las barras de una ruta se conservan. golink las codifica como %2F.',
   'ignored-value': (value) => `El valor ${quoted(value)} no se puede usar y se ignora.`,
+  'utm-conflict': ([name, value]) =>
+    `Las columnas UTM no se añaden porque el destino tiene un valor de ${name} distinto de «${value}». Corrige la celda o el destino.`,
   'ignored-tag': (tag) =>
     `La etiqueta ${quoted(tag)} se ignora porque no es válida o el enlace tiene demasiadas etiquetas.`,
   'ignored-row': (cell) => `La fila ${quoted(cell)} se omite por ser un encabezado.`,
@@ -173,6 +182,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     'Este formato de archivo no es compatible o no se han reconocido sus campos. Guarda los enlaces como CSV o como libro de Excel (.xlsx).',
+  'own-sheet': () =>
+    'Este archivo se exportó de este servidor, así que no hay un servicio anterior con el que sincronizar. Selecciona «Actualizar» para aplicar tus cambios.',
   'incomplete-sheet': () =>
     'Falta la columna «shortUrl» o «exportedAs», así que Goto no puede saber qué celdas has editado. Vuelve a exportar los enlaces y repite los cambios, o selecciona «Omitir» para añadir solo los enlaces que faltan.',
   'unknown-columns': () =>

@@ -20,6 +20,8 @@ const restrictions = (/** @type {string[]} */ names) => names.map((name) => REST
 /** The texts by the code of a row, a warning or a job. @type {Record<string, (values: string[]) => string>} */
 export const CODES = {
   'missing-code': () => 'Le code court est manquant.',
+  'repeated-url': (url) =>
+    `Une autre ligne a déjà le code court généré pour ${quoted(url)}. Donnez à cette ligne son propre code court.`,
   'missing-url': () => 'L’URL de destination est manquante.',
   'invalid-code': () =>
     'Le code court est réservé, trop long ou contient des caractères non autorisés, comme des espaces.',
@@ -58,7 +60,7 @@ export const CODES = {
   'mismatched-row': ([column]) =>
     `La cellule de « ${column} » ne correspond pas à la « shortUrl » de la ligne. Pour ajouter un lien, videz « shortUrl » et « exportedAs ». Pour renommer ou déplacer un lien, modifiez-le dans Goto.`,
   'missing-link': () =>
-    'Le lien exporté a été supprimé définitivement ou se trouve sur un autre serveur. Pour le créer, importez la ligne avec « Ignorer ».',
+    'Le lien exporté a été supprimé définitivement ou se trouve sur un autre serveur. Si son code court est libre, créez-le en sélectionnant « Ignorer ».',
   'existing-link': (fields) =>
     `Ce code court existe déjà avec d’autres valeurs (${fields.join(', ')}). Utilisez un autre code court, ou exportez ce lien pour le modifier.`,
   'deleted-link': () =>
@@ -107,6 +109,11 @@ export const CODES = {
     `« ${code} » masque un chemin qu’un autre lien transmet à une destination différente.`,
   'lacks-default-links': ([host]) =>
     `Dans la source, les liens du domaine par défaut fonctionnent aussi sur ${host}. Pour que cela reste le cas, activez « Servir les liens du domaine par défaut » dans les paramètres de ${host}.`,
+  'read-only-cell': ([code, column]) =>
+    `« ${code} » conserve « ${column} », car cette colonne ne peut pas être modifiée dans un tableur.`,
+  'admin-added': ([name]) => `L’import ajoute l’administrateur « ${name} ».`,
+  'key-added': ([name, scopes, user]) =>
+    `L’import ajoute la clé API « ${name} »${user ? ` de « ${user} »` : ''} (${scopes}).`,
   'shared-again': ([code]) =>
     `Les statistiques partagées de « ${code} » redeviennent publiques. Vous pouvez les révoquer dans les paramètres.`,
   'outcome-unknown': (code) =>
@@ -151,6 +158,8 @@ export const CODES = {
   'trailing-slash': () => 'Les liens qui transmettent le chemin ignorent une barre oblique finale juste après le code.',
   'slashes-kept': () => 'Les barres obliques d’un chemin sont conservées. golink les encode en %2F.',
   'ignored-value': (value) => `La valeur ${quoted(value)} est inutilisable et est ignorée.`,
+  'utm-conflict': ([name, value]) =>
+    `Les colonnes UTM ne sont pas ajoutées, car la destination a pour ${name} une autre valeur que « ${value} ». Corrigez la cellule ou la destination.`,
   'ignored-tag': (tag) => `Le tag ${quoted(tag)} est ignoré, car il n’est pas valide ou le lien a trop de tags.`,
   'ignored-row': (cell) => `La ligne ${quoted(cell)} est considérée comme un titre et ignorée.`,
   'ignored-sheets': (name) => `Seule la feuille ${quoted(name)} est lue.`,
@@ -174,6 +183,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     'Ce format de fichier n’est pas pris en charge, ou ses champs n’ont pas été reconnus. Enregistrez les liens en CSV ou dans un classeur Excel (.xlsx).',
+  'own-sheet': () =>
+    'Ce fichier a été exporté depuis ce serveur, il n’y a donc pas d’ancien service à synchroniser. Sélectionnez « Mettre à jour » pour appliquer vos modifications.',
   'incomplete-sheet': () =>
     'La colonne « shortUrl » ou « exportedAs » est absente, Goto ne peut donc pas savoir quelles cellules vous avez modifiées. Exportez de nouveau les liens et refaites vos modifications, ou sélectionnez « Ignorer » pour ajouter seulement les liens manquants.',
   'unknown-columns': () =>

@@ -20,6 +20,8 @@ const restrictions = (/** @type {string[]} */ names) => names.map((name) => REST
 /** The texts by the code of a row, a warning or a job. @type {Record<string, (values: string[]) => string>} */
 export const CODES = {
   'missing-code': () => '短縮コードがありません。',
+  'repeated-url': (url) =>
+    `${quoted(url)}用に生成される短縮コードは、別の行ですでに使用されています。この行に個別の短縮コードを指定してください。`,
   'missing-url': () => 'リンク先URLがありません。',
   'invalid-code': () => '短縮コードが予約済みか、長すぎるか、スペースなどの使用できない文字を含んでいます。',
   'invalid-url': (url) => `リンク先${quoted(url)}は無効なURLか、このサーバーでは許可されていません。`,
@@ -55,7 +57,7 @@ export const CODES = {
   'mismatched-row': ([column]) =>
     `「${column}」のセルがこの行の「shortUrl」と一致しません。リンクを追加するには、「shortUrl」と「exportedAs」を空にしてください。コードの変更や移動は、Gotoでリンクを編集してください。`,
   'missing-link': () =>
-    'エクスポートされたリンクは完全に削除されたか、別のサーバーにあります。作成するには、「スキップ」を選択してこの行をインポートしてください。',
+    'エクスポートされたリンクは完全に削除されたか、別のサーバーにあります。短縮コードが未使用であれば、「スキップ」を選択すると作成できます。',
   'existing-link': (fields) =>
     `この短縮コードは別の値ですでに存在します（${fields.join('、')}）。別の短縮コードを使うか、そのリンクをエクスポートして編集してください。`,
   'deleted-link': () =>
@@ -102,6 +104,11 @@ export const CODES = {
   'hides-forwarded-path': ([code]) => `「${code}」は、別のリンクが異なるリンク先に転送しているパスより優先されます。`,
   'lacks-default-links': ([host]) =>
     `移行元では、デフォルトのドメインのリンクを ${host} でも使用できます。引き続き使用するには、${host} の設定で「デフォルトのドメインのリンクも使用」をオンにしてください。`,
+  'read-only-cell': ([code, column]) =>
+    `「${column}」列は表計算ソフトでは変更できないため、「${code}」の値は変わりません。`,
+  'admin-added': ([name]) => `インポートにより管理者「${name}」が追加されます。`,
+  'key-added': ([name, scopes, user]) =>
+    `インポートにより${user ? `「${user}」の` : ''}APIキー「${name}」（${scopes}）が追加されます。`,
   'shared-again': ([code]) => `「${code}」の共有された統計が再び公開されます。設定から取り消せます。`,
   'outcome-unknown': (code) =>
     `リンク${quoted(code)}は保存された可能性があります。念のため、もう一度インポートしてください。`,
@@ -145,6 +152,8 @@ export const CODES = {
   'trailing-slash': () => 'パスを転送するリンクでは、コード直後の末尾のスラッシュは無視されます。',
   'slashes-kept': () => 'パス内のスラッシュはそのまま残ります。golinkでは %2F にエンコードされます。',
   'ignored-value': (value) => `値${quoted(value)}は使用できないため無視されます。`,
+  'utm-conflict': ([name, value]) =>
+    `リンク先の${name}が「${value}」と異なるため、UTM列は追加されません。セルまたはリンク先を修正してください。`,
   'ignored-tag': (tag) => `タグ${quoted(tag)}は、無効であるかリンクのタグが多すぎるため無視されます。`,
   'ignored-row': (cell) => `行${quoted(cell)}は見出しとしてスキップされます。`,
   'ignored-sheets': (name) => `シート${quoted(name)}だけが読み込まれます。`,
@@ -167,6 +176,8 @@ export const CODES = {
 
   'unsupported-file': () =>
     '対応していないファイル形式か、項目を認識できませんでした。リンクをCSVまたはExcelブック（.xlsx）で保存してください。',
+  'own-sheet': () =>
+    'このファイルはこのサーバーからエクスポートされたため、同期する移行元のサービスはありません。編集を反映するには「更新」を選択してください。',
   'incomplete-sheet': () =>
     '「shortUrl」または「exportedAs」の列がないため、編集されたセルを判別できません。リンクをもう一度エクスポートして編集し直すか、「スキップ」を選択して存在しないリンクだけを追加してください。',
   'unknown-columns': () => '列を認識できませんでした。短縮コードとリンク先URLの列を指定してください。',

@@ -20,6 +20,7 @@ const restrictions = (/** @type {string[]} */ names) => names.map((name) => REST
 /** The texts by the code of a row, a warning or a job. @type {Record<string, (values: string[]) => string>} */
 export const CODES = {
   'missing-code': () => '缺少短码。',
+  'repeated-url': (url) => `另一行已使用为${quoted(url)}生成的短码。请为此行指定单独的短码。`,
   'missing-url': () => '缺少目标网址。',
   'invalid-code': () => '短码是保留名称、过长或包含空格等不允许的字符。',
   'invalid-url': (url) => `目标网址${quoted(url)}无效，或此服务器不允许使用。`,
@@ -48,7 +49,7 @@ export const CODES = {
       : '该短码已在文件前面出现，且目标网址不同。',
   'mismatched-row': ([column]) =>
     `“${column}”单元格与此行的“shortUrl”不符。如需添加链接，请清空“shortUrl”和“exportedAs”。如需重命名或移动链接，请在 Goto 中编辑。`,
-  'missing-link': () => '导出的链接已被永久删除，或位于其他服务器。如需创建，请选择“跳过”后导入此行。',
+  'missing-link': () => '导出的链接已被永久删除，或位于其他服务器。如果其短码未被占用，可选择“跳过”来创建。',
   'existing-link': (fields) => `此短码已存在，且值不同（${fields.join('、')}）。请使用其他短码，或导出该链接后再编辑。`,
   'deleted-link': () =>
     '此链接或别名已在此处删除。如需恢复链接，请在不更新现有链接的情况下导入；如需恢复别名，请将其重新添加到链接。',
@@ -84,6 +85,9 @@ export const CODES = {
   'hides-forwarded-path': ([code]) => `“${code}”会接管原先由另一个链接转发到其他目标网址的路径。`,
   'lacks-default-links': ([host]) =>
     `在原服务中，默认域名的链接也可在 ${host} 上使用。如需继续使用，请在 ${host} 的设置中开启“沿用默认域名的链接”。`,
+  'read-only-cell': ([code, column]) => `“${column}”列无法在电子表格中修改，因此“${code}”保留原值。`,
+  'admin-added': ([name]) => `导入将添加管理员“${name}”。`,
+  'key-added': ([name, scopes, user]) => `导入将添加${user ? `“${user}”的` : ''} API 密钥“${name}”（${scopes}）。`,
   'shared-again': ([code]) => `“${code}”已分享的统计数据会重新公开。您可以在设置中撤销。`,
   'outcome-unknown': (code) => `链接${quoted(code)}可能已保存。为保险起见，请再导入一次。`,
   'separate-link': (code) => `附加短码${quoted(code)}不能作为别名，将视为单独的链接。`,
@@ -115,6 +119,7 @@ export const CODES = {
   'trailing-slash': () => '转发路径的链接会忽略紧跟在短码后的末尾斜杠。',
   'slashes-kept': () => '路径中的斜杠保持不变，而 golink 会将其编码为 %2F。',
   'ignored-value': (value) => `值${quoted(value)}无法使用，因此被忽略。`,
+  'utm-conflict': ([name, value]) => `目标网址的 ${name} 与“${value}”不同，因此未添加 UTM 列。请更正单元格或目标网址。`,
   'ignored-tag': (tag) => `标签${quoted(tag)}被忽略，因为它无效或链接的标签过多。`,
   'ignored-row': (cell) => `${quoted(cell)}所在的行被视为标题而跳过。`,
   'ignored-sheets': (name) => `只读取工作表${quoted(name)}。`,
@@ -135,6 +140,7 @@ export const CODES = {
   'charset-sample': (text) => `请检查${quoted(text)}是否有乱码。`,
 
   'unsupported-file': () => '不支持此文件格式，或无法识别其字段。请将链接另存为 CSV 或 Excel 工作簿（.xlsx）。',
+  'own-sheet': () => '此文件导出自本服务器，因此没有可同步的原服务。请选择“更新”以应用您的修改。',
   'incomplete-sheet': () =>
     '缺少“shortUrl”或“exportedAs”列，Goto 无法判断哪些单元格被修改过。请重新导出链接并再次修改，或选择“跳过”以仅添加缺少的链接。',
   'unknown-columns': () => '无法识别各列。请指定短码列和目标网址列。',

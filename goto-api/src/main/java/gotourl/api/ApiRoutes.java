@@ -8,6 +8,7 @@ import gotourl.api.endpoint.RouteAuditor;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.job.JobApi;
+import gotourl.api.link.ApplyApi;
 import gotourl.api.link.LinkApi;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -85,6 +86,7 @@ final class ApiRoutes {
   private static final List<Feature<?>> FEATURES =
       List.of(
           new Feature<>(new LinkApi.Routes(), Resources::links),
+          new Feature<>(new ApplyApi.Routes(), all -> all.links.apply()),
           new Feature<>(new ClickApi.Routes(), Resources::clicks),
           new Feature<>(new DomainApi.Routes(), Resources::domains),
           new Feature<>(new WebhookApi.Routes(), Resources::webhooks),

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * All that is kept of an imported link or alias that a user has deleted.
+ * All that is kept of a link or alias from a file that a user has deleted.
  *
  * @param hash the hash of its domain and of the code that its row had
  * @param created the row's creation time in milliseconds since 1970, or {@link #NO_TIME}

@@ -153,6 +153,13 @@ record AccessWarning(String message, Diagnostic diagnostic) {
         Code.IN_TRASH.of(code));
   }
 
+  static AccessWarning readOnly(String code, LinkField column) {
+    return new AccessWarning(
+        "%s keeps its %s, because a sheet cannot change that column"
+            .formatted(QuotedText.code(code), column.label()),
+        Code.READ_ONLY_CELL.of(code, column.label()));
+  }
+
   static AccessWarning domainStaysPublic(String name) {
     return new AccessWarning(
         "domain "

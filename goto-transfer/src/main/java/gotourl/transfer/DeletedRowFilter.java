@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps an update from importing the {@link DeletedRows} again, and reports each of them. */
+/**
+ * Keeps an update or a sheet from importing the {@link DeletedRows} again, and reports each of
+ * them.
+ */
 final class DeletedRowFilter implements AutoCloseable {
 
   private final DeletedRows deleted;
@@ -68,6 +71,11 @@ final class DeletedRowFilter implements AutoCloseable {
       skipCode(place, source.code(), row.key(), row.details());
     }
     return isDeleted;
+  }
+
+  /** Skips a row that someone has added to a sheet, if its link was deleted since an import. */
+  boolean trySkipAdded(RowPosition place, SourceLink source, Valid row) {
+    return holder(row.key(), row).isEmpty() && trySkip(place, source, row, List.of(row.key()));
   }
 
   /** Saves a row without its deleted aliases and previous codes. */
@@ -123,8 +131,8 @@ final class DeletedRowFilter implements AutoCloseable {
   private void skip(RowPosition place, String code, LinkKey key, RowLink details) {
     String message =
         QuotedText.code(code)
-            + " was deleted in Goto, so the update skips it; to get a link back, import it without"
-            + " -on-conflict update, and to get an alias back, add it to its link";
+            + " was deleted in Goto, so the import skips it; to get a link back, import it with"
+            + " -on-conflict keep, and to get an alias back, add it to its link";
     pipeline.add(place, code, new Done(Outcome.TAKEN, message, Code.DELETED_LINK.of()), details);
     clicks.skip(key);
   }

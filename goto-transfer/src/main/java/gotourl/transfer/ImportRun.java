@@ -268,10 +268,10 @@ final class ImportRun implements CodeImport.Saver {
     Consumer<LinkValidator.Valid> save =
         valid -> {
           var own = (isChanged ? valid.asChanged() : valid).by(author(valid.content().author()));
-          if (matcher == null) {
-            aliases.save(place, link, own);
-          } else {
+          if (matcher != null) {
             matcher.save(place, link, own);
+          } else if (!sheetRows.isAdded(link) || !deleted.trySkipAdded(place, link, own)) {
+            aliases.save(place, link, own);
           }
         };
     switch (validator.validate(link)) {

@@ -22,6 +22,7 @@ import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.ExportedCells;
 import gotourl.transfer.model.ExportedValues;
 import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.Respelling;
 import gotourl.transfer.model.StatedFields;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -84,19 +85,38 @@ final class SheetMerge {
     }
     LinkContent merged = merge.patch().without(LinkField.ALIASES).applyTo(link.content());
     String state = states.of(link.withContent(merged)).label();
-    if (!cells.text(LinkField.STATE).isEmpty()
-        && !cells.shows(LinkField.STATE, state)
-        && Checksums.of(cells.text(LinkField.STATE)) != base.state()) {
+    if (base.isEdited(LinkField.STATE, cells.text(LinkField.STATE))
+        && !cells.shows(LinkField.STATE, state)) {
       warn(
           CellWarning.READ_ONLY,
           new Change(LinkField.STATE.label(), state, cells.text(LinkField.STATE)));
     }
+    warnOfHistory(row);
     // By now, the row lists only the aliases that the link gets.
     LinkMetadata added = file.metadata();
     return merged
         .withMetadata(merged.metadata().withOtherCodes(added.otherCodes(), added.aliases()))
         .keepingCodesOf(link)
         .withAuthor(file.author());
+  }
+
+  private void warnOfHistory(Valid row) {
+    for (LinkField field : ExportedValues.READ_ONLY) {
+      String cell = cells.text(field);
+      if (field != LinkField.STATE
+          && base.isEdited(field, cell)
+          && !respellsPreviousCodes(field, cell)) {
+        warnings.add(AccessWarning.readOnly(code(), field));
+      }
+    }
+    if (row.origin().created().isPresent() && !cells.shows(LinkField.CREATED_AT, link.created())) {
+      warnings.add(AccessWarning.readOnly(code(), LinkField.CREATED_AT));
+    }
+  }
+
+  private boolean respellsPreviousCodes(LinkField field, String cell) {
+    return field == LinkField.FORMER_CODES
+        && Respelling.isPossible(String.join(" ", shown.metadata().previousCodes()), cell);
   }
 
   List<AccessWarning> warnings() {

@@ -27,7 +27,8 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
   /**
    * Returns the row with its base, or the reason for rejecting it. Other rows stay as they are.
    *
-   * @throws TransferException if the file is Goto's export, but lacks the columns for a merge
+   * @throws TransferException if the file is Goto's export, but lacks the columns for a merge, or
+   *     if an update reads this server's export
    */
   Row withBase(Row row) {
     SourceLink link =
@@ -39,6 +40,9 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
         };
     if (link != null && link.stated().cells().exportedAs().isPresent()) {
       domains.expectExport();
+      if (onConflict == OnConflict.UPDATE) {
+        refuseOwnExport(link.stated().cells());
+      }
     }
     if (onConflict != OnConflict.REPLACE || link == null || !link.stated().cells().isOurs()) {
       return row;
@@ -51,6 +55,24 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
     } catch (InvalidRowException fault) {
       return new Row.Unreadable(row.position(), fault.reason(), fault.diagnostic());
     }
+  }
+
+  /** An update would create the links that were purged since, and apply only some of the edits. */
+  private void refuseOwnExport(ExportedCells cells) {
+    if (ExportedValues.parse(cells.exportedAs().orElseThrow(), cells.text(LinkField.SHORT_URL))
+        .filter(base -> base.server() == ExportedValues.serverOf(store))
+        .isPresent()) {
+      throw new TransferException(
+          "the file is this server's own CSV export, so there is no other service to sync with;"
+              + " apply its edits with -on-conflict replace",
+          Code.OWN_SHEET);
+    }
+  }
+
+  /** Returns whether someone has added the row to a sheet that replaces links. */
+  boolean isAdded(SourceLink row) {
+    return onConflict == OnConflict.REPLACE
+        && row.stated().cells().exportedAs().filter(String::isEmpty).isPresent();
   }
 
   private SourceLink withBase(SourceLink row) throws InvalidRowException {
@@ -122,8 +144,8 @@ record SheetRows(LinkStore store, ImportDomains domains, CodeImport codes, OnCon
   static InvalidRowException missingLink(String code) {
     return new InvalidRowException(
         QuotedText.code(code)
-            + ": the link that this row was exported from is not on this server; to create it,"
-            + " import the row with -on-conflict keep",
+            + ": the link that this row was exported from is not on this server; if its code is free,"
+            + " -on-conflict keep creates it",
         Code.MISSING_LINK.of());
   }
 }

@@ -2,11 +2,14 @@ package gotourl.transfer;
 
 import static gotourl.transfer.ImportOptions.OnConflict.KEEP;
 import static gotourl.transfer.ImportOptions.OnConflict.REPLACE;
+import static gotourl.transfer.ImportOptions.OnConflict.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.PasswordHash;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.field.LinkField;
@@ -43,7 +46,11 @@ class SheetMergeTest {
 
   SheetMergeTest(@TempDir Path directory) {
     server = new RoundTrips(store, directory.resolve("jobs"));
-    other = new RoundTrips(new MemoryStore(), directory.resolve("other"));
+    MemoryStore otherStore = new MemoryStore();
+    var _ =
+        otherStore.adopt(
+            new Generator(new byte[CodeGenerator.SECRET_BYTES], otherStore.generator().next()));
+    other = new RoundTrips(otherStore, directory.resolve("other"));
   }
 
   @BeforeEach
@@ -309,6 +316,49 @@ class SheetMergeTest {
     assertThat(server.replace(sheet)).containsExactly("refused missing-link", "same");
     assertThat(server.find("c")).isEmpty();
     assertThat(other.domainNames()).containsExactly("DEFAULT");
+  }
+
+  @Test
+  void aSyncStopsAtThisServersOwnSheetButReadsAnothers() throws Exception {
+    String file = server.sheet().text();
+    server.purge("a");
+
+    assertThat(server.failure(UPDATE, file).code()).isEqualTo("own-sheet");
+    assertThat(server.find("a")).isEmpty();
+    assertThat(other.load(UPDATE, file)).containsExactly("new");
+  }
+
+  @Test
+  void aRowThatASheetHasAddedStaysPurged() throws Exception {
+    Sheet sheet = server.sheet();
+    sheet.row("a").putAll(Map.of("shortCode", "b", "shortUrl", "", "exportedAs", ""));
+    server.replace(sheet);
+    server.purge("b");
+
+    assertThat(server.replace(sheet)).containsExactly("taken deleted-link");
+    assertThat(server.load(KEEP, sheet.text())).containsExactly("new");
+    assertThat(server.replace(sheet)).containsExactly("same");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"clicks,7", "visitsCounted,7", "formerCodes,old", "createdAt,2020-01-01T00:00:00Z"})
+  void anEditOfALinksHistoryIsReported(String column, String cell) throws Exception {
+    set(LinkField.MAX_VISITS, 9L);
+
+    assertThat(server.replace(server.sheet().set("a", column, cell)))
+        .containsExactly("same", "read-only-cell [a, " + column + "]");
+  }
+
+  @Test
+  void aReadOnlyCellThatIsRespelledOrOutdatedIsNoEdit() throws Exception {
+    set(LinkField.MAX_VISITS, 9L);
+    set(LinkField.IMPORTED_VISITS, 1_234L);
+    server.rename("a", "007", false);
+    server.rename("007", "b", true);
+    Sheet sheet = server.sheet().set("b", "clicks", "1,234").set("b", "formerCodes", "7");
+    server.useVisit("b");
+
+    assertThat(server.replace(sheet)).containsExactly("same");
   }
 
   @Test

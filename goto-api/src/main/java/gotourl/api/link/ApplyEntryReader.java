@@ -126,16 +126,19 @@ final class ApplyEntryReader {
     }
   }
 
-  /**
-   * Returns a code as it is stored. One that the link has can be older than a rule that it breaks.
-   */
+  /** A code that the link already has stays valid, even if a new link could not get it. */
   private String normalized(LinkField field, String text, FieldErrors faults) {
-    LinkKey stored = LinkKey.ofStored(domain(), text);
-    if (LinkKey.parse(domain(), text) instanceof LinkKey.Invalid(LinkKey.Fault fault)
-        && link.stream().flatMap(Link::allKeys).noneMatch(stored::equals)) {
-      FieldValidation.refused(fault).addTo(field.label(), faults);
-    }
-    return LinkKey.parse(domain(), text) instanceof LinkKey.Valid(LinkKey key) ? key.code() : text;
+    return switch (LinkKey.parse(domain(), text)) {
+      case LinkKey.Valid(LinkKey key) -> key.code();
+      case LinkKey.Invalid(LinkKey.Fault fault) -> {
+        if (link.stream()
+            .flatMap(Link::allKeys)
+            .noneMatch(LinkKey.ofStored(domain(), text)::equals)) {
+          FieldValidation.refused(fault).addTo(field.label(), faults);
+        }
+        yield text;
+      }
+    };
   }
 
   /** Fills in the defaults, and checks the fields against each other. */

@@ -9,6 +9,7 @@ import static gotourl.json.JsonType.TIME;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonType;
+import gotourl.link.LinkState;
 import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
@@ -36,12 +37,17 @@ record ApplyResult(
     boolean saves,
     boolean isValidated,
     boolean hasComparedPassword,
+    boolean isDeleted,
     @Nullable Long clicks) {
 
   /** The JSON values of a field, and the change that has given the link its value. */
   record Value(String field, @Nullable Object link, @Nullable Object file, @Nullable Change by) {}
 
   record Change(String author, Instant time) {}
+
+  /** The result of an entry whose link stays permanently deleted. */
+  static final ApplyResult DELETED =
+      new ApplyResult(List.of(), List.of(), List.of(), false, true, true, true, null);
 
   private static final String HIDDEN = "(hidden)";
 
@@ -79,6 +85,9 @@ record ApplyResult(
           .optional("passwordCompared", FLAG, result -> result.hasComparedPassword ? null : false)
           .doc(
               "False if the entry's password was ignored, because the caller cannot change the link.")
+          .optional("deleted", FLAG, result -> result.isDeleted ? true : null)
+          .doc(
+              "True if someone has deleted the link while the file listed it. A plan reports this for a link that the file now lacks, and for a new entry, which it does not create.")
           .optional("clicks", COUNT, ApplyResult::clicks)
           .doc("The clicks of a link that would go to the trash.");
 
@@ -99,7 +108,7 @@ record ApplyResult(
               new Value(LinkField.DOMAIN.label(), urls.domainName(link), urls.domainName(file), by))
           .filter(value -> !Objects.equals(value.link, value.file));
     }
-    String name = field == LinkField.STATE ? "binned" : field.label();
+    String name = field == LinkField.STATE ? LinkState.BINNED.label() : field.label();
     return Stream.of(new Value(name, json(difference.link()), json(difference.file()), by));
   }
 

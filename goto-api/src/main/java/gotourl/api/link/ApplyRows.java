@@ -11,13 +11,11 @@ import gotourl.api.link.BulkCall.RowResult;
 import gotourl.api.link.BulkCall.Work;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
-import gotourl.api.message.StreamingApiRequest;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.BatchRunner.Keys;
 import gotourl.json.InvalidValueException;
@@ -32,7 +30,6 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkWithCodes;
-import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.Warning;
@@ -40,17 +37,14 @@ import gotourl.link.apply.ApplyEntry;
 import gotourl.link.apply.ApplyMerge;
 import gotourl.link.apply.ApplyPlan;
 import gotourl.link.apply.ApplyPlan.Difference;
-import gotourl.link.apply.ApplyValues;
 import gotourl.link.code.CodeReference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
-import gotourl.link.ranking.LinkClicks;
 import gotourl.link.service.LinkService;
 import gotourl.link.service.Passwords;
 import gotourl.link.service.UrlGuard;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,21 +57,6 @@ import org.jspecify.annotations.Nullable;
  * moment, so saving never relies on an earlier plan.
  */
 final class ApplyRows implements BulkCall.RowOperation {
-
-  /** What all requests share. */
-  record Resource(
-      LinkCreation creation,
-      BulkCreation creations,
-      Passwords passwords,
-      ResultMapper mapper,
-      LinkClicks clicks,
-      ShortUrls urls) {
-
-    void run(RoutedCall call, StreamingApiRequest stream, boolean isDryRun)
-        throws ApiException, IOException {
-      BulkCall.run(stream, List.of(ContentTypes.NDJSON), new ApplyRows(this, call, isDryRun));
-    }
-  }
 
   static final Spec TAG = new Spec("tag", "The tag of the file's links. It is required.", TEXT);
 
@@ -124,7 +103,7 @@ final class ApplyRows implements BulkCall.RowOperation {
   /** The limit on concurrent rows with a password, far below what {@link Passwords} can queue. */
   private static final int MAX_PASSWORDS = 4;
 
-  private final Resource server;
+  private final ApplyApi server;
   private final RoutedCall call;
   private final CallerAccess access;
   private final boolean isDryRun;
@@ -132,7 +111,7 @@ final class ApplyRows implements BulkCall.RowOperation {
   private final boolean overwrites;
   private final ConflictAuthors authors;
 
-  private ApplyRows(Resource server, RoutedCall call, boolean isDryRun) throws ApiException {
+  ApplyRows(ApplyApi server, RoutedCall call, boolean isDryRun) throws ApiException {
     this.server = server;
     this.call = call;
     this.access = call.access();
@@ -181,7 +160,7 @@ final class ApplyRows implements BulkCall.RowOperation {
         new Keys(List.of(key)),
         hasPassword ? MAX_PASSWORDS : BulkChange.MAX_CHANGES,
         access.links().peekAffected(key).bytes(),
-        BulkChange.onThread(() -> change(key, entry, row)));
+        BulkCall.onThread(() -> change(key, entry, row)));
   }
 
   private static boolean releases(RequestValues row) {
@@ -203,39 +182,45 @@ final class ApplyRows implements BulkCall.RowOperation {
 
   private Work creation(Map<String, @Nullable Object> json) throws ApiException {
     ApplyEntryReader reader =
-        ApplyEntryReader.read(json, tag, Optional.empty(), access, server.passwords);
+        ApplyEntryReader.read(json, tag, Optional.empty(), access, server.passwords());
     ApplyEntry entry = reader.entry(List.of(), isDryRun);
     boolean mayCreate = access.allows(Scope.CREATE);
     ApplyResult result =
         new ApplyResult(
-            ApplyResult.values(entry.creation(), server.urls),
+            ApplyResult.values(entry.creation(), server.urls()),
             List.of(),
             List.of(),
             true,
             mayCreate,
             true,
+            false,
             null);
     if (isDryRun) {
       return new Work(
           new Keys(List.of()),
           BulkChange.MAX_CHANGES,
           0,
-          BulkChange.onThread(
-              () -> mayCreate ? tryCreating(reader, entry, result) : done(200, result, List.of())));
+          BulkCall.onThread(() -> planCreation(reader, entry, result)));
     }
     access.require(Scope.CREATE);
-    LinkContent content = entry.content().withApplyBase(ApplyValues.of(entry).toBase(tag));
+    LinkContent content = entry.content().withApplyBase(entry.values().toBase(tag));
     LinkCreation.Validated request = validate(reader.creation(Optional.of(entry.key()), content));
     return new Work(
-        new Keys(server.creation.conflictKeys(request)),
+        new Keys(server.creation().conflictKeys(request)),
         BulkCall.MAX_PENDING,
         0,
         () -> start(request, result));
   }
 
-  private RowResult tryCreating(ApplyEntryReader reader, ApplyEntry entry, ApplyResult result)
+  private RowResult planCreation(ApplyEntryReader reader, ApplyEntry entry, ApplyResult result)
       throws ApiException {
-    ApplyWrites writes = new ApplyWrites(access, server.mapper, tag);
+    if (!overwrites && access.links().hasDeleted(entry.key(), entry.content())) {
+      return done(200, ApplyResult.DELETED, List.of());
+    }
+    if (!result.isValidated()) {
+      return done(200, result, List.of());
+    }
+    ApplyWrites writes = new ApplyWrites(access, server.mapper(), tag);
     LinkContent empty = LinkContent.to("");
     LinkPatch free =
         writes.withoutHeld(
@@ -246,17 +231,20 @@ final class ApplyRows implements BulkCall.RowOperation {
   }
 
   private LinkCreation.Validated validate(LinkInput input) throws ApiException {
-    return server.creation.validate(input, true, new FieldErrors(), access, AddOptions.DEFAULT);
+    return server.creation().validate(input, true, new FieldErrors(), access, AddOptions.DEFAULT);
   }
 
   private CompletionStage<RowResult> start(LinkCreation.Validated request, ApplyResult result) {
     UrlGuard guard = access.guard(isDryRun);
-    return server.creations.start(
-        request,
-        call,
-        guard,
-        outcome ->
-            done(outcome instanceof Saved ? 201 : 200, result, server.mapper.warnings(guard)));
+    return server
+        .creations()
+        .start(
+            request,
+            call,
+            guard,
+            outcome ->
+                done(
+                    outcome instanceof Saved ? 201 : 200, result, server.mapper().warnings(guard)));
   }
 
   private RowResult change(
@@ -271,7 +259,7 @@ final class ApplyRows implements BulkCall.RowOperation {
     LinkWithCodes whole = LinkWithCodes.of(link, links::findLatest);
     ApplyMerge merge = new ApplyMerge(whole, tag, overwrites, access.author());
     if (json.isEmpty() && !releases(row)) {
-      return finish(whole, merge.remove(), true);
+      return finish(whole, merge.remove(), true, merge.isDeletedInGoto());
     }
     refuseOtherFile(link);
     if (json.isEmpty()) {
@@ -279,10 +267,10 @@ final class ApplyRows implements BulkCall.RowOperation {
       for (String code : row.find(RELEASE_CODES).orElse(List.of())) {
         codes.add(key(code));
       }
-      return finish(whole, merge.release(codes, row.find(RELEASE_ID).orElse(false)), true);
+      return finish(whole, merge.release(codes, row.find(RELEASE_ID).orElse(false)), true, false);
     }
     ApplyEntryReader reader =
-        ApplyEntryReader.read(json.get(), tag, Optional.of(link), access, server.passwords);
+        ApplyEntryReader.read(json.get(), tag, Optional.of(link), access, server.passwords());
     // Comparing would let a caller who cannot change the password confirm a guess.
     boolean compares =
         !reader.statesPassword() || merge.passwords().isEmpty() || links.mayChange(link);
@@ -295,7 +283,8 @@ final class ApplyRows implements BulkCall.RowOperation {
     return finish(
         whole,
         lacksPassword ? plan.keeping(new Difference(LinkField.HAS_PASSWORD, false, true)) : plan,
-        compares);
+        compares,
+        false);
   }
 
   private void refuseOtherFile(Link link) throws ApiException {
@@ -310,14 +299,15 @@ final class ApplyRows implements BulkCall.RowOperation {
     }
   }
 
-  private RowResult finish(LinkWithCodes whole, ApplyPlan plan, boolean hasComparedPassword) {
+  private RowResult finish(
+      LinkWithCodes whole, ApplyPlan plan, boolean hasComparedPassword, boolean isDeleted) {
     Link link = whole.link();
     boolean mayChange = access.links().mayChange(link);
     if (!mayChange && !plan.changes().isEmpty() && access.allows(Scope.WRITE)) {
       return RowResult.problem(AccessDenied.notOwner(true));
     }
     boolean saves = mayChange && plan.conflicts().isEmpty() && plan.writes();
-    ApplyWrites writes = new ApplyWrites(access, server.mapper, tag);
+    ApplyWrites writes = new ApplyWrites(access, server.mapper(), tag);
     Optional<RowResult> failure =
         !saves
             ? Optional.empty()
@@ -330,17 +320,18 @@ final class ApplyRows implements BulkCall.RowOperation {
     return done(
         200,
         new ApplyResult(
-            ApplyResult.values(plan.changes(), server.urls),
-            ApplyResult.values(plan.kept(), server.urls),
+            ApplyResult.values(plan.changes(), server.urls()),
+            ApplyResult.values(plan.kept(), server.urls()),
             plan.conflicts().stream()
                 .flatMap(each ->
                     ApplyResult.values(
-                        each, authors.of(whole, each.field()).orElse(null), server.urls))
+                        each, authors.of(whole, each.field()).orElse(null), server.urls()))
                 .toList(),
             saves,
             mayChange || plan.changes().isEmpty(),
             hasComparedPassword,
-            trashes ? server.clicks.count(link).total() : null),
+            isDeleted,
+            trashes ? server.clicks().count(link).total() : null),
         writes.warnings());
   }
 

@@ -82,7 +82,7 @@ final class ApplyWrites {
     }
     for (Link code : plan.deleted()) {
       Removal outcome =
-          BulkChange.settled(access.links().changes().remove(code.key(), versionOf(code)));
+          BulkCall.settled(access.links().changes().remove(code.key(), versionOf(code)));
       if (!(outcome instanceof Deleted)) {
         return failure(mapper.of(outcome, true), outcome);
       }
@@ -178,7 +178,7 @@ final class ApplyWrites {
   private Edited edit(Link link, LinkEdit edit, boolean isDryRun) {
     UrlGuard guard = access.guard(isDryRun);
     Edited outcome =
-        BulkChange.settled(access.links().changes(guard).edit(link.key(), versionOf(link), edit));
+        BulkCall.settled(access.links().changes(guard).edit(link.key(), versionOf(link), edit));
     warnings.addAll(mapper.warnings(guard));
     return outcome;
   }

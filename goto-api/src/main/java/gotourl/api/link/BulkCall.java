@@ -1,18 +1,27 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.JsonBody;
 import gotourl.api.message.Problem;
+import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.BatchRunner.Keys;
+import gotourl.concurrent.Blocking;
 import gotourl.concurrent.Retry;
+import gotourl.link.Edited;
+import gotourl.link.LinkStore.Deleted;
+import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.Removal;
 import gotourl.link.ShortUrls;
+import gotourl.link.UnreachableException;
 import gotourl.link.Warning;
 import gotourl.link.code.LinkKey;
 import gotourl.memory.SpooledOutput;
@@ -128,6 +137,37 @@ final class BulkCall {
     public void write(long number, RowResultWriter results) throws IOException {
       refusal.write(number, results);
     }
+  }
+
+  interface BlockingRow {
+    RowResult get() throws ApiException;
+  }
+
+  /** Fails only the row whose link cannot be read, so that the other rows still get results. */
+  static Supplier<CompletionStage<RowResult>> onThread(BlockingRow change) {
+    return () ->
+        Blocking.start(() -> {
+          try {
+            return change.get();
+          } catch (ApiException refused) {
+            return RowResult.problem(refused.response());
+          } catch (UnreachableException e) {
+            return RowResult.problem(StoreFailures.unreachable(e));
+          }
+        });
+  }
+
+  /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
+  static Edited settled(Edited outcome) {
+    return outcome instanceof Unsaved unsaved
+        ? await(unsaved.<Edited>settle(Saved::new, still -> still))
+        : outcome;
+  }
+
+  static Removal settled(Removal outcome) {
+    return outcome instanceof Unsaved unsaved
+        ? await(unsaved.<Removal>settle(Deleted::new, still -> still))
+        : outcome;
   }
 
   private record Finished(long number, RowResult result) {}

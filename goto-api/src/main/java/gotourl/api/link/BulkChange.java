@@ -1,6 +1,7 @@
 package gotourl.api.link;
 
-import static gotourl.concurrent.Blocking.await;
+import static gotourl.api.link.BulkCall.onThread;
+import static gotourl.api.link.BulkCall.settled;
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.TEXT;
 
@@ -16,7 +17,6 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
-import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.BatchRunner.Keys;
@@ -228,37 +228,6 @@ final class BulkChange {
           ? RowResult.done(response.status(), key, warnings)
           : RowResult.problem(response);
     }
-  }
-
-  interface BlockingRow {
-    RowResult get() throws ApiException;
-  }
-
-  /** Fails only the row whose link cannot be read, so that the other rows still get results. */
-  static Supplier<CompletionStage<RowResult>> onThread(BlockingRow change) {
-    return () ->
-        Blocking.start(() -> {
-          try {
-            return change.get();
-          } catch (ApiException refused) {
-            return RowResult.problem(refused.response());
-          } catch (UnreachableException e) {
-            return RowResult.problem(StoreFailures.unreachable(e));
-          }
-        });
-  }
-
-  /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
-  static Edited settled(Edited outcome) {
-    return outcome instanceof Unsaved unsaved
-        ? await(unsaved.<Edited>settle(Saved::new, still -> still))
-        : outcome;
-  }
-
-  static Removal settled(Removal outcome) {
-    return outcome instanceof Unsaved unsaved
-        ? await(unsaved.<Removal>settle(Deleted::new, still -> still))
-        : outcome;
   }
 
   /** Removes and returns a string member that is not a link field, or empty if it is missing. */

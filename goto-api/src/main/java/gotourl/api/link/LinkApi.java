@@ -47,7 +47,7 @@ public final class LinkApi {
   private final LinksResource links;
   private final BulkCreation bulk;
   private final BulkChange changes;
-  private final ApplyRows.Resource apply;
+  private final ApplyApi apply;
   private final LinkResource link;
   private final LinkHistoryResource versions;
   private final ExplainResource explanation;
@@ -84,7 +84,7 @@ public final class LinkApi {
     this.links = new LinksResource(creation, retries, mapper, filters, ranking, queries);
     this.bulk = new BulkCreation(creation, mapper, urls);
     this.changes = new BulkChange(passwords, mapper, urls);
-    this.apply = new ApplyRows.Resource(creation, bulk, passwords, mapper, totals, urls);
+    this.apply = new ApplyApi(creation, bulk, passwords, mapper, totals, urls);
     this.link = new LinkResource(passwords, mapper, directory);
     this.versions = new LinkHistoryResource(mapper);
     this.explanation = new ExplainResource(explainer);
@@ -99,6 +99,11 @@ public final class LinkApi {
     this.hosts = new HostResource(links.changes().hostDisabling());
     this.owners = new OwnersResource(mapper::of);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
+  }
+
+  /** Returns the routes of {@code goto apply}, which create links as these do. */
+  public ApplyApi apply() {
+    return apply;
   }
 
   public static final class Routes extends RouteGroup<LinkApi> {
@@ -144,7 +149,6 @@ public final class LinkApi {
 
     public Routes() {
       links();
-      apply();
       byExternalId();
       linkDetails();
       icons();
@@ -174,10 +178,6 @@ public final class LinkApi {
           row.list().named("LinkRows"),
           RowResultWriter.RESULT,
           RowResultWriter.RESULT.list().named("RowResults"),
-          ApplyEntryReader.ENTRY,
-          ApplyRows.ROW,
-          ApplyResult.DIFFERENCE,
-          RowResultWriter.APPLY_RESULT,
           TagsResource.Json.TAG,
           TagsResource.Json.PAGE,
           TagsResource.Json.CHANGE,
@@ -324,36 +324,6 @@ public final class LinkApi {
           .returns(200, "DisabledLinks")
           .problems(Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.hosts.disable(call));
-    }
-
-    private void apply() {
-      applyRoute("/apply-plan", "planApply", "Plan the rows of goto apply", true)
-          .describe(
-              """
-              Merges each entry of a file with its link, and saves nothing. The changes are \
-              validated if the caller could save them, assuming that other links with the tag \
-              give up the codes and external IDs that they need. Rows are sent and answered as \
-              for POST changes.\
-              """)
-          .needs(READ);
-      applyRoute("/apply", "apply", "Save the rows of goto apply", false)
-          .describe(
-              """
-              Works like POST apply-plan, but saves each row that has no conflict, and records in \
-              the link what the file says. The caller also needs the read scope, and the create \
-              scope for new links. Send releases in an earlier request than the entries that need them.\
-              """)
-          .needs(WRITE);
-    }
-
-    private ApiRoute<LinkApi> applyRoute(
-        String path, String operationId, String summary, boolean isDryRun) {
-      return route("POST", path, operationId, summary)
-          .pathGuard((_, call) -> call.access().require(READ))
-          .query(ApplyRows.TAG, ApplyRows.OVERWRITE)
-          .body(Content.rows("ApplyRow"))
-          .returns(200, List.of(Content.rows("ApplyResult")))
-          .streams(Streaming.ROWS, (api, call, stream) -> api.apply.run(call, stream, isDryRun));
     }
 
     private void byExternalId() {

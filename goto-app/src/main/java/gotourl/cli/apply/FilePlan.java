@@ -3,6 +3,7 @@ package gotourl.cli.apply;
 import static java.util.stream.Collectors.toSet;
 
 import gotourl.cli.apply.LinkListFile.Entry;
+import gotourl.cli.apply.PlanRequests.Member;
 import gotourl.cli.apply.PlanRequests.Step;
 import gotourl.cli.apply.PlanRow.Create;
 import gotourl.cli.apply.PlanRow.Release;
@@ -50,7 +51,7 @@ final class FilePlan {
     this.listedOutsideTrash = links.stream().filter(link -> !link.isInTrash()).count();
     this.trashed =
         steps.stream()
-            .filter(step -> step.row() instanceof Unlisted && step.result().containsKey("changes"))
+            .filter(step -> step.row() instanceof Unlisted && step.has(Member.CHANGES))
             .map(step -> step.row().code())
             .collect(toSet());
   }
@@ -69,44 +70,62 @@ final class FilePlan {
   }
 
   /**
-   * Refuses a new or restored link that takes the place of a protected one, without saying what
-   * protects it.
+   * Refuses a new or restored link that takes the place of one that someone has deleted, or of a
+   * protected one without saying what protects it.
    */
   private void refuseExposure(TaggedLinks server) {
     Set<FullCode> losingCodes = new HashSet<>(trashed);
+    Set<FullCode> deleted = new HashSet<>();
     for (Step step : steps) {
+      if (step.has(Member.DELETED)) {
+        deleted.add(step.row().code());
+      }
       if (step.row() instanceof Release release && release.released().isPresent()) {
         losingCodes.add(release.code());
       }
     }
     Map<String, List<Stored>> byDestination =
         server.all().stream()
-            .filter(link -> link.protection().filter(Protection::exists).isPresent())
+            .filter(link ->
+                link.protection()
+                    .filter(it -> it.exists() || deleted.contains(link.code()))
+                    .isPresent())
             .filter(link -> link.isInTrash() || losingCodes.contains(link.code()))
             .collect(Collectors.groupingBy(link -> link.protection().orElseThrow().longUrl()));
     for (Step step : byDestination.isEmpty() ? List.<Step>of() : steps) {
       switch (step.row()) {
         case Create(WantedLink wanted) ->
-            refuseExposure(step, wanted, Protection.NONE, byDestination);
+            refuseExposure(step, wanted, Protection.NONE, byDestination, deleted);
         case Update(Stored link, WantedLink wanted) when link.isInTrash() ->
-            refuseExposure(step, wanted, link.protection().orElseThrow(), byDestination);
+            refuseExposure(step, wanted, link.protection().orElseThrow(), byDestination, deleted);
         default -> {}
       }
     }
   }
 
   private void refuseExposure(
-      Step step, WantedLink wanted, Protection own, Map<String, List<Stored>> byDestination) {
+      Step step,
+      WantedLink wanted,
+      Protection own,
+      Map<String, List<Stored>> byDestination,
+      Set<FullCode> deleted) {
     PlanItem.change(step, _ -> false).stream()
         .map(item -> item.newValue(LinkField.LONG_URL).orElse(own.longUrl()))
         .flatMap(url -> byDestination.getOrDefault(url, List.of()).stream())
         .flatMap(old ->
-            wanted
-                .omitted(old.protection().orElseThrow(), own)
-                .map(field -> exposure(wanted, old, field))
-                .stream())
+            deleted.contains(old.code())
+                ? Stream.of(revival(wanted, old))
+                : wanted
+                    .omitted(old.protection().orElseThrow(), own)
+                    .map(field -> exposure(wanted, old, field))
+                    .stream())
         .findFirst()
         .ifPresent(text -> requests.errors().add(wanted.entry().start(), text));
+  }
+
+  private static String revival(WantedLink wanted, Stored old) {
+    return "%s would be a new link to the destination of %s, which someone has deleted; if you intend that, remove the entry of %2$s in an earlier run, or pass -overwrite"
+        .formatted(wanted.code(), old.code());
   }
 
   private static String exposure(WantedLink wanted, Stored old, LinkField field) {
@@ -142,11 +161,11 @@ final class FilePlan {
 
   /** Returns whether the caller could save all changes, so that the server has tried them. */
   boolean isValidated() {
-    return steps.stream().noneMatch(step -> step.result().containsKey("validated"));
+    return steps.stream().noneMatch(step -> step.has(Member.NOT_VALIDATED));
   }
 
   boolean hasComparedPasswords() {
-    return steps.stream().noneMatch(step -> step.result().containsKey("passwordCompared"));
+    return steps.stream().noneMatch(step -> step.has(Member.PASSWORD_NOT_COMPARED));
   }
 
   /**
@@ -155,7 +174,7 @@ final class FilePlan {
    */
   void save() throws CommandException {
     List<PlanRow> rows =
-        steps.stream().filter(step -> step.result().containsKey("saves")).map(Step::row).toList();
+        steps.stream().filter(step -> step.has(Member.SAVES)).map(Step::row).toList();
     for (Class<?> kind : List.of(Release.class, Update.class, Create.class, Unlisted.class)) {
       requests.save(rows.stream().filter(kind::isInstance).toList());
       requests.errors().throwIfAny("the file was applied only in part");

@@ -1,5 +1,6 @@
 package gotourl.cli.apply;
 
+import gotourl.cli.apply.PlanRequests.Member;
 import gotourl.cli.apply.PlanRequests.Step;
 import gotourl.cli.apply.PlanRow.Create;
 import gotourl.cli.apply.PlanRow.Release;
@@ -7,6 +8,7 @@ import gotourl.cli.apply.PlanRow.Unlisted;
 import gotourl.cli.apply.PlanRow.Update;
 import gotourl.cli.apply.TaggedLinks.Stored;
 import gotourl.json.JsonTree;
+import gotourl.link.LinkState;
 import gotourl.link.field.LinkField;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,16 +32,17 @@ record PlanItem(String action, FullCode code, List<Value> values) {
 
   static final String KEEP = "keep";
   static final String TRASH = "trash";
-  static final String BINNED = "binned";
+  static final String BINNED = LinkState.BINNED.label();
+  private static final String DELETED = "deleted";
   private static final String CREATE = "create";
 
   /** Returns what the step changes. An ID that moves is shown with the entries that have it. */
   static Optional<PlanItem> change(Step step, Predicate<Stored> isListed) {
-    Map<String, @Nullable Object> result = step.result();
-    List<Value> values = values(result.get("changes"));
-    if (values.isEmpty()) {
+    if (!step.has(Member.CHANGES)) {
       return Optional.empty();
     }
+    Map<String, @Nullable Object> result = step.result();
+    List<Value> values = values(result.get("changes"));
     FullCode code = step.row().code();
     return switch (step.row()) {
       case Create _ -> Optional.of(new PlanItem(CREATE, code, values));
@@ -55,8 +58,13 @@ record PlanItem(String action, FullCode code, List<Value> values) {
   }
 
   static Optional<PlanItem> kept(Step step) {
-    return Optional.of(new PlanItem(KEEP, step.row().code(), values(step.result().get("kept"))))
-        .filter(item -> !item.values.isEmpty());
+    FullCode code = step.row().code();
+    if (step.row() instanceof Create && step.has(Member.DELETED)) {
+      return Optional.of(new PlanItem(KEEP, code, List.of(new Value(DELETED, true, false))));
+    }
+    return step.has(Member.KEPT)
+        ? Optional.of(new PlanItem(KEEP, code, values(step.result().get("kept"))))
+        : Optional.empty();
   }
 
   private static List<Value> values(@Nullable Object differences) {
@@ -117,6 +125,9 @@ record PlanItem(String action, FullCode code, List<Value> values) {
   private String line(Value value) {
     String before = JsonTree.write(value.before);
     String after = JsonTree.write(value.after);
+    if (value.field.equals(DELETED)) {
+      return "it was permanently deleted; remove its entry, or pass -overwrite";
+    }
     if (value.field.equals(BINNED)) {
       return Boolean.TRUE.equals(value.before)
           ? "it is in the trash, but the file lists it"

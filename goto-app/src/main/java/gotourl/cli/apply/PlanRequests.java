@@ -15,6 +15,7 @@ import gotourl.link.field.LinkField;
 import gotourl.transfer.model.QuotedText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,35 @@ import org.jspecify.annotations.Nullable;
 record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors errors) {
   private static final int BATCH_ROWS = 1_000;
 
+  /** The members of a result. Each is present only if there is something to say. */
+  enum Member {
+    CHANGES("changes"),
+    KEPT("kept"),
+    SAVES("saves"),
+    NOT_VALIDATED("validated"),
+    PASSWORD_NOT_COMPARED("passwordCompared"),
+    DELETED("deleted");
+
+    private final String label;
+
+    Member(String label) {
+      this.label = label;
+    }
+
+    static Set<Member> of(Map<String, @Nullable Object> result) {
+      Set<Member> members = EnumSet.allOf(Member.class);
+      members.removeIf(member -> !result.containsKey(member.label));
+      return members;
+    }
+  }
+
   /** A row with its result, which stays JSON because a plan can have 100,000 of them. */
   @SuppressWarnings("ArrayRecordComponent") // Steps are never compared.
-  record Step(PlanRow row, byte[] json) {
+  record Step(PlanRow row, byte[] json, Set<Member> members) {
+    boolean has(Member member) {
+      return members.contains(member);
+    }
+
     Map<String, @Nullable Object> result() {
       return JsonReader.object(new String(json, StandardCharsets.UTF_8)).orElseThrow();
     }
@@ -40,23 +67,17 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
   /** Returns the rows that have anything to save or to report. */
   List<Step> plan(List<PlanRow> rows, Consumer<String> warnings) throws CommandException {
     List<Step> steps = new ArrayList<>();
-    try {
-      send(
-          "apply-plan",
-          rows,
-          (step, result) -> {
-            for (var warning : JsonTree.objects(result.get("warnings"))) {
-              warnings.accept(step.row.place("").before(JsonTree.text(warning, "message")));
-            }
-            if (!Set.of("row", "status").containsAll(result.keySet())) {
-              steps.add(step);
-            }
-          });
-    } catch (CommandException e) {
-      throw e.httpStatus() == 404
-          ? new CommandException("this command needs a server of version 0.10.0 or later", e)
-          : e;
-    }
+    send(
+        "apply-plan",
+        rows,
+        (step, result) -> {
+          for (var warning : JsonTree.objects(result.get("warnings"))) {
+            warnings.accept(step.row.place("").before(JsonTree.text(warning, "message")));
+          }
+          if (!step.members.isEmpty()) {
+            steps.add(step);
+          }
+        });
     return steps;
   }
 
@@ -84,7 +105,8 @@ record PlanRequests(ApiClient api, TagName tag, boolean overwrites, LineErrors e
         } else if (result.containsKey("conflicts")) {
           JsonTree.objects(result.get("conflicts")).forEach(each -> reportConflict(row, each));
         } else {
-          succeeded.accept(new Step(row, line.getBytes(StandardCharsets.UTF_8)), result);
+          succeeded.accept(
+              new Step(row, line.getBytes(StandardCharsets.UTF_8), Member.of(result)), result);
         }
       }
     }

@@ -146,7 +146,7 @@ final class TaggedLinks {
   }
 
   static boolean isInTrash(Map<String, @Nullable Object> json) {
-    return "binned".equals(json.get(LinkField.STATE.label()));
+    return PlanItem.BINNED.equals(json.get(LinkField.STATE.label()));
   }
 
   private void add(Map<String, @Nullable Object> json) {

@@ -154,6 +154,51 @@ class ApplyConflictTest extends ApplyFixture {
     assertThat(refusal(links("a note: n"))).contains("moved to the trash", "-overwrite");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-release", "-purge"})
+  void aPermanentlyDeletedLinkStaysDeleted(String deletion) throws Exception {
+    converge(links("a", "b"));
+    asAdmin("rm", deletion, "a");
+    String file = links("a", "b note: n");
+
+    assertThat(apply(file).out())
+        .contains("keep a", "  it was permanently deleted; remove its entry, or pass -overwrite");
+    assertThat(server.visitStatus("a")).isEqualTo(404);
+    assertThat(refusal(file, "-check")).contains("the links differ from");
+    assertThat(converge(file, "-overwrite")).startsWith("create a");
+  }
+
+  @Test
+  void theCodeOfAPermanentlyDeletedLinkCanGetAnotherDestination() throws IOException {
+    converge(links("a"));
+    asAdmin("rm", "-purge", "a");
+
+    assertThat(converge(links("a").replace("t.test", "u.test"))).startsWith("create a");
+  }
+
+  @Test
+  void aDeletionNoLongerCountsOnceTheFileHasRemovedTheLink() throws IOException {
+    converge(links("a", "b"));
+    asAdmin("rm", "-purge", "a");
+    converge(links("a", "b"), "-overwrite");
+    converge(links("b"));
+    asAdmin("rm", "-release", "a");
+
+    assertThat(converge(links("a", "b"))).startsWith("create a");
+  }
+
+  @Test
+  void aLinkThatSomeoneHasDeletedDoesNotReturnUnderAnotherCode() throws IOException {
+    converge(links("old", "b"));
+    asAdmin("rm", "old");
+
+    assertThat(refusal(links("new", "b")))
+        .contains("new would be a new link to the destination of old, which someone has deleted");
+
+    converge(links("b"));
+    assertThat(converge(links("new", "b"))).startsWith("create new");
+  }
+
   @Test
   void takingAnAliasThatSomeoneHasAddedIsAConflict() throws IOException {
     converge(links("a", "b"));

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>That person's value survives unless it equals the base, the file first states the field, or
- *       {@code -overwrite} is passed.
+ *       {@code -overwrite} is passed. A link that this person has permanently deleted does not
+ *       return.
  *   <li>A change that only the file has made is applied. Without that person, nothing conflicts.
  *   <li>A run reports every difference that remains.
  *   <li>Repeating a run saves nothing, and an undisturbed run does what its plan says.
@@ -85,6 +86,9 @@ final class RandomHistory {
 
   /** By the current code of the link. */
   private Map<String, Known> known = new HashMap<>();
+
+  /** The codes and destinations of the listed links that this person has permanently deleted. */
+  private final Set<List<String>> deleted = new HashSet<>();
 
   private int names;
 
@@ -171,6 +175,7 @@ final class RandomHistory {
     checkEditsSurvive();
     checkNoLinkIsLost(before);
     checkProtection(before);
+    checkDeletions(output, overwrites);
     checkOnlyPlannedLinksChange(before, items(output, "changes"));
     proxy.disturb(0, () -> {});
     Output repeated = apply();
@@ -298,7 +303,6 @@ final class RandomHistory {
     }
     assertThat(changes.stream().filter(item -> "create".equals(item.get("action"))))
         .hasSize(server.all().size() - before.size());
-    assertThat(file.entries()).allMatch(entry -> server.holder(entry.code()).isPresent());
   }
 
   private void checkDifferences(Observed link, List<Map<String, @Nullable Object>> kept) {
@@ -384,7 +388,9 @@ final class RandomHistory {
         }
       }
       case 12 -> {
-        var _ = send("DELETE", path(link.code(), "") + "&release=true", Map.of());
+        if (send("DELETE", path(link.code(), "") + "&release=true", Map.of())) {
+          rememberDeletion(link);
+        }
       }
       default -> {
         List<String> tags = List.of(server.tag().toUpperCase(Locale.ROOT));
@@ -397,6 +403,38 @@ final class RandomHistory {
       }
     }
     reload();
+  }
+
+  /** After a disturbed run, the test cannot know what the link's base has. */
+  private void rememberDeletion(Observed link) {
+    Known it = known(link);
+    if (it.bases("longUrl").size() == 1 && it.bases("binned").equals(Set.of("false"))) {
+      deleted.add(List.of(link.code(), it.bases("longUrl").iterator().next()));
+    }
+  }
+
+  /** An entry stays without a link only if the run says that someone has deleted that. */
+  private void checkDeletions(Output output, boolean overwrites) {
+    List<String> reported =
+        items(output, "kept").stream()
+            .filter(item -> Map.of("deleted", true).equals(item.get("link")))
+            .map(ObservedLinks::code)
+            .toList();
+    assertThat(hasSecondPerson || reported.isEmpty()).isTrue();
+    for (Entry entry : file.entries()) {
+      assertThat(server.holder(entry.code()).isEmpty())
+          .as("whether %s has no link", entry.code())
+          .isEqualTo(reported.contains(entry.code()));
+    }
+    for (Map<String, @Nullable Object> item : items(output, "changes")) {
+      if ("create".equals(item.get("action"))) {
+        String code = ObservedLinks.code(item);
+        String target = server.holder(code).orElseThrow().value("longUrl");
+        assertThat(deleted.remove(List.of(code, target)) && !overwrites)
+            .as("whether the deleted link %s has returned", code)
+            .isFalse();
+      }
+    }
   }
 
   private void patch(Observed link, String field, Object value) {

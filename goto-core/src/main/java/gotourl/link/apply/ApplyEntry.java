@@ -3,9 +3,12 @@ package gotourl.link.apply;
 import gotourl.link.LinkContent;
 import gotourl.link.apply.ApplyPlan.Difference;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.ApplyValues;
+import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -32,6 +35,14 @@ public record ApplyEntry(LinkKey key, LinkContent content, Set<LinkField> omitte
     return LinkPatch.between(LinkContent.to(""), content).fields().stream()
         .map(field -> new Difference(field, null, field.get(content)))
         .toList();
+  }
+
+  /** Returns the base that a link gets from this entry. */
+  public ApplyValues values() {
+    Map<LinkField, Integer> checksums = Checksums.of(content);
+    OPTIONAL.forEach(field -> checksums.putIfAbsent(field, Checksums.DEFAULT));
+    checksums.keySet().removeAll(omitted);
+    return new ApplyValues(ApplyValues.checksum(key), checksums, content.settings().password());
   }
 
   ApplyEntry withAliases(List<String> aliases) {

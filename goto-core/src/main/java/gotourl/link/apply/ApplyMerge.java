@@ -16,6 +16,7 @@ import gotourl.link.TagName;
 import gotourl.link.apply.ApplyPlan.Difference;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.ApplyValues;
 import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkPatch;
@@ -74,6 +75,27 @@ public final class ApplyMerge {
         .toList();
   }
 
+  /** Returns whether someone has moved the link to the trash while the file listed it. */
+  public boolean isDeletedInGoto() {
+    return link.settings().trashed()
+        && !link.wasTrashedForExpiry()
+        && base.isPresent()
+        && isEditedInGoto(STATE);
+  }
+
+  /** The differences that a plan reports. */
+  private record Report(
+      List<Difference> changes, List<Difference> kept, List<Difference> conflicts) {
+
+    List<Difference> of(Changed changed) {
+      return switch (changed) {
+        case IN_FILE -> changes;
+        case IN_GOTO -> kept;
+        case IN_BOTH -> conflicts;
+      };
+    }
+  }
+
   /** Plans to give the link the values that its entry has changed. */
   public ApplyPlan merge(ApplyEntry written, DomainKey domain) {
     List<LinkKey> listed =
@@ -83,36 +105,43 @@ public final class ApplyMerge {
     boolean renames = key.equals(Optional.of(Changed.IN_FILE));
     Map<LinkField, Changed> differences = differences(entry, written, renames);
     LinkMerge merge = LinkMerge.of(link, entry.content(), differences);
-    LinkPatch patch = merge.patch();
-    List<Difference> changes = new ArrayList<>();
-    List<Difference> kept = differences(merge.kept(), entry);
-    List<Difference> conflicts = differences(merge.conflicts(), entry);
+    Report report =
+        new Report(
+            differences(merge.patch().fields(), entry),
+            differences(merge.kept(), entry),
+            differences(merge.conflicts(), entry));
     key.ifPresent(changed ->
-        (renames ? changes : changed == Changed.IN_GOTO ? kept : conflicts)
-            .addFirst(new Difference(SHORT_CODE, link.key(), entry.key())));
-    changes.addAll(differences(patch.fields(), entry));
-    if (link.settings().trashed() && !patch.fields().contains(STATE)) {
-      // The cleanup of expired links is nobody's edit, and would only repeat its work.
-      if (link.wasTrashedForExpiry() && (renames || !patch.isEmpty())) {
-        patch = patch.with(STATE, false);
-        changes.add(new Difference(STATE, true, false));
-        conflicts.removeIf(each -> each.field() == STATE);
-      } else if (renames && patch.isEmpty()) {
-        conflicts.add(new Difference(STATE, true, false));
-      }
-    }
+        report.of(changed).addFirst(new Difference(SHORT_CODE, link.key(), entry.key())));
+    LinkPatch patch = mergeTrash(merge.patch(), renames, report);
+    List<Link> revived = inactive.stream().filter(code -> listed.contains(code.key())).toList();
     // The base has no previous codes, so only overwriting enables one that the file lists.
-    List<Link> enabled = new ArrayList<>(inactive);
-    enabled.removeIf(code -> !listed.contains(code.key()));
     if (!differences.containsKey(ALIASES)
-        && enabled.stream().anyMatch(code -> !isAlias(code.key()))) {
-      (overwrites ? changes : kept).addAll(differences(List.of(ALIASES), written));
+        && revived.stream().anyMatch(code -> !isAlias(code.key()))) {
+      (overwrites ? report.changes : report.kept).addAll(differences(List.of(ALIASES), written));
     }
-    boolean changesAliases = patch.fields().contains(ALIASES);
-    enabled.removeIf(code -> !(isAlias(code.key()) ? changesAliases : overwrites));
-    List<LinkEdit> edits =
-        renames ? rename(entry, domain, patch) : edit(ApplyValues.of(entry), patch);
-    return new ApplyPlan(changes, kept, conflicts, enabled, List.of(), edits);
+    List<Link> enabled =
+        revived.stream()
+            .filter(code -> isAlias(code.key()) ? patch.fields().contains(ALIASES) : overwrites)
+            .toList();
+    List<LinkEdit> edits = renames ? rename(entry, domain, patch) : edit(entry.values(), patch);
+    return new ApplyPlan(report.changes, report.kept, report.conflicts, enabled, List.of(), edits);
+  }
+
+  /** A link in the trash cannot change. The cleanup of expired links is nobody's edit, though. */
+  private LinkPatch mergeTrash(LinkPatch patch, boolean renames, Report report) {
+    if (!link.settings().trashed() || patch.fields().contains(STATE)) {
+      return patch;
+    }
+    Difference restoring = new Difference(STATE, true, false);
+    if (link.wasTrashedForExpiry() && (renames || !patch.isEmpty())) {
+      report.changes.add(restoring);
+      report.conflicts.removeIf(each -> each.field() == STATE);
+      return patch.with(STATE, false);
+    }
+    if (renames && patch.isEmpty()) {
+      report.conflicts.add(restoring);
+    }
+    return patch;
   }
 
   /**
@@ -230,7 +259,7 @@ public final class ApplyMerge {
     List<String> aliases = entry.content().metadata().aliases();
     String code = entry.key().code();
     ApplyValues next =
-        ApplyValues.of(entry.withAliases(aliases.stream().filter(it -> !it.equals(code)).toList()));
+        entry.withAliases(aliases.stream().filter(it -> !it.equals(code)).toList()).values();
     LinkPatch rest = patch.without(ALIASES);
     LinkPatch onlyAliases = patch.filter(ALIASES::equals);
     if (!entry.omitted().contains(PRIVATE) && !link.settings().isPrivate()) {

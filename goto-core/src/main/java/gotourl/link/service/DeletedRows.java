@@ -7,23 +7,29 @@ import gotourl.link.DeletedRow;
 import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.ApplyValues;
+import gotourl.link.field.Checksums;
+import gotourl.link.field.LinkField;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Remembers the imported links and aliases that users have deleted, so that an updating import does
- * not publish them again. A deletion is recorded before it happens, and the record can outlive a
- * later import of the same row. It therefore counts only while that link or alias does not exist.
+ * Remembers the links and aliases from a file that users have deleted, so that an import or {@code
+ * goto apply} does not publish them again. A deletion is recorded before it happens, and the record
+ * can outlive a later import of the same row. It therefore counts only while that link or alias
+ * does not exist.
  *
  * <p>All methods block, and may throw {@code UnreachableException}. Those that write return the
  * failure if there is one.
@@ -58,6 +64,15 @@ public record DeletedRows(LinkStore store) {
     return find(ALIAS, key).anyMatch(row -> row.matches(created)) || hasLink(key, created);
   }
 
+  /** Returns whether a user has deleted a link that {@code goto apply} listed with this target. */
+  boolean hasEntry(LinkKey key, LinkContent content) {
+    return find(entry(Checksums.of(LinkField.LONG_URL, content)), key).findAny().isPresent();
+  }
+
+  private static String entry(int target) {
+    return "entry " + target;
+  }
+
   /**
    * Returns the rows to store with the deletion of a link or one of its other codes. What an undo
    * or the cleanup of expired links has moved to the trash is not a user's deletion.
@@ -65,7 +80,24 @@ public record DeletedRows(LinkStore store) {
    * @param record the record that is deleted, which may be {@code link} itself
    */
   List<DeletedRow> of(Link link, Link record) {
-    return record.wasTrashedForExpiry() ? List.of() : importedRows(link, record);
+    return withEntry(record, record.wasTrashedForExpiry() ? List.of() : importedRows(link, record));
+  }
+
+  private List<DeletedRow> withEntry(Link record, List<DeletedRow> imported) {
+    return isListed(record)
+        ? Stream.concat(imported.stream(), entryRows(record)).toList()
+        : imported;
+  }
+
+  private static boolean isListed(Link record) {
+    return record.metadata().applyBase().isListed(record.metadata().tags());
+  }
+
+  /** The file may know the link by any of its codes. */
+  private Stream<DeletedRow> entryRows(Link link) {
+    Map<LinkField, Integer> base = ApplyValues.of(link.metadata().applyBase()).checksums();
+    String kind = entry(base.getOrDefault(LinkField.LONG_URL, Checksums.DEFAULT));
+    return link.allKeys().map(key -> new DeletedRow(hash(kind, key), DeletedRow.NO_TIME));
   }
 
   private List<DeletedRow> importedRows(Link link, Link record) {
@@ -76,10 +108,26 @@ public record DeletedRows(LinkStore store) {
     return rows(row, record.isCurrentCode() ? row.keys : List.of(record.key()));
   }
 
-  /** Erases the earlier deletions of a link that is deleted because it has expired. */
+  /** Returns whether the deletion of this record erases earlier ones, because no user wanted it. */
+  static boolean forgets(Link record) {
+    return record.wasTrashedForExpiry() || hasLeftFile(record);
+  }
+
+  private static boolean hasLeftFile(Link record) {
+    return !record.metadata().applyBase().isNone() && !isListed(record);
+  }
+
+  /** Erases the earlier deletions of a link that has expired, or that its file has removed. */
   Optional<Unsaved> beforeRemoving(Link link, Link record) {
     return isImported(link, record) && record.wasTrashedForExpiry()
-        ? forget(ImportedRow.of(link))
+        ? forget(ImportedRow.of(link)).or(() -> forgetEntry(record))
+        : forgetEntry(record);
+  }
+
+  private Optional<Unsaved> forgetEntry(Link record) {
+    return hasLeftFile(record)
+        ? remove(
+            entryRows(record).flatMap(row -> await(store.deletedRows().find(row.hash())).stream()))
         : Optional.empty();
   }
 
@@ -99,7 +147,7 @@ public record DeletedRows(LinkStore store) {
 
   /** Records the purge of a link or one of its other codes, even if the link has expired. */
   Optional<Unsaved> beforePurging(Link link, Link record) {
-    return add(importedRows(link, record));
+    return add(withEntry(record, importedRows(link, record))).or(() -> forgetEntry(record));
   }
 
   private Optional<Unsaved> add(List<DeletedRow> rows) {
@@ -116,11 +164,14 @@ public record DeletedRows(LinkStore store) {
   }
 
   private Optional<Unsaved> forget(ImportedRow imported) {
-    return imported.keys.stream()
-        .flatMap(key -> Stream.concat(find(LINK, key), find(ALIAS, key)))
-        .filter(row -> row.matches(imported.created))
-        .flatMap(row -> await(store.deletedRows().remove(row)).stream())
-        .findFirst();
+    return remove(
+        imported.keys.stream()
+            .flatMap(key -> Stream.concat(find(LINK, key), find(ALIAS, key)))
+            .filter(row -> row.matches(imported.created)));
+  }
+
+  private Optional<Unsaved> remove(Stream<DeletedRow> rows) {
+    return rows.flatMap(row -> await(store.deletedRows().remove(row)).stream()).findFirst();
   }
 
   /** Returns every key that the link's row may have had. */

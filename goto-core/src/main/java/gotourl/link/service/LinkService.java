@@ -117,6 +117,13 @@ public final class LinkService {
     return new UrlGuard(store, policy.base(), access.filter().and(known), isDryRun);
   }
 
+  /**
+   * Returns whether the link of this entry of {@code goto apply} was permanently deleted. Blocks.
+   */
+  public boolean hasDeleted(LinkKey key, LinkContent content) {
+    return new DeletedRows(store).hasEntry(key, content) && await(store.findLatest(key)).isEmpty();
+  }
+
   public OwnerRules ownerRules() {
     return access.owners();
   }

@@ -42,7 +42,7 @@ import java.util.function.Function;
  *   <li>New content never drops the link's other codes by accident.
  *   <li>A link keeps its {@link ApplyBase} until it loses that tag, or an edit saves another.
  *   <li>The other codes follow the link's owner and tags.
- *   <li>Deleting an imported link or one of its codes is recorded in {@link DeletedRows}.
+ *   <li>Deleting a link or code that came from a file is recorded in {@link DeletedRows}.
  * </ul>
  *
  * <p>It does not check the caller's access. Creating a link returns a future, so that a caller can
@@ -216,7 +216,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
 
   /** Starts to {@link #remove} a link without blocking, unless its deletion has to be prepared. */
   Optional<CompletionStage<Removed>> tryStartRemoving(Link link) {
-    return link.hasOtherCodes() || link.wasTrashedForExpiry()
+    return link.hasOtherCodes() || DeletedRows.forgets(link)
         ? Optional.empty()
         : Optional.of(writes.remove(link.key(), link.version(), deletedRows().of(link, link)));
   }

@@ -34,6 +34,7 @@ import gotourl.transfer.click.ClickWriter;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.file.CsvLinkWriter;
 import gotourl.transfer.model.BlockingReads;
+import gotourl.transfer.model.ExportedValues;
 import gotourl.transfer.model.FormatWriter;
 import gotourl.transfer.model.FormatWriter.ExportedLinks;
 import gotourl.transfer.model.TransferException;
@@ -191,7 +192,12 @@ public final class ExportTask {
   private FormatWriter csv(OutputStream out, Consumer<String> omissions) {
     LinkValues values = new LinkValues(urls, states(), codeNames(), link -> link);
     return new CsvLinkWriter(
-        out, values, key -> BlockingReads.find(store, key), clickTotals(), omissions);
+        out,
+        ExportedValues.serverOf(store),
+        values,
+        key -> BlockingReads.find(store, key),
+        clickTotals(),
+        omissions);
   }
 
   /** Returns the owners whose links are exported, or an empty set for all owners. */

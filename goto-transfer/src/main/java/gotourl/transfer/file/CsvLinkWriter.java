@@ -36,10 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsvLinkWriter implements FormatWriter {
 
-  private static final int SHORT_URL = ExportedColumns.ALL.indexOf(LinkField.SHORT_URL);
-  private static final int STATE = ExportedColumns.ALL.indexOf(LinkField.STATE);
-
   private final OutputStream out;
+  private final int server;
   private final Function<LinkKey, Optional<Link>> find;
   private final ToLongFunction<Link> clicks;
   private final LinkValues values;
@@ -48,12 +46,14 @@ public final class CsvLinkWriter implements FormatWriter {
   /**
    * Creates a writer that leaves {@code out} open.
    *
+   * @param server see {@link ExportedValues#serverOf}
    * @param find finds the record of an alias or previous code
    * @param clicks returns the click total of a link
    * @param omissions receives a message for each password, rule set or code that is left out
    */
   public CsvLinkWriter(
       OutputStream out,
+      int server,
       LinkValues values,
       Function<LinkKey, Optional<Link>> find,
       ToLongFunction<Link> clicks,
@@ -61,6 +61,7 @@ public final class CsvLinkWriter implements FormatWriter {
     this.find = find;
     this.clicks = clicks;
     this.out = out;
+    this.server = server;
     this.values = values;
     this.omissions = omissions;
   }
@@ -92,7 +93,9 @@ public final class CsvLinkWriter implements FormatWriter {
       Object value = column == LinkField.CLICKS ? Long.valueOf(total) : value(column, link);
       cells.add(FieldValues.text(column, value));
     }
-    cells.add(ExportedValues.of(link, domain, cells.get(STATE)).toCell(cells.get(SHORT_URL)));
+    Function<LinkField, String> cell = column -> cells.get(ExportedColumns.ALL.indexOf(column));
+    cells.add(
+        ExportedValues.of(server, link, domain, cell).toCell(cell.apply(LinkField.SHORT_URL)));
     return cells;
   }
 

@@ -73,7 +73,7 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     CODE_TAKEN,
     /** The value is the position of the earlier row, if that row has got the code. */
     DUPLICATE_CODE,
-    /** An update skips a link or alias that a user has deleted. */
+    /** An update or a sheet skips a link or alias that a user has deleted. */
     DELETED_LINK,
     /** The value is the new short code. */
     RENAMED,
@@ -155,6 +155,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     RESPELLED_CELL,
     /** Like {@link #KEPT_VALUE}, but a sheet cannot make this change. */
     IGNORED_EDIT,
+    /** The values are the short code and an edited column that shows the link's history. */
+    READ_ONLY_CELL,
     /** The value is the short code of a link in the trash, which its row does not mention. */
     IN_TRASH,
     /** The value is the name of a domain that is private only in the source. */
@@ -232,6 +234,8 @@ public record Diagnostic(Code code, List<String> values, boolean isHeading) {
     UNKNOWN_COLUMNS,
     /** Goto's CSV export cannot replace links without {@code shortUrl} and {@code exportedAs}. */
     INCOMPLETE_SHEET,
+    /** An update cannot take this server's CSV export for another service's. */
+    OWN_SHEET,
     /** In an SQL dump, it rejects only a row. */
     UNKNOWN_CHARSET,
     /** In a report, the value is the date. */

@@ -2,17 +2,22 @@ package gotourl.transfer.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.crypto.Sha256;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.field.Checksums;
 import gotourl.link.field.LinkField;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,16 +25,23 @@ import java.util.zip.CRC32C;
  * They are the base from which an import tells who has changed a value. The format is described in
  * docs/internals/records.md.
  *
+ * @param server the {@link #serverOf checksum of the store}
  * @param identity the checksum of the link's domain and creation time
- * @param state the checksum of the cell {@code state}
+ * @param readOnly the checksum of each cell in {@link #READ_ONLY}
  * @param checksums the checksum of each field that does not have its default
  */
-public record ExportedValues(int identity, int state, Map<LinkField, Integer> checksums) {
+public record ExportedValues(
+    int server, int identity, List<Integer> readOnly, Map<LinkField, Integer> checksums) {
 
   public static final String COLUMN = "exportedAs";
 
+  /** The columns that change without an edit, and in which users may expect to make one. */
+  public static final List<LinkField> READ_ONLY =
+      List.of(LinkField.STATE, LinkField.CLICKS, LinkField.VISITS_COUNTED, LinkField.FORMER_CODES);
+
   /** Stands for the base of a new row, whose link would have only defaults. */
-  public static final ExportedValues NONE = new ExportedValues(0, 0, Map.of());
+  public static final ExportedValues NONE =
+      new ExportedValues(0, 0, Collections.nCopies(READ_ONLY.size(), 0), Map.of());
 
   /** A later {@code validUntil} can take a link out of the trash. */
   private static final List<LinkField> DECIDE_URLS =
@@ -43,7 +55,7 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
   /** Names the format, and keeps a spreadsheet from taking the cell for a number or a formula. */
   private static final String PREFIX = "g";
 
-  private static final int HEAD_BYTES = 3 * Integer.BYTES;
+  private static final int HEAD_BYTES = (3 + READ_ONLY.size()) * Integer.BYTES;
 
   /**
    * Returns a link as its row shows it, which is without the codes that do not redirect. The file
@@ -67,12 +79,30 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
     return link.withContent(content);
   }
 
-  /** Returns the values of a row that shows this link, whose state has this label. */
-  public static ExportedValues of(Link shown, String domain, String state) {
+  /** Returns the values of a row that shows this link, and has these cells. */
+  public static ExportedValues of(
+      int server, Link shown, String domain, Function<LinkField, String> cells) {
     return new ExportedValues(
+        server,
         identity(domain, shown.created()),
-        Checksums.of(state),
+        READ_ONLY.stream().map(field -> Checksums.of(cells.apply(field))).toList(),
         Checksums.of(asShown(shown.content())));
+  }
+
+  /** Returns a checksum that the store shares only with its backups and complete copies. */
+  public static int serverOf(LinkStore store) {
+    return (int) Sha256.prefixOf(COLUMN + " " + HexFormat.of().formatHex(store.secret()));
+  }
+
+  /**
+   * Returns whether a read-only cell was edited, other than by clearing it or formatting a count.
+   */
+  public boolean isEdited(LinkField field, String cell) {
+    int exported = readOnly.get(READ_ONLY.indexOf(field));
+    return !cell.isEmpty()
+        && Checksums.of(cell) != exported
+        && (!Character.isDigit(cell.charAt(0))
+            || Checksums.of(cell.replaceAll("\\D", "")) != exported);
   }
 
   private static int identity(String domain, Instant created) {
@@ -107,7 +137,8 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
   /** Returns the cell for the row with this short URL. */
   public String toCell(String shortUrl) {
     ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + Checksums.FIELD_BYTES * checksums.size());
-    out.putInt(0).putInt(identity).putInt(state);
+    out.putInt(0).putInt(server).putInt(identity);
+    readOnly.forEach(out::putInt);
     Checksums.write(checksums, out);
     out.putInt(0, seal(out.array(), shortUrl));
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
@@ -128,7 +159,10 @@ public record ExportedValues(int identity, int state, Map<LinkField, Integer> ch
     if (bytes.length < HEAD_BYTES || in.getInt() != seal(bytes, shortUrl)) {
       return Optional.empty();
     }
-    return Optional.of(new ExportedValues(in.getInt(), in.getInt(), Checksums.read(in)));
+    int server = in.getInt();
+    int identity = in.getInt();
+    List<Integer> readOnly = READ_ONLY.stream().map(_ -> in.getInt()).toList();
+    return Optional.of(new ExportedValues(server, identity, readOnly, Checksums.read(in)));
   }
 
   /** Returns the first checksum of a cell, which covers the short URL and the other bytes. */

@@ -95,7 +95,7 @@ class CsvLinkWriterTest {
                 + "abc,http://other.example/abc,https://example.com/,other.example,\"A, title\",,"
                 + "\"2024,news\",,,2030-01-01T00:00:00.000Z,false,301,0,false,5,,,2,"
                 + "2024-02-01T12:00:00.123Z,2024-06-01T00:00:00.000Z,active,3,7,,,,,none,,,,,12,false,false,,,"
-                + "gwZ00YMns3geAdSvnAjib6ssDVwKJxQUMX5bdCkBoLD8MmWo9pw9Xbw79AbZUfgs\r\n");
+                + "g1bd-HAAAAAHJ7N4HgHUr53NVxGFxzukVAAAAAAI4m-rLA1cCicUFDF-W3QpAaCw_DJlqPacPV28O_QG2VH4L\r\n");
   }
 
   /** The dashboard's csv.test.js reads the same cases. */
@@ -361,6 +361,7 @@ class CsvLinkWriterTest {
     ShortUrls urls = new ShortUrls(BaseUrl.parse("goto.example"), STORE.domains());
     return new CsvLinkWriter(
         out,
+        1,
         new LinkValues(urls, new LinkStates(NOW, _ -> visits)),
         key -> Optional.ofNullable(records.get(key)),
         _ -> 12,

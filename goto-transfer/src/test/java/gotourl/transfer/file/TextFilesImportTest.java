@@ -182,6 +182,7 @@ class TextFilesImportTest {
     ShortUrls urls = new ShortUrls(BaseUrl.parse("goto.example"), store.domains());
     new CsvLinkWriter(
             out,
+            1,
             new LinkValues(urls, new LinkStates(NOW, store::visits)),
             key -> store.find(key).toCompletableFuture().join(),
             _ -> 12,

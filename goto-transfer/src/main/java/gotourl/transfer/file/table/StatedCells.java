@@ -132,6 +132,10 @@ public final class StatedCells {
         return Map.of();
       }
     }
+    int clicks = head.names().indexOf(ExportedColumns.CLICKS);
+    if (head.isOurs() && clicks >= 0) {
+      indexes.put(LinkField.CLICKS, clicks); // It is not imported, but an edit is reported.
+    }
     return Collections.unmodifiableMap(indexes);
   }
 

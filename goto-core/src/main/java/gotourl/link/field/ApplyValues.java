@@ -1,4 +1,4 @@
-package gotourl.link.apply;
+package gotourl.link.field;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -7,8 +7,6 @@ import gotourl.link.Link;
 import gotourl.link.PasswordHash;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
-import gotourl.link.field.Checksums;
-import gotourl.link.field.LinkField;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
@@ -18,26 +16,21 @@ import java.util.Optional;
  * The values in an {@link ApplyBase}. The format is field 70 in docs/internals/records.md.
  *
  * @param key the checksum of the domain and short code
- * @param checksums the checksum of each field that does not have its default, and of each {@link
- *     ApplyEntry#OPTIONAL} one that the file states. {@code STATE} says that it lacks the link.
+ * @param checksums the checksum of each field that does not have its default, and of each optional
+ *     one that the file states. {@code STATE} says that it lacks the link.
  * @param password the hash of the file's password, which a checksum could not be compared with
  */
 public record ApplyValues(
     int key, Map<LinkField, Integer> checksums, Optional<PasswordHash> password) {
 
-  public static ApplyValues of(ApplyEntry entry) {
-    Map<LinkField, Integer> checksums = Checksums.of(entry.content());
-    ApplyEntry.OPTIONAL.forEach(field -> checksums.putIfAbsent(field, Checksums.DEFAULT));
-    checksums.keySet().removeAll(entry.omitted());
-    return new ApplyValues(checksum(entry.key()), checksums, entry.content().settings().password());
-  }
-
   /** Returns the base that the file with this tag has saved in the link. */
   public static Optional<ApplyValues> of(Link link, TagName tag) {
     ApplyBase base = link.metadata().applyBase();
-    if (!base.isOf(tag)) {
-      return Optional.empty();
-    }
+    return base.isOf(tag) ? Optional.of(of(base)) : Optional.empty();
+  }
+
+  /** Reads a base other than {@link ApplyBase#NONE}. */
+  public static ApplyValues of(ApplyBase base) {
     ByteBuffer in = base.values();
     int key = in.getInt();
     byte[] hash = new byte[in.getShort()];
@@ -46,10 +39,10 @@ public record ApplyValues(
         hash.length == 0
             ? Optional.empty()
             : Optional.of(new PasswordHash(new String(hash, US_ASCII)));
-    return Optional.of(new ApplyValues(key, Checksums.read(in), password));
+    return new ApplyValues(key, Checksums.read(in), password);
   }
 
-  static int checksum(LinkKey key) {
+  public static int checksum(LinkKey key) {
     return Checksums.of(key.domain() + "/" + key.code());
   }
 
@@ -63,7 +56,7 @@ public record ApplyValues(
   }
 
   /** Returns a copy with the checksum of a field that is not optional. */
-  ApplyValues with(LinkField field, int checksum) {
+  public ApplyValues with(LinkField field, int checksum) {
     Map<LinkField, Integer> changed = new EnumMap<>(checksums);
     changed.compute(field, (_, _) -> checksum == Checksums.DEFAULT ? null : checksum);
     return new ApplyValues(key, changed, password);
