@@ -29,6 +29,7 @@ import gotourl.link.service.VersionMatch;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -159,7 +160,91 @@ public abstract class AliasContract extends LinkStoreContract {
     assertThat(resolved("a")).isEqualTo(stored("docs"));
   }
 
+  @Test
+  void aCodeThatACrashHasLeftReservedIsFreeForEveryUse() {
+    createLink("docs");
+    createLink("blog");
+    List.of("a", "b", "c").forEach(code -> reserve(code, "unsaved"));
+    reserve("d", "docs");
+    LinkStore later = later(store);
+
+    assertThat(createLink(later, "shop", "a")).isInstanceOf(Saved.class);
+    assertThat(createLink(later, "b")).isInstanceOf(Saved.class);
+    assertThat(edit(later, "docs", renameTo("c"))).isInstanceOf(Saved.class);
+    assertThat(edit(later, "blog", aliases("d"))).isInstanceOf(Saved.class);
+
+    assertThat(resolved("a")).isEqualTo(stored("shop"));
+    assertThat(resolved("d")).isEqualTo(stored("blog"));
+  }
+
+  @Test
+  void aDryRunTakesSuchACodeForFreeAndLeavesIt() {
+    createLink("docs");
+    reserve("a", "unsaved");
+    LinkService service = new LinkService(later(store), POLICY);
+
+    assertThat(
+            service
+                .changes(service.guard(LinkFilter.ALL, true))
+                .edit(key("docs"), VersionMatch.ANY, aliases("a")))
+        .isInstanceOf(Saved.class);
+    assertThat(stored("a")).isPresent();
+  }
+
+  @Test
+  void aRequestWaitsForTheLinkOfARecentReservation() {
+    reserve("a", "twin");
+    LinkStore engine = store;
+    LinkStore racing =
+        new ForwardingStore(store) {
+          @Override
+          public Instant now() {
+            createLink(engine, "twin", "a");
+            return engine.now();
+          }
+        };
+
+    assertThat(createLink(racing, "shop", "a")).isEqualTo(new Aliases.Taken(key("a")));
+    assertThat(resolved("a")).isPresent().isEqualTo(stored("twin"));
+  }
+
+  @Test
+  void anOldReservationStaysIfItsLinkWasOnlyWaitingToBeSaved() {
+    reserve("a", "twin");
+    LinkStore engine = store;
+    LinkContent twin = LinkField.ALIASES.restore(LinkContent.to("http://twin/"), List.of("a"));
+    LinkStore stalled =
+        new ForwardingStore(later(store)) {
+          @Override
+          public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
+            await(engine.add(key("twin"), twin));
+            return engine.replace(key, version, content);
+          }
+        };
+
+    assertThat(createLink(stalled, "shop", "a")).isEqualTo(new Aliases.Taken(key("a")));
+    assertThat(resolved("a")).isPresent().isEqualTo(stored("twin"));
+  }
+
+  private void reserve(String alias, String link) {
+    assertThat(await(store.add(key(alias), LinkContent.to("http://a/").movedTo(link, true))))
+        .isInstanceOf(Saved.class);
+  }
+
+  private static LinkStore later(LinkStore engine) {
+    return new ForwardingStore(engine) {
+      @Override
+      public Instant now() {
+        return engine.now().plusSeconds(60);
+      }
+    };
+  }
+
   private Shortened createLink(String code, String... aliases) {
+    return createLink(store, code, aliases);
+  }
+
+  private static Shortened createLink(LinkStore store, String code, String... aliases) {
     LinkMetadata metadata = LinkMetadata.EMPTY.withAliases(List.of(aliases));
     try (Shortener shortener = new Shortener(store, POLICY, new Shortener.Options(6, false))) {
       return await(shortener.shorten(LinkContent.to("http://a/").withMetadata(metadata), code));

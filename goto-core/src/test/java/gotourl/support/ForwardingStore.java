@@ -17,6 +17,7 @@ import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +116,11 @@ public class ForwardingStore implements LinkStore {
   @Override
   public boolean isReady() {
     return store.isReady();
+  }
+
+  @Override
+  public Instant now() {
+    return store.now();
   }
 
   @Override

@@ -600,7 +600,8 @@ public class MemoryStore implements TestStore {
     return link;
   }
 
-  private Instant now() {
+  @Override
+  public Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
 }

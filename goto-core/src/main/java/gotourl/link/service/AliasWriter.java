@@ -16,6 +16,7 @@ import gotourl.link.Shortened;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,8 +34,8 @@ import java.util.stream.Stream;
  *   <li>Delete the records of the removed aliases, or the reservations if the link was not saved.
  * </ol>
  *
- * <p>A crash can leave a record that the link does not list. It never redirects, and is used again
- * when the same alias is added to that link.
+ * <p>A crash can leave a record that the link does not list. It never redirects, and {@link
+ * AbandonedCodes} frees its code.
  */
 final class AliasWriter {
 
@@ -48,6 +49,7 @@ final class AliasWriter {
   private final Map<String, Link> holders = new HashMap<>();
 
   private final List<Link> reserved = new ArrayList<>();
+  private final long startNanos = System.nanoTime();
 
   private AliasWriter(LinkWriter links, LinkKey key, LinkContent content) {
     this.links = links;
@@ -146,7 +148,12 @@ final class AliasWriter {
         reserved.add(saved);
       }
     }
-    return Optional.empty();
+    // Another request may take the reservations for abandoned before the link is saved.
+    boolean isLate =
+        !aliases.isEmpty() && System.nanoTime() - startNanos > AbandonedCodes.HOLD.toNanos() / 2;
+    return isLate
+        ? Optional.of(type.cast(new Unsaved(Unsaved.Cause.QUEUE_FULL, Duration.ZERO)))
+        : Optional.empty();
   }
 
   /** Returns a failure that says that the link is unchanged, even if the reservation was saved. */

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Writes a link with all its codes. Edits, imports, restores, undos and replacements all save
@@ -57,7 +58,22 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
       LinkKey key, LinkContent content, AddOptions options) {
     return content.metadata().aliases().isEmpty()
         ? add(key, content, options)
-        : Blocking.start(() -> AliasWriter.add(this, key, content, options));
+        : Blocking.start(() -> freeingCodes(() -> AliasWriter.add(this, key, content, options)));
+  }
+
+  /** Works like {@link #create}, for a code that the user has chosen, and so cannot do without. */
+  CompletionStage<Shortened> createAt(LinkKey key, LinkContent content, AddOptions options) {
+    return create(key, content, options)
+        .<Shortened>thenCompose(outcome ->
+            outcome instanceof LinkStore.Taken(Link holder) && !holder.isCurrentCode()
+                ? Blocking.start(() ->
+                    new AbandonedCodes(this)
+                        .<Shortened>repeat(outcome, () -> await(create(key, content, options))))
+                : completedFuture(outcome));
+  }
+
+  private <O> O freeingCodes(Supplier<O> write) {
+    return new AbandonedCodes(this).repeat(write.get(), write);
   }
 
   /**
@@ -157,7 +173,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
 
   /** Works like {@link #replace}, but adds and deletes aliases to match the content. */
   Edited replaceWithAliases(Link link, LinkContent content) {
-    return AliasWriter.replace(this, link, content);
+    return freeingCodes(() -> AliasWriter.replace(this, link, content));
   }
 
   Replaced save(Link link, LinkContent content) {
@@ -170,6 +186,10 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
 
   /** Changes the code or domain of a link. See {@link LinkWrites#move}. */
   Moved move(Link link, LinkKey to, LinkContent wanted, boolean keepsAlias) {
+    return freeingCodes(() -> tryMove(link, to, wanted, keepsAlias));
+  }
+
+  private Moved tryMove(Link link, LinkKey to, LinkContent wanted, boolean keepsAlias) {
     LinkContent content = withValidBase(link, wanted);
     if (isTooLarge(content)) {
       return TOO_LARGE;

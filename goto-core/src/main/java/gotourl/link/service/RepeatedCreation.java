@@ -2,6 +2,7 @@ package gotourl.link.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.link.Aliases;
 import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -47,17 +48,23 @@ public record RepeatedCreation(
           }
           return holder.isPresent()
               ? compare(holder.get(), passwords)
-              : create.get().thenCompose(outcome -> afterRace(id, outcome, passwords));
+              : create.get().thenCompose(outcome -> afterRace(store, id, outcome, passwords));
         })
         .thenCompose(outcome -> outcome);
   }
 
   /** Recognizes the link of a concurrent request that was saved first. */
   private CompletionStage<Shortened> afterRace(
-      ExternalId id, Shortened outcome, Passwords passwords) {
+      LinkStore store, ExternalId id, Shortened outcome, Passwords passwords) {
     return switch (outcome) {
       case ExternalIdTaken(Link holder) -> compare(holder, passwords);
       case Taken(Link holder) when id.isOf(holder) -> compare(holder, passwords);
+      case Aliases.Taken _ ->
+          store
+              .find(id)
+              .thenCompose(twin ->
+                  twin.isPresent() ? compare(twin.get(), passwords) : completedFuture(outcome))
+              .exceptionally(Unsaved::unreachable);
       default -> completedFuture(outcome);
     };
   }

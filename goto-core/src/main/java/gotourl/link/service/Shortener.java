@@ -216,7 +216,7 @@ public final class Shortener implements AutoCloseable {
           requestingTitle(
               new LinkWriter(store, writes)
                   // The store could return an identical link with a different code.
-                  .create(key, accepted, options.withoutReuse())
+                  .createAt(key, accepted, options.withoutReuse())
                   .<Shortened>thenApply(added ->
                       added instanceof Taken(Link holder) && isReusable(holder, accepted, options)
                           ? new Existing(holder)

@@ -375,8 +375,12 @@ public final class UrlGuard {
   }
 
   /** The store refuses a code that another link has, unless it recognizes a repeated request. */
-  private static boolean isLeftToStore(PlannedWrite write, LinkKey key) {
-    return write.find(key, false).filter(link -> !write.isOwn(link)).isPresent();
+  private boolean isLeftToStore(PlannedWrite write, LinkKey key) {
+    return write.find(key, false).filter(link -> holdsCode(write, link)).isPresent();
+  }
+
+  private boolean holdsCode(PlannedWrite write, Link record) {
+    return !write.isOwn(record) && !AbandonedCodes.isUnlisted(store, record);
   }
 
   private static Edited taken(PlannedWrite write, LinkKey key, Link holder) {
@@ -418,7 +422,7 @@ public final class UrlGuard {
    * that is taken in its own domain, so only a dry run looks there.
    */
   private Optional<Link> holder(PlannedWrite write, LinkKey key) {
-    Predicate<Link> isOther = link -> !write.isOwn(link);
+    Predicate<Link> isOther = link -> holdsCode(write, link);
     Optional<Link> inOwnDomain =
         !isDryRun
             ? Optional.empty()

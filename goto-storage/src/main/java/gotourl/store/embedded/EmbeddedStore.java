@@ -48,6 +48,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -203,6 +204,11 @@ public final class EmbeddedStore implements LinkStore {
   @Override
   public Domains domains() {
     return domains;
+  }
+
+  @Override
+  public Instant now() {
+    return journal.now();
   }
 
   @Override

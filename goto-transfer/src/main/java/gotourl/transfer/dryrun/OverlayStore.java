@@ -235,7 +235,7 @@ public final class OverlayStore implements LinkStore {
             return TOO_MANY_TAGS;
           }
           ImportOrigin origin = options.origin();
-          Instant created = origin.created().orElseGet(OverlayStore::now);
+          Instant created = origin.created().orElseGet(this::now);
           addedLinks++;
           return save(
               new Link(
@@ -294,7 +294,8 @@ public final class OverlayStore implements LinkStore {
     addedLinks--;
   }
 
-  private static Instant now() {
+  @Override
+  public Instant now() {
     return Instant.now().truncatedTo(ChronoUnit.MILLIS);
   }
 

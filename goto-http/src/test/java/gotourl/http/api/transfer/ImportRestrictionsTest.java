@@ -88,7 +88,8 @@ class ImportRestrictionsTest {
     String file = download("export?form=" + format);
     String before = download("export?form=csv");
 
-    for (String mode : List.of(KEEP, REPLACE, "onConflict=update")) {
+    List<String> modes = List.of(KEEP, REPLACE, "onConflict=update");
+    for (String mode : modes.subList(0, format.equals("csv") ? 2 : 3)) { // A sync refuses a sheet.
       assertThat(importWarnings(file, mode)).isEmpty();
       assertThat(download("export?form=csv")).as(mode).isEqualTo(before);
     }

@@ -96,7 +96,7 @@ class FormatDocTest {
             new JournalRecord.Put(limited, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES)));
     ApplyBase base = SampleBases.listed(7).savedAloneAfter(added);
     row(
-        "67 that add with an apply base of the tag `git`, listed, with the value 7, saved alone as version 2",
+        "67 that add with an apply base of the tag `git`, listed, with the checksum 7 for its code, saved alone as version 2",
         RecordCodec.encodePut(
             out,
             SEGMENT,
