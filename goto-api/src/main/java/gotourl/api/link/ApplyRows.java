@@ -87,11 +87,11 @@ final class ApplyRows implements BulkCall.RowOperation {
               "The aliases and previous codes that the file gives to other links, spelled like link.")
           .ignoringNull();
 
-  private static final JsonField<Boolean> RELEASE_ID =
+  private static final JsonField<String> RELEASE_ID =
       JsonField.of(
               "releaseExternalId",
-              FLAG,
-              "True if the file gives the link's external ID to another link.")
+              TEXT,
+              "The external ID that the file gives to another link. A link with another ID keeps that.")
           .ignoringNull();
 
   static final JsonObject<RequestValues> ROW =
@@ -164,8 +164,7 @@ final class ApplyRows implements BulkCall.RowOperation {
   }
 
   private static boolean releases(RequestValues row) {
-    return !row.find(RELEASE_CODES).orElse(List.of()).isEmpty()
-        || row.find(RELEASE_ID).orElse(false);
+    return !row.find(RELEASE_CODES).orElse(List.of()).isEmpty() || row.find(RELEASE_ID).isPresent();
   }
 
   private LinkKey key(String text) throws ApiException {
@@ -267,7 +266,7 @@ final class ApplyRows implements BulkCall.RowOperation {
       for (String code : row.find(RELEASE_CODES).orElse(List.of())) {
         codes.add(key(code));
       }
-      return finish(whole, merge.release(codes, row.find(RELEASE_ID).orElse(false)), true, false);
+      return finish(whole, merge.release(codes, row.find(RELEASE_ID)), true, false);
     }
     ApplyEntryReader reader =
         ApplyEntryReader.read(json.get(), tag, Optional.of(link), access, server.passwords());

@@ -40,11 +40,11 @@ sealed interface PlanRow {
     String link = "\"link\":" + JsonTree.write(code().reference());
     String members =
         switch (this) {
-          case Release(_, Optional<FullCode> released, _) ->
+          case Release(Stored holder, Optional<FullCode> released, _) ->
               link
                   + released
                       .map(code -> ",\"releaseCodes\":" + JsonTree.write(List.of(code.reference())))
-                      .orElse(",\"releaseExternalId\":true");
+                      .orElse(",\"releaseExternalId\":" + JsonTree.write(holder.externalId()));
           case Update(_, WantedLink wanted) -> link + ",\"entry\":" + wanted.entry().text();
           case Create(WantedLink wanted) -> "\"entry\":" + wanted.entry().text();
           case Unlisted _ -> link;

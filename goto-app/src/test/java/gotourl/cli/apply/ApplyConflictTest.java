@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import gotourl.cli.CliTestServer;
 import gotourl.config.Setting;
 import gotourl.support.Eventually;
 import java.io.IOException;
@@ -197,6 +198,21 @@ class ApplyConflictTest extends ApplyFixture {
 
     converge(links("b"));
     assertThat(converge(links("new", "b"))).startsWith("create new");
+  }
+
+  @Test
+  void aRunThatAnotherHasOvertakenReleasesNoNewId() throws Exception {
+    converge(links("a externalId: 1", "b externalId: 2"));
+    Path file =
+        Files.writeString(dir.resolve("swap.yaml"), links("a externalId: 2", "b externalId: 1"));
+    try (FaultyProxy proxy = new FaultyProxy(server.url())) {
+      proxy.disturb(2, () -> apply(file));
+
+      CliTestServer.runAgainst(proxy.url(), key, "", "apply", file.toString(), "-tag=git");
+    }
+
+    assertThat(field("a", "externalId")).isEqualTo("2");
+    assertThat(field("b", "externalId")).isEqualTo("1");
   }
 
   @Test

@@ -330,7 +330,8 @@ public final class ApplyMerge {
    * Plans to free codes and the external ID, because the file gives them to other links. That
    * conflicts if someone else has changed the field, and so may have added them.
    */
-  public ApplyPlan release(List<LinkKey> codes, boolean hasId) {
+  public ApplyPlan release(List<LinkKey> codes, Optional<String> id) {
+    boolean hasId = id.filter(link.metadata().externalId()::equals).isPresent();
     LinkPatch patch = hasId ? LinkPatch.NONE.with(EXTERNAL_ID, null) : LinkPatch.NONE;
     if (codes.stream().anyMatch(this::isAlias)) {
       patch =

@@ -199,7 +199,7 @@ class ApplyAccessTest {
       update(code, ", 'title': 'New'"),
       "{'link': '%s'}".formatted(code),
       "{'link': '%s', 'releaseCodes': ['manual']}".formatted(code),
-      "{'link': '%s', 'releaseExternalId': true}".formatted(code)
+      "{'link': '%s', 'releaseExternalId': 'id'}".formatted(code)
     };
   }
 
