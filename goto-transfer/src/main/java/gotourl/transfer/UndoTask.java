@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,9 @@ final class UndoTask implements BatchSaver.Stoppable {
   interface Rows {
     void add(String code, Outcome outcome, String message, Diagnostic diagnostic);
   }
+
+  /** Limits the links in {@link #withoutId}, which then take about 10 MB. */
+  private static final int MAX_WITHOUT_ID = 65_536;
 
   private final LinkStore store;
 
@@ -64,6 +68,9 @@ final class UndoTask implements BatchSaver.Stoppable {
 
   /** The aliases and previous codes, which are decided in a second pass, after their links. */
   private final SeenCodes postponed = new SeenCodes();
+
+  /** The links whose earlier external ID another link has, which this undo may yet free. */
+  private final List<Changed> withoutId = new ArrayList<>();
 
   private boolean hasPostponed;
   private boolean isSecondPass;
@@ -127,6 +134,7 @@ final class UndoTask implements BatchSaver.Stoppable {
     try (postponed;
         decisions) {
       links.forEach(LinkStore.MAX_EARLIER, this::throwIfCancelled, this::undo);
+      retryWithoutId();
       if (hasPostponed) {
         isSecondPass = true;
         links.forEach(
@@ -135,6 +143,24 @@ final class UndoTask implements BatchSaver.Stoppable {
             batch -> undo(batch.stream().filter(this::isPostponed).toList()));
       }
     }
+  }
+
+  /** Repeats those links while that helps, because the job may have passed IDs along a chain. */
+  private void retryWithoutId() throws IOException {
+    for (int before = Integer.MAX_VALUE; !withoutId.isEmpty() && withoutId.size() < before; ) {
+      before = withoutId.size();
+      List<Changed> waiting = List.copyOf(withoutId.reversed());
+      withoutId.clear();
+      for (List<Changed> batch :
+          waiting.stream().gather(Gatherers.windowFixed(LinkStore.MAX_EARLIER)).toList()) {
+        undo(batch);
+      }
+    }
+    withoutId.forEach(link -> reportTakenId(link.key()));
+  }
+
+  private void reportTakenId(LinkKey key) {
+    report(key, Decision.left("had an external ID that another link has now"));
   }
 
   private boolean isPostponed(Changed changed) {
@@ -315,8 +341,9 @@ final class UndoTask implements BatchSaver.Stoppable {
         warn(read, decision);
       }
       case Stale(Link now) -> report(read.key(), decide(changed, before, Optional.of(now)));
-      case LinkStore.ExternalIdTaken _ ->
-          report(read.key(), Decision.left("had an external ID that another link has now"));
+      case LinkStore.ExternalIdTaken _ when !isSecondPass && withoutId.size() < MAX_WITHOUT_ID ->
+          withoutId.add(changed);
+      case LinkStore.ExternalIdTaken _ -> reportTakenId(read.key());
       case Missing _ -> report(read.key(), decide(changed, before, Optional.empty()));
       case Unsaved unsaved ->
           report(read.key(), Decision.left("cannot be changed: " + unsaved.cause().message()));

@@ -71,6 +71,16 @@ class ExternalIdImportTest {
   }
 
   @Test
+  void anUndoReturnsTheIdsThatAnImportHasPassedOn() throws Exception {
+    server.load(KEEP, "code,url,externalId\na,http://a/,x\nb,http://b/,y\nc,http://c/,\n");
+    server.load(REPLACE, "code,url,externalId\na,http://a/,\nb,http://b/,x\nc,http://c/,y\n");
+
+    server.undo(server.lastJob());
+
+    assertThat(List.of(id("a"), id("b"), id("c"))).containsExactly("x", "y", "");
+  }
+
+  @Test
   void anUndoLeavesALinkWhoseEarlierIdIsTaken() throws Exception {
     server.load(KEEP, "code,url,externalId\na,http://a/,x\n");
     server.load(REPLACE, "code,url,externalId\na,http://a/,y\n");
