@@ -6,6 +6,7 @@ import gotourl.owner.Owner;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -123,6 +124,9 @@ public record ReuseRule(
     }
     if (equality == Equality.RESTRICTIONS && requested.metadata().tags().isEmpty()) {
       metadata = metadata.withTags(Tags.NONE);
+    }
+    if (Set.copyOf(metadata.aliases()).equals(Set.copyOf(requested.metadata().aliases()))) {
+      metadata = metadata.withAliases(requested.metadata().aliases()); // Their order means nothing.
     }
     LinkContent found = equality.compared(link.content().withMetadata(metadata));
     return byOwner(equality.compared(requested)).stream().anyMatch(found::hasSameContentAs)

@@ -291,11 +291,10 @@ public final class CallerAccess {
                 : null);
   }
 
-  /** Returns the name of the link with an external ID, or throws 404. */
-  LinkName nameOf(String externalId, Optional<String> domain) throws ApiException {
+  /** Returns the link that has an external ID in this domain or the default one, or throws 404. */
+  Link linkWithId(String externalId, Optional<String> domain) throws ApiException {
     return findDomain(domain.orElse(DomainKey.DEFAULT_NAME))
         .flatMap(named -> links.find(new ExternalId(named.number(), externalId)))
-        .map(link -> new LinkName(link.key().code(), domain))
         .orElseThrow(CallerAccess::noSuchLink);
   }
 

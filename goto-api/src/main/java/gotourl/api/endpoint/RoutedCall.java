@@ -12,9 +12,14 @@ import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.json.JsonType;
+import gotourl.link.ExternalId;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
 import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
 import gotourl.link.redirect.SimulatedVisit;
+import gotourl.link.service.VersionMatch;
 import gotourl.link.url.RequestUrl;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +45,9 @@ public final class RoutedCall implements ApiRequest {
 
   private static final String SHORT_CODE = "shortCode";
   private static final String EXTERNAL_ID = "externalId";
+
+  /** Limits the lookups of an external ID. Each further one means that its link was renamed. */
+  private static final int MAX_LOOKUPS = 8;
 
   private final ApiRequest request;
   private final Map<String, String> variables;
@@ -133,10 +142,36 @@ public final class RoutedCall implements ApiRequest {
     if (link == null) {
       link =
           variables.containsKey(EXTERNAL_ID)
-              ? access().nameOf(variable(EXTERNAL_ID), domain)
+              ? new LinkName(linkWithId().key().code(), domain)
               : new LinkName(variable(SHORT_CODE), domain);
     }
     return link;
+  }
+
+  private Link linkWithId() throws ApiException {
+    return access().linkWithId(variable(EXTERNAL_ID), domain);
+  }
+
+  /**
+   * Changes the link that the path names, and returns the outcome. An external ID is looked up
+   * again if its link has got another code in the meantime.
+   */
+  public <O> O change(VersionMatch versions, BiFunction<LinkKey, VersionMatch, O> change)
+      throws ApiException {
+    if (!variables.containsKey(EXTERNAL_ID)) {
+      return change.apply(access().key(link()), versions);
+    }
+    for (int lookups = 1; ; lookups++) {
+      Link found = linkWithId();
+      ExternalId id = ExternalId.of(found).orElseThrow();
+      O outcome = change.apply(found.key(), versions.having(id));
+      boolean hasLeft =
+          outcome instanceof LinkStore.Missing
+              || (outcome instanceof LinkStore.Stale(Link now) && !id.isOf(now));
+      if (!hasLeft || lookups == MAX_LOOKUPS) {
+        return outcome;
+      }
+    }
   }
 
   /** Returns the query parameters of this type that the route declares. */

@@ -89,28 +89,31 @@ final class LinkResource {
             faults);
     faults.throwIfAny();
     UrlGuard guard = access.guard(CreationQuery.isDryRun(call));
-    Edited edited = access.links().changes(guard).edit(key, versions, input.edit(access.author()));
+    LinkEdit edit = input.edit(access.author());
+    Edited edited =
+        call.change(
+            versions, (code, match) -> access.links().changes(guard).edit(code, match, edit));
     return mapper.of(edited, guard, access);
   }
 
   /** Moves a link to the trash, or permanently deletes it if requested. */
   ApiResponse remove(RoutedCall call) throws ApiException {
     CallerAccess access = call.access();
-    LinkKey key = access.key(call.link());
+    LinkChangeService changes = access.links().changes();
     Set<RemoveParameter> wanted = RemoveParameter.read(call);
     VersionMatch versions = EntityTags.ifMatch(call);
     boolean mayRead = access.mayRead();
     boolean purges = wanted.contains(RemoveParameter.PURGE);
     if (purges || wanted.contains(RemoveParameter.RELEASE)) {
-      LinkChangeService changes = access.links().changes();
-      Removal removed = purges ? changes.purge(key, versions) : changes.remove(key, versions);
+      Removal removed = call.change(versions, purges ? changes::purge : changes::remove);
       ApiResponse response = mapper.of(removed, mayRead);
       return removed instanceof LinkStore.Deleted deleted
           ? response.withWarnings(deleted.warnings(purges))
           : response;
     }
     return mapper.binned(
-        access.links().changes().moveToTrash(key, versions, access.author()), access);
+        call.change(versions, (code, match) -> changes.moveToTrash(code, match, access.author())),
+        access);
   }
 
   /** Dismisses the mark of a broken link, or undoes that. Neither creates a version. */

@@ -324,8 +324,10 @@ public final class LinkChangeService {
    * conflict, or a client could not edit the link that it has just saved. Neither is a new base.
    */
   private static boolean isCurrent(VersionMatch versions, Link link) {
-    return versions.any()
-        || IntStream.rangeClosed(link.editedVersion(), link.version()).anyMatch(versions::matches);
+    return versions.id().map(id -> id.isOf(link)).orElse(true)
+        && (versions.any()
+            || IntStream.rangeClosed(link.editedVersion(), link.version())
+                .anyMatch(versions::matches));
   }
 
   private void afterSaving(Link before, Link after) {
@@ -423,8 +425,11 @@ public final class LinkChangeService {
 
   private Removal remove(
       LinkKey key, VersionMatch versions, BiFunction<Link, Integer, LinkStore.Removed> removal) {
-    // Restricted callers always need a version check.
-    boolean isAny = versions.any() && access.filter().isEmpty() && !access.owners().isLimited();
+    // An ID and a restricted caller always need a version check.
+    boolean isAny =
+        versions.equals(VersionMatch.ANY)
+            && access.filter().isEmpty()
+            && !access.owners().isLimited();
     return change(
         Removal.class,
         key,

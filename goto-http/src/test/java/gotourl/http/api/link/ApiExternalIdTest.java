@@ -4,17 +4,36 @@ import static gotourl.http.fixture.ApiClient.LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
+import gotourl.concurrent.Blocking;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
+import gotourl.link.ExternalId;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.support.ForwardingStore;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an application can name its links by its own IDs. */
@@ -175,5 +194,81 @@ public class ApiExternalIdTest {
         .containsExactly("externalId: must not begin or end with white space");
     assertThat(admin.get(LINKS + "?externalIdPrefix=").errors())
         .containsExactly("externalIdPrefix: must not be empty");
+  }
+
+  @Test
+  void aRepeatedRequestMayListItsAliasesInAnotherOrder() throws IOException {
+    admin.post(link(", 'aliases': ['a', 'b']"));
+
+    assertThat(admin.post(link(", 'aliases': ['b', 'a']")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void overlappingRequestsWithAnAliasAllGetTheSameLink() throws Exception {
+    for (int round = 0; round < 10; round++) {
+      String body = link(", 'aliases': ['a%d']".formatted(round)).replace("c:1", "c:" + round);
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        List<Reply> replies = new ArrayList<>();
+        for (Future<Reply> each :
+            threads.invokeAll(Collections.<Callable<Reply>>nCopies(4, () -> admin.post(body)))) {
+          replies.add(each.get());
+        }
+
+        assertThat(replies).map(Reply::status).containsExactlyInAnyOrder(201, 200, 200, 200);
+        assertThat(replies)
+            .map(it -> it.field("shortCode"))
+            .containsOnly(replies.getFirst().field("shortCode"));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ?purge=true |                          | state   |
+                      |                          | state   | binned
+                      | {"title": "New"}         | title   | New
+                      | {"longUrl": "http://b/"} | longUrl | http://b/
+          """)
+  void aRequestByIdReachesALinkThatIsRenamedMeanwhile(
+      @Nullable String query, @Nullable String body, String field, @Nullable String value)
+      throws IOException {
+    Queue<String> renames = new ConcurrentLinkedQueue<>();
+    Setup setup =
+        Setup.USUAL.around(engine ->
+            new ForwardingStore(engine) {
+              @Override
+              public CompletionStage<Optional<Link>> find(ExternalId id) {
+                Optional<Link> found = Blocking.await(engine.find(id));
+                found
+                    .filter(_ -> !renames.isEmpty())
+                    .ifPresent(link ->
+                        assertThat(
+                                Blocking.await(
+                                    engine.move(
+                                        link.key(),
+                                        link.version(),
+                                        link.key().withCode(renames.remove()),
+                                        link.content(),
+                                        true)))
+                            .isInstanceOf(LinkStore.Saved.class));
+                return CompletableFuture.completedFuture(found);
+              }
+            });
+    try (TestServer racing = new TestServer(setup, secrets)) {
+      ApiClient client = new ApiClient(racing, secrets.of(Scope.ADMIN));
+      client.post(link(", 'shortCode': 'old'"));
+      renames.addAll(List.of("interim", "new"));
+
+      Reply reply =
+          body == null
+              ? client.delete(IDS + "c:1" + Objects.toString(query, ""))
+              : client.patch(IDS + "c:1", body);
+
+      assertThat(reply.status()).isIn(200, 204);
+      assertThat(client.get(ApiClient.LINKS + "/new").field(field)).isEqualTo(value);
+    }
   }
 }
