@@ -1,5 +1,6 @@
 package gotourl.link.redirect;
 
+import gotourl.link.Link;
 import gotourl.link.LinkState;
 import org.jspecify.annotations.Nullable;
 
@@ -45,5 +46,14 @@ public enum InactiveReason implements Redirector.Decision {
   /** Returns whether the link has ended, so that its expired URL or the status 410 applies. */
   boolean isGone() {
     return this == EXPIRED || this == USED_UP;
+  }
+
+  /** Returns whether the link was meant to stop working, wherever else it may still exist. */
+  public boolean endsLink(Link link) {
+    return switch (this) {
+      case DISABLED, EXPIRED, USED_UP, REFUSED -> true;
+      case BINNED -> !link.settings().isUndone();
+      case NOT_YET_VALID, MOVED, PATH_NOT_TAKEN -> false;
+    };
   }
 }

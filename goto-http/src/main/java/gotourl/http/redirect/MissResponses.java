@@ -108,6 +108,9 @@ final class MissResponses {
    */
   HandlerResult inactive(Request request, NamedDomain domain, Match match, InactiveReason reason) {
     Redirector.FallbackDecision fallback = fallback(domain, reason);
+    if (fallback instanceof Redirector.FallbackTemplate && reason.endsLink(match.link())) {
+      fallback = Redirector.NoFallback.UNKNOWN; // The previous service would still redirect.
+    }
     Response refusal =
         fallback.equals(fallback(domain, null)) ? lookup.countGuess(request, domain) : null;
     return refusal != null

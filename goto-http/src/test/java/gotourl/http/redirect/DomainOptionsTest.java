@@ -60,16 +60,10 @@ public class DomainOptionsTest {
     assertThat(visit(CLUB, "/here")).isEqualTo("https://a.example/here");
     for (String path :
         List.of(
-            "/abc",
-            "/off",
-            "/off+",
-            "/here/more/",
-            "/a%20b/c++",
-            "/@me",
-            "/abc.",
-            "/" + "x".repeat(300))) {
+            "/abc", "/abc+", "/here/more/", "/a%20b/c++", "/@me", "/abc.", "/" + "x".repeat(300))) {
       assertThat(visit(CLUB, path)).isEqualTo("https://old.example" + path + "?v=1");
     }
+    assertThat(visit(CLUB, "/off")).isEqualTo("404");
     assertThat(visit(CLUB, "/abc?v=2&utm_source=x"))
         .isEqualTo("https://old.example/abc?utm_source=x&v=1");
     for (String path :

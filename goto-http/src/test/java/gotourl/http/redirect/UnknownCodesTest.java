@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -237,6 +238,40 @@ class UnknownCodesTest {
             .containsExactly("http://goto.example/" + path);
       }
       assertThat(guessesLeft(server, CLIENT)).isEqualTo(left);
+    }
+  }
+
+  @Test
+  void aLinkThatHasEndedIsNotForwardedToTheOldService() throws IOException {
+    var forwarding =
+        new UnknownCodeOptions(Optional.empty(), Optional.of("https://old.example/{path}"));
+    LinkSettings trashed = LinkSettings.NONE.withTrashed(true);
+    Map<String, LinkSettings> links =
+        Map.of(
+            "disabled", LinkSettings.NONE.withEnabled(false),
+            "deleted", trashed,
+            "expired", LinkSettings.NONE.withValidUntil(Optional.of(Instant.ofEpochSecond(1))),
+            "used", LinkSettings.NONE.withMaxVisits(1),
+            "undone", trashed.withIsUndone(true),
+            "later",
+                LinkSettings.NONE.withValidSince(
+                    Optional.of(Instant.parse("2999-01-01T00:00:00Z"))));
+    try (TestServer server = new TestServer(TestServer.Setup.USUAL.unknown(forwarding))) {
+      links.forEach((code, settings) ->
+          server
+              .store()
+              .add(server.key(code), LinkContent.to("https://example.org/").withSettings(settings))
+              .toCompletableFuture()
+              .join());
+      server.get("/used");
+
+      for (String code : List.of("disabled", "deleted", "expired", "used")) {
+        assertThat(server.get("/" + code).status()).as(code).isEqualTo(404);
+      }
+      for (String code : List.of("undone", "later", "unknown")) {
+        assertThat(server.get("/" + code).all("Location"))
+            .containsExactly("https://old.example/" + code);
+      }
     }
   }
 
