@@ -28,6 +28,10 @@ final class Bots {
   /** The systems, devices and browser engines that people's browsers and apps mention. */
   private static final UserAgentPatterns PLATFORMS = UserAgentPatterns.load("platforms.txt");
 
+  /** The words with which crawlers and security scanners describe themselves, but no library. */
+  private static final UserAgentPatterns CRAWLER_WORDS =
+      UserAgentPatterns.load("crawler-words.txt");
+
   private static final UserAgentPatterns PHONES =
       new UserAgentPatterns(List.of("<android>", "<ios>", "<iphone>"));
 
@@ -58,6 +62,12 @@ final class Bots {
   /** Returns whether a user agent belongs to a bot that fetches link previews for messages. */
   static boolean isPreviewFetcher(String userAgent) {
     return hasPreviewName(normalized(userAgent));
+  }
+
+  /** Returns whether a user agent calls itself a bot, a crawler or a scanner. */
+  static boolean isCrawler(String userAgent) {
+    String text = normalized(userAgent);
+    return hasWordEndingInBot(text) || (!isNativeApp(text) && CRAWLER_WORDS.matches(text));
   }
 
   /** Returns whether a user agent belongs to a bot that builds a card from Open Graph tags. */

@@ -73,6 +73,11 @@ public final class Visitor {
     return Bots.isPreviewFetcher(truncated(userAgent));
   }
 
+  /** Returns whether the user agent calls itself a preview bot, a crawler or a scanner. */
+  public static boolean isCrawler(String userAgent) {
+    return isPreviewBot(userAgent) || Bots.isCrawler(truncated(userAgent));
+  }
+
   /** Returns whether the user agent is a preview bot that builds a card from Open Graph tags. */
   public static boolean isCardBot(String userAgent) {
     return Bots.isCardFetcher(truncated(userAgent));

@@ -97,7 +97,7 @@ final class LinkResponses {
   /**
    * Returns whether only a POST may use one of the link's visits and see its target. No request
    * sees the target of a limited link without using a visit, so this applies to every request that
-   * must not use one: previews, HEAD requests and preview bots. A domain's preview page counts as a
+   * must not use one: previews, HEAD requests and crawlers. A domain's preview page counts as a
    * preview, but programs never get it.
    */
   boolean needsConfirmation(Request request, Link link, String target, boolean isPreview) {
@@ -105,7 +105,7 @@ final class LinkResponses {
         || (link.settings().hasVisitLimit()
             && (isPreview
                 || request.isHead()
-                || Visitor.isPreviewBot(request.header(HttpHeaderNames.USER_AGENT))
+                || Visitor.isCrawler(request.header(HttpHeaderNames.USER_AGENT))
                 || (requiredPreview.appliesTo(request, link, target) && request.prefersHtml())));
   }
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests redirects of links that have a visit limit. */
 public class VisitLimitRedirectTest {
@@ -92,6 +93,10 @@ public class VisitLimitRedirectTest {
   @CsvSource({
     "HEAD, /go, Accept: */*, 200",
     "GET, /go, " + BOT + ", 200",
+    "GET, /go, User-Agent: Google-Safety, 200",
+    "GET, /go, User-Agent: Mozilla/5.0 (compatible; bingbot/2.0; +http://www.bing.com/bingbot.htm), 200",
+    "GET, /go, User-Agent: Barracuda Sentinel (EE), 200",
+    "GET, /go, User-Agent: Mozilla/5.0 (compatible; Baiduspider/2.0), 200",
     "GET, /go+, Accept: text/html, 200",
     "GET, /go+, Accept: */*, 403",
     "HEAD, /go+, Accept: */*, 403",
@@ -109,6 +114,23 @@ public class VisitLimitRedirectTest {
     assertThat(response.all("Cache-Control")).containsExactly("no-store");
     assertThat(server.get("/go").all("Location")).containsExactly(TARGET);
     assertThat(server.exchange(request).status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "curl/8.14.1",
+        "python-requests/2.32.3",
+        "okhttp/4.12.0",
+        "Go-http-client/2.0",
+        "Shop/1.0",
+        "Mozilla/5.0 (Linux; Android 13; CUBOT KingKong) AppleWebKit/537.36 Chrome/143.0 Mobile",
+        "QR Scanner/3.1 (iPhone; iOS 26.1)"
+      })
+  void aProgramThatIsNoCrawlerGetsTheRedirect(String agent) throws IOException {
+    link("go", LinkSettings.NONE.withMaxVisits(1));
+
+    assertThat(server.get("/go", "User-Agent: " + agent).all("Location")).containsExactly(TARGET);
   }
 
   @ParameterizedTest
