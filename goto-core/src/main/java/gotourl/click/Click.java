@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * The stored form of a click. Unknown strings are empty. If the visitor opted out of tracking, only
- * the link, time, target, rule and bot flag are known.
+ * the link, time, target, rule, bot flag and the target's own campaign are known.
  *
  * @param link the number of a link or an {@link Orphan}
  * @param time accurate to the second, or to 15 minutes once the details have {@linkplain

@@ -124,6 +124,7 @@ final class ClickRecorder {
       // The user agent and its hints only decide the bot flag.
       addHeaders(clicks, request, "", "");
       addLink(clicks, clicked);
+      addTargetQuery(clicks, clicked.storedTarget());
       clicks.flag(OptionalField.OPTED_OUT);
       clicks.end(NOTHING);
       return;

@@ -47,6 +47,12 @@ public sealed interface HandlerResult {
           : link.settings().rules().rules().get(position - 1);
     }
 
+    /** Returns the target as the link has it, without anything from the visitor's request. */
+    public String storedTarget() {
+      Rule rule = rule();
+      return link == null || isOrphan() ? "" : rule == null ? link.target() : rule.target();
+    }
+
     public boolean isOrphan() {
       return Orphan.isOrphan(number);
     }

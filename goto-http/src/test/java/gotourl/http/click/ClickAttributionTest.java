@@ -88,8 +88,8 @@ class ClickAttributionTest {
   }
 
   @Test
-  void optingOutKeepsTheTargetRuleAndBotFlagAndNothingElse() throws IOException {
-    create("go", FRENCH_RULE);
+  void optingOutKeepsOnlyTheBotFlagAndWhatTheLinkItselfSays() throws IOException {
+    create("go", "\"forwardQuery\": true, " + FRENCH_RULE);
     for (String signal : List.of("dnt", "sec-gpc")) {
       for (String agent : List.of(FIREFOX, "Googlebot/2.1 (+http://www.google.com/bot.html)")) {
         String[] headers = {
@@ -103,6 +103,7 @@ class ClickAttributionTest {
                   Click.at(click.link(), click.time())
                       .target(1)
                       .storedRule(firstRule("go").id())
+                      .campaign(new Campaign("", "", "french"))
                       .isBot(!agent.equals(FIREFOX))
                       .build());
         }

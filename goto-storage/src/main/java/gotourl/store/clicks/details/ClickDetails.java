@@ -66,6 +66,7 @@ public final class ClickDetails {
       return Click.at(recorded.link(), time(recorded))
           .target(recorded.target())
           .storedRule(rule(recorded))
+          .campaign(campaign(recorded))
           .isBot(userAgent.isBot())
           .build();
     }
