@@ -16,6 +16,7 @@ import gotourl.link.Link;
 import gotourl.link.ReuseRule;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -136,15 +137,17 @@ final class ShortUrlCreation {
   }
 
   /**
-   * Permanently deletes the link with this code if it is in the trash and the caller may delete it.
-   * Shlink has no trash, so its clients expect a deleted slug to be free.
+   * Permanently deletes the link with this code if the caller has moved it to the trash. Shlink has
+   * no trash, so its clients expect a deleted slug to be free.
    */
   private static boolean tryRelease(ShlinkCall call, ShortUrlName name) throws ApiException {
     NativeReply holder = name.send(call, "GET", Map.of(), null);
     if (holder.status() >= 500) {
       throw new ApiException(holder.response());
     }
-    if (!ShortUrlName.isInTrash(holder)) {
+    if (!ShortUrlName.isInTrash(holder)
+        || JsonTree.count(holder.json(), LinkField.AUTHOR.label())
+            != call.client().access().author()) {
       return false;
     }
     NativeReply released =

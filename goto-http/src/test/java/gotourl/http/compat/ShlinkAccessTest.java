@@ -157,10 +157,11 @@ public class ShlinkAccessTest {
   }
 
   @Test
-  void onlyACallerWhoMayDeleteATrashedLinkCanReuseItsSlug() throws Exception {
+  void onlyTheKeyThatHasDeletedALinkCanReuseItsSlug() throws Exception {
     admin.delete("short-urls/hidden").assertStatus(204);
 
-    for (var client : List.of(member("member"), shlink.key("'scopes': ['create', 'read']"))) {
+    for (var client :
+        List.of(member("member"), shlink.key("'scopes': ['create', 'read', 'write']"))) {
       client.post(FIND.formatted(", 'customSlug': 'hidden'")).assertProblem(400, "non-unique-slug");
     }
     assertThat(shlink.stored("hidden").settings().trashed()).isTrue();
@@ -168,8 +169,8 @@ public class ShlinkAccessTest {
 
   @Test
   void theQuotaAppliesBeforeATrashedLinkIsReleased() throws IOException {
-    admin.delete("short-urls/hidden").assertStatus(204);
     var client = shlink.key("'scopes': ['create', 'read', 'write'], 'creationsPerHour': 1");
+    client.delete("short-urls/hidden").assertStatus(204);
     client.create("first");
 
     var refused = client.post(FIND.formatted(", 'customSlug': 'hidden'"));
