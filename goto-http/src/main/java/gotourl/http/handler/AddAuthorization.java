@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.access.ApiKey;
 import gotourl.access.Credential;
 import gotourl.access.RemoteUser;
 import gotourl.access.UserSessions;
@@ -189,15 +190,22 @@ final class AddAuthorization {
   }
 
   /**
-   * Authorizes a client that needs no API key, but has a valid key or session. Returns empty if the
-   * client counts as anonymous, as a signed-in user who may not create links does.
+   * Authorizes a client that needs no API key, but has a key or a valid session. Returns empty if
+   * the client counts as anonymous, as a signed-in user who may not create links does.
    */
   Optional<CreationAuthorization.Result> authorizeIfKnown(Request request) {
     return Optional.of(authorize(request))
         .filter(result ->
             result instanceof CreationAuthorization.Granted
                 || result instanceof CreationAuthorization.UsedUp
-                || (result instanceof CreationAuthorization.Forbidden && hasSecret(request)));
+                || (result instanceof CreationAuthorization.Forbidden && hasSecret(request))
+                || (result instanceof CreationAuthorization.Unknown && hasOwnKey(request)));
+  }
+
+  /** Returns whether the request has one of Goto's API keys, and not a proxy's credentials. */
+  private static boolean hasOwnKey(Request request) {
+    return ApiKey.appearsIn(request.header(HttpHeaderNames.AUTHORIZATION))
+        || ApiKey.appearsIn(request.form().secret());
   }
 
   /**

@@ -2,6 +2,7 @@ package gotourl.http.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
 import gotourl.access.Scope;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.RawClient.Response;
@@ -9,9 +10,11 @@ import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
 import gotourl.http.handler.PublicOptions;
 import gotourl.http.limit.ClientRateLimiter.Rate;
+import gotourl.http.message.Form;
 import gotourl.http.proxy.ManagementAccess;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +73,18 @@ class OpenServerTest {
         assertThat(server.get("/add?url=javascript:1").status()).isEqualTo(422);
       }
       assertThat(server.get(ADD).status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aRevokedApiKeyIsRefusedInsteadOfCreatingAnAnonymousLink() throws IOException {
+    String revoked = ApiKey.random(new SecureRandom()).reveal();
+    try (TestServer server = start("")) {
+      assertThat(server.get(ADD, "Authorization: Bearer " + revoked).status()).isEqualTo(401);
+      String form = "url=https://example.org/&secret=" + revoked;
+      assertThat(server.exchange(TestServer.post("/add", Form.URL_ENCODED, form)).status())
+          .isEqualTo(401);
+      assertThat(server.store().size()).isZero();
     }
   }
 
