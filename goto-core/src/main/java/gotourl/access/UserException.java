@@ -86,6 +86,7 @@ public final class UserException extends Exception {
       case UserStore.Refused.OUTDATED -> new UserException(Reason.BUSY);
       case UserStore.Refused.EMAIL_TAKEN -> new UserException(Reason.EMAIL_TAKEN);
       case UserStore.Refused.IDENTITY_TAKEN -> new UserException(Reason.IDENTITY_TAKEN);
+      case UserStore.Refused.LAST_ADMIN -> new UserException(Reason.LAST_ADMIN);
       case UserStore.Refused.FULL -> new UserException(Reason.TOO_MANY_USERS);
       case UserStore.Refused.MISSING -> new UserException(Reason.NO_SUCH_USER);
     };

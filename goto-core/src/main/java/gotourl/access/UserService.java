@@ -34,7 +34,6 @@ public final class UserService {
   private final UserPasswords passwords;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final LastAdminRule lastAdmin;
   private final boolean keepsLastAdmin;
 
   UserService(
@@ -49,7 +48,6 @@ public final class UserService {
     this.passwords = new UserPasswords(random, hashKib);
     this.clock = clock;
     this.random = random;
-    this.lastAdmin = new LastAdminRule(credentials.users(), policy);
     this.keepsLastAdmin = false;
   }
 
@@ -60,7 +58,6 @@ public final class UserService {
     this.passwords = other.passwords;
     this.clock = other.clock;
     this.random = other.random;
-    this.lastAdmin = other.lastAdmin;
     this.keepsLastAdmin = keepsLastAdmin;
   }
 
@@ -77,8 +74,8 @@ public final class UserService {
     return new UserService(this, writer, !isAdminSecret);
   }
 
-  private <T> T withAdminCheck(LastAdminRule.CheckedChange<T> change) throws UserException {
-    return keepsLastAdmin ? lastAdmin.exclusively(change) : change.run();
+  private boolean keepsAdmin(UserTable users, int number, Optional<User> after) {
+    return !keepsLastAdmin || new LastAdminRule(policy).allows(users, number, after);
   }
 
   /** A user and the token of their new invitation, which is not stored. */
@@ -229,15 +226,9 @@ public final class UserService {
    */
   public User edit(int number, UnaryOperator<UserProfile> change, boolean revokesPassword)
       throws UserException {
-    return withAdminCheck(() -> saveEdit(number, change, revokesPassword));
-  }
-
-  private User saveEdit(int number, UnaryOperator<UserProfile> change, boolean revokesPassword)
-      throws UserException {
     return writer.update(
         number,
         next -> {
-          User before = next.buildUnsaved();
           String email = UserProfile.normalize(next.profile.email());
           UserProfile old = next.profile;
           next.profile = change.apply(old);
@@ -257,10 +248,8 @@ public final class UserService {
             signOut(next);
             next.keys.clear();
           }
-          if (keepsLastAdmin) {
-            lastAdmin.check(before, Optional.of(next.build()));
-          }
-        });
+        },
+        (users, after) -> keepsAdmin(users, number, Optional.of(after)));
   }
 
   /** Removes the authenticator app and the recovery codes of a user who has lost them. */
@@ -277,20 +266,13 @@ public final class UserService {
 
   /** Deletes a user. A proxy user's entry goes first, so that their number is not used again. */
   public void delete(int number) throws UserException {
-    var _ =
-        withAdminCheck(() -> {
-          User user = get(number);
-          // A proxy user returns with their next request, and gets their role from the proxy again.
-          if (keepsLastAdmin && !user.isProxyUser()) {
-            lastAdmin.check(user, Optional.empty());
-          }
-          if (user.isProxyUser()
-              && await(credentials.revoke(number)) instanceof CredentialStore.Unsaved unsaved) {
-            throw UserException.of(unsaved);
-          }
-          writer.delete(number);
-          return user;
-        });
+    boolean isProxyUser = get(number).isProxyUser();
+    if (isProxyUser
+        && await(credentials.revoke(number)) instanceof CredentialStore.Unsaved unsaved) {
+      throw UserException.of(unsaved);
+    }
+    // A proxy user returns with their next request, and gets their role from the proxy again.
+    writer.delete(number, users -> isProxyUser || keepsAdmin(users, number, Optional.empty()));
   }
 
   /** Returns the enabled user who has this email address and password. */

@@ -114,7 +114,21 @@ public final class UserTable {
     return index.numbers(hash).mapToObj(this::find).flatMap(Optional::stream);
   }
 
+  /** Returns why {@link UserStore#delete} must refuse, or empty if it may delete the user. */
+  public Optional<UserStore.Refused> deletionRefusal(int number, Predicate<UserTable> keepsAdmin) {
+    return packed(number).isEmpty() ? Optional.of(UserStore.Refused.MISSING) : refusal(keepsAdmin);
+  }
+
   /** Returns why {@link UserStore#put} must refuse a user, or empty if it may save them. */
+  public Optional<UserStore.Refused> refusal(PackedUser user, Predicate<UserTable> keepsAdmin) {
+    return refusal(user).or(() -> refusal(keepsAdmin));
+  }
+
+  private Optional<UserStore.Refused> refusal(Predicate<UserTable> keepsAdmin) {
+    return keepsAdmin.test(this) ? Optional.empty() : Optional.of(UserStore.Refused.LAST_ADMIN);
+  }
+
+  /** Returns why this user does not fit into the table, or empty if they do. */
   public Optional<UserStore.Refused> refusal(PackedUser user) {
     Optional<PackedUser> stored = packed(user.number());
     if (user.revision() != stored.map(PackedUser::revision).orElse(0) + 1) {

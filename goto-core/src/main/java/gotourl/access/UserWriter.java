@@ -2,7 +2,9 @@ package gotourl.access;
 
 import static gotourl.concurrent.Blocking.await;
 
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Saves changes to users, and repeats a change if another one came first. Calls block.
@@ -25,10 +27,15 @@ record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
   }
 
   void add(User user) throws UserException {
-    require(put(user));
+    require(put(user, _ -> true));
   }
 
   User update(int number, Edit edit) throws UserException {
+    return update(number, edit, (_, _) -> true);
+  }
+
+  /** Saves a change if {@code keepsAdmin} accepts the stored users and the changed one. */
+  User update(int number, Edit edit, BiPredicate<UserTable, User> keepsAdmin) throws UserException {
     for (int attempt = 1; ; attempt++) {
       User.Builder next =
           store
@@ -41,7 +48,7 @@ record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
       }
       edit.apply(next);
       User user = next.build();
-      UserStore.Outcome outcome = put(user);
+      UserStore.Outcome outcome = put(user, users -> keepsAdmin.test(users, user));
       if (outcome != UserStore.Refused.OUTDATED || attempt == MAX_ATTEMPTS) {
         require(outcome);
         return user;
@@ -49,12 +56,14 @@ record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
     }
   }
 
-  void delete(int number) throws UserException {
-    require(await(store.delete(number)));
+  void delete(int number, Predicate<UserTable> keepsAdmin) throws UserException {
+    require(await(store.delete(number, keepsAdmin)));
   }
 
-  private UserStore.Outcome put(User user) {
-    return PackedUser.fits(user) ? await(store.put(PackedUser.of(user))) : UserStore.Refused.FULL;
+  private UserStore.Outcome put(User user, Predicate<UserTable> keepsAdmin) {
+    return PackedUser.fits(user)
+        ? await(store.put(PackedUser.of(user), keepsAdmin))
+        : UserStore.Refused.FULL;
   }
 
   private static void require(UserStore.Outcome outcome) throws UserException {

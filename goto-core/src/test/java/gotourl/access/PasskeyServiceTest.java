@@ -23,6 +23,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -225,7 +226,7 @@ class PasskeyServiceTest {
     }
 
     @Override
-    public CompletionStage<Outcome> put(PackedUser user) {
+    public CompletionStage<Outcome> put(PackedUser user, Predicate<UserTable> keepsAdmin) {
       UserWriter.Edit edit = concurrent.poll();
       if (edit != null) {
         User.Builder next = users.table().find(user.number()).orElseThrow().next();
@@ -235,12 +236,12 @@ class PasskeyServiceTest {
         // harmless.
         var _ = users.put(PackedUser.of(next.build()));
       }
-      return users.put(user);
+      return users.put(user, keepsAdmin);
     }
 
     @Override
-    public CompletionStage<Outcome> delete(int number) {
-      return users.delete(number);
+    public CompletionStage<Outcome> delete(int number, Predicate<UserTable> keepsAdmin) {
+      return users.delete(number, keepsAdmin);
     }
   }
 }

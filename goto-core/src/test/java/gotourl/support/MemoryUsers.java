@@ -7,6 +7,7 @@ import gotourl.link.UnreachableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory user store. */
@@ -49,13 +50,14 @@ public final class MemoryUsers implements UserStore {
   }
 
   @Override
-  public synchronized CompletionStage<Outcome> put(PackedUser user) {
-    return change(table.refusal(user).orElse(null), table.with(user));
+  public synchronized CompletionStage<Outcome> put(
+      PackedUser user, Predicate<UserTable> keepsAdmin) {
+    return change(table.refusal(user, keepsAdmin).orElse(null), table.with(user));
   }
 
   @Override
-  public synchronized CompletionStage<Outcome> delete(int number) {
-    return change(table.packed(number).isEmpty() ? Refused.MISSING : null, table.without(number));
+  public synchronized CompletionStage<Outcome> delete(int number, Predicate<UserTable> keepsAdmin) {
+    return change(table.deletionRefusal(number, keepsAdmin).orElse(null), table.without(number));
   }
 
   private CompletionStage<Outcome> change(@Nullable Failure refusal, UserTable changed) {

@@ -18,11 +18,13 @@ import gotourl.access.TwoFactorService;
 import gotourl.access.User;
 import gotourl.access.UserSessions;
 import gotourl.access.UserStore;
+import gotourl.access.UserTable;
 import gotourl.visitor.UserAgent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -410,6 +413,22 @@ public abstract class CredentialStoreContract {
     store = reopen();
     assertThat(store.users().table().size()).isZero();
     assertThat(addUser("anna@example.org").number()).isGreaterThan(user.number());
+  }
+
+  @Test
+  void ofTwoChangesThatEachNeedTheOthersUserOnlyOneIsSaved() {
+    User anna = addUser("anna@example.org");
+    User ben = addUser("ben@example.org");
+    Predicate<UserTable> isUntouched =
+        users ->
+            users.find(anna.number()).equals(Optional.of(anna))
+                && users.find(ben.number()).isPresent();
+
+    var edit = store.users().put(PackedUser.of(anna.next().build()), isUntouched);
+    var deletion = store.users().delete(ben.number(), isUntouched);
+
+    assertThat(List.of(join(edit), join(deletion)))
+        .containsExactlyInAnyOrder(new UserStore.Done(), UserStore.Refused.LAST_ADMIN);
   }
 
   @Test

@@ -13,6 +13,7 @@ import gotourl.store.embedded.write.AuxiliarySave;
 import gotourl.store.embedded.write.UserRecordWriter;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The embedded {@link UserStore}, which saves to the link journal and reads from memory. */
 record EmbeddedUsers(StoreTables tables, UserRecordWriter recordWriter, SaveLoop saveLoop)
@@ -24,13 +25,13 @@ record EmbeddedUsers(StoreTables tables, UserRecordWriter recordWriter, SaveLoop
   }
 
   @Override
-  public CompletionStage<Outcome> put(PackedUser user) {
-    return save(user.size(), batch -> recordWriter.put(batch, user));
+  public CompletionStage<Outcome> put(PackedUser user, Predicate<UserTable> keepsAdmin) {
+    return save(user.size(), batch -> recordWriter.put(batch, user, keepsAdmin));
   }
 
   @Override
-  public CompletionStage<Outcome> delete(int number) {
-    return save(0, batch -> recordWriter.delete(batch, number));
+  public CompletionStage<Outcome> delete(int number, Predicate<UserTable> keepsAdmin) {
+    return save(0, batch -> recordWriter.delete(batch, number, keepsAdmin));
   }
 
   private CompletionStage<Outcome> save(int userBytes, Function<Batch, Outcome> decision) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The cluster's {@link UserStore}. Every server caches all users in a {@link CachedTable}. */
 final class CassandraUsers implements UserStore {
@@ -82,10 +83,10 @@ final class CassandraUsers implements UserStore {
   }
 
   @Override
-  public CompletionStage<Outcome> put(PackedUser user) {
+  public CompletionStage<Outcome> put(PackedUser user, Predicate<UserTable> keepsAdmin) {
     return change(users ->
         users
-            .refusal(user)
+            .refusal(user, keepsAdmin)
             .map(refusal -> refused(refusal, users))
             .orElseGet(() ->
                 saved(
@@ -97,11 +98,12 @@ final class CassandraUsers implements UserStore {
   }
 
   @Override
-  public CompletionStage<Outcome> delete(int number) {
+  public CompletionStage<Outcome> delete(int number, Predicate<UserTable> keepsAdmin) {
     return change(users ->
-        users.packed(number).isEmpty()
-            ? refused(Refused.MISSING, users)
-            : saved(users.without(number), remove.bind().setInt("id", number)));
+        users
+            .deletionRefusal(number, keepsAdmin)
+            .map(refusal -> refused(refusal, users))
+            .orElseGet(() -> saved(users.without(number), remove.bind().setInt("id", number))));
   }
 
   private static Change<UserTable, Outcome> refused(Refused refusal, UserTable unchanged) {

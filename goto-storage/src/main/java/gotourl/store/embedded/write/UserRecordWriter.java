@@ -2,11 +2,13 @@ package gotourl.store.embedded.write;
 
 import gotourl.access.PackedUser;
 import gotourl.access.UserStore;
+import gotourl.access.UserTable;
 import gotourl.journal.Batch;
 import gotourl.store.embedded.record.JournalRecord;
 import gotourl.store.embedded.table.UserRecords;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Writes changes to users to the journal. Only the save loop may use this class. */
@@ -19,15 +21,14 @@ public final class UserRecordWriter extends TableRecordWriter<UserRecords, Journ
     super(saved, now);
   }
 
-  public UserStore.Outcome put(Batch batch, PackedUser user) {
-    Optional<UserStore.Refused> refusal = table().table().refusal(user);
+  public UserStore.Outcome put(Batch batch, PackedUser user, Predicate<UserTable> keepsAdmin) {
+    Optional<UserStore.Refused> refusal = table().table().refusal(user, keepsAdmin);
     return refusal.isPresent() ? refusal.get() : append(batch, user.number(), Optional.of(user));
   }
 
-  public UserStore.Outcome delete(Batch batch, int number) {
-    return table().table().packed(number).isEmpty()
-        ? UserStore.Refused.MISSING
-        : append(batch, number, Optional.empty());
+  public UserStore.Outcome delete(Batch batch, int number, Predicate<UserTable> keepsAdmin) {
+    Optional<UserStore.Refused> refusal = table().table().deletionRefusal(number, keepsAdmin);
+    return refusal.isPresent() ? refusal.get() : append(batch, number, Optional.empty());
   }
 
   private UserStore.Outcome append(Batch batch, int number, Optional<PackedUser> user) {
