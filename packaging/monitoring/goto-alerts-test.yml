@@ -137,7 +137,7 @@ tests:
   - name: a server's clock falls behind the cluster
     interval: 1m
     input_series:
-      - {series: 'goto_cluster_clock_offset_seconds{instance="a"}', values: '0.2x4 -0.4x5'}
+      - {series: 'goto_cluster_clock_offset_seconds{instance="a"}', values: '0.1x4 -0.4x5'}
     alert_rule_test:
       - {alertname: GotoClusterClockOffset, eval_time: 4m, exp_alerts: []}
       - alertname: GotoClusterClockOffset

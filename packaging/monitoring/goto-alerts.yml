@@ -127,7 +127,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: unreachable Cassandra nodes: {{ $value }}"
       - alert: GotoClusterClockOffset
-        expr: abs(goto_cluster_clock_offset_seconds) > 0.25
+        expr: abs(goto_cluster_clock_offset_seconds) > 0.125
         for: 2m
         labels: {severity: warning}
         annotations:

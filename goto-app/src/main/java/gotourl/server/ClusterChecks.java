@@ -35,7 +35,8 @@ final class ClusterChecks {
   /** Checks how far this server's clock is ahead of the nodes'. A wrong one is only a warning. */
   static Check clock(Duration offset) {
     long millis = offset.toMillis();
-    long limit = ClusterClicks.MAX_CLOCK_DIFFERENCE.toMillis();
+    // Another server may be as far off in the other direction.
+    long limit = ClusterClicks.MAX_CLOCK_DIFFERENCE.toMillis() / 2;
     boolean isRight = Math.abs(millis) <= limit;
     return new Check(
         CLOCK,

@@ -61,10 +61,10 @@ class ClusterChecksTest {
   }
 
   @Test
-  void aClockThatDiffersByMoreThanAQuarterOfASecondIsOnlyAWarning() {
-    assertThat(ClusterChecks.clock(Duration.ofMillis(250)).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(ClusterChecks.clock(Duration.ofMillis(-250)).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(ClusterChecks.clock(Duration.ofMillis(251)).message()).contains("251 ms ahead of");
+  void aClockThatUsesMoreThanItsHalfOfTheAllowedDifferenceIsOnlyAWarning() {
+    assertThat(ClusterChecks.clock(Duration.ofMillis(125)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(ClusterChecks.clock(Duration.ofMillis(-125)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(ClusterChecks.clock(Duration.ofMillis(126)).message()).contains("126 ms ahead of");
 
     Check behind = ClusterChecks.clock(Duration.ofHours(-1));
     assertThat(behind.verdict()).isEqualTo(Verdict.WARN);
