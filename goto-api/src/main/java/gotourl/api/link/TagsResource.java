@@ -31,11 +31,13 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
+import gotourl.link.code.Accents;
 import gotourl.link.service.AccessibleTags;
 import gotourl.reference.TagReferences;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,7 @@ final class TagsResource {
   ApiResponse list(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ListQuery query = ListQuery.read(call, faults);
-    String after = decodeCursor(query.cursor, faults);
+    String after = sortKey(decodeCursor(query.cursor, faults));
     faults.throwIfAny();
     TextFilter search = query.search;
     AccessibleTags.Counted visible =
@@ -65,12 +67,20 @@ final class TagsResource {
     List<Tag> rest =
         visible.tags().stream()
             .filter(tag -> search == null || search.isIn(tag.name()))
-            .filter(tag -> tag.name().folded().compareTo(after) > 0)
+            .map(tag -> Map.entry(sortKey(tag.name().folded()), tag))
+            .filter(each -> each.getKey().compareTo(after) > 0)
+            .sorted(Map.Entry.comparingByKey())
+            .map(Map.Entry::getValue)
             .limit(query.limit + 1L)
             .toList();
     List<Tag> page = rest.subList(0, Math.min(query.limit, rest.size()));
     String next = rest.size() > query.limit ? encodeCursor(page.getLast()) : null;
     return ApiResponse.json(200, Json.PAGE, new TagPage(page, next, visible.isExact()));
+  }
+
+  /** Accents only decide between names that are otherwise equal. */
+  private static String sortKey(String folded) {
+    return Accents.mayBeIn(folded) ? Accents.fold(folded) + '\0' + folded : folded;
   }
 
   /**

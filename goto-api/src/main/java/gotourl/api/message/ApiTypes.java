@@ -31,7 +31,10 @@ public final class ApiTypes {
   /** An RFC 3339 timestamp with a four-digit year, an offset and up to nine fractional digits. */
   private static final Pattern DATE_TIME =
       Pattern.compile(
-          "\\d{4}-\\d{2}-\\d{2}[Tt]\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,9})?([Zz]|[+-]\\d{2}:\\d{2})");
+          "\\d{4}-\\d{2}-\\d{2}[Tt]\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,9})?([Zz]|[+-]\\d{2}:?\\d{2})");
+
+  /** Python and {@code date +%z} write an offset without its colon. */
+  private static final Pattern OFFSET = Pattern.compile("([+-]\\d{2})(\\d{2})$");
 
   private static final Instant FIRST_TIME = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
@@ -154,7 +157,8 @@ public final class ApiTypes {
       return Optional.empty();
     }
     try {
-      return Optional.of(OffsetDateTime.parse(text).toInstant());
+      return Optional.of(
+          OffsetDateTime.parse(OFFSET.matcher(text).replaceFirst("$1:$2")).toInstant());
     } catch (DateTimeException noDay) {
       return Optional.empty();
     }

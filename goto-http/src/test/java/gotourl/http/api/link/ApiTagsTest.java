@@ -120,14 +120,14 @@ public class ApiTagsTest {
   }
 
   @Test
-  void tagsAreListedPageByPage() throws IOException {
+  void tagsAreListedPageByPageWhateverTheirCaseAndAccents() throws IOException {
     make("a", "\"b\", \"Ä\", \"a\", \"C\"");
-    Reply first = client.get(TAGS + "?limit=3");
+    Reply first = client.get(TAGS + "?limit=2");
     assertThat(first.list("tags").stream().map(tag -> tag.get("name")).toList())
-        .isEqualTo(List.of("a", "b", "C"));
-    Reply second = client.get(TAGS + "?limit=3&cursor=" + first.field("next"));
+        .isEqualTo(List.of("a", "Ä"));
+    Reply second = client.get(TAGS + "?limit=2&cursor=" + first.field("next"));
     assertThat(second.list("tags").stream().map(tag -> tag.get("name")).toList())
-        .isEqualTo(List.of("Ä"));
+        .isEqualTo(List.of("b", "C"));
     assertThat(second.field("next")).isNull();
     for (String query : new String[] {"?limit=0", "?cursor=%2B", "?order=newest", "?tag=a", "?x"}) {
       assertThat(client.get(TAGS + query).status()).as(query).isEqualTo(400);

@@ -489,6 +489,8 @@ public class ApiTest {
     String made = String.valueOf(client.get(LINKS + "/two").field("createdAt"));
     assertThat(codes("?createdBefore=2020-01-01T00:00:00Z")).isEmpty();
     assertThat(codes("?createdAfter=2020-01-01T01:00:00%2B01:00")).containsExactly("two", "one");
+    assertThat(codes("?createdAfter=2020-01-01T01:00:00.000000%2B0100"))
+        .containsExactly("two", "one");
     assertThat(codes("?createdAfter=" + made + "&search=two")).containsExactly("two");
     assertThat(codes("?createdBefore=" + made + "&search=two")).isEmpty();
   }
