@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
@@ -26,6 +26,8 @@ async function eventually(what: string, holds: () => boolean | Promise<boolean>)
   }
 }
 
+await new goto.DomainsApi(configuration).createDomain({ newDomain: { name: domain } });
+
 test('a retry returns the same link, and a different link is refused', async () => {
   const first = order('cust_1', 'a');
 
@@ -39,7 +41,7 @@ test('an update by ID keeps the other fields', async () => {
 
   await changeCarrier(sent, 'https://example.org/new');
 
-  const link = await links.getLinkByExternalId({ externalId: idOf(sent) });
+  const link = await links.getLinkByExternalId({ domain, externalId: idOf(sent) });
   assert.deepEqual([link.longUrl, link.validUntil], ['https://example.org/new', sent.expires]);
 });
 
@@ -71,20 +73,22 @@ test('an array is safe to repeat, and reports the link that fails', async () => 
 
   assert.equal(new Set(urls).size, 1000);
   assert.deepEqual(await shortenAll(orders), urls);
+  await changeCarrier(order('cust_3', '7'), 'https://example.org/new');
+  assert.deepEqual(await shortenAll(orders), urls);
   await assert.rejects(shortenAll([order('cust_3', '0'), { ...order('cust_3', 'x'), trackingUrl: 'htps://a' }]), /Link 2/);
 });
 
 test('erasing a customer includes the trash, and spares similar IDs', async () => {
   const orders = Array.from({ length: 105 }, (_, i) => order('cust_42', `${i}`));
   await shortenAll([...orders, order('cust_421', 'a')]);
-  await links.deleteLinkByExternalId({ externalId: 'cust_42:0' });
+  await links.deleteLinkByExternalId({ domain, externalId: 'cust_42:0' });
 
   await erase('cust_42');
 
   for (const each of orders) {
-    await assert.rejects(links.getLinkByExternalId({ externalId: idOf(each) }), hasStatus(404));
+    await assert.rejects(links.getLinkByExternalId({ domain, externalId: idOf(each) }), hasStatus(404));
   }
-  await links.getLinkByExternalId({ externalId: 'cust_421:a' });
+  await links.getLinkByExternalId({ domain, externalId: 'cust_421:a' });
 });
 
 test('a repeated event counts once, and the click log agrees', async () => {
@@ -101,11 +105,12 @@ test('a repeated event counts once, and the click log agrees', async () => {
   await webhooks.createWebhook({ newWebhook: { url, secret, events: ['link.clicked'] } });
   const shortUrl = await shorten(order('cust_5', 'a'));
 
-  await fetch(shortUrl, { redirect: 'manual', headers: { 'User-Agent': BROWSER } });
+  const visit = get(process.env.GOTO_URL + new URL(shortUrl).pathname, { headers: { Host: domain, 'User-Agent': BROWSER } });
+  (await once(visit, 'response'))[0].resume();
 
   await eventually('the second delivery', () => requests >= 2);
   assert.deepEqual(opened, new Map([['cust_5:a', 1]]));
   const logged = () => countClicks(new Date(0), new Date(Date.now() + 60_000));
   await eventually('the click log', async () => (await logged()).size > 0);
-  assert.deepEqual(await logged(), new Map([[new URL(shortUrl).pathname.slice(1), 1]]));
+  assert.deepEqual(await logged(), opened);
 });

@@ -89,6 +89,8 @@ final class ClickPage {
           .doc("The short code that was visited. Null if the link has been deleted.")
           .field("domain", KNOWN, row -> row.label.domain())
           .doc("The domain of the link. Null for the default domain.")
+          .field("externalId", KNOWN, row -> row.label.externalId())
+          .doc("The external ID that the link has now.")
           .field("orphan", KNOWN, row -> row.isOrphan() ? row.label.value() : "")
           .doc(
               "Why the visit matched no active link: `base` (the base URL), `unknown` (no such short code) or `inactive`. Null for a normal click.")

@@ -47,10 +47,12 @@ record LinkLabels(
    * @param shortUrl empty for an orphan visit
    * @param title empty if the link has none, or if it is not shown
    * @param utm the {@link UtmLabel}, which is a part of the target, so a share must not show it
+   * @param externalId the link's current ID, which a share must not show either
    */
-  record Label(String value, String domain, String shortUrl, String title, String utm) {
+  record Label(
+      String value, String domain, String shortUrl, String title, String utm, String externalId) {
 
-    static final Label REMOVED = new Label("", "", "", "", "");
+    static final Label REMOVED = new Label("", "", "", "", "", "");
   }
 
   /** Reads links concurrently, so that the other methods need not read them one by one. */
@@ -141,7 +143,7 @@ record LinkLabels(
       return new LinkName(orphansDomain(number), "");
     }
     return link(number)
-        .map(link -> new LinkName(domain(link.key()), link.key().code()))
+        .map(link -> new LinkName(domain(link.key()), link.key().code(), externalId(link)))
         .orElseGet(() -> new LinkName("", ""));
   }
 
@@ -158,13 +160,18 @@ record LinkLabels(
 
   private Label label(long number, Function<Link, Label> ofLink) {
     return Orphan.of(number)
-        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", "", ""))
+        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", "", "", ""))
         .orElseGet(() -> link(number).map(ofLink).orElse(Label.REMOVED));
   }
 
   private Label label(Link link, String title, String utm) {
     LinkKey key = link.key();
-    return new Label(key.code(), domain(key), urls.shortUrl(key), title, utm);
+    return new Label(key.code(), domain(key), urls.shortUrl(key), title, utm, externalId(link));
+  }
+
+  /** An alias or previous code has the ID of its link, if the caller can access that. */
+  private String externalId(Link code) {
+    return totals.currentLink(code).metadata().externalId();
   }
 
   private String domain(LinkKey key) {

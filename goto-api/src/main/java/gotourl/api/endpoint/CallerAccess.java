@@ -291,11 +291,15 @@ public final class CallerAccess {
                 : null);
   }
 
-  /** Returns the link that has an external ID in this domain or the default one, or throws 404. */
-  Link linkWithId(String externalId, Optional<String> domain) throws ApiException {
+  /** Returns an external ID in this domain or the default one, or throws 404. */
+  public ExternalId externalId(String text, Optional<String> domain) throws ApiException {
     return findDomain(domain.orElse(DomainKey.DEFAULT_NAME))
-        .flatMap(named -> links.find(new ExternalId(named.number(), externalId)))
+        .map(named -> new ExternalId(named.number(), text))
         .orElseThrow(CallerAccess::noSuchLink);
+  }
+
+  public Link link(ExternalId id) throws ApiException {
+    return links.find(id).orElseThrow(CallerAccess::noSuchLink);
   }
 
   /** Returns a link, an alias or a previous code in any state, or throws 404. */

@@ -12,9 +12,6 @@ import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.json.JsonType;
-import gotourl.link.ExternalId;
-import gotourl.link.Link;
-import gotourl.link.LinkStore;
 import gotourl.link.ReuseRule;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -45,9 +42,6 @@ public final class RoutedCall implements ApiRequest {
 
   private static final String SHORT_CODE = "shortCode";
   private static final String EXTERNAL_ID = "externalId";
-
-  /** Limits the lookups of an external ID. Each further one means that its link was renamed. */
-  private static final int MAX_LOOKUPS = 8;
 
   private final ApiRequest request;
   private final Map<String, String> variables;
@@ -142,36 +136,23 @@ public final class RoutedCall implements ApiRequest {
     if (link == null) {
       link =
           variables.containsKey(EXTERNAL_ID)
-              ? new LinkName(linkWithId().key().code(), domain)
+              ? new LinkName(
+                  access().link(access().externalId(variable(EXTERNAL_ID), domain)).key().code(),
+                  domain)
               : new LinkName(variable(SHORT_CODE), domain);
     }
     return link;
   }
 
-  private Link linkWithId() throws ApiException {
-    return access().linkWithId(variable(EXTERNAL_ID), domain);
-  }
-
-  /**
-   * Changes the link that the path names, and returns the outcome. An external ID is looked up
-   * again if its link has got another code in the meantime.
-   */
-  public <O> O change(VersionMatch versions, BiFunction<LinkKey, VersionMatch, O> change)
+  /** Changes the link that the path names, and returns the outcome. */
+  public <O> O change(
+      Class<O> type, VersionMatch versions, BiFunction<LinkKey, VersionMatch, O> change)
       throws ApiException {
-    if (!variables.containsKey(EXTERNAL_ID)) {
-      return change.apply(access().key(link()), versions);
-    }
-    for (int lookups = 1; ; lookups++) {
-      Link found = linkWithId();
-      ExternalId id = ExternalId.of(found).orElseThrow();
-      O outcome = change.apply(found.key(), versions.having(id));
-      boolean hasLeft =
-          outcome instanceof LinkStore.Missing
-              || (outcome instanceof LinkStore.Stale(Link now) && !id.isOf(now));
-      if (!hasLeft || lookups == MAX_LOOKUPS) {
-        return outcome;
-      }
-    }
+    return variables.containsKey(EXTERNAL_ID)
+        ? access()
+            .links()
+            .change(type, access().externalId(variable(EXTERNAL_ID), domain), versions, change)
+        : change.apply(access().key(link()), versions);
   }
 
   /** Returns the query parameters of this type that the route declares. */

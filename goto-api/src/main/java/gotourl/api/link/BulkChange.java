@@ -17,6 +17,7 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.BatchRunner.Keys;
@@ -26,6 +27,7 @@ import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.Edited;
+import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Removed;
@@ -52,6 +54,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +93,9 @@ final class BulkChange {
     BulkCall.run(call, List.of(ContentTypes.NDJSON, ApiResponse.JSON), new Run(access, isDryRun));
   }
 
+  /** The link of a row, and the external ID if the row names the link by that. */
+  private record Named(LinkKey key, Optional<ExternalId> id) {}
+
   /** The state of one request. */
   private final class Run implements BulkCall.RowOperation {
 
@@ -116,35 +122,60 @@ final class BulkChange {
       Optional<String> code = take(fields, LinkField.SHORT_CODE.label(), faults);
       Optional<String> domain = take(fields, RoutedCall.DOMAIN.name(), faults);
       Optional<String> remove = take(fields, REMOVE, faults);
-      if (code.isEmpty()) {
-        faults.add(FieldError.shape(LinkField.SHORT_CODE.label(), "is required"));
+      Optional<String> id =
+          code.isEmpty() ? take(fields, LinkField.EXTERNAL_ID.label(), faults) : Optional.empty();
+      if (code.isEmpty() && id.isEmpty()) {
+        faults.add(
+            FieldError.shape(
+                LinkField.SHORT_CODE.label(), "is required in a row without an externalId"));
       }
       faults.throwIfAny();
-      LinkKey key = access.key(new LinkName(code.get(), domain));
+      Named named =
+          code.isPresent()
+              ? new Named(access.key(new LinkName(code.get(), domain)), Optional.empty())
+              : find(access.externalId(id.orElseThrow(), domain), earlier);
       if (remove.isPresent()) {
         fields.values().removeIf(Objects::isNull);
-        return remove(key, remove.get(), fields, faults, earlier);
+        return remove(named, remove.get(), fields, faults, earlier);
       }
       if (fields.containsKey(NEW_CODE)) {
         fields.put(LinkField.SHORT_CODE.label(), fields.remove(NEW_CODE));
       }
-      return edit(key, fields, faults, earlier);
+      return edit(named, fields, faults, earlier);
+    }
+
+    /**
+     * An earlier row may still give the ID to a link. One that takes it away has that link's code.
+     */
+    private Named find(ExternalId id, BatchRunner earlier) throws ApiException {
+      earlier.finishRowsWith(id);
+      try {
+        return new Named(access.link(id).key(), Optional.of(id));
+      } catch (UnreachableException e) {
+        throw new ApiException(StoreFailures.unreachable(e));
+      }
+    }
+
+    private <O> O change(Class<O> type, Named link, BiFunction<LinkKey, VersionMatch, O> change) {
+      return link.id.isPresent()
+          ? access.links().change(type, link.id.get(), VersionMatch.ANY, change)
+          : change.apply(link.key, VersionMatch.ANY);
     }
 
     private Work edit(
-        LinkKey key, Map<String, @Nullable Object> fields, FieldErrors faults, BatchRunner earlier)
+        Named named, Map<String, @Nullable Object> fields, FieldErrors faults, BatchRunner earlier)
         throws ApiException {
       LinkInput input =
           LinkJson.read(
               fields,
               Purpose.EDIT,
-              new FieldValidation(access, passwords, key),
+              new FieldValidation(access, passwords, named.key),
               new OwnerText(access),
               faults);
       faults.throwIfAny();
       LinkEdit edit = input.edit(access.author());
-      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, edit));
-      Affected link = access.links().peekAffected(key);
+      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(named, edit));
+      Affected link = access.links().peekAffected(named.key);
       // Any other row may affect a new short code or alias, such as by deleting a link that has it.
       if (input.code != null || !input.patch.aliases().orElse(List.of()).isEmpty()) {
         return new Work(new Keys(List.of()), 1, link.bytes(), start);
@@ -153,17 +184,22 @@ final class BulkChange {
       return new Work(keys, input.newDomain == null ? MAX_CHANGES : MAX_MOVES, link.bytes(), start);
     }
 
-    private RowResult edit(LinkKey key, LinkEdit edit) {
+    private RowResult edit(Named named, LinkEdit edit) {
       UrlGuard guard = access.guard(isDryRun);
-      Edited edited = settled(access.links().changes(guard).edit(key, VersionMatch.ANY, edit));
+      Edited edited =
+          settled(
+              change(
+                  Edited.class,
+                  named,
+                  (key, versions) -> access.links().changes(guard).edit(key, versions, edit)));
       return edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
           ? RowResult.link(200, link.key(), urls, mapper.warnings(guard))
-          : result(key, mapper.of(edited, guard, access), mapper.warnings(guard))
+          : result(named.key, mapper.of(edited, guard, access), mapper.warnings(guard))
               .unlessQueueFull(edited);
     }
 
     private Work remove(
-        LinkKey key,
+        Named named,
         String way,
         Map<String, @Nullable Object> fields,
         FieldErrors faults,
@@ -176,39 +212,46 @@ final class BulkChange {
         faults.add(FieldError.shape(REMOVE, "cannot be combined with dryRun"));
       }
       faults.throwIfAny();
-      Affected link = access.links().peekAffected(key);
+      Affected link = access.links().peekAffected(named.key);
       Keys keys = access.links().rowKeys(earlier, link.key(), LinkEdit.NONE);
       if (way.equals(BIN)) {
-        return new Work(keys, MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(key)));
+        return new Work(keys, MAX_CHANGES, link.bytes(), onThread(() -> moveToTrash(named)));
       }
       boolean purges = way.equals(RemoveParameter.PURGE.label());
       if (purges || way.equals(RemoveParameter.RELEASE.label())) {
         Attempt<Removal> attempt =
             new Attempt<>(
-                () -> startDeleting(key, purges), removed -> result(key, removed, purges));
+                () -> startDeleting(named, purges), removed -> result(named.key, removed, purges));
         return new Work(keys, MAX_CHANGES, link.bytes(), attempt);
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
     }
 
-    private RowResult moveToTrash(LinkKey key) {
-      Edited binned = access.links().changes().moveToTrash(key, VersionMatch.ANY, access.author());
-      return result(key, mapper.binned(settled(binned), access), List.of()).unlessQueueFull(binned);
+    private RowResult moveToTrash(Named named) {
+      Edited binned =
+          change(
+              Edited.class,
+              named,
+              (key, versions) ->
+                  access.links().changes().moveToTrash(key, versions, access.author()));
+      return result(named.key, mapper.binned(settled(binned), access), List.of())
+          .unlessQueueFull(binned);
     }
 
     /** Avoids a thread if it can, because a thread takes a third of a deletion's CPU time. */
-    private CompletionStage<? extends Removal> startDeleting(LinkKey key, boolean purges) {
+    private CompletionStage<? extends Removal> startDeleting(Named named, boolean purges) {
       Optional<CompletionStage<Removed>> started =
-          purges ? Optional.empty() : access.links().changes().tryStartRemoving(key);
-      return started.isPresent() ? started.get() : Blocking.start(() -> delete(key, purges));
+          purges || named.id.isPresent()
+              ? Optional.empty()
+              : access.links().changes().tryStartRemoving(named.key);
+      return started.isPresent() ? started.get() : Blocking.start(() -> delete(named, purges));
     }
 
-    private Removal delete(LinkKey key, boolean purges) {
+    private Removal delete(Named named, boolean purges) {
       LinkChangeService changes = access.links().changes();
       try {
-        return settled(
-            purges ? changes.purge(key, VersionMatch.ANY) : changes.remove(key, VersionMatch.ANY));
+        return settled(change(Removal.class, named, purges ? changes::purge : changes::remove));
       } catch (UnreachableException e) {
         return Unsaved.unreachable(e);
       }
@@ -248,7 +291,11 @@ final class BulkChange {
   /** The schema of a row. Its link fields are read as those of {@link LinkJson#CHANGE}. */
   static JsonType<?> row() {
     List<JsonField<?>> fields = new ArrayList<>();
-    fields.add(JsonField.of(LinkField.SHORT_CODE.label(), TEXT).required());
+    fields.add(
+        JsonField.of(
+            LinkField.SHORT_CODE.label(),
+            TEXT,
+            "The code of the link. Without it, externalId names the link instead of changing its ID."));
     fields.add(JsonField.of(RoutedCall.DOMAIN.name(), TEXT.orNull()));
     fields.add(
         JsonField.of(

@@ -92,7 +92,9 @@ final class LinkResource {
     LinkEdit edit = input.edit(access.author());
     Edited edited =
         call.change(
-            versions, (code, match) -> access.links().changes(guard).edit(code, match, edit));
+            Edited.class,
+            versions,
+            (code, match) -> access.links().changes(guard).edit(code, match, edit));
     return mapper.of(edited, guard, access);
   }
 
@@ -105,14 +107,18 @@ final class LinkResource {
     boolean mayRead = access.mayRead();
     boolean purges = wanted.contains(RemoveParameter.PURGE);
     if (purges || wanted.contains(RemoveParameter.RELEASE)) {
-      Removal removed = call.change(versions, purges ? changes::purge : changes::remove);
+      Removal removed =
+          call.change(Removal.class, versions, purges ? changes::purge : changes::remove);
       ApiResponse response = mapper.of(removed, mayRead);
       return removed instanceof LinkStore.Deleted deleted
           ? response.withWarnings(deleted.warnings(purges))
           : response;
     }
     return mapper.binned(
-        call.change(versions, (code, match) -> changes.moveToTrash(code, match, access.author())),
+        call.change(
+            Edited.class,
+            versions,
+            (code, match) -> changes.moveToTrash(code, match, access.author())),
         access);
   }
 

@@ -157,7 +157,8 @@ final class ResultMapper {
   private ApiResponse externalIdTaken(Link holder, CallerAccess access) {
     String reason = "is already used by another link";
     String detail = reason + ".";
-    if (access.mayRead() && access.links().canAccess(holder)) {
+    boolean isVisible = access.mayRead() && access.links().canAccess(holder);
+    if (isVisible) {
       detail =
           "is used by %s, which %s"
               .formatted(
@@ -166,10 +167,10 @@ final class ResultMapper {
                       ? "is in the trash. To free the ID, permanently delete that link."
                       : "is a different link. Update that link, or use another ID.");
     }
-    return Problem.of(
-        Problem.EXTERNAL_ID_TAKEN,
+    return Problem.externalIdTaken(
         "The external ID \"" + holder.metadata().externalId() + "\" " + detail,
-        List.of(FieldError.value(LinkField.EXTERNAL_ID.label(), reason)));
+        FieldError.value(LinkField.EXTERNAL_ID.label(), reason),
+        isVisible && !holder.settings().trashed() ? urls.shortUrl(holder.key()) : null);
   }
 
   private static ApiResponse reserved(LinkKey key) {

@@ -10,6 +10,7 @@ import gotourl.transfer.model.ColumnReading;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The problem types of the API (RFC 9457). Clients rely on the {@link #type}, so it must never
@@ -124,11 +125,18 @@ public enum Problem {
    * Creates an error response that also lists the errors of individual fields, if there are any.
    */
   public static ApiResponse of(Problem problem, String detail, List<FieldError> faults) {
-    return response(new Details(problem, detail, faults, Optional.empty()));
+    return response(new Details(problem, detail, faults, Optional.empty(), null));
+  }
+
+  /** Creates the response for a taken ID. The short URL is null if the caller may not see it. */
+  public static ApiResponse externalIdTaken(
+      String detail, FieldError fault, @Nullable String shortUrl) {
+    return response(
+        new Details(EXTERNAL_ID_TAKEN, detail, List.of(fault), Optional.empty(), shortUrl));
   }
 
   public static ApiResponse importFailed(String detail, Optional<ColumnReading> reading) {
-    return response(new Details(NOT_FINISHED, detail, List.of(), reading));
+    return response(new Details(NOT_FINISHED, detail, List.of(), reading, null));
   }
 
   private static ApiResponse response(Details details) {
@@ -157,7 +165,11 @@ public enum Problem {
   }
 
   private record Details(
-      Problem problem, String detail, List<FieldError> faults, Optional<ColumnReading> reading) {}
+      Problem problem,
+      String detail,
+      List<FieldError> faults,
+      Optional<ColumnReading> reading,
+      @Nullable String shortUrl) {}
 
   /** The JSON form of an error response. */
   public static final class Json {
@@ -188,6 +200,9 @@ public enum Problem {
                 ERROR.list().with("maxItems", FieldErrors.MAX_LISTED),
                 details -> details.faults.isEmpty() ? null : details.faults)
             .optional("reading", ColumnReading.JSON, details -> details.reading.orElse(null))
+            .optional("shortUrl", TEXT, Details::shortUrl)
+            .doc(
+                "With external-id-taken, the link that has the ID, if the caller may read it and it is not in the trash.")
             .named("Problem");
 
     /** The schema of the body that {@link Problem#of} writes. */

@@ -106,7 +106,7 @@ final class Examples {
        "by": {"country": {"values": [{"value": "DE", "clicks": 40}], "others": 2}}}},
      "ClickEvents": {"value": "retry: 1000\\n\\ndata: {\\"total\\":45,\\"bots\\":3}\\n\\n"},
      "ClickPage": {"value": {"next": null, "clicks": [{"time": "2026-01-31T12:00:00.000Z", "shortCode": "docs", "domain": null,
-       "orphan": null, "target": 0, "bot": false, "referrer": "news.example", "referrerPage": "news.example/today",
+       "externalId": null, "orphan": null, "target": 0, "bot": false, "referrer": "news.example", "referrerPage": "news.example/today",
        "country": "DE", "language": "de", "browser": "firefox", "system": "linux", "device": "desktop", "visitor": 3665878153,
        "rule": "default", "utmSource": null, "utmMedium": null, "utmCampaign": "spring", "qr": false, "region": null, "city": null,
        "path": null, "source": "news.example", "channel": "other", "channelGroup": "other"}]}},

@@ -21,6 +21,7 @@ import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -63,7 +64,8 @@ class ClickFileTest {
         QueryBudget.DEFAULT);
     assertThat(out.toString(UTF_8))
         .isEqualTo(
-            "[LinkName[domain=, code=docs], LinkName[domain=, code=], LinkName[domain=, code=]]");
+            List.of(new LinkName("", "docs"), new LinkName("", ""), new LinkName("", ""))
+                .toString());
   }
 
   /**

@@ -9,6 +9,7 @@ import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
+import gotourl.link.Edited;
 import gotourl.link.ExternalId;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -21,6 +22,7 @@ import gotourl.link.LinkWithCodes;
 import gotourl.link.LinkWrites;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.link.Removal;
 import gotourl.link.ReuseRule;
 import gotourl.link.SearchRow;
 import gotourl.link.ShortUrls;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -110,6 +113,32 @@ public final class LinkService {
   /** Returns a service for one change, whose warnings the caller then gets from the guard. */
   public LinkChangeService changes(UrlGuard guard) {
     return new LinkChangeService(access, policy, titles, brokenLinks, guard);
+  }
+
+  /**
+   * Changes the link that has an external ID, which is looked up again if the link gets another
+   * code in the meantime. Blocks.
+   *
+   * @param type {@link Edited} or {@link Removal}, which share the outcome for a missing link
+   */
+  public <O> O change(
+      Class<O> type,
+      ExternalId id,
+      VersionMatch versions,
+      BiFunction<LinkKey, VersionMatch, O> change) {
+    for (int attempt = 1; ; attempt++) {
+      Link link = find(id).orElse(null);
+      if (link == null) {
+        return type.cast(new LinkStore.Missing());
+      }
+      O outcome = change.apply(link.key(), versions.having(id));
+      boolean hasLeft =
+          outcome instanceof LinkStore.Missing
+              || (outcome instanceof LinkStore.Stale(Link now) && !id.isOf(now));
+      if (!hasLeft || attempt == LinkChangeService.MAX_ATTEMPTS) {
+        return outcome;
+      }
+    }
   }
 
   /** Returns a guard for one write. It also hides the links that fail {@code known}. */

@@ -439,7 +439,7 @@ class ApiClicksTest {
             JsonTree.object(
                 """
                 {"time": "2026-12-02T12:00:00.000Z", "shortCode": "menu", "domain": null,
-                 "orphan": null, "target": 0, "bot": false, "referrer": "blog.example",
+                 "externalId": null, "orphan": null, "target": 0, "bot": false, "referrer": "blog.example",
                  "referrerPage": "blog.example/a,b", "country": "DE", "language": "de",
                  "browser": "chrome", "system": "android", "device": "mobile", "visitor": 3,
                  "rule": null, "utmSource": null, "utmMedium": null, "utmCampaign": null,
@@ -470,8 +470,8 @@ class ApiClicksTest {
     assertThat(csv.response().body())
         .isEqualTo(
             """
-            \uFEFFtime,shortCode,domain,orphan,target,bot,referrer,referrerPage,country,language,browser,system,device,visitor,rule,utmSource,utmMedium,utmCampaign,qr,region,city,path,first,localTime,source,channelGroup\r
-            2026-12-02T10:00:00.000Z,docs,,,,false,'=cmd,"'=cmd/a,b",DE,de,chrome,android,mobile,1,,,,,,,,,,2026-12-02 10:00:00,'=cmd,other\r
+            \uFEFFtime,shortCode,domain,orphan,target,bot,referrer,referrerPage,country,language,browser,system,device,visitor,rule,utmSource,utmMedium,utmCampaign,qr,region,city,path,first,localTime,source,channelGroup,externalId\r
+            2026-12-02T10:00:00.000Z,docs,,,,false,'=cmd,"'=cmd/a,b",DE,de,chrome,android,mobile,1,,,,,,,,,,2026-12-02 10:00:00,'=cmd,other,\r
             """);
     Reply rows = admin.get(CLICKS + "?orphans=true", "Accept: application/x-ndjson, */*;q=0.1");
     assertThat(rows.rows())
@@ -503,10 +503,10 @@ class ApiClicksTest {
 
     assertThat(csv.lines().skip(1).map(row -> row.replaceFirst(".*,(?=2026-)", "")))
         .containsExactlyInAnyOrder(
-            "2026-10-31 23:59:59,X,social",
-            "2026-11-01 01:30:00,,direct",
-            "2026-11-01 13:05:09,Google,paid-search",
-            "2026-11-01 13:05:09,Google,search");
+            "2026-10-31 23:59:59,X,social,",
+            "2026-11-01 01:30:00,,direct,",
+            "2026-11-01 13:05:09,Google,paid-search,",
+            "2026-11-01 13:05:09,Google,search,");
     assertThat(admin.get(CLICKS + "?zone=Nowhere", "Accept: text/csv").errors()).hasSize(1);
   }
 
@@ -539,5 +539,22 @@ class ApiClicksTest {
     Reply told = admin.delete(CLICKS + "?code=docs");
     assertThat(told.problem()).isEqualTo("not-saved");
     assertThat(server.clicks().count().total()).isEqualTo(6);
+  }
+
+  @Test
+  void aClickOnAnyCodeHasTheExternalIdOfItsLink() throws IOException {
+    click(number("docs"), "2026-11-01T08:30:00Z", "", "", 1);
+    admin.patch(ApiClient.LINKS + "/docs", "{\"shortCode\": \"manual\", \"externalId\": \"c:1\"}");
+    String clicks = CLICKS + "?code=manual";
+
+    assertThat(admin.get(clicks).list("clicks"))
+        .isNotEmpty()
+        .allMatch(it -> "c:1".equals(it.get("externalId")));
+    assertThat(admin.get(clicks, "Accept: application/x-ndjson").rows())
+        .isNotEmpty()
+        .allMatch(it -> "c:1".equals(it.get("externalId")));
+    assertThat(admin.get(clicks, "Accept: text/csv").response().body().lines().skip(1))
+        .isNotEmpty()
+        .allMatch(it -> it.endsWith(",c:1"));
   }
 }

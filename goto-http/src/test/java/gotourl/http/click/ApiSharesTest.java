@@ -87,16 +87,18 @@ public class ApiSharesTest {
   }
 
   @Test
-  void aLinkRowHasTheUtmLabelOfItsTargetExceptInShares() throws IOException {
-    admin.patch(API + "links/docs", "{\"longUrl\": \"https://example.org/?utm_content=banner\"}");
+  void aLinkRowHasItsUtmLabelAndExternalIdExceptInShares() throws IOException {
+    admin.patch(
+        API + "links/docs",
+        "{\"longUrl\": \"https://example.org/?utm_content=banner\", \"externalId\": \"cust_1\"}");
 
     assertThat(admin.get(BY_LINK).response().body())
         .containsOnlyOnce("utmLabel")
-        .contains("\"utmLabel\":\"banner\"");
+        .contains("\"utmLabel\":\"banner\"", "\"externalId\":\"cust_1\"");
     for (String subject : List.of("{'shortCode': 'docs'}", "{'tag': 'shop'}")) {
       assertThat(statistics(share(admin, subject), "&by=link").response().body())
           .contains("\"value\":\"docs\"")
-          .doesNotContain("utmLabel", "banner");
+          .doesNotContain("utmLabel", "banner", "cust_1");
     }
   }
 

@@ -4,6 +4,7 @@ import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.click.Orphan;
 import gotourl.json.Timestamp;
+import gotourl.link.field.LinkField;
 import gotourl.transfer.model.Row.SourceClick;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,9 @@ public enum ClickFileColumn {
   CITY("city", Kind.TEXT),
   PATH("path", Kind.TEXT),
   FIRST("first", Kind.TEXT);
+
+  /** The name of a further column, which belongs to the click's link. */
+  static final String EXTERNAL_ID = LinkField.EXTERNAL_ID.label();
 
   /** The value of {@link #FIRST} for a visitor's first click of the day on this link. */
   static final String FIRST_ON_LINK = "link";
@@ -87,6 +91,7 @@ public enum ClickFileColumn {
   /** Returns whether the API derives this field from the others, so that an import ignores it. */
   public static boolean isDerived(String label) {
     return label.equals(ReportColumns.LOCAL_TIME)
+        || label.equals(EXTERNAL_ID)
         || Dimension.fromApiName(label).filter(Dimension::isDerived).isPresent();
   }
 

@@ -31,10 +31,12 @@ public abstract sealed class ClickWriter {
 
   /** Writes a click. For an orphan visit, which matched no link, {@code name} has only a domain. */
   public void write(LinkName name, Click click) throws IOException {
-    write(new SourceClick(name.domain(), name.code(), Orphan.of(click.link()), click, false));
+    write(
+        new SourceClick(name.domain(), name.code(), Orphan.of(click.link()), click, false),
+        name.externalId());
   }
 
-  abstract void write(SourceClick click) throws IOException;
+  abstract void write(SourceClick click, String externalId) throws IOException;
 
   public abstract void flush() throws IOException;
 
@@ -63,16 +65,18 @@ public abstract sealed class ClickWriter {
       report = new ReportColumns(zone);
       COLUMNS.forEach(column -> cells.add(column.label()));
       cells.addAll(ReportColumns.LABELS);
+      cells.add(ClickFileColumn.EXTERNAL_ID);
       rows.write(cells);
     }
 
     @Override
-    void write(SourceClick click) throws IOException {
+    void write(SourceClick click, String externalId) throws IOException {
       cells.clear();
       for (ClickFileColumn column : COLUMNS) {
         cells.add(column.value(click));
       }
       report.addTo(cells, click.click());
+      cells.add(externalId);
       rows.write(cells);
     }
 
@@ -91,10 +95,13 @@ public abstract sealed class ClickWriter {
     }
 
     @Override
-    void write(SourceClick click) throws IOException {
+    void write(SourceClick click, String externalId) throws IOException {
       try {
         json.writeStartObject();
         members(json, click);
+        if (!externalId.isEmpty()) {
+          json.writeStringProperty(ClickFileColumn.EXTERNAL_ID, externalId);
+        }
         json.writeEndObject();
         json.writeRaw('\n');
       } catch (JacksonException e) {

@@ -46,6 +46,7 @@ final class ClickExporter implements FormatWriter {
   private final ClickStore clicks;
   private final ClickWriter out;
   private final Function<Link, LongStream> hiddenCodes;
+  private final Function<Link, String> externalIds;
   private final boolean includesOrphans;
   private final Consumer<String> omissions;
 
@@ -72,12 +73,14 @@ final class ClickExporter implements FormatWriter {
       ClickStore clicks,
       ClickWriter out,
       Function<Link, LongStream> hiddenCodes,
+      Function<Link, String> externalIds,
       boolean includesOrphans,
       Consumer<String> omissions) {
     this.omissions = omissions;
     this.clicks = clicks;
     this.out = out;
     this.hiddenCodes = hiddenCodes;
+    this.externalIds = externalIds;
     this.includesOrphans = includesOrphans;
   }
 
@@ -87,7 +90,7 @@ final class ClickExporter implements FormatWriter {
     long stored = orphans() + clicks.count().total();
     start = Instant.now();
     links.forEach((link, domain) -> {
-      LinkName name = new LinkName(name(domain), link.key().code());
+      LinkName name = new LinkName(name(domain), link.key().code(), externalIds.apply(link));
       next.put(link.number(), name);
       link.lineage().deletedCodes().forEach(number -> next.put(number, name));
       hiddenCodes.apply(link).forEach(number -> next.put(number, name));

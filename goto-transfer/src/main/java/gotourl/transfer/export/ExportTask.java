@@ -225,7 +225,19 @@ public final class ExportTask {
 
   private void asClicks(ClickWriter out, Consumer<String> omissions) throws IOException {
     ClickStore all = clicks.orElseThrow(() -> new TransferException(NO_CLICKS));
-    as(new ClickExporter(all, out, this::codesInHiddenDomains, !isPartial(), omissions));
+    as(
+        new ClickExporter(
+            all, out, this::codesInHiddenDomains, this::externalId, !isPartial(), omissions));
+  }
+
+  /**
+   * Returns the ID of the link that a code belongs to, unless the export must not show that link.
+   */
+  private String externalId(Link code) {
+    Link link = LinkWithCodes.linkOf(code, key -> BlockingReads.find(store, key));
+    return store.domains().current().of(link.key().domain()).filter(this::isShown).isPresent()
+        ? link.metadata().externalId()
+        : "";
   }
 
   /** Returns the numbers of the codes that a link has left behind outside the exported domains. */

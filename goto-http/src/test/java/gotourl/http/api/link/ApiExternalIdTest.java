@@ -91,6 +91,7 @@ public class ApiExternalIdTest {
 
     assertThat(refused.problem()).isEqualTo(TAKEN);
     assertThat((String) refused.field("detail")).contains("/docs, which is a different link");
+    assertThat((String) refused.field("shortUrl")).endsWith("/docs");
     assertThat(
             admin
                 .send(
@@ -194,6 +195,29 @@ public class ApiExternalIdTest {
         .containsExactly("externalId: must not begin or end with white space");
     assertThat(admin.get(LINKS + "?externalIdPrefix=").errors())
         .containsExactly("externalIdPrefix: must not be empty");
+  }
+
+  @Test
+  void aRowOfChangesNamesItsLinkByIdAfterTheEarlierRows() throws IOException {
+    admin.post(link(", 'shortCode': 'a'"));
+    admin.post("{\"longUrl\": \"https://example.org/\", \"shortCode\": \"b\"}");
+    String rows =
+        """
+        {"externalId": "c:1", "title": "First", "newShortCode": "a2"}
+        {"shortCode": "a2", "externalId": null}
+        {"externalId": "c:1", "title": "Nobody's"}
+        {"shortCode": "b", "externalId": "c:1"}
+        {"externalId": "c:1", "remove": "purge"}
+        """;
+
+    Reply reply =
+        admin.send("POST", "/-/api/v1/changes", rows, "Content-Type: application/x-ndjson");
+
+    assertThat(reply.rows())
+        .map(row -> row.get("status"))
+        .containsExactly(200L, 200L, 404L, 200L, 204L);
+    assertThat(admin.get(ApiClient.LINKS + "/a2").field("title")).isEqualTo("First");
+    assertThat(admin.get(ApiClient.LINKS + "/b").status()).isEqualTo(404);
   }
 
   @Test
