@@ -62,6 +62,11 @@ final class JobOperations {
         configureDefaultDomain(model, export);
         return importWithDomains(model, export, export.links, ModelImport.Source.GOTO, onConflict);
       }
+      if (onConflict == OnConflict.UPDATE && !export.inCsv().isEmpty()) {
+        // A sync stops at the server's own sheet, which is then imported with keep.
+        var _ = ModelImport.run(model, ModelImport.Source.CSV, OnConflict.KEEP, export.inCsv());
+        return false;
+      }
       return onConflict == OnConflict.REPLACE
           ? new ImportSheet(List.of()).apply(model)
           : ModelImport.run(model, ModelImport.Source.CSV, onConflict, export.inCsv());

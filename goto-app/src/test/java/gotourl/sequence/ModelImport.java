@@ -147,7 +147,7 @@ final class ModelImport {
     if (source == Source.CSV && !row.content().variant().isEmpty() && !hasRules(row)) {
       return;
     }
-    boolean isExport = source == Source.GOTO || (source == Source.CSV && !row.otherCodes.isEmpty());
+    boolean isExport = source == Source.GOTO;
     List<Url> codes = onConflict == OnConflict.UPDATE ? codesOf(row) : List.of();
     for (Url code : codes) {
       Url to = model.find(code).isPresent() ? code : Visit.similar(model, code).orElse(code);

@@ -32,7 +32,7 @@ public final class ClickFiles {
             ? ClickWriter.lines(out)
             : ClickWriter.csv(out, ZoneOffset.UTC);
     for (SourceClick click : clicks(rows)) {
-      writer.write(click);
+      writer.write(click, "");
     }
     writer.flush();
     return out.toByteArray();

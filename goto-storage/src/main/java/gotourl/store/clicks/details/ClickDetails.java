@@ -66,7 +66,7 @@ public final class ClickDetails {
       return Click.at(recorded.link(), time(recorded))
           .target(recorded.target())
           .storedRule(rule(recorded))
-          .campaign(campaign(recorded))
+          .campaign(campaigns.of(recorded.get(OptionalField.TARGET_QUERY)))
           .isBot(userAgent.isBot())
           .build();
     }
