@@ -61,15 +61,9 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
         : Blocking.start(() -> freeingCodes(() -> AliasWriter.add(this, key, content, options)));
   }
 
-  /** Works like {@link #create}, for a code that the user has chosen, and so cannot do without. */
-  CompletionStage<Shortened> createAt(LinkKey key, LinkContent content, AddOptions options) {
-    return create(key, content, options)
-        .<Shortened>thenCompose(outcome ->
-            outcome instanceof LinkStore.Taken(Link holder) && !holder.isCurrentCode()
-                ? Blocking.start(() ->
-                    new AbandonedCodes(this)
-                        .<Shortened>repeat(outcome, () -> await(create(key, content, options))))
-                : completedFuture(outcome));
+  /** Creates a link whose code was taken, if that code turns out to be abandoned. */
+  Shortened createAgain(Shortened taken, LinkKey key, LinkContent content, AddOptions options) {
+    return new AbandonedCodes(this).repeat(taken, () -> await(create(key, content, options)));
   }
 
   private <O> O freeingCodes(Supplier<O> write) {

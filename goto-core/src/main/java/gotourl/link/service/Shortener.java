@@ -2,6 +2,7 @@ package gotourl.link.service;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.Aliases;
 import gotourl.link.DomainRules;
@@ -214,14 +215,24 @@ public final class Shortener implements AutoCloseable {
       case Invalid invalid -> completedFuture(new CodeRefused(invalid.fault()));
       case Valid(LinkKey key) ->
           requestingTitle(
-              new LinkWriter(store, writes)
-                  // The store could return an identical link with a different code.
-                  .createAt(key, accepted, options.withoutReuse())
+              // The store could return an identical link with a different code.
+              createAt(key, accepted, options.withoutReuse())
                   .<Shortened>thenApply(added ->
                       added instanceof Taken(Link holder) && isReusable(holder, accepted, options)
                           ? new Existing(holder)
                           : added));
     };
+  }
+
+  private CompletionStage<Shortened> createAt(
+      LinkKey key, LinkContent content, AddOptions options) {
+    LinkWriter writer = new LinkWriter(store, writes);
+    return writer
+        .create(key, content, options)
+        .<Shortened>thenCompose(outcome ->
+            outcome instanceof Taken(Link holder) && !holder.isCurrentCode()
+                ? Blocking.start(() -> writer.createAgain(outcome, key, content, options))
+                : completedFuture(outcome));
   }
 
   /**
