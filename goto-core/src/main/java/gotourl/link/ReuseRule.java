@@ -125,7 +125,8 @@ public record ReuseRule(
     if (equality == Equality.RESTRICTIONS && requested.metadata().tags().isEmpty()) {
       metadata = metadata.withTags(Tags.NONE);
     }
-    if (Set.copyOf(metadata.aliases()).equals(Set.copyOf(requested.metadata().aliases()))) {
+    if (metadata.aliases().size() > 1
+        && Set.copyOf(metadata.aliases()).equals(Set.copyOf(requested.metadata().aliases()))) {
       metadata = metadata.withAliases(requested.metadata().aliases()); // Their order means nothing.
     }
     LinkContent found = equality.compared(link.content().withMetadata(metadata));

@@ -67,7 +67,9 @@ final class Bots {
   /** Returns whether a user agent calls itself a bot, a crawler or a scanner. */
   static boolean isCrawler(String userAgent) {
     String text = normalized(userAgent);
-    return hasWordEndingInBot(text) || (!isNativeApp(text) && CRAWLER_WORDS.matches(text));
+    return hasPreviewName(text)
+        || hasWordEndingInBot(text)
+        || (!isNativeApp(text) && CRAWLER_WORDS.matches(text));
   }
 
   /** Returns whether a user agent belongs to a bot that builds a card from Open Graph tags. */

@@ -50,6 +50,9 @@ final class UtmParameters {
 
   /** Returns the name and value of an unmapped cell for which the target has another value. */
   Optional<Map.Entry<String, String>> contradiction(String target) {
+    if (values.isEmpty()) {
+      return Optional.empty(); // An import asks this for every row.
+    }
     return values.entrySet().stream()
         .filter(cell -> !mapped.contains(cell.getKey()))
         .filter(cell -> valuesIn(target, cell.getKey()).anyMatch(not(cell.getValue()::equals)))
