@@ -10,6 +10,7 @@ import gotourl.access.VisitPasses;
 import gotourl.api.ApiRoutes.Resources;
 import gotourl.api.ApiRoutes.Row;
 import gotourl.api.access.AccessApi;
+import gotourl.api.access.Callers;
 import gotourl.api.access.CreationAuthorization;
 import gotourl.api.access.RegisteredApiKeys;
 import gotourl.api.click.ClickApi;
@@ -219,6 +220,10 @@ public final class Api {
   /** Returns the authorization for creating links outside the API, such as with the web form. */
   public CreationAuthorization creationAuthorization() {
     return access.creationAuthorization();
+  }
+
+  public Callers callers() {
+    return access.callers();
   }
 
   public VisitPasses visitPasses() {

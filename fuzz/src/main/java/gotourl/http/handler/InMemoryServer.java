@@ -166,7 +166,7 @@ public final class InMemoryServer implements AutoCloseable {
                 true, KnownPlaces.NONE, CountryLookup.UNKNOWN, SiteIcons.OFF, false, true, true),
             null,
             BASE);
-    cookies = new SessionCookies(api.creationAuthorization().sessions(), BASE);
+    cookies = new SessionCookies(api.callers().sessions(), BASE);
     own = new NativeEndpoint(api, cookies, Set.of());
     var _ = store.add(Keys.key("docs"), "https://example.org/docs");
     clicks.add(Click.withoutDetails(0, CLOCK.instant()));

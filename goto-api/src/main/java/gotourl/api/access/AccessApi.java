@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates requests, and serves API keys, users, accounts, passkeys and sessions. */
 public final class AccessApi {
 
+  private final Callers callers;
   private final BearerAuthentication bearer;
   private final CreationAuthorization creationAuthorization;
   private final ApiKeysResource secrets;
@@ -60,9 +61,9 @@ public final class AccessApi {
       Features features,
       ShortUrls urls,
       BaseUrl base) {
-    this.bearer = new BearerAuthentication(credentials, sessions, services.remoteUsers());
-    this.creationAuthorization =
-        new CreationAuthorization(credentials, sessions, services.remoteUsers(), quotas, audit);
+    this.callers = new Callers(credentials, sessions, services.remoteUsers());
+    this.bearer = new BearerAuthentication(callers, services.remoteUsers());
+    this.creationAuthorization = new CreationAuthorization(quotas, audit);
     this.secrets = new ApiKeysResource(services.keys(), links.documents());
     this.users = new UsersResource(services.users(), links.documents(), base);
     this.account =
@@ -89,6 +90,10 @@ public final class AccessApi {
 
   public Caller authenticate(ApiRequest call) throws ApiException {
     return bearer.authenticate(call);
+  }
+
+  public Callers callers() {
+    return callers;
   }
 
   public CreationAuthorization creationAuthorization() {

@@ -2,14 +2,12 @@ package gotourl.api.access;
 
 import static gotourl.concurrent.Blocking.await;
 
-import gotourl.access.ApiKey;
-import gotourl.access.ApiKey.SecretHash;
-import gotourl.access.Authenticator;
 import gotourl.access.Credential;
 import gotourl.access.RemoteUser;
 import gotourl.access.RemoteUsers;
-import gotourl.access.SessionStore;
 import gotourl.access.UserException;
+import gotourl.api.access.Callers.Identity;
+import gotourl.api.access.Callers.Known;
 import gotourl.api.endpoint.Caller;
 import gotourl.api.endpoint.Caller.Proof;
 import gotourl.api.message.AccessDenied;
@@ -21,24 +19,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Authenticates requests by {@code Authorization: Bearer} (RFC 6750), by a browser session, or by
- * the user header of a trusted proxy, in this order. Some proxies add a bearer token of their own,
- * which is ignored if the proxy also names a user. An API key in the URL is always rejected, valid
- * or not, because URLs are copied, bookmarked and logged.
+ * Authenticates the requests of the API through {@link Callers}, and explains a refusal as RFC 6750
+ * asks. An API key in the URL is always rejected, valid or not, because URLs are copied, bookmarked
+ * and logged.
  */
 final class BearerAuthentication {
 
-  /** The maximum length of the Authorization header. API keys are much shorter than this. */
-  private static final int MAX_SECRET_CHARS = 512;
-
   private static final String NAME = "Bearer";
-
-  private static final Pattern HEADER =
-      Pattern.compile("bearer +([A-Za-z0-9._~+/-]+=*)", Pattern.CASE_INSENSITIVE);
 
   /** The query parameters in which clients of this or other servers commonly send API keys. */
   private static final Set<String> NAMES =
@@ -59,14 +48,12 @@ final class BearerAuthentication {
           "token",
           "x-api-key");
 
-  private final Authenticator credentials;
-  private final SessionStore sessions;
+  private final Callers callers;
   private final RemoteUsers users;
 
-  BearerAuthentication(Authenticator credentials, SessionStore sessions, RemoteUsers users) {
-    this.credentials = credentials;
-    this.sessions = sessions;
+  BearerAuthentication(Callers callers, RemoteUsers users) {
     this.users = users;
+    this.callers = callers;
   }
 
   Caller authenticate(ApiRequest call) throws ApiException {
@@ -78,42 +65,37 @@ final class BearerAuthentication {
               + "Revoke this key, because URLs are logged and shared.");
     }
     String header = call.header("Authorization");
-    Optional<Caller> byKey = secret(header).flatMap(this::authenticateKey);
-    if (byKey.isPresent()) {
-      return byKey.get();
-    }
+    String key = Presented.keyIn(header);
     Optional<RemoteUser> user = call.user();
-    if (!isBearer(header) || isProxyToken(header, user)) {
-      String token = call.session();
-      Optional<Credential> signedIn = sessions.authenticate(token);
-      if (signedIn.isPresent()) {
-        return new Caller(signedIn.get(), Proof.SESSION, () -> sessions.find(token));
-      }
-      if (user.isPresent()) {
-        return new Caller(signIn(user.get()), Proof.PROXY, () -> users.find(user.get()));
-      }
+    boolean isMalformed =
+        key.isEmpty() && isBearer(header) && !Presented.isProxyToken(header, user);
+    Identity identity =
+        isMalformed
+            ? new Callers.InvalidKey()
+            : callers.identify(new Presented(key, call.session(), user));
+    boolean isOfProxy =
+        identity instanceof Known(Caller caller)
+            ? caller.proof() == Proof.PROXY
+            : !(identity instanceof Callers.InvalidKey);
+    if (isOfProxy && user.isPresent()) {
+      return callers.ofProxy(user.get(), credential(await(users.signIn(user.get()))));
+    }
+    if (identity instanceof Known(Caller caller)) {
+      return caller;
     }
     if (header.isEmpty()) {
       throw unauthenticated(
           "Send an API key in the \"Authorization: Bearer\" header.", AccessDenied.SCHEME);
     }
-    throw secret(header).isEmpty()
+    throw key.isEmpty()
         ? unauthenticated(
             "The Authorization header must have the form \"Bearer API_KEY\".", AccessDenied.SCHEME)
         : unauthenticated(
             "The API key is invalid or has been revoked.", AccessDenied.INVALID_TOKEN);
   }
 
-  private Optional<Caller> authenticateKey(String secret) {
-    return credentials
-        .authenticate(secret)
-        .map(found ->
-            new Caller(found, Proof.SECRET, () -> credentials.find(SecretHash.ofText(secret))));
-  }
-
-  /** Signs in a proxy user. This blocks while a new or changed user is saved. */
-  private Credential signIn(RemoteUser user) throws ApiException {
-    return switch (await(users.signIn(user))) {
+  private static Credential credential(RemoteUsers.Outcome signIn) throws ApiException {
+    return switch (signIn) {
       case RemoteUsers.SignedIn(Credential credential) -> credential;
       case RemoteUsers.NoAccess(String message) ->
           throw new ApiException(Problem.FORBIDDEN, message);
@@ -130,23 +112,6 @@ final class BearerAuthentication {
    */
   private static boolean isBearer(String header) {
     return header.regionMatches(true, 0, NAME, 0, NAME.length());
-  }
-
-  /**
-   * Returns whether an Authorization header holds the proxy's own token, which is ignored. A header
-   * that contains an API key never counts as such a token, even if the key is wrong or revoked,
-   * because the client that sent it does not expect to act as the proxy's user.
-   */
-  static boolean isProxyToken(String header, Optional<RemoteUser> user) {
-    return user.isPresent() && !ApiKey.appearsIn(header);
-  }
-
-  /** Returns the API key in an Authorization header, or empty if the header is not "Bearer KEY". */
-  static Optional<String> secret(String header) {
-    Matcher bearer = HEADER.matcher(header);
-    return header.length() <= MAX_SECRET_CHARS && bearer.matches()
-        ? Optional.of(bearer.group(1))
-        : Optional.empty();
   }
 
   private static boolean isSecret(Parameter parameter) {

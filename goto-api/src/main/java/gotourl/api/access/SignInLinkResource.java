@@ -10,6 +10,7 @@ import gotourl.api.message.Problem;
 import gotourl.link.url.BaseUrl;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * Serves {@code sign-in-links}: creates one-time sign-in links. The request must carry an API key
@@ -38,7 +39,8 @@ final class SignInLinkResource {
 
   ApiResponse create(RoutedCall call) throws ApiException {
     String secret =
-        BearerAuthentication.secret(call.header("Authorization"))
+        Optional.of(Presented.keyIn(call.header("Authorization")))
+            .filter(key -> !key.isEmpty())
             .filter(_ -> call.caller().proof() == Caller.Proof.SECRET)
             .orElseThrow(() ->
                 new ApiException(

@@ -2,10 +2,13 @@ package gotourl.http.handler;
 
 import gotourl.access.ApiKey;
 import gotourl.access.Credential;
-import gotourl.access.RemoteUser;
 import gotourl.access.UserSessions;
 import gotourl.api.Api;
+import gotourl.api.access.Callers;
+import gotourl.api.access.Callers.Identity;
 import gotourl.api.access.CreationAuthorization;
+import gotourl.api.access.Presented;
+import gotourl.api.endpoint.Caller;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.audit.AuditLog.SignInMethod;
 import gotourl.audit.AuditParty;
@@ -27,15 +30,11 @@ import org.jspecify.annotations.Nullable;
 /** Decides who may add links at {@code /add}. */
 final class AddAuthorization {
 
-  private static final CreationAuthorization.Result ANONYMOUS =
-      new CreationAuthorization.Anonymous();
-
   private final AddMode mode;
   private final boolean hasLimit;
   private final ClientRateLimiter anonymousLinks;
   private final Domains domains;
   private final @Nullable Api api;
-  private final @Nullable CreationAuthorization authorization;
   private final @Nullable SessionCookies cookies;
 
   /** Creates an instance. {@code api} is {@code null} if the API is turned off. */
@@ -46,9 +45,7 @@ final class AddAuthorization {
     this.anonymousLinks = new ClientRateLimiter(limit, System::nanoTime);
     this.domains = domains;
     this.api = api;
-    this.authorization = api == null ? null : api.creationAuthorization();
-    this.cookies =
-        authorization == null ? null : new SessionCookies(authorization.sessions(), base);
+    this.cookies = api == null ? null : new SessionCookies(api.callers().sessions(), base);
   }
 
   /**
@@ -72,8 +69,8 @@ final class AddAuthorization {
   }
 
   /** Returns whether the client is neither known nor trusted for being on this machine. */
-  boolean isStranger(Request request) {
-    return mode == AddMode.OPEN && identify(request).isEmpty();
+  boolean isStranger(Identity identity) {
+    return mode == AddMode.OPEN && identity.reader().isEmpty();
   }
 
   boolean isOff() {
@@ -105,9 +102,9 @@ final class AddAuthorization {
    * for, or empty if there is nothing to do.
    */
   Optional<CompletionStage<?>> registerProxyUser(Request request) {
-    return authorization == null || cookies == null || !needsSecret(request)
+    return api == null || cookies == null || !needsSecret(request)
         ? Optional.empty()
-        : authorization.registerProxyUser(cookies.user(request));
+        : api.callers().register(cookies.user(request));
   }
 
   /** Returns whether the URL has a query parameter whose name suggests an API key. */
@@ -119,87 +116,51 @@ final class AddAuthorization {
   }
 
   /**
-   * Checks the API key or session of a request. Session cookies and sign-in through a proxy are
-   * accepted only for POST requests, so that merely opening a URL can never add a link on behalf of
-   * a signed-in user.
+   * Finds out who adds a link. A session and a proxy's user count only for POST requests, so that
+   * merely opening a URL can never add a link on behalf of a signed-in user.
    */
-  CreationAuthorization.Result authorize(Request request) {
-    if (authorization == null || cookies == null) {
-      return ANONYMOUS;
+  Identity identify(Request request) {
+    if (api == null || cookies == null) {
+      return Callers.ANONYMOUS;
     }
     boolean isPost = HttpMethod.POST.equals(request.method());
-    CreationAuthorization.Result result =
-        authorization.authorize(
-            request.header(HttpHeaderNames.AUTHORIZATION),
-            request.form().secret(),
-            isPost ? cookies.token(request) : "",
-            isPost ? cookies.user(request) : Optional.empty());
-    if (result instanceof CreationAuthorization.Unknown && hasSecretInForm(request)) {
-      authorization.audit().signInFailed(null, SignInMethod.KEY, request.client().text());
+    boolean isInForm = hasSecretInForm(request);
+    Identity identity =
+        api.callers()
+            .identify(
+                new Presented(
+                    isInForm
+                        ? request.form().secret()
+                        : Presented.keyIn(request.header(HttpHeaderNames.AUTHORIZATION)),
+                    isPost ? cookies.token(request) : "",
+                    isPost && !isInForm ? cookies.user(request) : Optional.empty()));
+    if (identity instanceof Callers.InvalidKey && isInForm) {
+      creations().audit().signInFailed(null, SignInMethod.KEY, request.client().text());
     }
-    return result;
+    return identity;
   }
 
-  /**
-   * Returns whether a request has nothing that could identify its sender, which is quick to see.
-   */
-  boolean isPlainlyAnonymous(Request request) {
-    return request.header(HttpHeaderNames.AUTHORIZATION).isEmpty()
-        && request.form().secret().isEmpty()
-        && (cookies == null
-            || (cookies.token(request).isEmpty() && cookies.user(request).isEmpty()));
-  }
-
-  private static boolean hasSecret(Request request) {
-    return hasSecretInHeader(request) || !request.form().secret().isEmpty();
-  }
-
+  /** A key in the header wins over one in the form, unless it is the proxy's own token. */
   private static boolean hasSecretInForm(Request request) {
-    return !request.form().secret().isEmpty() && !hasSecretInHeader(request);
-  }
-
-  private static boolean hasSecretInHeader(Request request) {
-    String header = request.header(HttpHeaderNames.AUTHORIZATION);
-    return CreationAuthorization.secretIn(header, request.user()).isPresent();
-  }
-
-  /** Returns the user who adds a link although no API key is needed, so that they own it. */
-  Optional<Credential> user(Request request) {
-    return identify(request, request.header(HttpHeaderNames.AUTHORIZATION))
-        .filter(who -> access(who).user().isUser() && CreationAuthorization.mayCreate(who));
-  }
-
-  /** Returns the valid API key or session of a request that needs neither. */
-  Optional<Credential> identify(Request request) {
-    String secret = request.form().secret();
-    return identify(
-        request,
-        secret.isEmpty() ? request.header(HttpHeaderNames.AUTHORIZATION) : "Bearer " + secret);
-  }
-
-  private Optional<Credential> identify(Request request, String header) {
-    if (authorization == null || cookies == null) {
-      return Optional.empty();
+    if (request.form().secret().isEmpty()) {
+      return false;
     }
-    boolean isPost = HttpMethod.POST.equals(request.method());
-    String session = isPost ? cookies.token(request) : "";
-    Optional<RemoteUser> proxyUser = isPost ? cookies.user(request) : Optional.empty();
-    return header.isEmpty() && session.isEmpty() && proxyUser.isEmpty()
-        ? Optional.empty()
-        : authorization.identify(header, session, proxyUser);
+    String key = Presented.keyIn(request.header(HttpHeaderNames.AUTHORIZATION));
+    return key.isEmpty() || Presented.isProxyToken(key, request.user());
   }
 
   /**
-   * Authorizes a client that needs no API key, but has a key or a valid session. Returns empty if
-   * the client counts as anonymous, as a signed-in user who may not create links does.
+   * Returns whether a client that needs no API key adds its link anonymously. One that has sent a
+   * key never does, but a signed-in user who may not create links does.
    */
-  Optional<CreationAuthorization.Result> authorizeIfKnown(Request request) {
-    return Optional.of(authorize(request))
-        .filter(result ->
-            result instanceof CreationAuthorization.Granted
-                || result instanceof CreationAuthorization.UsedUp
-                || (result instanceof CreationAuthorization.Forbidden && hasSecret(request))
-                || (result instanceof CreationAuthorization.Unknown && hasOwnKey(request)));
+  static boolean staysAnonymous(Request request, Identity identity) {
+    return switch (identity) {
+      case Callers.Known(Caller caller) ->
+          caller.proof() != Caller.Proof.SECRET
+              && !CreationAuthorization.mayCreate(caller.credential());
+      case Callers.InvalidKey _ -> !hasOwnKey(request);
+      default -> true;
+    };
   }
 
   /** Returns whether the request has one of Goto's API keys, and not a proxy's credentials. */
@@ -222,25 +183,27 @@ final class AddAuthorization {
     return anonymousLinks;
   }
 
-  CallerAccess access(Credential credential) {
-    return Objects.requireNonNull(api, "there are no credentials without the API")
-        .accessOf(credential);
+  private Api api() {
+    return Objects.requireNonNull(api, "there are no credentials without the API");
   }
 
-  void refund(CreationAuthorization.Granted granted) {
-    if (authorization != null) {
-      authorization.refund(granted.credential());
-    }
+  CallerAccess access(Credential credential) {
+    return api().accessOf(credential);
+  }
+
+  CreationAuthorization creations() {
+    return api().creationAuthorization();
   }
 
   Visitor visitor(Request request) {
     if (!needsSecret(request)) {
       return Visitor.FREE;
     }
-    return authorization == null || cookies == null
+    return api == null || cookies == null
         ? Visitor.signedOut(null)
-        : authorization
-            .signedIn(cookies.token(request), cookies.user(request))
+        : api.callers()
+            .identify(new Presented("", cookies.token(request), cookies.user(request)))
+            .reader()
             .filter(CreationAuthorization::mayCreate)
             .map(credential -> Visitor.signedIn(credential, null))
             .orElseGet(() -> Visitor.signedOut(cookies.trialCookie(request)));
@@ -251,8 +214,7 @@ final class AddAuthorization {
    * this starts a session so that the key need not be entered again.
    */
   Visitor signIn(Request request, Credential credential) {
-    if (authorization == null
-        || cookies == null
+    if (cookies == null
         || !hasSecretInForm(request)
         || !request.prefersHtml()
         || !cookies.canBegin(request)) {
@@ -260,7 +222,7 @@ final class AddAuthorization {
     }
     try {
       Header cookie = cookies.begin(request, request.form().secret());
-      authorization
+      creations()
           .audit()
           .signedIn(AuditParty.of(credential), SignInMethod.KEY, request.client().text());
       return Visitor.signedIn(credential, cookie);

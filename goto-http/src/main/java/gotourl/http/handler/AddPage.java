@@ -1,7 +1,10 @@
 package gotourl.http.handler;
 
 import gotourl.access.Credential;
+import gotourl.api.access.Callers;
+import gotourl.api.access.Callers.Identity;
 import gotourl.api.access.CreationAuthorization;
+import gotourl.api.endpoint.Caller;
 import gotourl.api.message.ApiResponse;
 import gotourl.http.handler.AddAuthorization.Visitor;
 import gotourl.http.message.Form;
@@ -26,6 +29,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.LinkReference;
 import gotourl.metrics.Histogram;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -178,26 +182,26 @@ final class AddPage {
 
   private HandlerResult add(Request request, Entry entry) {
     long began = System.nanoTime();
-    if (authorization.needsSecret(request)) {
-      return addAs(request, entry, authorization.authorize(request), began);
+    Identity identity = authorization.identify(request);
+    if (!authorization.needsSecret(request) && AddAuthorization.staysAnonymous(request, identity)) {
+      return addAnonymously(request, entry, identity, began);
     }
-    if (authorization.isPlainlyAnonymous(request)) {
-      return addAnonymously(request, entry, began);
-    }
-    Optional<CreationAuthorization.Result> caller = authorization.authorizeIfKnown(request);
-    if (caller.isPresent()) {
-      return addAs(request, entry, caller.get(), began);
-    }
-    Optional<Credential> user = authorization.user(request);
-    return user.isPresent()
-        ? answerWhenSaved(request, authorization.visitor(request), entry, user, () -> {}, began)
-        : addAnonymously(request, entry, began);
+    return switch (identity) {
+      case Callers.Known(Caller caller) -> addAs(request, entry, caller.credential(), began);
+      case Callers.Anonymous _, Callers.Unregistered _ ->
+          refuse(request, StandardResponses.SECRET_NEEDED, entry);
+      case Callers.InvalidKey _ -> refuse(request, StandardResponses.SECRET_UNKNOWN, entry);
+      case Callers.SignedOut _ -> refuse(request, StandardResponses.SIGNED_OUT, entry);
+      case Callers.InvalidUser(String message) ->
+          refuse(request, new Notice(Status.UNAUTHORIZED, message), entry);
+    };
   }
 
-  private HandlerResult addAnonymously(Request request, Entry entry, long began) {
+  private HandlerResult addAnonymously(
+      Request request, Entry entry, Identity identity, long began) {
     if (!entry.code.isEmpty()) {
       Optional<Notice> refusal = strangerCodes.refusal(entry.code);
-      if (refusal.isPresent() && authorization.isStranger(request)) {
+      if (refusal.isPresent() && authorization.isStranger(identity)) {
         return refuse(request, refusal.get(), entry);
       }
     }
@@ -211,38 +215,31 @@ final class AddPage {
         authorization.visitor(request),
         entry,
         Optional.empty(),
+        identity.reader(),
         () -> authorization.anonymousLinks().refund(client),
         began);
   }
 
-  private HandlerResult addAs(
-      Request request, Entry entry, CreationAuthorization.Result caller, long began) {
-    return switch (caller) {
-      case CreationAuthorization.Granted granted ->
-          answerWhenSaved(
-              request,
-              authorization.signIn(request, granted.credential()),
-              entry,
-              Optional.of(granted.credential()),
-              () -> authorization.refund(granted),
-              began);
-      case CreationAuthorization.Anonymous _ ->
-          refuse(request, StandardResponses.SECRET_NEEDED, entry);
-      case CreationAuthorization.Unknown _ ->
-          refuse(request, StandardResponses.SECRET_UNKNOWN, entry);
-      case CreationAuthorization.SignedOut _ ->
-          refuse(request, StandardResponses.SIGNED_OUT, entry);
-      case CreationAuthorization.InvalidUser(String message) ->
-          refuse(request, new Notice(Status.UNAUTHORIZED, message), entry);
-      case CreationAuthorization.Forbidden _ ->
-          refuse(request, StandardResponses.SECRET_INSUFFICIENT, entry);
-      case CreationAuthorization.UsedUp(var who, var pause) ->
-          refuse(
-              request,
-              authorization.signIn(request, who),
-              StandardResponses.quotaUsedUp(authorization.access(who).creationsPerHour(), pause),
-              entry);
-    };
+  private HandlerResult addAs(Request request, Entry entry, Credential who, long began) {
+    if (!CreationAuthorization.mayCreate(who)) {
+      return refuse(request, StandardResponses.SECRET_INSUFFICIENT, entry);
+    }
+    Duration pause = authorization.creations().take(who);
+    Visitor visitor = authorization.signIn(request, who);
+    return pause.isPositive()
+        ? refuse(
+            request,
+            visitor,
+            StandardResponses.quotaUsedUp(authorization.access(who).creationsPerHour(), pause),
+            entry)
+        : answerWhenSaved(
+            request,
+            visitor,
+            entry,
+            Optional.of(who),
+            Optional.of(who),
+            () -> authorization.creations().refund(who),
+            began);
   }
 
   private CompletionStage<Shortened> shorten(Entry entry, Optional<Credential> creator) {
@@ -260,11 +257,11 @@ final class AddPage {
       Visitor visitor,
       Entry entry,
       Optional<Credential> creator,
+      Optional<Credential> reader,
       Runnable refund,
       long began) {
     UrlGuard guard =
-        creator
-            .or(() -> authorization.identify(request))
+        reader
             .map(who -> authorization.access(who).guard(false))
             .orElseGet(shortener::anonymousGuard);
     CompletionStage<Shortened> saving =

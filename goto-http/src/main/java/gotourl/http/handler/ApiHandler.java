@@ -108,7 +108,7 @@ public final class ApiHandler {
 
   public ApiHandler(Api api, BaseUrl base, ApiOptions options) {
     this.api = api;
-    this.cookies = new SessionCookies(api.creationAuthorization().sessions(), base);
+    this.cookies = new SessionCookies(api.callers().sessions(), base);
     this.own = new NativeEndpoint(api, cookies, options.corsOrigins());
     ClientRateLimiter wrongKeys =
         options.hasCompatibleApi() ? CompatibleEndpoint.newLimiter() : null;
@@ -140,8 +140,7 @@ public final class ApiHandler {
   /** Signs the browser out. {@code oidc} is {@code null} without OpenID Connect. */
   HandlerResult signOut(Request request, @Nullable OidcPages oidc) {
     return signingOut.start(() -> {
-      Optional<Credential> signedIn =
-          api.creationAuthorization().sessions().find(cookies.token(request));
+      Optional<Credential> signedIn = api.callers().sessions().find(cookies.token(request));
       Response response = cookies.signOut(request);
       if (response.status() != Status.SEE_OTHER) {
         return response;

@@ -4,6 +4,7 @@ import gotourl.access.SessionStore;
 import gotourl.access.User;
 import gotourl.access.VisitPasses;
 import gotourl.api.Api;
+import gotourl.api.access.Presented;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
 import gotourl.http.message.QueryString;
@@ -89,8 +90,7 @@ final class PrivateVisits implements Admission {
     this.signIn =
         api == null
             ? null
-            : new SignIn(
-                api, new SessionCookies(api.creationAuthorization().sessions(), urls.base()));
+            : new SignIn(api, new SessionCookies(api.callers().sessions(), urls.base()));
   }
 
   private static Response plain(Status status, String text) {
@@ -134,7 +134,10 @@ final class PrivateVisits implements Admission {
               api.visitPasses()
                   .authenticate(pass, domain.number())
                   .filter(visitor -> VisitPasses.mayVisit(visitor, required))
-                  .or(() -> api.creationAuthorization().identify(authorization, session, user))
+                  .or(() ->
+                      api.callers()
+                          .identify(new Presented(Presented.keyIn(authorization), session, user))
+                          .reader())
                   .filter(visitor -> VisitPasses.mayVisit(visitor, required))
                   .isPresent();
           return new HandlerResult.Later<>(

@@ -3,6 +3,7 @@ package gotourl.http.handler;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
 import gotourl.api.Api;
+import gotourl.api.access.Presented;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
@@ -43,8 +44,7 @@ final class SignedInUsers {
   SignedInUsers(@Nullable Api api, BaseUrl base, Site site) {
     this.site = site;
     this.api = api;
-    this.cookies =
-        api == null ? null : new SessionCookies(api.creationAuthorization().sessions(), base);
+    this.cookies = api == null ? null : new SessionCookies(api.callers().sessions(), base);
   }
 
   /**
@@ -68,8 +68,9 @@ final class SignedInUsers {
     return tasks.start(
         () -> {
           try {
-            return api.creationAuthorization()
-                .identify(authorization, session, proxyUser)
+            return api.callers()
+                .identify(new Presented(Presented.keyIn(authorization), session, proxyUser))
+                .reader()
                 .map(api::accessOf)
                 .filter(access -> access.seesDomain(domain))
                 .map(access -> personal.apply(user(access, domain)))
