@@ -86,7 +86,7 @@ class StaticExportTest {
     assertThat(export("nginx-map", "-")).isEqualTo(ExitCode.DONE);
 
     assertThat(out.toString(UTF_8))
-        .contains("  \"/a\" \"/a 302https://example.com/a\";\n")
+        .contains("  \"/a\" \"* 302https://example.com/a\";\n")
         .contains("  server_name \"go.example\";\n")
         .doesNotContain("/off");
     assertThat(complained()).containsExactly(NAMED, "-: 2 links (in " + at("d") + ")");

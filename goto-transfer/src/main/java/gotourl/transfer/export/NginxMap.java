@@ -37,8 +37,9 @@ import java.util.Optional;
  *                 or else the value from {@link NginxPaths}
  * </pre>
  *
- * The plus means that the request's query is appended. For a domain that ignores case, {@code *}
- * replaces the key. Keys and targets never contain spaces.
+ * The plus means that the request's query is appended. {@code *} replaces the key if no other code
+ * differs from it only in case, so that it matches in any case. Keys and targets never contain
+ * spaces.
  *
  * <p>Unlike Goto, the server block redirects all HTTP methods.
  */
@@ -101,25 +102,26 @@ final class NginxMap implements FormatWriter {
   @Override
   public long write(ExportedLinks exportedLinks) throws IOException {
     NginxServer server = new NginxServer(out);
+    List<PathRule> pathRules;
     try (CaseCollisions collisions = CaseCollisions.among(exportedLinks, NginxMap::hash)) {
       server.begin(collisions.links());
       int rankCount = Math.min(collisions.rankCount(), MAX_PLACES);
       for (int rank = 0; rank < rankCount; rank++) {
         write(exportedLinks, collisions, rank);
       }
+      links.reportFallbacks(exportedLinks.domains());
+      pathRules = links.paths().finish();
+      for (PathRule rule : pathRules) {
+        if (rule instanceof PathRule.Forward forward) {
+          redirectTypes.merge(NginxPaths.redirectType(forward), 1L, Long::sum);
+        }
+      }
+      server.keys(exportedLinks.domains());
+      if (!pathRules.isEmpty()) {
+        new NginxPaths(out, links.paths(), collisions).write(pathRules);
+      }
     } finally {
       dropContinuations();
-    }
-    links.reportFallbacks(exportedLinks.domains());
-    List<PathRule> pathRules = links.paths().finish();
-    for (PathRule rule : pathRules) {
-      if (rule instanceof PathRule.Forward forward) {
-        redirectTypes.merge(NginxPaths.redirectType(forward), 1L, Long::sum);
-      }
-    }
-    server.keys(exportedLinks.domains());
-    if (!pathRules.isEmpty()) {
-      new NginxPaths(out, links.paths()).write(pathRules);
     }
     server.lookup(found.toString(), !pathRules.isEmpty());
     server.server(redirectTypes, host, exportedLinks.domains());
@@ -162,7 +164,7 @@ final class NginxMap implements FormatWriter {
           end();
           begin();
         }
-        write(link, domain, own);
+        write(link, domain, own, domain.domain().foldsCase() || !collisions.has(link.key()));
       }
     });
     end();
@@ -208,7 +210,8 @@ final class NginxMap implements FormatWriter {
     continuationChars = 0;
   }
 
-  private void write(Link link, NamedDomain domain, int rank) throws IOException {
+  private void write(Link link, NamedDomain domain, int rank, boolean ignoresCase)
+      throws IOException {
     Optional<StaticLink> judged = links.filter(link, domain);
     if (judged.isEmpty()) {
       return;
@@ -219,7 +222,7 @@ final class NginxMap implements FormatWriter {
     } else if (rank >= MAX_PLACES) {
       links.omit(staticLink, "too many other codes differ from it only in case");
     } else {
-      write(staticLink);
+      write(staticLink, ignoresCase);
     }
   }
 
@@ -231,18 +234,19 @@ final class NginxMap implements FormatWriter {
     return code.codePoints().noneMatch(c -> c <= ' ' || c == 0x7F || (c >= 0xD800 && c < 0xE000));
   }
 
-  private void write(StaticLink link) throws IOException {
+  private void write(StaticLink link, boolean ignoresCase) throws IOException {
     boolean adds = link.forwardsQuery() && link.endsInPath();
     String redirectType = link.status() + (adds ? "+" : "");
     String code = link.code();
     String decomposed = decomposed(code);
-    if (!row(link.domain(), code, redirectType + link.target())) {
+    if (!row(link.domain(), code, ignoresCase, redirectType + link.target())) {
       links.omit(link, "the export already contains too many very long targets");
       return;
     }
     redirectTypes.merge(redirectType, 1L, Long::sum);
     List<String> losses = losses(link, adds);
-    if (!decomposed.equals(code) && !row(link.domain(), decomposed, redirectType + link.target())) {
+    if (!decomposed.equals(code)
+        && !row(link.domain(), decomposed, ignoresCase, redirectType + link.target())) {
       losses.add("its code does not match in decomposed Unicode form (NFD)");
     }
     links.paths().add(link, NginxPaths::obstacle).ifPresent(losses::add);
@@ -276,11 +280,11 @@ final class NginxMap implements FormatWriter {
   }
 
   /** Writes an entry. Returns false if the buffer for long values is full. */
-  private boolean row(NamedDomain domain, String code, String where) throws IOException {
+  private boolean row(NamedDomain domain, String code, boolean ignoresCase, String where)
+      throws IOException {
     String key = key(domain, code);
     String name = NginxText.plain(key);
-    List<String> words =
-        NginxText.values((domain.domain().foldsCase() ? ANY_CASE : key) + " " + where);
+    List<String> words = NginxText.values((ignoresCase ? ANY_CASE : key) + " " + where);
     int more = 0;
     for (String word : words.subList(1, words.size())) {
       more += name.length() + word.length();

@@ -1,6 +1,8 @@
 package gotourl.transfer.export;
 
 import gotourl.link.LinkSettings.ExtraPath;
+import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.PercentEncoding;
 import gotourl.transfer.export.PathRule.Forward;
 import gotourl.transfer.export.PathRule.Gap;
@@ -41,8 +43,10 @@ final class NginxPaths {
 
   private final Writer out;
   private final PathRules paths;
+  private final CaseCollisions collisions;
 
-  NginxPaths(Writer out, PathRules paths) {
+  NginxPaths(Writer out, PathRules paths, CaseCollisions collisions) {
+    this.collisions = collisions;
     this.out = out;
     this.paths = paths;
   }
@@ -102,9 +106,17 @@ final class NginxPaths {
   private void row(PathRule rule, String pattern, String value) throws IOException {
     String key = NginxMap.key(rule.domain(), PercentEncoding.PATH.encode(rule.code()));
     String expression =
-        (rule.domain().domain().foldsCase() ? "~*^" : "~^")
+        (ignoresCase(rule) ? "~*^" : "~^")
             + REGEX_SYNTAX.matcher(key).replaceAll("\\\\$0")
             + pattern;
     out.write("  " + NginxText.plain(expression) + " \"" + value + "\";\n");
+  }
+
+  /** Goto corrects the case of a whole code, and of the first segment of a path. */
+  private boolean ignoresCase(PathRule rule) {
+    DomainKey domain = rule.domain().domain();
+    boolean isCorrected = !rule.code().contains("/") || (rule instanceof Gap gap && gap.isCode());
+    return domain.foldsCase()
+        || (isCorrected && !collisions.has(LinkKey.ofStored(domain, rule.code())));
   }
 }

@@ -5,6 +5,7 @@ import gotourl.link.domain.NamedDomain;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 
 /** Writes the parts of the nginx configuration before and after the maps of {@link NginxMap}. */
@@ -85,7 +86,11 @@ final class NginxServer {
     out.write("\nmap \"@$host\" $goto_domain {\n  default \"\";\n");
     for (NamedDomain domain : domains.all()) {
       if (!domain.isDefault()) {
-        out.write("  \"@" + domain.name() + "\" \"" + domain.number() + "\";\n");
+        for (String host : List.of(domain.name(), "www." + domain.name())) {
+          if (domains.forHost(host).number() == domain.number()) {
+            out.write("  \"@" + host + "\" \"" + domain.number() + "\";\n");
+          }
+        }
       }
     }
     out.write("}\n");

@@ -62,7 +62,7 @@ final class NginxExportRules {
     String value = directive.words().getLast();
     Matcher continued = CONTINUATIONS.matcher(variable);
     if (variable.equals("$goto_domain") && key.startsWith("@")) {
-      domains.put(value, key.substring(1));
+      domains.putIfAbsent(value, key.substring(1)); // The name with "www." comes second.
     } else if (continued.matches()) {
       continuations.merge(List.of(continued.group(1), key), value, String::concat);
     } else if (isPathRule(directive)) {

@@ -69,7 +69,7 @@ class NginxMapTest {
     assertThat(maps(file))
         .containsExactly(
             List.of(
-                "\"/aB\" \"/aB 302https://example.com/\";",
+                "\"/aB\" \"* 302https://example.com/\";",
                 "\"3/a\" \"* 308+https://example.com/\";"));
     assertThat(file)
         .contains("  \"@go.example\" \"3\";\n")

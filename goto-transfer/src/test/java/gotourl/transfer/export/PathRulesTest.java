@@ -143,8 +143,8 @@ class PathRulesTest {
     assertThat(nginxRules())
         .containsExactly(
             "\"~*^" + other.number() + "/old/.+$\" \"302+https://a.example/\";",
-            "\"~^/v1\\\\.0/(.+)$\" \"302https://a.example/${goto_dollar}/$1?x={1}\";",
-            "\"~^/find/([^&=+]+)$\" \"302https://b.example/?q=$1\";");
+            "\"~*^/v1\\\\.0/(.+)$\" \"302https://a.example/${goto_dollar}/$1?x={1}\";",
+            "\"~*^/find/([^&=+]+)$\" \"302https://b.example/?q=$1\";");
     assertThat(report).isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package gotourl.http.api.transfer;
 
+import static gotourl.concurrent.Blocking.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -239,6 +241,42 @@ class NginxParityTest {
   }
 
   @Test
+  void wwwAndAnotherLetterCaseLeadWhereTheyDoInGoto() throws Exception {
+    LinkStore store = server.store();
+    DomainKey shop = domain("shop.example", false);
+    DomainKey other = domain("www.other.example", false);
+    domain("other.example", false);
+    LinkSettings forwarding = LinkSettings.NONE.withExtraPath(ExtraPath.APPEND);
+    LinkSettings disabled = LinkSettings.NONE.withEnabled(false);
+    await(store.add(LinkKey.ofStored(shop, "menu"), "https://example.com/shop"));
+    await(store.add(LinkKey.ofStored(other, "menu"), "https://example.com/other"));
+    server.link("menu", "https://example.com/menu");
+    server.link("sale", "https://example.com/sale");
+    await(
+        store.add(
+            server.key("Sale"), LinkContent.to("https://example.com/off").withSettings(disabled)));
+    await(
+        store.add(
+            server.key("docs"),
+            LinkContent.to("https://example.com/docs").withSettings(forwarding)));
+    await(
+        store.add(
+            server.key("docs/draft"),
+            LinkContent.to("https://example.com/off").withSettings(disabled)));
+    try (NginxProcess nginx = nginx();
+        RawClient theirs = new RawClient(nginx.address());
+        RawClient ours = server.connect()) {
+      for (String host :
+          List.of("goto.example", "www.shop.example", "www.other.example", "other.example")) {
+        for (String path :
+            List.of("/menu", "/Menu", "/sale", "/Sale", "/SALE", "/Docs/a", "/Docs/Draft")) {
+          compareWith(exchange(ours, host, path), host, path, theirs);
+        }
+      }
+    }
+  }
+
+  @Test
   void allCaseVariantsOfACodeAreDistinguished() throws Exception {
     for (int bits = 0; bits < 64; bits++) {
       server.link(caseVariant("abcdef", bits), "https://example.com/" + bits);
@@ -387,15 +425,12 @@ class NginxParityTest {
 
   /**
    * Checks a path that may not belong to any link. If the path matches a code exactly, nginx must
-   * respond as Goto does. Otherwise nginx must return 404, because it does not correct mistyped
-   * codes as Goto does.
+   * respond as Goto does. Otherwise it may return 404, because it corrects fewer mistyped codes.
    */
   private void compareUnknown(String host, String path, RawClient theirs, RawClient ours)
       throws IOException {
-    if (hasLink(host, path)) {
+    if (hasLink(host, path) || exchange(theirs, host, path).status() != 404) {
       compareWith(exchange(ours, host, path), host, path, theirs);
-    } else {
-      assertThat(exchange(theirs, host, path).status()).as("%s at %s", path, host).isEqualTo(404);
     }
   }
 
