@@ -189,6 +189,7 @@ final class Checkpointing implements Maintenance.Task {
         disk.delete(unfinished);
       }
     }
+    compactor.erasure().beforeCheckpoint();
     disk.rename(unfinished, CheckpointFile.NAME);
     disk.sync();
     isDeleted = false;

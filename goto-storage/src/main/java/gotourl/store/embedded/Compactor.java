@@ -46,6 +46,7 @@ final class Compactor {
     DEAD,
     SMALL,
     PURGE,
+    ERASURE,
     SWEEP
   }
 
@@ -74,6 +75,7 @@ final class Compactor {
   private final SegmentUsage usage;
   private final CompactionPolicy policy;
   private final PurgeTracker purges;
+  private final HistoryErasure erasure;
   private final RetentionSweep sweep;
 
   /** The compaction in progress, or null. Only the maintenance thread writes this field. */
@@ -114,7 +116,12 @@ final class Compactor {
     this.usage = new SegmentUsage(tables.links().superseded(), retention, clock);
     this.policy = new CompactionPolicy(usage, journal.maxSegmentBytes());
     this.purges = new PurgeTracker(tables.links(), journal, saveLoop, usage);
+    this.erasure = new HistoryErasure(disk, journal, saveLoop, tables.links().needsErasure());
     this.sweep = new RetentionSweep(disk, journal, saveLoop, retention, clock);
+  }
+
+  HistoryErasure erasure() {
+    return erasure;
   }
 
   RetentionSweep sweep() {
@@ -163,6 +170,8 @@ final class Compactor {
         evaluate(now);
         if (now.reason == Reason.SWEEP) {
           sweep.continueAfter(now.rewrite.run().getLast());
+        } else if (now.reason == Reason.ERASURE) {
+          erasure.continueAfter(now.rewrite.run().getLast());
         }
       }
     } else if (!relocation.isDone()) {
@@ -182,6 +191,10 @@ final class Compactor {
       if (next != null) {
         return begin(Reason.PURGE, List.of(next));
       }
+    }
+    SealedSegment erased = erasure.next();
+    if (erased != null) {
+      return begin(Reason.ERASURE, List.of(erased));
     }
     List<SealedSegment> run = policy.small(all);
     if (run != null) {
@@ -238,11 +251,11 @@ final class Compactor {
     }
   }
 
-  /** Returns whether rewriting frees enough space, or erases data for a purge or a sweep. */
+  /** Returns whether rewriting frees enough space, or erases data that must go. */
   private boolean isWorthwhile(Work now) throws IOException {
     SegmentRewrite rewrite = now.rewrite;
     return now.reason == Reason.SMALL
-        || rewrite.purgedFrames() > 0
+        || rewrite.erasedFrames() > 0
         || (now.reason == Reason.SWEEP && rewrite.deadBytes() > 0)
         || (now.reason == Reason.PURGE && sealed.hasTrailingBytes(rewrite.run()))
         || (now.reason == Reason.DEAD

@@ -86,7 +86,7 @@ final class SegmentRewrite implements AutoCloseable {
   private long history;
   private long totalDead;
   private long totalHistory;
-  private long purgedFrames;
+  private long erasedFrames;
   private boolean isUnfit;
 
   SegmentRewrite(
@@ -179,40 +179,55 @@ final class SegmentRewrite implements AutoCloseable {
 
   private boolean isTombstoneNeeded(long number, long entry) {
     boolean isPurged = links.purging().contains(number);
+    boolean isErased = isPurged || isErased(frame);
     boolean isNeeded =
         NumberEntry.olderFrames(entry) > droppedOfRemoved.of(number)
-            || (!isPurged && retention.keepsTombstone(frame.changedMillis(), nowMillis))
+            || (!isErased && retention.keepsTombstone(frame.changedMillis(), nowMillis))
             || (!isPurged && byNumber.isInherited(number))
             || links.purgedWithClicks().contains(number)
             || !links.isIntact();
     if (isNeeded) {
       history += reader.frameBytes();
-    } else if (isPurged) {
-      purgedHere.add(number);
-      purgedFrames++;
+    } else if (isErased) {
+      erasedFrames++;
+      if (isPurged) {
+        purgedHere.add(number);
+      }
     }
     return isNeeded;
+  }
+
+  /** Returns whether a link's last frame ends its history. A deleted code's ends with its link. */
+  private boolean isErased(LinkFrame last) {
+    return last.erasesHistory()
+        || (last.isTombstone()
+            && last.heir().isPresent()
+            && links.isIntact()
+            && !byNumber.isInherited(last.number()));
   }
 
   private void visitOlder(long number, long entry) {
     if (links.isInDoubt(number)) {
       keep();
     } else if (links.purging().contains(number)) {
-      purgedFrames++;
+      erasedFrames++;
       dropOlder(number, true);
     } else if (!newestReader.read(NumberEntry.position(entry))) {
       keep();
     } else {
       newest.of(newestReader);
+      boolean isErased = isErased(newest);
       boolean shouldKeep =
           newest.number() != number
               || newest.version() <= frame.version()
-              || retention.keeps(
-                  frame.version(), newest.version(), newest.changedMillis(), nowMillis);
+              || (!isErased
+                  && retention.keeps(
+                      frame.version(), newest.version(), newest.changedMillis(), nowMillis));
       boolean isRemoved = newest.isTombstone();
       if (shouldKeep) {
         keep();
       } else {
+        erasedFrames += isErased ? 1 : 0;
         dropOlder(number, isRemoved);
       }
     }
@@ -332,9 +347,9 @@ final class SegmentRewrite implements AutoCloseable {
     return totalHistory;
   }
 
-  /** Returns the number of dropped frames that belonged to purged links. */
-  long purgedFrames() {
-    return purgedFrames;
+  /** Returns the number of dropped frames that belonged to purged links or to an erased history. */
+  long erasedFrames() {
+    return erasedFrames;
   }
 
   long bytes() {

@@ -8,6 +8,8 @@ import gotourl.access.PackedUser;
 import gotourl.journal.DiskFiles;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore;
 import gotourl.store.embedded.search.SimStore;
 import gotourl.store.embedded.table.CheckpointFile;
@@ -20,6 +22,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a store erases expired history even if it is too small to need a compaction. */
 class RetentionSweepTest {
@@ -46,6 +50,41 @@ class RetentionSweepTest {
 
     runAfterDays(30);
     assertErased();
+  }
+
+  @Test
+  void aDeletedLinkWithAnExternalIdIsErasedWithAllItsCodesWithoutWaitingForASweep()
+      throws Exception {
+    deleteCustomersLink();
+
+    maintain(50);
+
+    assertThat(files()).doesNotContain("customer").contains("earlier", "deleted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestartResumesThatErasure(boolean writesCheckpoint) throws Exception {
+    deleteCustomersLink();
+    if (writesCheckpoint) {
+      store.close();
+      assertThat(disk.list()).contains(CheckpointFile.NAME);
+    }
+    restart();
+
+    maintain(50);
+
+    assertThat(files()).doesNotContain("customer");
+  }
+
+  private void deleteCustomersLink() {
+    LinkContent first = LinkContent.to("http://customer/1");
+    LinkContent content = first.withMetadata(LinkMetadata.EMPTY.withExternalId("customer:1"));
+    save(store.add(key("customer-a"), first));
+    save(store.move(key("customer-a"), 1, key("customer-b"), content, true));
+    save(store.move(key("customer-b"), 2, key("customer-c"), content, true));
+    save(store.remove(key("customer-a"), LinkStore.ANY_VERSION));
+    save(store.remove(key("customer-c"), LinkStore.ANY_VERSION));
   }
 
   @Test

@@ -53,6 +53,7 @@ public sealed interface JournalRecord {
    * @param version one higher than the link's last version
    * @param previousSegment see {@link Put}
    * @param heir see {@link gotourl.link.LinkStore#findHeir}
+   * @param erasesHistory whether the link's versions expire at once, whatever the retention is
    */
   record Tombstone(
       long number,
@@ -60,7 +61,8 @@ public sealed interface JournalRecord {
       LinkKey key,
       Instant removed,
       long previousSegment,
-      OptionalLong heir)
+      OptionalLong heir,
+      boolean erasesHistory)
       implements JournalRecord {}
 
   /**

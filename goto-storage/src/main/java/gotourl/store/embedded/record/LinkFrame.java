@@ -251,12 +251,21 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
 
   /** Returns {@link JournalRecord.Tombstone#heir}, or empty if the fields are malformed. */
   public OptionalLong heir() {
+    return numberField(LinkFrameCodec.HEIR);
+  }
+
+  /** Returns whether this is a tombstone with {@link JournalRecord.Tombstone#erasesHistory}. */
+  public boolean erasesHistory() {
+    return isTombstone() && numberField(LinkFrameCodec.ERASES_HISTORY).isPresent();
+  }
+
+  private OptionalLong numberField(int wanted) {
     ByteBuffer in = ByteBuffer.wrap(bytes, fieldsAt, fieldsBytes);
     try {
       while (in.hasRemaining()) {
         long tag = Varint.read(in);
         ByteBuffer value = RecordText.readBytes(in);
-        if (tag == LinkFrameCodec.HEIR) {
+        if (tag == wanted) {
           return OptionalLong.of(Varint.read(value));
         }
       }

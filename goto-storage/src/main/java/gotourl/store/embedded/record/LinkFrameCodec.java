@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
@@ -133,6 +132,9 @@ public record LinkFrameCodec(
   private static final int CONFIRM_VISIT = 68;
   private static final int EXPIRED_URL = 69;
   private static final int APPLY_BASE = 70;
+
+  /** The field of a tombstone that stands for {@link JournalRecord.Tombstone#erasesHistory}. */
+  static final int ERASES_HISTORY = 71;
 
   private static final int APPENDS = 1;
   private static final int IGNORES = 2;
@@ -330,9 +332,12 @@ public record LinkFrameCodec(
   }
 
   /** Encodes the fields of a tombstone, except for the domain. */
-  static byte[] ofTombstone(OptionalLong heir) {
-    ByteBuffer out = ByteBuffer.allocate(2 + Varint.MAX_LONG_BYTES);
-    heir.ifPresent(number -> writeNumber(out, HEIR, number));
+  static byte[] ofTombstone(JournalRecord.Tombstone tombstone) {
+    ByteBuffer out = ByteBuffer.allocate(2 * (2 + Varint.MAX_LONG_BYTES));
+    tombstone.heir().ifPresent(number -> writeNumber(out, HEIR, number));
+    if (tombstone.erasesHistory()) {
+      writeNumber(out, ERASES_HISTORY, 1);
+    }
     return Arrays.copyOf(out.array(), out.position());
   }
 

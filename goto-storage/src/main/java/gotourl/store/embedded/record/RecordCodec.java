@@ -168,7 +168,7 @@ public final class RecordCodec {
     writePrevious(out, segment, tombstone.previousSegment());
     writeCode(out, tombstone.key());
     byte[] fields =
-        DomainField.before(tombstone.key().domain(), LinkFrameCodec.ofTombstone(tombstone.heir()));
+        DomainField.before(tombstone.key().domain(), LinkFrameCodec.ofTombstone(tombstone));
     if (fields.length == 0) {
       return REMOVE;
     }
@@ -244,7 +244,8 @@ public final class RecordCodec {
             key,
             Instant.ofEpochMilli(frame.changedMillis()),
             frame.previousSegment(),
-            frame.heir())
+            frame.heir(),
+            frame.erasesHistory())
         : new JournalRecord.Put(
             frame.link(key, NO_NAMES), frame.previousSegment(), frame.fields().unknown());
   }

@@ -299,7 +299,13 @@ final class RepairWriter implements ReplayListener, Closeable {
             payload,
             segment,
             new JournalRecord.Tombstone(
-                t.number(), t.version(), t.key(), t.removed(), before, t.heir()));
+                t.number(),
+                t.version(),
+                t.key(),
+                t.removed(),
+                before,
+                t.heir(),
+                t.erasesHistory()));
       }
     };
   }

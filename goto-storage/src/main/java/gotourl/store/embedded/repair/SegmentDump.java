@@ -158,8 +158,9 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                 var key,
                 Instant removed,
                 long previous,
-                var heir) ->
-            "remove number=%d version=%d key=%s%s time=%s%s%s"
+                var heir,
+                boolean erasesHistory) ->
+            "remove number=%d version=%d key=%s%s time=%s%s%s%s"
                 .formatted(
                     number,
                     version,
@@ -167,7 +168,8 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                     domain(key),
                     Timestamp.of(removed),
                     before(previous),
-                    heir.isPresent() ? " heir=" + heir.getAsLong() : "");
+                    heir.isPresent() ? " heir=" + heir.getAsLong() : "",
+                    erasesHistory ? " erases-history" : "");
         case JournalRecord.Document(long revision, String name, var body, Instant time) ->
             // The body is left out, because it may hold the token of a share.
             "%s revision=%d time=%s name=%s"

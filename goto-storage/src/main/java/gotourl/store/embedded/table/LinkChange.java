@@ -14,8 +14,10 @@ public sealed interface LinkChange {
    * tombstone}.
    *
    * @param purges whether all earlier frames of the link must be erased from disk
+   * @param erasesHistory see {@link JournalRecord.Tombstone#erasesHistory}
    */
-  record Removed(long hash, long number, long from, long tombstone, boolean purges)
+  record Removed(
+      long hash, long number, long from, long tombstone, boolean purges, boolean erasesHistory)
       implements LinkChange {}
 
   /** A previous code that was deleted earlier is purged together with its link. */

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -59,6 +60,8 @@ public final class LinkTable {
 
   /** The purged link numbers whose clicks have not been deleted yet. */
   private final Set<Long> purgedWithClicks = ConcurrentHashMap.newKeySet();
+
+  private final AtomicBoolean needsErasure = new AtomicBoolean();
 
   private final TagTable tags;
 
@@ -212,6 +215,9 @@ public final class LinkTable {
     if (change.purges()) {
       purge(number);
     }
+    if (change.erasesHistory()) {
+      needsErasure.set(true);
+    }
   }
 
   /**
@@ -328,6 +334,11 @@ public final class LinkTable {
 
   public long entry(long number) {
     return numbers.get(number);
+  }
+
+  /** Returns the flag that is set by each tombstone which erases its link's history. */
+  public AtomicBoolean needsErasure() {
+    return needsErasure;
   }
 
   /** Returns the purged link numbers that may still have frames on disk. Thread-safe. */

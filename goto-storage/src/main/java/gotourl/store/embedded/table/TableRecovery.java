@@ -84,6 +84,9 @@ final class TableRecovery {
     if (frame.isAdd()) {
       links.lost().added(number);
     }
+    if (frame.erasesHistory()) {
+      links.needsErasure().set(true);
+    }
     long entry = numbers.get(number);
     if (NumberEntry.isRemoved(entry)) {
       if (frame.isTombstone()) {

@@ -304,8 +304,8 @@ public final class LinkRecordWriter {
     return RetryField.carried(links.unknownFields(from), link.created(), now());
   }
 
-  Decided remove(Batch batch, HashedKey key, Held held, OptionalLong heir) {
-    return remove(batch, key, held, false, heir);
+  Decided remove(Batch batch, HashedKey key, Held held, OptionalLong heir, boolean erasesHistory) {
+    return remove(batch, key, held, false, heir, erasesHistory);
   }
 
   /**
@@ -322,7 +322,7 @@ public final class LinkRecordWriter {
       appendPurge(batch, number);
       changes.add(new LinkChange.Purged(number));
     }
-    Decided removed = remove(batch, key, held, true, OptionalLong.empty());
+    Decided removed = remove(batch, key, held, true, OptionalLong.empty(), false);
     appendPurge(batch, removed.link().number());
     changes.add(removed.change());
     return new Decided(removed.link(), new LinkChange.Several(changes));
@@ -335,16 +335,29 @@ public final class LinkRecordWriter {
         RecordCodec.encodePurge(payload, batch.segment(), new JournalRecord.Purge(number, now())));
   }
 
-  private Decided remove(Batch batch, HashedKey key, Held held, boolean purges, OptionalLong heir) {
+  private Decided remove(
+      Batch batch,
+      HashedKey key,
+      Held held,
+      boolean purges,
+      OptionalLong heir,
+      boolean erasesHistory) {
     Link link = held.link();
     long from = held.position();
     JournalRecord.Tombstone tombstone =
         new JournalRecord.Tombstone(
-            link.number(), link.version() + 1, link.key(), now(), links.segmentNumber(from), heir);
+            link.number(),
+            link.version() + 1,
+            link.key(),
+            now(),
+            links.segmentNumber(from),
+            heir,
+            erasesHistory);
     payload.clear();
     long at = append(batch, RecordCodec.encodeTombstone(payload, batch.segment(), tombstone));
     unsaved.putRemoved(key.hash(), link);
-    LinkChange removed = new LinkChange.Removed(key.hash(), link.number(), from, at, purges);
+    LinkChange removed =
+        new LinkChange.Removed(key.hash(), link.number(), from, at, purges, erasesHistory);
     tags.frames().begin();
     return new Decided(link, withTags(removed, counted(link), NumberedTags.NO_NUMBERS));
   }

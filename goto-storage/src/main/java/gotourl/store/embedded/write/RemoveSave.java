@@ -38,6 +38,9 @@ public final class RemoveSave extends StoreSave<Removed> {
   private final OtherCodes otherCodes;
   private @Nullable Link gone;
 
+  /** An application can no longer name a deleted link, so it could never have its data erased. */
+  private boolean erasesHistory;
+
   /** How this save handles the other codes of the same link. */
   private enum OtherCodes {
     /** The link had no other codes when the save was queued, so no space is reserved for them. */
@@ -110,6 +113,7 @@ public final class RemoveSave extends StoreSave<Removed> {
   }
 
   private void remove(Batch batch, Held held) {
+    erasesHistory |= !held.link().metadata().externalId().isEmpty();
     others.addAll(rows);
     Optional<Link> successor = Optional.empty();
     if (otherCodes == OtherCodes.CHANGED) {
@@ -124,7 +128,7 @@ public final class RemoveSave extends StoreSave<Removed> {
     LinkRecordWriter.Decided removed =
         purges && heir.isEmpty()
             ? recordWriter.purge(batch, key, held)
-            : recordWriter.remove(batch, key, held, heir);
+            : recordWriter.remove(batch, key, held, heir, erasesHistory);
     change(removed.change());
     decided(new Deleted(removed.link()));
     gone = held.link();
@@ -134,7 +138,7 @@ public final class RemoveSave extends StoreSave<Removed> {
   private void addOtherCodes(Link link, Optional<Link> successor) {
     for (Link previous : CodeChangeRules.previousCodes(link, recordWriter::find)) {
       HashedKey other = tables().links().hashed(previous.key());
-      others.add(
+      RemoveSave removal =
           new RemoveSave(
               recordWriter,
               tables(),
@@ -142,7 +146,9 @@ public final class RemoveSave extends StoreSave<Removed> {
               LinkStore.ANY_VERSION,
               purges,
               List.of(),
-              OtherCodes.LEFT));
+              OtherCodes.LEFT);
+      removal.erasesHistory = erasesHistory;
+      others.add(removal);
     }
     successor
         .flatMap(current -> CodeChangeRules.withoutCode(current, link, recordWriter.now()))

@@ -186,14 +186,14 @@ class FormatDocTest {
             out,
             SEGMENT,
             new JournalRecord.Tombstone(
-                1002, 3, key("abc"), EPOCH, SEGMENT.number(), OptionalLong.empty())));
+                1002, 3, key("abc"), EPOCH, SEGMENT.number(), OptionalLong.empty(), false)));
     row(
         "69 that remove, of domain 5",
         RecordCodec.encodeTombstone(
             out,
             SEGMENT,
             new JournalRecord.Tombstone(
-                1002, 3, ofDomain, EPOCH, SEGMENT.number(), OptionalLong.empty())));
+                1002, 3, ofDomain, EPOCH, SEGMENT.number(), OptionalLong.empty(), false)));
     row(
         "6 purge of number 999, +64 ms",
         RecordCodec.encodePurge(out, SEGMENT, new JournalRecord.Purge(999, EPOCH.plusMillis(64))));

@@ -283,7 +283,8 @@ class RecordCodecTest {
       assertReadBack(
           new Link(1000, 2, key, "http://example.org/", EPOCH, EPOCH), new byte[] {9, 1, 77});
       JournalRecord.Tombstone tombstone =
-          new JournalRecord.Tombstone(17, 3, key, EPOCH.minusMillis(1), 2, OptionalLong.empty());
+          new JournalRecord.Tombstone(
+              17, 3, key, EPOCH.minusMillis(1), 2, OptionalLong.empty(), false);
       out.clear();
       int kind = RecordCodec.encodeTombstone(out, SEGMENT, tombstone);
       assertThat(RecordCodec.decode(SEGMENT, kind, out.flip())).isEqualTo(tombstone);
@@ -323,7 +324,7 @@ class RecordCodecTest {
   void aTombstoneIsReadBack() {
     JournalRecord.Tombstone tombstone =
         new JournalRecord.Tombstone(
-            17, 3, key("gone"), EPOCH.minusMillis(1), 2, OptionalLong.empty());
+            17, 3, key("gone"), EPOCH.minusMillis(1), 2, OptionalLong.empty(), false);
     int kind = RecordCodec.encodeTombstone(out, SEGMENT, tombstone);
     assertThat(RecordCodec.decode(SEGMENT, kind, out.flip())).isEqualTo(tombstone);
   }

@@ -158,7 +158,13 @@ class LinkTableTest {
 
   private static JournalRecord tombstone(long number, int version, String code) {
     return new JournalRecord.Tombstone(
-        number, version, key(code), Instant.EPOCH, LinkFrame.NO_SEGMENT, OptionalLong.empty());
+        number,
+        version,
+        key(code),
+        Instant.EPOCH,
+        LinkFrame.NO_SEGMENT,
+        OptionalLong.empty(),
+        false);
   }
 
   private static List<Link> listed(StoreTables tables) {
