@@ -216,6 +216,11 @@ public final class Transfer {
     return new BatchSaver(writer, SaveRetry.with(pause), changes, job);
   }
 
+  /** Returns a store for a dry run, which the caller must close. */
+  public OverlayStore overlay() {
+    return new OverlayStore(store, TemporaryFile.defaultDirectory());
+  }
+
   /** Prepares a dry run, which is the real import on a store whose writes are thrown away. */
   private ImportRun onOverlay(
       ImportOptions options,
@@ -223,7 +228,7 @@ public final class Transfer {
       Consumer<RowReport> reports,
       int author,
       Instant now) {
-    OverlayStore overlay = new OverlayStore(store, TemporaryFile.defaultDirectory());
+    OverlayStore overlay = overlay();
     UrlPolicy own =
         policy.withOwnHosts(host -> policy.isOwnHost(host) || overlay.hasAddedDomain(host));
     return new Transfer(

@@ -131,6 +131,13 @@ public final class CallerAccess {
     return new LinkFilter(conditions);
   }
 
+  /** Returns the same access to a dry run's store. */
+  public CallerAccess on(LinkStore other) {
+    return new Factory(
+            unlimited.links.on(other), shortener.on(other), unlimited.directory, unlimited.clicks)
+        .of(credential);
+  }
+
   CallerLimits limits() {
     return limits;
   }

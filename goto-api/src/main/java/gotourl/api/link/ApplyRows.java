@@ -240,6 +240,7 @@ final class ApplyRows implements BulkCall.RowOperation {
         .start(
             request,
             call,
+            call.access(),
             guard,
             outcome ->
                 done(

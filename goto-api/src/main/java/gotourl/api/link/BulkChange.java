@@ -46,6 +46,7 @@ import gotourl.link.service.LinkService.Affected;
 import gotourl.link.service.Passwords;
 import gotourl.link.service.UrlGuard;
 import gotourl.link.service.VersionMatch;
+import gotourl.transfer.dryrun.OverlayStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,16 +82,20 @@ final class BulkChange {
   private final Passwords passwords;
   private final ResultMapper mapper;
   private final ShortUrls urls;
+  private final Supplier<OverlayStore> overlays;
 
-  BulkChange(Passwords passwords, ResultMapper mapper, ShortUrls urls) {
+  BulkChange(
+      Passwords passwords, ResultMapper mapper, ShortUrls urls, Supplier<OverlayStore> overlays) {
+    this.overlays = overlays;
     this.passwords = passwords;
     this.mapper = mapper;
     this.urls = urls;
   }
 
-  void run(StreamingApiRequest call, CallerAccess access, boolean isDryRun)
-      throws ApiException, IOException {
-    BulkCall.run(call, List.of(ContentTypes.NDJSON, ApiResponse.JSON), new Run(access, isDryRun));
+  void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
+    try (BulkTarget target = new BulkTarget(call, overlays)) {
+      BulkCall.run(stream, List.of(ContentTypes.NDJSON, ApiResponse.JSON), new Run(target));
+    }
   }
 
   /** The link of a row, and the external ID if the row names the link by that. */
@@ -100,11 +105,11 @@ final class BulkChange {
   private final class Run implements BulkCall.RowOperation {
 
     private final CallerAccess access;
-    private final boolean isDryRun;
+    private final BulkTarget target;
 
-    Run(CallerAccess access, boolean isDryRun) {
-      this.access = access;
-      this.isDryRun = isDryRun;
+    Run(BulkTarget target) {
+      this.access = target.access();
+      this.target = target;
     }
 
     /**
@@ -174,7 +179,8 @@ final class BulkChange {
               faults);
       faults.throwIfAny();
       LinkEdit edit = input.edit(access.author());
-      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(named, edit));
+      Supplier<UrlGuard> guards = target.nextRow();
+      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(named, edit, guards.get()));
       Affected link = access.links().peekAffected(named.key);
       // Any other row may affect a new short code or alias, such as by deleting a link that has it.
       if (input.code != null || !input.patch.aliases().orElse(List.of()).isEmpty()) {
@@ -184,15 +190,17 @@ final class BulkChange {
       return new Work(keys, input.newDomain == null ? MAX_CHANGES : MAX_MOVES, link.bytes(), start);
     }
 
-    private RowResult edit(Named named, LinkEdit edit) {
-      UrlGuard guard = access.guard(isDryRun);
+    private RowResult edit(Named named, LinkEdit edit, UrlGuard guard) {
       Edited edited =
           settled(
               change(
                   Edited.class,
                   named,
                   (key, versions) -> access.links().changes(guard).edit(key, versions, edit)));
-      return edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
+      if (edited instanceof Saved && target.isDryRun()) {
+        return RowResult.done(204, named.key, mapper.warnings(guard));
+      }
+      return edited instanceof Saved(Link link) && access.mayRead()
           ? RowResult.link(200, link.key(), urls, mapper.warnings(guard))
           : result(named.key, mapper.of(edited, guard, access), mapper.warnings(guard))
               .unlessQueueFull(edited);
@@ -208,7 +216,7 @@ final class BulkChange {
       fields
           .keySet()
           .forEach(name -> faults.add(FieldError.shape(name, "cannot be combined with " + REMOVE)));
-      if (isDryRun) {
+      if (target.isDryRun()) {
         faults.add(FieldError.shape(REMOVE, "cannot be combined with dryRun"));
       }
       faults.throwIfAny();

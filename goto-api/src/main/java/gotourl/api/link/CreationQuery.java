@@ -38,7 +38,8 @@ final class CreationQuery {
           """
           If true, nothing is saved, and the warnings name the published URLs that the request would \
           take over. A valid creation gets status 200 and the link as it would be, whose shortCode and \
-          shortUrl have no code if that would be generated. A valid update gets status 204.\
+          shortUrl have no code if that would be generated. A valid update gets status 204. \
+          A row of a bulk request meets the effects of the earlier rows, up to the first 20,000.\
           """,
           JsonType.FLAG.withDefault(false));
 

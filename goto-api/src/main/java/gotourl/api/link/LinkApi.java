@@ -82,8 +82,8 @@ public final class LinkApi {
             urls, links::states, links.brokenLinks(), totals, directory, features.places());
     LinkCreation creation = new LinkCreation(passwords, quotas, urls.domains());
     this.links = new LinksResource(creation, retries, mapper, filters, ranking, queries);
-    this.bulk = new BulkCreation(creation, mapper, urls);
-    this.changes = new BulkChange(passwords, mapper, urls);
+    this.bulk = new BulkCreation(creation, mapper, urls, transfer::overlay);
+    this.changes = new BulkChange(passwords, mapper, urls, transfer::overlay);
     this.apply = new ApplyApi(creation, bulk, passwords, mapper, totals, urls);
     this.link = new LinkResource(passwords, mapper, directory);
     this.versions = new LinkHistoryResource(mapper);
@@ -306,10 +306,7 @@ public final class LinkApi {
           .query(CreationQuery.DRY_RUN)
           .body(Content.json("LinkRows"), Content.rows("LinkRow"))
           .returns(200, List.of(Content.json("RowResults"), Content.rows("RowResult")))
-          .streams(
-              Streaming.ROWS,
-              (api, call, stream) ->
-                  api.changes.run(stream, call.access(), CreationQuery.isDryRun(call)));
+          .streams(Streaming.ROWS, (api, call, stream) -> api.changes.run(call, stream));
       route("POST", "/hosts/{host}/disable", "disableHost", "Disable all links to a host")
           .describe(
               """

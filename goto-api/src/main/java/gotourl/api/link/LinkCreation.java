@@ -115,13 +115,13 @@ final class LinkCreation {
   }
 
   /** Counts the link against the quota and starts saving it. */
-  CompletionStage<Shortened> begin(Validated request, RoutedCall call, UrlGuard guard)
-      throws ApiException {
+  CompletionStage<Shortened> begin(
+      Validated request, RoutedCall call, CallerAccess access, UrlGuard guard) throws ApiException {
     Duration wait = quotas.take(call.credential());
     if (wait.isPositive()) {
       throw new ApiException(ResultMapper.quotaUsedUp(call.access(), wait));
     }
-    return create(request, call.access(), guard);
+    return create(request, access, guard);
   }
 
   /** Gives the link to its creator, unless the request names another owner that is allowed. */

@@ -162,7 +162,7 @@ final class LinksResource {
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     UrlGuard guard = call.access().guard(CreationQuery.isDryRun(call));
     LinkCreation.Validated request = creation.validate(body, faults, call.access(), options);
-    Shortened shortened = await(creation.begin(request, call, guard));
+    Shortened shortened = await(creation.begin(request, call, call.access(), guard));
     creation.settle(shortened, call);
     return mapper.of(shortened, guard, call.access());
   }

@@ -100,6 +100,15 @@ public final class LinkService {
     return with(access.filter(), rules);
   }
 
+  /** Returns the same service on a dry run's store, where a change has no other effect. */
+  public LinkService on(LinkStore other) {
+    return new LinkService(
+        new LinkAccess(other, other, access.filter(), access.owners()),
+        policy,
+        AutoTitles.OFF,
+        BrokenLinks.OFF);
+  }
+
   private LinkService with(LinkFilter limits, OwnerRules rules) {
     return new LinkService(
         new LinkAccess(store, access.writes(), limits, rules), policy, titles, brokenLinks);

@@ -110,6 +110,11 @@ public final class Shortener implements AutoCloseable {
     this.codeOptions = options;
   }
 
+  /** Returns the same shortener on a dry run's store. It need not be closed. */
+  public Shortener on(LinkStore other) {
+    return new Shortener(other, policy, codeOptions);
+  }
+
   /** Validates the target and creates a link with a generated code of this format. */
   public CompletionStage<Shortened> shorten(LinkContent requested, CodeFormat format) {
     return switch (policy.check(requested.target())) {

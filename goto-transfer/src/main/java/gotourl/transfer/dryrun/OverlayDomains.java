@@ -60,6 +60,6 @@ final class OverlayDomains implements Domains {
 
   @Override
   public CompletionStage<Removed> remove(int number) {
-    throw OverlayStore.notInImports();
+    throw OverlayStore.unsupported();
   }
 }

@@ -24,14 +24,17 @@ import gotourl.link.UnreachableException;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.code.SequenceFork;
 import gotourl.link.service.SeparatorRules;
 import gotourl.transfer.dryrun.LinkFile.Entry;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +48,8 @@ import java.util.stream.Stream;
 
 /**
  * A store that reads through to a real one, and keeps its own writes until it is closed. It never
- * changes the real store. It supports what an import does, and its lists and visit counts are those
- * of the real store. Thread-safe.
+ * changes the real store. It supports what an import and a bulk request do, and its lists and visit
+ * counts are those of the real store. Thread-safe.
  */
 public final class OverlayStore implements LinkStore {
 
@@ -64,6 +67,7 @@ public final class OverlayStore implements LinkStore {
 
   // These are guarded by this.
   private final LinkFile written;
+  private final Map<Integer, Long> nextCodes = new HashMap<>();
   private long nextNumber;
   private long addedLinks;
 
@@ -84,6 +88,10 @@ public final class OverlayStore implements LinkStore {
         .named(host)
         .filter(it -> OverlayDomains.isAdded(it.number()))
         .isPresent();
+  }
+
+  public boolean hasWritten(LinkKey key) {
+    return written(key).isPresent();
   }
 
   private synchronized Optional<Entry> written(LinkKey key) {
@@ -262,6 +270,33 @@ public final class OverlayStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<Moved> move(
+      LinkKey key, int version, LinkKey to, LinkContent content, boolean keepsAlias) {
+    return change(
+        Moved.class,
+        key,
+        version,
+        ExternalId.of(to.domain(), content),
+        link ->
+            switch (CodeChangeRules.decide(link, to, this::current)) {
+              case CodeChangeRules.Rejected(Moved outcome) -> outcome;
+              case CodeChangeRules.Plan plan ->
+                  tags.tryCreate(content.metadata().tags().names())
+                      ? move(plan, content, keepsAlias)
+                      : TOO_MANY_TAGS;
+            });
+  }
+
+  private Saved move(CodeChangeRules.Plan plan, LinkContent content, boolean keepsAlias) {
+    Optional<Link> holder = current(plan.to());
+    addedLinks += holder.isPresent() ? 0 : 1;
+    long number = holder.isPresent() ? holder.get().number() : nextNumber++;
+    plan.previous().forEach(code -> save(code.next(plan.repointed(code), now())));
+    save(plan.link().next(plan.atOldCode(content, keepsAlias), now()));
+    return save(plan.moved(number, plan.atNewCode(content), now()));
+  }
+
+  @Override
   public CompletionStage<Removed> remove(LinkKey key, int version, List<DeletedRow> rows) {
     return change(
         Removed.class,
@@ -302,7 +337,19 @@ public final class OverlayStore implements LinkStore {
   @Override
   public synchronized CompletionStage<Claimed> claim(int sequence, long floor, int count) {
     if (sequence != NUMBERS) {
-      throw notInImports();
+      // A position of its own keeps a dry run from revealing the store's next codes.
+      long next =
+          nextCodes.computeIfAbsent(
+              sequence,
+              _ ->
+                  SequenceFork.next(
+                      sequence,
+                      domain().foldsCase(),
+                      generator().next().get(sequence),
+                      new SecureRandom()));
+      long first = Math.max(floor, next);
+      nextCodes.put(sequence, first + count);
+      return completedFuture(new Range(first, first + count));
     }
     nextNumber = Math.max(floor, nextNumber) + count;
     return completedFuture(new Range(nextNumber - count, nextNumber));
@@ -394,35 +441,29 @@ public final class OverlayStore implements LinkStore {
     written.close();
   }
 
-  static UnsupportedOperationException notInImports() {
-    return new UnsupportedOperationException("a dry run supports only what an import does");
-  }
-
-  @Override
-  public CompletionStage<Moved> move(
-      LinkKey key, int version, LinkKey to, LinkContent content, boolean keepsAlias) {
-    throw notInImports();
+  static UnsupportedOperationException unsupported() {
+    return new UnsupportedOperationException("a dry run does not support this");
   }
 
   @Override
   public CompletionStage<OptionalLong> findHeir(long deletedCode) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public Reuse reuse() {
-    throw notInImports();
+    return real.reuse();
   }
 
   @Override
   public CompletionStage<Optional<Link>> findReusable(
       int domain, LinkContent content, ReuseRule rule) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public CompletionStage<Recalled> recall(IdempotencyKey idempotencyKey) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
@@ -432,31 +473,31 @@ public final class OverlayStore implements LinkStore {
 
   @Override
   public CompletionStage<Claimed> release(int sequence, long next, long claimedEnd) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public PendingPage history(LinkKey key) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public PendingPage deletedHistory(long deletedCode) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public PendingPage earlier(Map<LinkKey, Integer> versions) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public boolean hasCrawlable(int domain) {
-    throw notInImports();
+    throw unsupported();
   }
 
   @Override
   public Stream<Link> crawlable(int domain) {
-    throw notInImports();
+    throw unsupported();
   }
 }

@@ -42,16 +42,16 @@ final class OverlayTags implements TagStore {
 
   @Override
   public List<Tag> all() {
-    throw OverlayStore.notInImports();
+    throw OverlayStore.unsupported();
   }
 
   @Override
   public CompletionStage<Renamed> rename(TagName from, TagName to) {
-    throw OverlayStore.notInImports();
+    throw OverlayStore.unsupported();
   }
 
   @Override
   public CompletionStage<Deleted> delete(TagName name) {
-    throw OverlayStore.notInImports();
+    throw OverlayStore.unsupported();
   }
 }

@@ -83,7 +83,10 @@ class OverlayStoreTest {
     } else if (key.code().equals("a") && random.nextBoolean()) {
       content = content.withMetadata(content.metadata().withAliases(List.of("c")));
     }
-    return switch (random.nextInt(4)) {
+    return switch (random.nextInt(5)) {
+      case 4 ->
+          await(
+              store.move(key("a"), 1 + random.nextInt(2), key, LinkContent.to("http://a/"), true));
       case 0 -> await(store.remove(key, random.nextInt(3)));
       case 1 -> await(store.replace(key, random.nextInt(3), content));
       default -> await(store.add(key, content));
