@@ -22,6 +22,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamReadException;
@@ -175,6 +176,18 @@ public final class JsonReader {
 
   public static JsonParser requestParser(String json) {
     return REQUEST.createParser(ObjectReadContext.empty(), json);
+  }
+
+  /** Returns a parser for a body of any length, whose strings have at most this many characters. */
+  public static JsonParser requestParser(InputStream json, int maxStringChars) {
+    return factory(
+            StreamReadConstraints.builder()
+                .maxNumberLength(MAX_REQUEST_NUMBER_CHARS)
+                .maxStringLength(maxStringChars),
+            MAX_DEPTH)
+        .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+        .build()
+        .createParser(ObjectReadContext.empty(), new InputStreamReader(json, decoder()));
   }
 
   public static @Nullable Object read(String json) {

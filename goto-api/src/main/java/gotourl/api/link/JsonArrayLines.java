@@ -1,104 +1,101 @@
 package gotourl.api.link;
 
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
-import java.io.FilterInputStream;
+import gotourl.json.JsonReader;
+import gotourl.json.JsonWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamReadException;
 
-/**
- * Converts a JSON array into one line per element as it is read, for {@link NdjsonReader}. Only the
- * syntax of the enclosing array is validated here, so an invalid element does not affect the other
- * elements.
- */
-final class JsonArrayLines extends FilterInputStream {
+/** Converts a JSON array into one line per element as it is read, for {@link NdjsonReader}. */
+final class JsonArrayLines extends InputStream {
 
-  /** The nesting depth: 1 directly inside the array, 0 after it. */
-  private long depth = 1;
+  /** A row with a longer string ends the request, instead of failing alone. */
+  private static final int MAX_STRING_CHARS = 16 * NdjsonReader.MAX_ROW_BYTES;
 
-  private boolean inString;
-  private boolean isEscaped;
-  private boolean hasElement;
-  private boolean hasComma;
+  private final InputStream in;
+  private final JsonParser parser;
+  private ByteBuffer line = ByteBuffer.allocate(0);
 
-  /** Whether a syntax error was found. It is thrown once the earlier lines have been read. */
-  private boolean isMalformed;
+  /** Keeps enough of a line to show that it is too long. */
+  private final ByteArrayOutputStream element =
+      new ByteArrayOutputStream() {
+        @Override
+        public synchronized void write(byte[] bytes, int from, int length) {
+          super.write(bytes, from, count > NdjsonReader.MAX_ROW_BYTES ? 0 : length);
+        }
+      };
 
   private JsonArrayLines(InputStream in) {
-    super(in);
+    this.in = in;
+    this.parser = JsonReader.requestParser(in, MAX_STRING_CHARS);
   }
 
   /** Reads the opening bracket, and returns the stream of lines. */
   static InputStream open(InputStream in) throws IOException {
-    int first = in.read();
-    while (isWhitespace(first)) {
-      first = in.read();
-    }
-    if (first != '[') {
+    JsonArrayLines lines = new JsonArrayLines(in);
+    if (parsing(lines.parser::nextToken) != JsonToken.START_ARRAY) {
       throw new CallAbortedException(400, "The body must be a JSON array of objects.");
     }
-    return new JsonArrayLines(in);
+    return lines;
+  }
+
+  @Override
+  public int available() throws IOException {
+    return line.remaining() + in.available();
   }
 
   @Override
   public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    return hasMore() ? line.get() & 0xff : -1;
   }
 
   @Override
   public int read(byte[] bytes, int from, int length) throws IOException {
-    int end = from;
-    while (end == from && length > 0) {
-      if (isMalformed) {
-        throw new CallAbortedException(
-            400, "The body is not a valid JSON array. Check its commas and brackets.");
-      }
-      int count = in.read(bytes, from, length);
-      if (count < 0 && depth == 0) {
-        return -1;
-      }
-      isMalformed = count < 0;
-      for (int i = from; i < from + count && !isMalformed; i++) {
-        int converted = convert(bytes[i] & 0xff);
-        if (converted >= 0) {
-          bytes[end++] = (byte) converted;
-        }
-      }
-    }
-    return end - from;
-  }
-
-  /** Returns the output byte for an input byte, or -1 if the input byte produces no output. */
-  private int convert(int next) {
-    if (inString) {
-      inString = isEscaped || next != '"';
-      isEscaped = !isEscaped && next == '\\';
-    } else if (depth == 0 || (!hasElement && isWhitespace(next))) {
-      isMalformed = !isWhitespace(next);
+    if (!hasMore()) {
       return -1;
-    } else if (depth == 1 && (next == ',' || next == ']' || next == '}')) {
-      return endElement(next);
-    } else {
-      hasElement = true;
-      inString = next == '"';
-      depth += next == '{' || next == '[' ? 1 : next == '}' || next == ']' ? -1 : 0;
     }
-    // Replace line breaks with tabs. Like a line break, a tab is valid between JSON tokens and
-    // invalid inside a string, so the element's validity does not change.
-    return next == '\n' ? '\t' : next;
+    int count = Math.min(length, line.remaining());
+    line.get(bytes, from, count);
+    return count;
   }
 
-  private int endElement(int delimiter) {
-    boolean endsLine = hasElement && delimiter != '}';
-    boolean isEmptyArray = !hasElement && !hasComma && delimiter == ']';
-    isMalformed = !endsLine && !isEmptyArray;
-    hasElement = false;
-    hasComma = true;
-    depth = delimiter == ']' ? 0 : 1;
-    return endsLine ? '\n' : -1;
+  private boolean hasMore() throws IOException {
+    if (!line.hasRemaining() && !parser.isClosed()) {
+      line = ByteBuffer.wrap(parsing(this::nextLine));
+    }
+    return line.hasRemaining();
   }
 
-  private static boolean isWhitespace(int next) {
-    return next == ' ' || next == '\t' || next == '\r' || next == '\n';
+  private byte[] nextLine() {
+    element.reset();
+    if (parser.nextToken() != JsonToken.END_ARRAY) {
+      try (JsonGenerator out = JsonWriter.generator(element)) {
+        out.copyCurrentStructureExact(parser);
+      }
+      element.write('\n');
+    } else if (parser.nextToken() != null) {
+      throw new StreamReadException(parser, "content after the array");
+    }
+    return element.toByteArray();
+  }
+
+  private static <T> T parsing(Supplier<T> step) throws IOException {
+    try {
+      return step.get();
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
+      throw new CallAbortedException(
+          400, "The body is not a valid JSON array, or one of its values is too large.");
+    }
   }
 }

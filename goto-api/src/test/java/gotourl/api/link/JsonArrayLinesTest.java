@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
+import gotourl.json.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,9 +40,17 @@ class JsonArrayLinesTest {
   @Test
   void putsEachElementOnItsOwnLine() throws IOException {
     assertThat(lines(" [ ]\n")).isEmpty();
-    assertThat(lines("[\n {\"a\":\n[1,2]},\n {}]\n")).isEqualTo("{\"a\":\t[1,2]}\n{}\n");
-    assertThat(lines("[\"ä,]\\\"\",\"\\\\\",\"a\nb\"]"))
-        .isEqualTo("\"ä,]\\\"\"\n\"\\\\\"\n\"a\tb\"\n");
+    assertThat(lines("[\n {\"a\":\n[1,2.50]},\n {}]\n")).isEqualTo("{\"a\":[1,2.50]}\n{}\n");
+  }
+
+  @Test
+  void anElementKeepsTheFaultsThatFailItsRow() throws IOException {
+    assertThat(lines("[{\"a\":1,\"a\":2},7]")).isEqualTo("{\"a\":1,\"a\":2}\n7\n");
+    assertThat(JsonReader.read(lines("[\"\\ud800x\"]"))).isEqualTo("\ud800x");
+    assertThat(lines("[\"" + "x".repeat(500_000) + "\",{}]").lines().map(String::length))
+        .satisfiesExactly(
+            length -> assertThat(length).isBetween(NdjsonReader.MAX_ROW_BYTES + 1, 100_000),
+            length -> assertThat(length).isEqualTo(2));
   }
 
   @Test
@@ -51,7 +60,7 @@ class JsonArrayLinesTest {
     assertThat(lines("[,{}]")).isEqualTo("400");
     assertThat(lines("[{},]")).isEqualTo("{}\n400");
     assertThat(lines("[{}] x")).isEqualTo("{}\n400");
-    assertThat(lines("[{},{}")).isEqualTo("{}\n{}400");
-    assertThat(lines("[{}}")).isEqualTo("{}400");
+    assertThat(lines("[{},{}")).isEqualTo("{}\n{}\n400");
+    assertThat(lines("[{}}")).isEqualTo("{}\n400");
   }
 }
