@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests text search and the reuse of identical links, for storage engines that support them. */
-public abstract class SearchingStoreContract extends ExternalIdContract {
+public abstract class SearchingStoreContract extends RepeatedRequestContract {
 
   private static final int RACING_THREADS = 8;
 

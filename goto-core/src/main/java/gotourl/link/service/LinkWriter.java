@@ -221,18 +221,26 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * @param version the version of {@code link}, or {@link LinkWrites#ANY_VERSION}
    */
   public Removed remove(Link link, int version) {
-    DeletedRows rows = deletedRows();
-    return delete(
-        link,
-        rows::beforeRemoving,
-        whole -> writes.remove(link.key(), version, rows.of(whole, link)));
+    Function<Link, CompletionStage<Removed>> deletion =
+        whole -> startRemoving(whole, link, version);
+    return needsPreparation(link)
+        ? delete(link, deletedRows()::beforeRemoving, deletion)
+        : await(deletion.apply(link));
   }
 
   /** Starts to {@link #remove} a link without blocking, unless its deletion has to be prepared. */
   Optional<CompletionStage<Removed>> tryStartRemoving(Link link) {
-    return link.hasOtherCodes() || DeletedRows.forgets(link)
+    return needsPreparation(link)
         ? Optional.empty()
-        : Optional.of(writes.remove(link.key(), link.version(), deletedRows().of(link, link)));
+        : Optional.of(startRemoving(link, link, link.version()));
+  }
+
+  private CompletionStage<Removed> startRemoving(Link whole, Link record, int version) {
+    return writes.remove(record.key(), version, deletedRows().of(whole, record));
+  }
+
+  private static boolean needsPreparation(Link record) {
+    return record.hasOtherCodes() || DeletedRows.forgets(record);
   }
 
   /** Works like {@link #remove}, and also erases a deleted link's versions and clicks. */

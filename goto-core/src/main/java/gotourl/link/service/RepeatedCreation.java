@@ -58,8 +58,7 @@ public record RepeatedCreation(
       LinkStore store, ExternalId id, Shortened outcome, Passwords passwords) {
     return switch (outcome) {
       case ExternalIdTaken(Link holder) -> compare(holder, passwords);
-      case Taken(Link holder) when id.isOf(holder) -> compare(holder, passwords);
-      case Aliases.Taken _ ->
+      case Taken _, Aliases.Taken _ ->
           store
               .find(id)
               .thenCompose(twin ->
