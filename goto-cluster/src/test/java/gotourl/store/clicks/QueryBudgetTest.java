@@ -267,6 +267,7 @@ class QueryBudgetTest {
         List.of(
             new ParquetColumn("domain", ColumnType.TEXT),
             new ParquetColumn("code", ColumnType.TEXT)));
+    columns.add(new ParquetColumn("external_id", ColumnType.TEXT));
     byte[] file = parquet(ClickFilter.of(LINKS), budget(200_000));
     List<RowGroup> groups =
         ParquetFile.read(MemorySegment.ofArray(file), columns, columns.size()).groups();

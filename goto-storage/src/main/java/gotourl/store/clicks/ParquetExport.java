@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 public final class ParquetExport {
 
   /**
-   * The stored columns plus the domain and short code, because link numbers are internal. Those two
-   * keep the positions that they had in version 0.
+   * The stored columns plus the domain, short code and external ID, because link numbers are
+   * internal. The first two keep the positions that they had in version 0.
    */
   private static final List<ParquetColumn> COLUMNS =
       Stream.of(
@@ -35,7 +35,8 @@ public final class ParquetExport {
               Stream.of(
                   new ParquetColumn("domain", ColumnType.TEXT),
                   new ParquetColumn("code", ColumnType.TEXT)),
-              ClickColumn.ADDED.stream().map(ClickColumn::column))
+              ClickColumn.ADDED.stream().map(ClickColumn::column),
+              Stream.of(new ParquetColumn("external_id", ColumnType.TEXT)))
           .flatMap(Function.identity())
           .toList();
 

@@ -135,7 +135,10 @@ public final class MonthFileWriter {
     }
   }
 
-  /** Writes row groups with two more columns: the domain and the code of each link. */
+  /**
+   * Writes row groups with three more columns: the domain, the code and the external ID of each
+   * link.
+   */
   public static void export(
       ParquetWriter out,
       MonthFileId fileId,
@@ -154,14 +157,19 @@ public final class MonthFileWriter {
       for (ClickColumn column : ClickColumn.VERSION_0) {
         write(column);
       }
+      List<LinkName> all =
+          names == null
+              ? List.of()
+              : Arrays.stream(group.links(), 0, group.size()).boxed().map(names).toList();
       if (names != null) {
-        List<LinkName> all =
-            Arrays.stream(group.links(), 0, group.size()).boxed().map(names).toList();
         writeNames(all.stream().map(LinkName::domain).toList());
         writeNames(all.stream().map(LinkName::code).toList());
       }
       for (ClickColumn column : ClickColumn.ADDED) {
         write(column);
+      }
+      if (names != null) {
+        writeNames(all.stream().map(LinkName::externalId).toList());
       }
       out.endGroup(true);
       written += group.rows();
