@@ -222,23 +222,7 @@ function showWarnings(/** @type {Warning[]} */ warnings) {
  */
 export async function callJson(method, where, more) {
   const response = await call(method, where, more);
-  const result = response.status === 204 ? null : await response.json();
-  if (/^(links|lookup)/.test(where)) {
-    addLinkDefaults(result);
-  }
-  return result;
-}
-
-/** The API omits these fields if they have their defaults. */
-function addLinkDefaults(/** @type {any} */ value) {
-  if (value?.formerCodes) {
-    value.archived ??= false;
-    value.confirmVisit ??= false;
-    value.expiredUrl ??= null;
-    value.externalId ??= null;
-  } else if (value && typeof value === 'object') {
-    Object.values(value).forEach(addLinkDefaults);
-  }
+  return response.status === 204 ? null : response.json();
 }
 
 /**

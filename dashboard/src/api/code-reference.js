@@ -4,7 +4,7 @@ import { DEFAULT_DOMAIN, hostName } from './domains.js';
 
 /** @typedef {Api.Link} Link */
 
-/** Returns the code and domain that a value of a link's movedTo or allFormerCodes refers to. */
+/** Returns the code and domain that a value of a link's movedTo or formerCodes refers to. */
 export function resolveCode(/** @type {Pick<Link, 'domain'>} */ link, /** @type {string} */ reference) {
   const colon = reference.lastIndexOf(':');
   const name = colon < 0 ? link.domain : reference.slice(0, colon);
@@ -21,7 +21,7 @@ export function codeLabel(/** @type {Link} */ link, /** @type {string} */ refere
 export const currentKey = (/** @type {Link} */ link) => resolveCode(link, link.movedTo ?? link.shortCode);
 
 /** Returns the references to a link's aliases and previous codes. */
-export const otherCodes = (/** @type {Link} */ link) => [...link.aliases, ...(link.allFormerCodes ?? link.formerCodes)];
+export const otherCodes = (/** @type {Link} */ link) => [...link.aliases, ...link.formerCodes];
 
 export const otherCodeLabels = (/** @type {Link} */ link) =>
   otherCodes(link).map((reference) => codeLabel(link, reference, '/'));

@@ -1,6 +1,7 @@
 package gotourl.config;
 
 import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,12 +18,9 @@ final class PublicHost {
 
   private PublicHost() {}
 
-  /** Whether the host is a loopback name or address: localhost, 127.x.x.x or [::1]. */
   static boolean isLocal(BaseUrl base) {
-    String host = base.authority().replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT);
-    return host.equals("localhost")
-        || host.equals("[::1]")
-        || host.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
+    return UrlPolicy.isLoopback(
+        base.authority().replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT));
   }
 
   /**

@@ -245,8 +245,8 @@ class ClusterReportsTest {
   }
 
   private void requireEqual(String request, Map<?, ?> expected, Map<?, ?> actual) {
-    // The trend ends at the time of the request, and a cursor has the number of a link.
-    Set<String> ignored = Set.of("trend", "comparison", "next");
+    // The comparison ends at the time of the request, and a cursor has the number of a link.
+    Set<String> ignored = Set.of("comparison", "next");
     expected.keySet().stream()
         .filter(field -> !ignored.contains(String.valueOf(field)))
         .filter(field -> !Objects.equals(expected.get(field), actual.get(field)))

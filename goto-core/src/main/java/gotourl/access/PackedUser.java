@@ -39,17 +39,12 @@ public final class PackedUser {
 
   private static final int FORMAT = 1;
 
-  /**
-   * Starts a password field that has a second factor before the hash. Version 0.3.0 preserves that
-   * text, and matches no password with it. With a new format, it would instead use an older
-   * revision of the user, or fail to load the users of a cluster.
-   */
+  /** Starts a password field that has a second factor before the hash. */
   private static final String TOTP = "$totp$";
 
   /**
-   * Starts the password field of a user who is limited to domains, which versions up to 0.4.0 do
-   * not enforce. They read such a user as disabled, and cannot enable or otherwise save them,
-   * because the next revision would overflow. The real values follow this prefix.
+   * Starts the password field of a user who is limited to domains. Such a user is stored as
+   * disabled and with the highest revision, and the real values follow this prefix.
    */
   private static final String DOMAINS = "$domains$";
 
@@ -158,9 +153,8 @@ public final class PackedUser {
   }
 
   /**
-   * Inverts the hash of a reset link if its user has a second factor or is limited to domains. A
-   * version that lacks the feature then does not find the link, with which it would overwrite the
-   * password field.
+   * The hash of a reset link is stored inverted if its user has a second factor or is limited to
+   * domains.
    */
   private static SecretHash masked(SecretHash link, boolean isMasked) {
     if (!isMasked) {

@@ -163,8 +163,8 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
    * @param keepsAlias whether the old code keeps redirecting as an alias
    */
   public LinkContent movedTo(String code, boolean keepsAlias) {
-    // Keep the target for Goto versions without alias support. Access control needs the
-    // tags and the owner, and lists need to know whether the link is archived.
+    // Every record has a target. Access control needs the tags and the owner,
+    // and lists need to know whether the link is archived.
     return new LinkContent(
         target,
         LinkSettings.NONE.withEnabled(keepsAlias).withMovedTo(Optional.of(code)),

@@ -162,7 +162,8 @@ sealed interface EventRecord {
           () -> LinkKey.ofStored(domains.apply(DOMAIN.in(json).intValue()), CODE.in(json));
       Optional<LinkSnapshot> link =
           json.get(LINK) instanceof Map<?, ?> fields
-              ? Optional.of(new LinkSnapshot(NUMBER.in(json).longValue(), JsonTree.members(fields)))
+              ? Optional.of(
+                  LinkSnapshot.ofStored(NUMBER.in(json).longValue(), JsonTree.members(fields)))
               : Optional.empty();
       return switch (ACTION.in(json)) {
         case "create" -> Optional.of(new Intent.Creation(key.get(), TIME.in(json)));

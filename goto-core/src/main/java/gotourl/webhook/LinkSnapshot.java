@@ -36,17 +36,25 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
 
   private static final JsonField<List<String>> TAGS = StoredFields.texts(LinkField.TAGS.label());
 
-  private static final JsonField<List<String>> ALL_FORMER_CODES =
-      StoredFields.texts(LinkField.ALL_FORMER_CODES.label());
+  private static final JsonField<List<String>> FORMER_CODES =
+      StoredFields.texts(LinkField.FORMER_CODES.label());
+
+  /**
+   * Reads a stored event. Releases up to 0.9.0 listed the codes of all domains in another field.
+   */
+  static LinkSnapshot ofStored(long number, Map<String, @Nullable Object> stored) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(stored);
+    Optional.ofNullable(fields.remove("allFormerCodes"))
+        .ifPresent(codes -> fields.put(FORMER_CODES.name(), codes));
+    return new LinkSnapshot(number, fields);
+  }
 
   static LinkSnapshot of(Link link, LinkValues values) {
     Map<String, @Nullable Object> fields =
         LinkedHashMap.newLinkedHashMap(WebhookEventType.LINK_FIELDS.size());
     for (LinkField field : WebhookEventType.LINK_FIELDS) {
       Object value = values.get(field, link);
-      if (value != null || field != LinkField.ALL_FORMER_CODES) {
-        fields.put(field.label(), value instanceof Instant time ? Timestamp.of(time) : value);
-      }
+      fields.put(field.label(), value instanceof Instant time ? Timestamp.of(time) : value);
     }
     return new LinkSnapshot(link.number(), fields);
   }
@@ -84,20 +92,13 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
     if (!limits.allowsDomain(domain())) {
       return Optional.empty();
     }
-    if (!fields.containsKey(ALL_FORMER_CODES.name())) {
-      return Optional.of(this);
-    }
     Map<String, @Nullable Object> visible = new LinkedHashMap<>(fields);
-    List<String> codes =
-        ALL_FORMER_CODES.in(fields).stream()
+    visible.put(
+        FORMER_CODES.name(),
+        FORMER_CODES.in(fields).stream()
             .filter(
                 code -> limits.allowsDomain(CodeReference.parse(code).domain().orElse(domain())))
-            .toList();
-    if (codes.equals(fields.get(LinkField.FORMER_CODES.label()))) {
-      visible.remove(ALL_FORMER_CODES.name());
-    } else {
-      visible.put(ALL_FORMER_CODES.name(), codes);
-    }
+            .toList());
     return Optional.of(new LinkSnapshot(number, visible));
   }
 

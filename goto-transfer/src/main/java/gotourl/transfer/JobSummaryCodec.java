@@ -200,7 +200,7 @@ public final class JobSummaryCodec {
     }
     json.writeNumberProperty("done", summary.done());
     json.writeStringProperty("message", summary.message());
-    // Earlier releases ignore a job with unknown members, so these are written only when needed.
+    // The other members are optional.
     if (!summary.code().isEmpty()) {
       json.writeStringProperty("code", summary.code());
     }

@@ -45,7 +45,8 @@ record Trend(Totals current, Totals previous) {
 
   /**
    * Loads a range and the preceding one into {@code counts}, and shortens them to the time that has
-   * elapsed in both, unless they have ended and are equally long.
+   * elapsed in both, because a morning would otherwise be compared with a whole day. Returns empty
+   * if the range has ended.
    *
    * @param isShared whether the reader is anonymous, and must not learn the minute of a past click
    */
@@ -80,16 +81,6 @@ record Trend(Totals current, Totals previous) {
             new Totals(cut.earlier, previousClicks == 0 ? NONE : counts.of(cut.earlier))));
   }
 
-  /**
-   * Returns what reports compare, given these whole ranges. A range that has ended stays whole. A
-   * running one does not, because a morning would be compared with a whole day.
-   *
-   * @param equalParts the result of {@link #count}
-   */
-  Trend reportedAt(Instant now, Optional<Trend> equalParts) {
-    return now.isBefore(current.time.until().toInstant()) ? equalParts.orElseThrow() : this;
-  }
-
   Trend rounded(Resolution resolution) {
     return new Trend(current.rounded(resolution), previous.rounded(resolution));
   }
@@ -100,9 +91,8 @@ record Trend(Totals current, Totals previous) {
    */
   private static Stream<Instant> ends(
       ClickStore clicks, ClickFilter filter, Timespan time, Instant now, boolean isShared) {
-    Instant end = time.until().toInstant();
-    if (!now.isBefore(end)) {
-      return time.length().equals(time.previous().length()) ? Stream.empty() : Stream.of(end);
+    if (!now.isBefore(time.until().toInstant())) {
+      return Stream.empty();
     }
     if (isShared || clicks.isAggregate(filter.links())) {
       return Stream.of(now.truncatedTo(ChronoUnit.HOURS));

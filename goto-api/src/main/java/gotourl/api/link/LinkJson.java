@@ -182,18 +182,9 @@ final class LinkJson {
                         view.link().settings().rules().isEmpty()
                             ? null
                             : view.values().get(row, view.link()));
-            case ALL_FORMER_CODES ->
-                link.optional(name, type(row), view -> view.values().get(row, view.link()));
             case CLICKS ->
                 link.field(name, CLICK_COUNTS.readOnly(), view -> view).doc(row.description());
-            default ->
-                row.isOmittedByDefault()
-                    ? link.optional(
-                        name,
-                        type(row),
-                        view ->
-                            row.getUnlessDefault(view.link().settings(), view.link().metadata()))
-                    : link.field(name, type(row), view -> view.values().get(row, view.link()));
+            default -> link.field(name, type(row), view -> view.values().get(row, view.link()));
           };
     }
     return link;
@@ -201,7 +192,7 @@ final class LinkJson {
 
   /**
    * Returns the type of an attribute that is not nested. An attribute that accepts null in requests
-   * is also nullable in responses, for clients that were generated from earlier releases.
+   * has the same type in responses, although it may never be null there.
    */
   private static JsonType<Object> type(LinkField row) {
     JsonType<Object> plain = ValueJson.of(row.type()).describe(row.description());

@@ -12,7 +12,8 @@ final class Examples {
        "changedAt": "2026-01-31T12:00:00.000Z", "state": "active", "clicks": {"total": 0, "bots": 0, "last": null},
        "visitsCounted": 0, "importedVisits": 0, "movedTo": null, "formerCodes": [],
        "ogTitle": null, "ogDescription": null, "ogImage": null, "extraPath": "none", "template": null,
-       "aliases": [], "owner": null, "private": false, "ownerName": null, "authorName": null}\
+       "aliases": [], "owner": null, "private": false, "archived": false, "confirmVisit": false, "expiredUrl": null,
+       "externalId": null, "ownerName": null, "authorName": null}\
       """;
 
   private static final String JOB =

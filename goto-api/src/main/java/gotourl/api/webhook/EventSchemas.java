@@ -123,7 +123,7 @@ final class EventSchemas {
   }
 
   private static JsonField<?> inLink(LinkField row) {
-    return new JsonField<>(row.label(), type(row), row != LinkField.ALL_FORMER_CODES, false);
+    return new JsonField<>(row.label(), type(row), true, false);
   }
 
   private static JsonType<?> type(LinkField row) {

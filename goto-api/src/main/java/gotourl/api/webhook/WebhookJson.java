@@ -176,7 +176,10 @@ final class WebhookJson {
           .named("Webhook");
 
   static final JsonObject<View> WITH_SECRET =
-      WEBHOOK.optional(SECRET, view -> view.webhook().secret()).named("WebhookWithSecret");
+      WEBHOOK
+          .field(SECRET.name(), TEXT, view -> view.webhook().secret().reveal())
+          .doc("The signing secret, which is shown only once.")
+          .named("WebhookWithSecret");
   static final JsonObject<List<View>> LIST =
       JsonObject.of("webhooks", WEBHOOK.list()).named("WebhookList");
 

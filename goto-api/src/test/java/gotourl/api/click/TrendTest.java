@@ -98,12 +98,9 @@ class TrendTest {
     "2026-06-10, 2026-06-10, UTC,            2026-06-10T23:59:30Z, 96",
     "2026-06-04, 2026-06-10, Asia/Kathmandu, 2026-06-10T03:35:00Z, 614",
     "2026-03-29, 2026-03-29, Europe/Berlin,  2026-03-29T07:20:00Z, 34",
-    "2026-03-29, 2026-03-29, Europe/Berlin,  2026-04-02T07:20:00Z, 92",
     "2026-10-25, 2026-10-25, Europe/Berlin,  2026-10-25T08:20:00Z, 42",
     "2026-10-26, 2026-11-01, Europe/Berlin,  2026-11-01T08:20:00Z, 614",
     "2026-03-01, 2026-03-31, UTC,            2026-03-31T09:20:00Z, 2688",
-    "2026-03-01, 2026-03-31, UTC,            2026-04-04T09:20:00Z, 2688",
-    "2026-11-01, 2026-11-30, UTC,            2027-01-04T09:20:00Z, 2880",
     "2026-06-11, 2026-06-11, UTC,            2026-06-10T09:20:00Z, 0"
   })
   void steadyTrafficIsEqualInBothRanges(
@@ -115,9 +112,9 @@ class TrendTest {
   }
 
   @Test
-  void finishedRangesOfEqualLengthNeedNoTrend() throws Exception {
+  void aRangeThatHasEndedIsNotShortened() throws Exception {
     assertThat(
-            trend("2026-06-10", "2026-06-10", "UTC", Instant.parse("2026-06-11T00:00:00Z"), false))
+            trend("2026-05-01", "2026-05-31", "UTC", Instant.parse("2026-06-01T00:00:00Z"), false))
         .isEmpty();
   }
 

@@ -70,7 +70,6 @@ final class TaggedLinks {
           LinkField.DOMAIN,
           LinkField.ALIASES,
           LinkField.FORMER_CODES,
-          LinkField.ALL_FORMER_CODES,
           LinkField.EXTERNAL_ID,
           LinkField.STATE,
           LinkField.MOVED_TO,
@@ -151,7 +150,6 @@ final class TaggedLinks {
 
   private void add(Map<String, @Nullable Object> json) {
     FullCode code = FullCode.of(json);
-    boolean hasMoved = json.get(LinkField.ALL_FORMER_CODES.label()) != null;
     Protection protection =
         new Protection(
             JsonTree.text(json, LinkField.LONG_URL.label()),
@@ -161,8 +159,7 @@ final class TaggedLinks {
         new Stored(
             code,
             code.others(json.get(LinkField.ALIASES.label())),
-            code.others(
-                json.get((hasMoved ? LinkField.ALL_FORMER_CODES : LinkField.FORMER_CODES).label())),
+            code.others(json.get(LinkField.FORMER_CODES.label())),
             JsonTree.text(json, LinkField.EXTERNAL_ID.label()),
             isInTrash(json),
             Optional.of(protection).filter(it -> it.exists() || isInTrash(json)));

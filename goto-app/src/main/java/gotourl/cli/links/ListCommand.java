@@ -167,7 +167,7 @@ public final class ListCommand extends RemoteCommand {
       return forNotes + "shortUrl";
     }
     return forNotes
-        + "createdAt,state,longUrl,movedTo,title,aliases,formerCodes,allFormerCodes"
+        + "createdAt,state,longUrl,movedTo,title,aliases,formerCodes"
         + (hasClicks(order) ? ",clicks" : "");
   }
 
@@ -206,7 +206,7 @@ public final class ListCommand extends RemoteCommand {
 
   private static String otherCodes(Map<String, @Nullable Object> link) {
     List<String> codes =
-        Stream.of("aliases", link.containsKey("allFormerCodes") ? "allFormerCodes" : "formerCodes")
+        Stream.of("aliases", "formerCodes")
             .flatMap(
                 name -> link.get(name) instanceof List<?> list ? list.stream() : Stream.empty())
             .map(String::valueOf)

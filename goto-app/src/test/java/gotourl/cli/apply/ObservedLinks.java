@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ObservedLinks {
   private static final String FIELDS =
       "shortCode,domain,longUrl,note,enabled,private,hasPassword,externalId,aliases,formerCodes,"
-          + "allFormerCodes,movedTo,state";
+          + "movedTo,state";
 
   /**
    * A link. Codes are written as CODE or DOMAIN:CODE.
@@ -100,10 +100,10 @@ final class ObservedLinks {
     for (Map<String, @Nullable Object> row : rows) {
       if (row.get("movedTo") == null) {
         List<String> aliases = codes(row, "aliases").sorted().toList();
-        String previous = row.get("allFormerCodes") == null ? "formerCodes" : "allFormerCodes";
         List<String> codes =
             Stream.concat(
-                    Stream.of(code(row)), Stream.concat(aliases.stream(), codes(row, previous)))
+                    Stream.of(code(row)),
+                    Stream.concat(aliases.stream(), codes(row, "formerCodes")))
                 .toList();
         read.add(
             new Observed(

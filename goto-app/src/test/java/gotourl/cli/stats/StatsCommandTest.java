@@ -303,9 +303,8 @@ class StatsCommandTest {
   @Test
   void theServerChoosesWhatIsCompared() {
     String whole = comparing("2026-12-15T00:00", 2160, "2026-12-01T00:00");
-    String both = whole.replace("\"periods\"", "\"trend\":{},\"periods\"");
 
-    assertThat(report(both, "stats"))
+    assertThat(report(whole, "stats"))
         .contains("2,160  clicks by people    +3%  2,100 before")
         .noneMatch(line -> line.startsWith("Changes"));
   }

@@ -84,10 +84,7 @@ public record Share(
 
   public record OfTag(TagName tag) implements Subject {}
 
-  /**
-   * The clicks with one {@code utm_campaign}. Its document has neither a tag nor a link, so version
-   * 0.3.0 ignores it.
-   */
+  /** The clicks with one {@code utm_campaign}. Its document has neither a tag nor a link. */
   public record OfCampaign(String name) implements Subject {}
 
   /** All links. A share with this subject always names its domains. */
@@ -109,7 +106,7 @@ public record Share(
    */
   public record Creator(String id, String name) {
 
-    /** The creator of a share that version 0.3.0 has saved. */
+    /** The creator of a share whose document names none. */
     public static final Creator UNKNOWN = new Creator("", "");
 
     private static final String KEY = "key:";

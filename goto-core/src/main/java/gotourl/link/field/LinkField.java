@@ -183,12 +183,7 @@ public enum LinkField {
       "formerCodes",
       list(LinkMetadata.MAX_PREVIOUS_CODES),
       Access.READ_ONLY,
-      "The link's previous codes in its own domain, oldest first. They stay reserved for it."),
-  ALL_FORMER_CODES(
-      "allFormerCodes",
-      list(LinkMetadata.MAX_PREVIOUS_CODES),
-      Access.READ_ONLY,
-      "The link's previous codes in all domains, oldest first. A code in another domain is written as DOMAIN:CODE. The field is omitted if it would equal formerCodes."),
+      "The link's previous codes, oldest first. They stay reserved for it. A code in another domain is written as DOMAIN:CODE."),
   OG_TITLE(
       "ogTitle",
       line(SocialPreview.MAX_TITLE_LENGTH),
@@ -241,22 +236,22 @@ public enum LinkField {
       "archived",
       BOOLEAN,
       metadata(LinkMetadata::archived, LinkMetadata::withArchived),
-      "Whether the link is hidden from the dashboard's default list. An archived link keeps redirecting and counting clicks. API responses omit this field if it is false."),
+      "Whether the link is hidden from the dashboard's default list. An archived link keeps redirecting and counting clicks."),
   CONFIRM_VISIT(
       "confirmVisit",
       BOOLEAN,
       setting(LinkSettings::confirmsVisit, LinkSettings::withConfirmsVisit),
-      "Whether visitors must press a button, so that email scanners do not use up the visit limit. It has no effect without maxVisits. API responses omit this field if it is false."),
+      "Whether visitors must press a button, so that email scanners do not use up the visit limit. It has no effect without maxVisits."),
   EXPIRED_URL(
       "expiredUrl",
       ValueType.target(),
       setting(LinkSettings::expiredUrl, LinkSettings::withExpiredUrl),
-      "The target after the link has expired or reached its visit limit. It takes precedence over the domain's expiredRedirect. API responses omit this field if it is null."),
+      "The target after the link has expired or reached its visit limit. It takes precedence over the domain's expiredRedirect."),
   EXTERNAL_ID(
       "externalId",
       ValueType.externalId(),
       metadata(LinkMetadata::externalId, LinkMetadata::withExternalId),
-      "Your own ID for the link, which is unique within its domain. It is case-sensitive, and visitors do not see it. Creating an equal link with the same ID again returns the first one. API responses omit this field if it is null."),
+      "Your own ID for the link, which is unique within its domain. It is case-sensitive, and visitors do not see it. Creating an equal link with the same ID again returns the first one."),
   CODE_LENGTH(
       "codeLength",
       integer(1, 10),
@@ -372,14 +367,6 @@ public enum LinkField {
   /** Returns whether the field belongs to {@link LinkSettings}. */
   public boolean isSetting() {
     return accessor != null && accessor.defaults() instanceof LinkSettings;
-  }
-
-  /**
-   * Returns whether API responses omit the field while it has its default. This holds for every
-   * simple field after {@link #PRIVATE}, so a new field changes no response until it is used.
-   */
-  public boolean isOmittedByDefault() {
-    return isSimple() && compareTo(PRIVATE) > 0;
   }
 
   /** Returns the value of one of the {@link #CONTENT} fields, or null if it is unset. */

@@ -7,9 +7,7 @@ import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
-import gotourl.link.code.CodeReference;
 import gotourl.link.rule.Rule;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -49,19 +47,9 @@ public record LinkValues(
         yield unless(LinkStore.VISITS_UNKNOWN, states.visits().applyAsInt(counted.number()));
       }
       case MOVED_TO -> codes.movedTo(link).orElse(null);
-      case FORMER_CODES -> inOwnDomain(link);
-      case ALL_FORMER_CODES -> {
-        List<String> all = codes.previousCodes(link);
-        yield all.equals(inOwnDomain(link)) ? null : all;
-      }
+      case FORMER_CODES -> codes.previousCodes(link);
       default -> field.get(link.settings(), link.metadata());
     };
-  }
-
-  private static List<String> inOwnDomain(Link link) {
-    return link.metadata().previousCodes().stream()
-        .filter(code -> CodeReference.parse(code).domain().isEmpty())
-        .toList();
   }
 
   private static @Nullable Long unless(int unset, int number) {

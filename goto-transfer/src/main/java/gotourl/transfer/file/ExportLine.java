@@ -227,7 +227,7 @@ final class ExportLine {
       case HAS_PASSWORD -> hasPassword = values.flag(member);
       case RULES -> rules = new JsonRules(in, values).rules();
       case FORMER_CODES, ALL_FORMER_CODES -> {
-        // The API has both fields for a link that has moved, and the longer list is complete.
+        // The API of releases up to 0.9.0 has both, and the longer list is complete.
         List<String> codes = values.texts(member);
         previousCodes = codes.size() > previousCodes.size() ? codes : previousCodes;
       }

@@ -53,12 +53,11 @@ public class ApiDomainMoveTest {
     assertThat(moved.json())
         .containsEntry("domain", "shop.example")
         .containsEntry("aliases", List.of())
-        .containsEntry("formerCodes", List.of())
-        .containsEntry("allFormerCodes", List.of("DEFAULT:food", "DEFAULT:menu"));
+        .containsEntry("formerCodes", List.of("DEFAULT:food", "DEFAULT:menu"));
     assertThat(admin.get("links/menu").json())
         .containsEntry("state", "moved")
         .containsEntry("movedTo", "shop.example:menu")
-        .doesNotContainKey("allFormerCodes");
+        .containsEntry("formerCodes", List.of());
     assertThat(server.get("/food").one("Location")).isEqualTo(TARGET);
   }
 
@@ -83,7 +82,7 @@ public class ApiDomainMoveTest {
     assertThat(old.get(LINKS + "/menu").status()).isEqualTo(404);
     assertThat(shop.get(LINKS + "/menu?domain=shop.example").json())
         .containsEntry("shortCode", "menu")
-        .doesNotContainKey("allFormerCodes");
+        .containsEntry("formerCodes", List.of());
 
     admin.patch(MOVED, "{'newDomain': 'DEFAULT'}");
     Reply history = old.get(LINKS + "/menu/history");

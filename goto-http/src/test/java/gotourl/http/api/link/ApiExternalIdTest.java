@@ -29,11 +29,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an application can name its links by its own IDs. */
@@ -141,6 +144,62 @@ public class ApiExternalIdTest {
     assertThat(reply.rows().get(1)).containsEntry("shortUrl", reply.rows().get(0).get("shortUrl"));
   }
 
+  @ParameterizedTest
+  @MethodSource("rowsThatDependOnEachOther")
+  void aDryRunOfManyRowsAnswersLikeTheRequestAndSavesNothing(
+      String route, String rows, List<Long> statuses) throws IOException {
+    admin.post(link(", 'shortCode': 'a'"));
+    admin.post("{\"longUrl\": \"https://example.org/\", \"shortCode\": \"b\"}");
+    String json = rows.replace('\'', '"').replace("URL", "\"longUrl\": \"https://example.org/\"");
+    Object before = admin.get(LINKS).json();
+
+    List<Object> planned = statuses(route + "?dryRun=true", json);
+
+    assertThat(admin.get(LINKS).json()).isEqualTo(before);
+    assertThat(planned)
+        .isEqualTo(
+            statuses.stream()
+                .map(it -> it >= 300 ? it : route.equals("links") ? 200L : 204L)
+                .toList());
+    assertThat(statuses(route, json)).isEqualTo(statuses);
+  }
+
+  static Stream<Arguments> rowsThatDependOnEachOther() {
+    return Stream.of(
+        Arguments.of(
+            "links",
+            """
+            {URL, 'shortCode': 'x', 'aliases': ['y']}
+            {URL, 'shortCode': 'x'}
+            {URL, 'shortCode': 'y'}
+            {URL, 'aliases': ['x']}
+            {URL, 'externalId': 'c:2'}
+            {URL, 'externalId': 'c:2'}
+            {URL, 'externalId': 'c:2', 'title': 'Another'}
+            """,
+            List.of(201L, 409L, 409L, 409L, 201L, 200L, 409L)),
+        Arguments.of(
+            "changes",
+            """
+            {'shortCode': 'a', 'externalId': null}
+            {'shortCode': 'b', 'externalId': 'c:1'}
+            {'shortCode': 'a', 'externalId': 'c:1'}
+            {'externalId': 'c:1', 'newShortCode': 'x'}
+            {'shortCode': 'x', 'title': 'Renamed'}
+            {'shortCode': 'a', 'aliases': ['x']}
+            """,
+            List.of(200L, 200L, 409L, 200L, 200L, 409L)));
+  }
+
+  private List<Object> statuses(String route, String rows) throws IOException {
+    return admin
+        .send("POST", "/-/api/v1/" + route, rows, "Content-Type: application/x-ndjson")
+        .rows()
+        .stream()
+        .<Object>map(row -> row.get("status"))
+        .toList();
+  }
+
   @Test
   void aLinkIsReadUpdatedAndDeletedByItsId() throws IOException {
     String path = IDS + "order%2F7%20%C3%A9";
@@ -148,7 +207,7 @@ public class ApiExternalIdTest {
 
     assertThat(admin.patch(path, "{\"shortCode\": \"manual\"}").status()).isEqualTo(200);
     assertThat(admin.get(path).field("shortCode")).isEqualTo("manual");
-    assertThat(admin.get(LINKS + "/docs").json()).doesNotContainKey("externalId");
+    assertThat(admin.get(LINKS + "/docs").json()).containsEntry("externalId", null);
     assertThat(admin.delete(path).status()).isEqualTo(204);
     assertThat(admin.get(path).field("state")).isEqualTo("binned");
     assertThat(admin.delete(path + "?purge=true").status()).isEqualTo(204);

@@ -50,7 +50,6 @@ class ApiLinkFieldsTest {
             Stream.concat(
                     LinkField.ALL.stream()
                         .filter(field -> !field.access().isWriteOnly())
-                        .filter(field -> field != LinkField.ALL_FORMER_CODES)
                         .map(LinkField::label),
                     Stream.of("ownerName", "authorName"))
                 .toList());
@@ -64,17 +63,7 @@ class ApiLinkFieldsTest {
         Object sample = SampleValues.of(field);
         Object expected = sample instanceof Instant ? sample.toString() : sample;
         assertThat(edit(field, json(expected)).json()).containsEntry(field.label(), expected);
-        var cleared = edit(field, "null").json();
-        if (List.of(
-                LinkField.ARCHIVED,
-                LinkField.CONFIRM_VISIT,
-                LinkField.EXPIRED_URL,
-                LinkField.EXTERNAL_ID)
-            .contains(field)) {
-          assertThat(cleared).doesNotContainKey(field.label());
-        } else {
-          assertThat(cleared).containsEntry(field.label(), field.defaultValue());
-        }
+        assertThat(edit(field, "null").json()).containsEntry(field.label(), field.defaultValue());
       }
     }
   }

@@ -86,6 +86,10 @@ public class ApiTest {
             "aliases",
             "owner",
             "private",
+            "archived",
+            "confirmVisit",
+            "expiredUrl",
+            "externalId",
             "ownerName",
             "authorName");
     assertThat(made.json())

@@ -16,7 +16,7 @@ public final class ExportedColumns {
       LinkField.ALL.stream()
           .filter(field -> !field.access().isWriteOnly())
           .filter(field -> field != LinkField.AUTHOR && field != LinkField.CLICKS)
-          .filter(field -> field != LinkField.RULE_IDS && field != LinkField.ALL_FORMER_CODES)
+          .filter(field -> field != LinkField.RULE_IDS)
           .filter(field -> field != LinkField.MOVED_TO)
           .flatMap(field ->
               field == LinkField.PRIVATE ? Stream.of(field, LinkField.CLICKS) : Stream.of(field))
