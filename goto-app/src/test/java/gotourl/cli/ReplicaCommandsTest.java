@@ -59,10 +59,11 @@ class ReplicaCommandsTest {
   @Test
   void aSupersededServerRedirectsButAcceptsNoChangesAndCanBeRescued() throws Exception {
     try (CliTestServer old = start("old")) {
-      succeed(old.run("add", SITE, "-code", "limited", "-max-visits", "5"));
+      succeed(old.run("add", SITE, "-code", "limited", "-max-visits", "1000"));
+      succeed(old.run("add", SITE, "-code", "plain"));
       Eventually.until(
           "the link is uploaded",
-          () -> run("verify", replica).out().getLast().contains("; 1 link"));
+          () -> run("verify", replica).out().getLast().contains("; 2 links"));
       try (CliTestServer next = start("next")) {
         // The old server notices the takeover when it uploads its next change.
         AtomicInteger links = new AtomicInteger();
@@ -72,7 +73,8 @@ class ReplicaCommandsTest {
                 output -> output.code() != 0);
 
         assertThat(refused.err()).anyMatch(line -> line.contains("another server has taken over"));
-        assertThat(old.visitStatus("limited")).isEqualTo(302);
+        assertThat(old.visitStatus("plain")).isEqualTo(302);
+        Eventually.await(() -> old.visitStatus("limited"), status -> status == 503);
         String file = directory.resolve("rescued.ndjson").toString();
         succeed(old.run("export", file, "-sensitive"));
         succeed(next.run("import", file));
@@ -81,6 +83,7 @@ class ReplicaCommandsTest {
     }
     try (CliTestServer old = start("old")) {
       assertThat(old.run("add", SITE).code()).isNotZero();
+      assertThat(old.visitStatus("limited")).isEqualTo(503);
     }
   }
 

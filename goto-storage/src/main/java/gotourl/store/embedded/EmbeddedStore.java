@@ -48,6 +48,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,7 @@ public final class EmbeddedStore implements LinkStore {
   private final LinkRecordWriter recordWriter;
   private final Journal journal;
   private final SaveLoop saveLoop;
+  private volatile boolean refusesVisits;
   private final Segments segments;
   private final LinkSearches searches;
   private final StoreMaintenance maintenance;
@@ -355,7 +357,9 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   public CompletionStage<Charged> countVisits(LinkKey key, long number, int count) {
-    return submit(new VisitSave(recordWriter, tables, links.hashed(key), number, count));
+    return refusesVisits
+        ? CompletableFuture.completedFuture(new Unsaved(Unsaved.Cause.SUPERSEDED, Duration.ZERO))
+        : submit(new VisitSave(recordWriter, tables, links.hashed(key), number, count));
   }
 
   @Override
@@ -493,6 +497,11 @@ public final class EmbeddedStore implements LinkStore {
   /** Rejects all further changes, because another server continues this store's data. */
   public void refuseChanges() {
     saveLoop.refuseChanges();
+  }
+
+  /** Stops the links with a visit limit, because another server now hands out the same visits. */
+  public void refuseVisits() {
+    refusesVisits = true;
   }
 
   /** Returns whether opening the store has given up lost segments. */

@@ -53,7 +53,7 @@ public final class VisitSave extends StoreSave<Charged> {
     return unsaved;
   }
 
-  /** A link with a visit limit keeps redirecting on a server that accepts no changes. */
+  /** A link with a visit limit keeps redirecting while the server catches up with its replica. */
   @Override
   protected boolean isChange() {
     return false;
