@@ -4,9 +4,8 @@ import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 
-const WEB = fileURLToPath(new URL('../src/', import.meta.url));
+const WEB = `${import.meta.dirname}/../src/`;
 
 /** Returns the scripts that a script imports, at its start or on demand. Types in comments do not count. */
 async function importsOf(/** @type {string} */ file) {

@@ -9,11 +9,10 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { browserTests } from './support/browser.js';
 import { Goto } from './support/server.js';
 
-const CHECKER = fileURLToPath(new URL('../node_modules/vnu-jar/build/dist/vnu.jar', import.meta.url));
+const CHECKER = `${import.meta.dirname}/../node_modules/vnu-jar/build/dist/vnu.jar`;
 const AXE = new URL('../node_modules/axe-core/axe.min.js', import.meta.url);
 const JAVA = process.env['JAVA_HOME'] ? join(process.env['JAVA_HOME'], 'bin', 'java') : 'java';
 

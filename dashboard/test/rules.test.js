@@ -42,13 +42,13 @@ browserTest(
     await rule.getByRole('button', { name: 'the device is' }).click();
     await rule.getByRole('checkbox', { name: 'an iPhone or iPad' }).check();
     await rule.getByRole('button', { name: 'Add condition' }).click();
-    await rule.getByLabel('Condition 2', { exact: true }).selectOption('a main language is');
-    await rule.getByRole('button', { name: 'a main language is' }).click();
+    await rule.getByLabel('Condition 2', { exact: true }).selectOption('the language is');
+    await rule.getByRole('button', { name: 'the language is' }).click();
     await rule.getByRole('searchbox').fill('germ');
     await rule.getByRole('searchbox').press('Enter');
-    await rule.getByRole('button', { name: 'a main language is German' }).waitFor();
+    await rule.getByRole('button', { name: 'the language is German' }).waitFor();
     await rule.getByLabel('redirect to').fill('https://example.org/app');
-    assert.deepEqual(await save(fixture, 'sentence'), [RULE('app', IOS, { type: 'mainLanguage', value: 'de' })]);
+    assert.deepEqual(await save(fixture, 'sentence'), [RULE('app', IOS, { type: 'firstLanguage', value: 'de' })]);
   },
 );
 

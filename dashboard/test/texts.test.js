@@ -4,13 +4,12 @@
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { language, languages, locale, selectLanguage } from '../src/language.js';
 import { many } from '../src/numbers.js';
 import { withFallback } from '../src/texts/fallback.js';
 import { coverageOf, english, pairs, sampleArguments, serverCodes, translated, translationOf } from '../tools/texts.js';
 
-const WEB = fileURLToPath(new URL('../src/', import.meta.url));
+const WEB = `${import.meta.dirname}/../src/`;
 
 /** Expands a script's aliases for groups of texts, such as `const texts = t.settings.tags`, to the full keys. */
 function withoutAliases(/** @type {string} */ script) {

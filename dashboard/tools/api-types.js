@@ -8,7 +8,6 @@ import { existsSync, statSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { ROOT } from '../test/support/cluster.js';
 import { freePort, serve } from '../test/support/server.js';
 
@@ -35,23 +34,31 @@ const NEVER_NULL = {
     'rules',
     'tags',
   ],
-  Domain: ['caseSensitive', 'expiredStatus', 'ignoreSeparators', 'noIndex', 'noReferrer', 'private', 'useDefaultLinks'],
+  Domain: [
+    'caseSensitive',
+    'expiredStatus',
+    'fetchWithExternalId',
+    'ignoreSeparators',
+    'noIndex',
+    'noReferrer',
+    'private',
+    'useDefaultLinks',
+  ],
   Webhook: ['description', 'domains', 'events', 'format', 'tags'],
-  WebhookWithSecret: ['description', 'domains', 'events', 'format', 'secret', 'tags'],
+  WebhookWithSecret: ['description', 'domains', 'events', 'format', 'tags'],
   Session: ['tags'],
 };
 
 /**
- * Response fields that the document marks as optional, although this server always sends them. `callJson`
- * adds a link's `archived`, `confirmVisit` and `expiredUrl`.
+ * Response fields that the document marks as optional, although this server always sends them.
  *
  * @type {Record<string, string[]>}
  */
 const ALWAYS_PRESENT = {
-  Link: ['archived', 'authorName', 'confirmVisit', 'expiredUrl', 'ownerName'],
+  Link: ['authorName', 'ownerName'],
   SecretList: ['revoked'],
   Webhook: ['format', 'headerName'],
-  WebhookWithSecret: ['format', 'headerName', 'secret'],
+  WebhookWithSecret: ['format', 'headerName'],
   Delivery: ['eventCount'],
   DeliveryDetails: ['eventCount', 'request'],
 };
@@ -179,6 +186,6 @@ if (!existsSync(JAR)) {
   throw new Error(`The API types are generated from ${JAR}, which does not exist. Build it with "./goto version".`);
 }
 const changedAt = (/** @type {string} */ file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-if (changedAt(OUTPUT) <= Math.max(changedAt(JAR), changedAt(fileURLToPath(import.meta.url)))) {
+if (changedAt(OUTPUT) <= Math.max(changedAt(JAR), changedAt(import.meta.filename))) {
   await writeFile(OUTPUT, declarations(await fetchDocument()));
 }

@@ -2,12 +2,11 @@
 // Install the font Inter as the system font, and an emoji font. Without an emoji font, the flags appear as empty boxes.
 
 import { mkdir } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import { launch } from '../test/support/browser.js';
 import { addCompany } from '../test/support/company.js';
 import { Goto } from '../test/support/server.js';
 
-const DIRECTORY = fileURLToPath(new URL('../../docs/images/', import.meta.url));
+const DIRECTORY = `${import.meta.dirname}/../../docs/images/`;
 
 const CSV = `code,url,title,tags,clicks
 tour,https://shop.example.com/store-tour,Store tour,video,1204

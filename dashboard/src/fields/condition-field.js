@@ -30,6 +30,7 @@ const OPTIONS = {
   language: languages,
   preferredLanguage: languages,
   mainLanguage: languages,
+  firstLanguage: languages,
   country: countries,
 };
 
@@ -63,6 +64,7 @@ function valueField(field) {
     case 'language':
     case 'preferredLanguage':
     case 'mainLanguage':
+    case 'firstLanguage':
     case 'country':
       return choiceField({
         id: `${id}-value`,

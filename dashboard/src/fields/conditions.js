@@ -25,6 +25,7 @@ export const EMPTY = {
   language: { type: 'language', value: '' },
   preferredLanguage: { type: 'preferredLanguage', value: '' },
   mainLanguage: { type: 'mainLanguage', value: '' },
+  firstLanguage: { type: 'firstLanguage', value: '' },
   country: { type: 'country', value: '' },
   region: { type: 'region', value: '' },
   city: { type: 'city', value: '' },
@@ -35,9 +36,9 @@ export const EMPTY = {
   address: { type: 'address', value: '' },
 };
 
-/** The types of new conditions. The other two for languages also match one that the browser accepts only as a fallback. */
+/** The types of new conditions. The others for languages also match one that the browser accepts as a fallback. */
 const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter(
-  (type) => type !== 'language' && type !== 'preferredLanguage',
+  (type) => !['language', 'preferredLanguage', 'mainLanguage'].includes(type),
 );
 
 /**
@@ -47,7 +48,7 @@ const types = /** @type {Type[]} */ (Object.keys(EMPTY)).filter(
 export function typesFor(/** @type {Rule[]} */ rules) {
   const used = rules.flatMap(({ conditions }) => conditions.map(({ type }) => type));
   const isRanked = used.includes('preferredLanguage');
-  const usual = types.map((type) => (isRanked && type === 'mainLanguage' ? 'preferredLanguage' : type));
+  const usual = types.map((type) => (isRanked && type === 'firstLanguage' ? 'preferredLanguage' : type));
   return [...new Set([...usual, ...types, ...used])];
 }
 
@@ -116,6 +117,7 @@ function valueText(/** @type {Condition} */ condition) {
     case 'language':
     case 'preferredLanguage':
     case 'mainLanguage':
+    case 'firstLanguage':
     case 'country':
       return anyOf(valuesOf(condition).map((each) => nameOf(type, each)));
     case 'address':

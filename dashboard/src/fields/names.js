@@ -20,7 +20,7 @@ export const browsers = ['chrome', 'firefox', 'safari', 'edge', 'opera', 'samsun
 ]);
 
 /**
- * @param {'device' | 'browser' | 'language' | 'preferredLanguage' | 'mainLanguage' | 'country'} type
+ * @param {'device' | 'browser' | 'language' | 'preferredLanguage' | 'mainLanguage' | 'firstLanguage' | 'country'} type
  * @param {string} value
  * @returns {string} the value itself if it has no name
  */
@@ -33,6 +33,7 @@ export function nameOf(type, value) {
     case 'language':
     case 'preferredLanguage':
     case 'mainLanguage':
+    case 'firstLanguage':
       return languageName(value);
     case 'country':
       return countryName(value);

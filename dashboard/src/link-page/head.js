@@ -14,7 +14,8 @@ import { takesPath } from '../link-list/badges.js';
 import { lastListUrl } from '../link-list/query.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
 import { groupOf, mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
-import { may } from '../api/session.js';
+import { hasFeature, may } from '../api/session.js';
+import { findDomain } from '../api/domains.js';
 import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { deletePermanently, dismissMark, restore, showMark, toggleArchived, toggleEnabled, trash } from './actions.js';
@@ -139,6 +140,14 @@ function ownerNotice(/** @type {Link} */ link) {
   return html`<div class="notice">${icon('lock')}<p>${text}</p></div>`;
 }
 
+/** Explains why a link with an external ID gets no fetched title and is never marked as broken. */
+function outboundNotice(/** @type {Link} */ { externalId, domain }) {
+  const isSkipped = externalId && !findDomain(domain)?.fetchWithExternalId;
+  return isSkipped && (hasFeature('linkChecks') || hasFeature('icons'))
+    ? html`<p class="hint">${t.link.notRequested}</p>`
+    : nothing;
+}
+
 /** Explains why visitors do not reach the destination, and offers the remedy. */
 function notice(/** @type {Draft} */ draft) {
   const { state, broken, movedTo, blockedTargets } = draft.link;
@@ -208,7 +217,7 @@ export function head(draft) {
         ${actionMenu(draft)}
       </div>
     </div>
-    ${notice(draft)} ${ownerNotice(link)}
+    ${notice(draft)} ${ownerNotice(link)} ${outboundNotice(link)}
   </div>`;
 }
 

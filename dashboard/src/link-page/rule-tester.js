@@ -187,6 +187,8 @@ function factText({ type: kind, holds, fact }) {
       const day = DAYS.indexOf(fact.split(' ').at(-2)?.toLowerCase() ?? '');
       return day < 0 ? fact : texts.is(`${dayName(day)} ${value}`);
     }
+    case 'firstLanguage':
+      return holds ? texts.first : texts.notFirst;
     case 'mainLanguage':
       return holds ? texts.main : texts.notMain;
     case 'language':

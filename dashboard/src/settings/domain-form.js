@@ -16,7 +16,13 @@ import { refreshBrand } from './refresh-brand.js';
 
 const FALLBACKS = /** @type {const} */ (['baseUrlRedirect', 'unknownRedirect', 'expiredRedirect']);
 const FILES = /** @type {const} */ (['appleAppSiteAssociation', 'assetLinks']);
-const SWITCHES = /** @type {const} */ (['noReferrer', 'noIndex', 'ignoreSeparators', 'useDefaultLinks']);
+const SWITCHES = /** @type {const} */ ([
+  'noReferrer',
+  'noIndex',
+  'ignoreSeparators',
+  'useDefaultLinks',
+  'fetchWithExternalId',
+]);
 
 const EXAMPLES = {
   baseUrlRedirect: 'https://example.com',

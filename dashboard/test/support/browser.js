@@ -7,7 +7,6 @@ import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { chromium } from 'playwright-core';
 import { IS_CLUSTER } from './cluster.js';
@@ -31,7 +30,7 @@ export const TIMEOUT_MILLIS = IS_CLUSTER ? 30_000 : 15_000;
 const FRAME_DELAY_MILLIS = Number(process.env['FRAME_DELAY_MILLIS'] ?? 0);
 const REQUEST_DELAY_MILLIS = Number(process.env['REQUEST_DELAY_MILLIS'] ?? 0);
 
-const SCREENSHOTS = fileURLToPath(new URL('../../../target/browser/', import.meta.url));
+const SCREENSHOTS = `${import.meta.dirname}/../../../target/browser/`;
 
 /** Turns off Chromium's own network requests, such as update checks. */
 const QUIET = [

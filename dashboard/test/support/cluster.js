@@ -3,10 +3,9 @@
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+export const ROOT = `${import.meta.dirname}/../../../`;
 
 export const IS_CLUSTER = process.env['GOTO_TEST_ENGINE'] === 'cluster';
 

@@ -8,7 +8,6 @@ import { mkdir } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import puppeteer from 'puppeteer-core';
 import { Goto } from './server.js';
 
@@ -23,7 +22,7 @@ import { Goto } from './server.js';
 
 const TIMEOUT_MILLIS = 30_000;
 
-const SCREENSHOTS = fileURLToPath(new URL('../../../target/browser/', import.meta.url));
+const SCREENSHOTS = `${import.meta.dirname}/../../../target/browser/`;
 
 const FIREFOX = (process.env['PATH'] ?? '')
   .split(delimiter)

@@ -337,6 +337,7 @@ export const settings = {
       privateHint: 'Nur angemeldete Besucher können die Links dieser Domain öffnen.',
       noReferrer: 'Referrer vor Zielen verbergen',
       noIndex: 'Kurzlinks aus Suchergebnissen ausschließen',
+      fetchWithExternalId: 'Auch bei Links mit externer ID Titel abrufen und Ziele prüfen',
       cleanup: 'Abgelaufene Links in den Papierkorb verschieben',
       cleanups: { server: 'Standard des Servers', never: 'Nie', days: 'Nach einer Anzahl von Tagen' },
       expiredDays: 'Tage bis zum Verschieben abgelaufener Links',

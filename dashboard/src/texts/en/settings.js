@@ -328,6 +328,7 @@ export const settings = {
       privateHint: 'Only signed-in visitors can open the links of this domain.',
       noReferrer: 'Hide the referrer from destinations',
       noIndex: 'Hide short links from search results',
+      fetchWithExternalId: 'Fetch titles and check destinations of links with an external ID',
       cleanup: 'Move expired links to the trash',
       cleanups: { server: 'Server default', never: 'Never', days: 'After a number of days' },
       expiredDays: 'Days until expired links are trashed',

@@ -318,6 +318,7 @@ export const settings = {
       privateHint: 'Solo los visitantes que hayan iniciado sesión pueden abrir los enlaces de este dominio.',
       noReferrer: 'Ocultar el referente a los destinos',
       noIndex: 'Ocultar los enlaces cortos en los buscadores',
+      fetchWithExternalId: 'Obtener títulos y comprobar destinos de los enlaces con ID externo',
       cleanup: 'Mover los enlaces caducados a la papelera',
       cleanups: { server: 'Valor predeterminado del servidor', never: 'Nunca', days: 'Tras un número de días' },
       expiredDays: 'Días hasta mover los enlaces caducados',

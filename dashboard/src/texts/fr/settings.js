@@ -320,6 +320,7 @@ export const settings = {
       privateHint: 'Seuls les visiteurs connectés peuvent ouvrir les liens de ce domaine.',
       noReferrer: 'Masquer le référent aux destinations',
       noIndex: 'Exclure les liens courts des résultats de recherche',
+      fetchWithExternalId: 'Récupérer les titres et vérifier les destinations des liens ayant un ID externe',
       cleanup: 'Placer les liens expirés dans la corbeille',
       cleanups: { server: 'Valeur par défaut du serveur', never: 'Jamais', days: 'Après un nombre de jours' },
       expiredDays: 'Jours avant la mise à la corbeille des liens expirés',

@@ -312,6 +312,7 @@ export const settings = {
       privateHint: 'このドメインのリンクは、ログイン済みの訪問者だけが開けます。',
       noReferrer: 'リンク先にリファラーを送信しない',
       noIndex: '短縮リンクを検索結果に表示しない',
+      fetchWithExternalId: '外部IDのあるリンクでもタイトルの取得とリンク先のチェックを行う',
       cleanup: '期限切れのリンクをゴミ箱に移動',
       cleanups: { server: 'サーバーのデフォルト', never: '移動しない', days: '指定した日数の経過後' },
       expiredDays: '期限切れのリンクを移動するまでの日数',

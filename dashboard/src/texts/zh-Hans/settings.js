@@ -301,6 +301,7 @@ export const settings = {
       privateHint: '只有已登录的访客才能打开此域名的链接。',
       noReferrer: '对目标网站隐藏引荐来源',
       noIndex: '在搜索结果中隐藏短链接',
+      fetchWithExternalId: '也为带外部 ID 的链接获取标题并检查目标网址',
       cleanup: '将过期链接移至回收站',
       cleanups: { server: '服务器默认值', never: '从不', days: '指定天数后' },
       expiredDays: '过期链接移至回收站前的天数',

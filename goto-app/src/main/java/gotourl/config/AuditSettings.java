@@ -27,11 +27,21 @@ public record AuditSettings(Duration retention, SortedMap<String, String> values
       if (setting.appliesTo(Setting.Use.SERVE) && !setting.isDefault(shown)) {
         String text = values.read(setting, each -> each);
         boolean isHidden = !shown.equals(text) || ConfiguredValue.hasPassword(text);
-        given.put(setting.key(), isHidden ? fingerprint(text) : text);
+        given.put(setting.key(), isHidden ? fingerprint(text) : absolute(setting, values, text));
       }
     }
     return new AuditSettings(
         Duration.ofDays(values.read(Setting.AUDIT_DAYS, SettingParsers::days)), given);
+  }
+
+  /** A command that inherits a list of hosts may have another working directory. */
+  private static String absolute(Setting setting, SettingValues values, String text) {
+    return setting == Setting.BLOCKLIST || setting == Setting.ALLOWLIST
+        ? values
+            .read(setting, SettingParsers::optionalPath)
+            .map(path -> path.toAbsolutePath().toString())
+            .orElse(text)
+        : text;
   }
 
   private static String fingerprint(String text) {

@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param importKey the API key of the server to import from, or empty
  * @param client the server that a command connects to, and its API key
  * @param settings the server settings to show to administrators
+ * @param lastSettings adds the defaults of a command that runs without its server
  */
 public record Configuration(
     String host,
@@ -81,7 +82,8 @@ public record Configuration(
     @Nullable Path repair,
     String importKey,
     ClientSettings client,
-    List<EffectiveSetting> settings) {
+    List<EffectiveSetting> settings,
+    LastSettings lastSettings) {
 
   /** Environment variables that the launch script reads, not the Java program. */
   private static final Set<String> LAUNCHER_VARIABLES = Set.of("GOTO_JAVA_OPTS");
@@ -119,6 +121,10 @@ public record Configuration(
     values.addBelow(values.read(Setting.CONFIG, text -> file(text, values.errors())));
     values.replace(Setting.HTTP, addresses -> ListenAddress.withPort(addresses, environment));
     PublicHost.byDefault(values).ifPresent(host -> values.derive(Setting.HOST, host));
+    return load(values, environment);
+  }
+
+  static Loaded load(SettingValues values, Map<String, String> environment) {
     Configuration configuration = of(values, environment);
     List<String> warnings = warnings(environment);
     return values.errors().isEmpty()
@@ -194,7 +200,8 @@ public record Configuration(
         values.read(Setting.REPAIR, SettingParsers::optionalPath).orElse(null),
         values.read(Setting.IMPORT_KEY, String::strip),
         ClientSettings.of(values, base, environment),
-        EffectiveSetting.of(values, cluster.isPresent()));
+        EffectiveSetting.of(values, cluster.isPresent()),
+        new LastSettings(values, environment));
   }
 
   private static PasswordPolicy passwordPolicy(SettingValues values) {

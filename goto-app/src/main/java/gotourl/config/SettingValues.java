@@ -82,6 +82,11 @@ final class SettingValues {
     });
   }
 
+  /** Sets a value that no flag, variable or line of the settings file has given. */
+  void addDefault(Setting setting, ConfiguredValue value) {
+    given.putIfAbsent(setting, value);
+  }
+
   /** Replaces the text of a setting, if it is set. */
   void replace(Setting setting, UnaryOperator<String> change) {
     given.computeIfPresent(

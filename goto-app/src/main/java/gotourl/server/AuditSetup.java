@@ -6,9 +6,11 @@ import gotourl.audit.AuditParty;
 import gotourl.audit.AuditStore;
 import gotourl.audit.AuditTrail;
 import gotourl.config.Configuration;
+import gotourl.console.CommandException;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.store.audit.AuditFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,6 +52,15 @@ public final class AuditSetup {
         forCommand(files)
             .record(AuditAction.DATA_BACKUP_STARTED, null, Map.of("directory", target));
       }
+    }
+  }
+
+  /** Returns the settings of the server that ran last in a data directory, if one has. */
+  public static Map<String, String> lastSettings(Path data) throws CommandException {
+    try {
+      return SettingsAudit.lastValues(data);
+    } catch (IOException e) {
+      throw new CommandException("cannot read the server's settings in " + data + ": " + e, e);
     }
   }
 }

@@ -7,6 +7,7 @@ import gotourl.api.server.ServerReport.Finding;
 import gotourl.audit.AuditLog;
 import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
+import gotourl.config.LastSettings;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.http.handler.Health.Check;
@@ -21,7 +22,7 @@ import gotourl.store.cassandra.CassandraLinkChecks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
 import gotourl.store.cassandra.MigrationStage;
-import gotourl.store.cassandra.UpgradeWatch;
+import gotourl.store.cassandra.ServerSettings;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.job.CassandraJobs;
@@ -73,7 +74,6 @@ final class ClusterEngine implements StorageEngine {
   private final CassandraStore store;
   private final RestoreGuard guard;
   private final MigrationStage migration;
-  private final UpgradeWatch upgrade;
   private final CassandraClicks clicks;
   private final AuditLog audit;
   private final TrustedClock trustedClock;
@@ -97,7 +97,6 @@ final class ClusterEngine implements StorageEngine {
     this.store = store;
     this.guard = new RestoreGuard(directory, address.keyspace(), store);
     this.migration = new MigrationStage(store);
-    this.upgrade = new UpgradeWatch(store);
     this.trustedClock = TrustedClock.of(configuration.store().directory());
     this.clicks = store.clicks(configuration.clicks().fullDays(), trustedClock::estimate);
     this.audit =
@@ -211,6 +210,7 @@ final class ClusterEngine implements StorageEngine {
           clicks.salts().refresh();
           if (!settings.isRedirectOnly()) {
             migration.noteServer();
+            ServerSettings.save(store.session(), LastSettings.of(settings.audit()));
             store
                 .access()
                 .runAtStart(
@@ -225,9 +225,6 @@ final class ClusterEngine implements StorageEngine {
     membership = started;
     started.start(address.timeout().multipliedBy(START_TIMEOUTS));
     aggregateCleanup.start();
-    if (!settings.isRedirectOnly()) {
-      upgrade.start();
-    }
   }
 
   @Override
@@ -330,7 +327,6 @@ final class ClusterEngine implements StorageEngine {
     ClusterMembership started = membership;
     try (directory;
         store;
-        upgrade;
         aggregateCleanup;
         audit) {
       if (started != null) {

@@ -44,7 +44,7 @@ final class OutboundFeatures implements OutboundSetup {
     InstantSource clock = InstantSource.system();
     Path directory = configuration.store().directory().resolve(DIRECTORY);
     client = client(configuration);
-    SiteClient sites = new SiteClient(client, policy, clock);
+    SiteClient sites = new SiteClient(client, policy, engine.links().domains(), clock);
     icons =
         settings.fetchesTitles() ? new IconService(sites, directory.resolve("icons"), clock) : null;
     titles =

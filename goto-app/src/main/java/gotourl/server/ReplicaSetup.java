@@ -96,7 +96,7 @@ public final class ReplicaSetup implements AutoCloseable {
   public static int daysForCommand(Configuration configuration, Path data) throws IOException {
     boolean isGiven =
         configuration.settings().stream().anyMatch(each -> each.setting() == Setting.REPLICA_DAYS);
-    return SettingsAudit.lastValue(data, Setting.REPLICA_DAYS)
+    return Optional.ofNullable(SettingsAudit.lastValues(data).get(Setting.REPLICA_DAYS.key()))
         .filter(_ -> !isGiven)
         .map(days -> days.matches("[0-9]{1,3}") ? Integer.parseInt(days) : ReplicaSettings.MAX_DAYS)
         .orElse(configuration.replica().days());
@@ -151,7 +151,11 @@ public final class ReplicaSetup implements AutoCloseable {
   /** See {@link StorageEngine#tryBeginServing}. */
   boolean tryStart(Configuration configuration, ApiKeyService secrets, EmbeddedStore store)
       throws CommandException {
-    Runnable superseded = () -> LOG.log(Level.ERROR, takeover());
+    Runnable superseded =
+        () -> {
+          store.refuseVisits();
+          LOG.log(Level.ERROR, takeover());
+        };
     try {
       if (!replicator().tryStart(start, store::refuseChanges, superseded)) {
         return false;

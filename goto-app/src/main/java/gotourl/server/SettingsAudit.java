@@ -5,7 +5,6 @@ import gotourl.audit.AuditChange;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.config.AuditSettings;
-import gotourl.config.Setting;
 import gotourl.io.HostName;
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
@@ -20,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -42,13 +40,11 @@ record SettingsAudit(AuditLog audit, Path data) {
     return Files.exists(AuditFiles.directory(data).resolve(SETTINGS));
   }
 
-  /** Returns the value that the server used last, or empty if that was the default. */
-  static Optional<String> lastValue(Path data, Setting setting) throws IOException {
+  /** Returns the settings that the server used last, apart from those with their defaults. */
+  static Map<String, String> lastValues(Path data) throws IOException {
     return hasBaseline(data)
-        ? Optional.ofNullable(
-            parse(Files.readString(AuditFiles.directory(data).resolve(SETTINGS)))
-                .get(setting.key()))
-        : Optional.empty();
+        ? parse(Files.readString(AuditFiles.directory(data).resolve(SETTINGS)))
+        : Map.of();
   }
 
   void compareSettings(SortedMap<String, String> values) {

@@ -7,12 +7,16 @@ import static gotourl.support.Shortening.shortenUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.Scope;
+import gotourl.click.ClickFilter;
+import gotourl.click.Dimension;
+import gotourl.click.LinkNumbers;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
@@ -42,6 +46,8 @@ import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.MigrationStage;
 import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.store.clicks.ClickDisks;
+import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.support.AuditStoreContract;
 import gotourl.support.CassandraKeyspaces;
@@ -55,6 +61,9 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -256,6 +265,65 @@ class ClusterMigrationTest {
     Done up = migrate();
     assertThat(up.out()).contains("0 skipped");
     assertThat(export("goto", "-store", address())).isEqualTo(export("goto", "-file", path("d")));
+  }
+
+  @Test
+  void aSecondImportDeletesTheClicksThatTheSourceHasDeletedAndKeepsTheClustersOwn()
+      throws Exception {
+    long reset;
+    long erased;
+    try (EmbeddedStore store = directory("d")) {
+      reset = saved(store.add(key("reset"), "https://example.org/")).number();
+      erased = saved(store.add(key("erased"), "https://example.org/")).number();
+    }
+    Instant recently = Instant.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(60);
+    String click = "{\"time\":\"%s\",\"shortCode\":\"%s\",\"country\":\"%s\"}";
+    addClicks(
+        click.formatted("2026-01-02T03:04:05Z", "reset", "DE"),
+        click.formatted(recently, "reset", "DE"),
+        click.formatted(recently, "erased", "DE"),
+        click.formatted(recently.plusSeconds(1), "erased", "FR"));
+    try (CliTestServer server = serve();
+        EmbeddedStore _ = directory("d")) {
+      migrate();
+      assertThat(server.visitStatus("reset")).isEqualTo(302);
+    }
+    try (EmbeddedClicks clicks =
+        EmbeddedClicks.open(
+            ClickDisks.in(dir.resolve("d")), 36_500, _ -> null, InstantSource.system())) {
+      clicks.start(() -> {});
+      clicks.purge(ClickFilter.of(LinkNumbers.of(reset)));
+      clicks.purge(
+          ClickFilter.of(LinkNumbers.of(erased)).with(Map.of(Dimension.COUNTRY, Set.of("DE"))));
+    }
+    addClicks(
+        click.formatted(recently.plusSeconds(2), "reset", "IT"),
+        click.formatted(recently.plusSeconds(3), "reset", "IT"));
+
+    assertThat(migrate().code()).isZero();
+
+    assertThat(export("clicks", "-store", address()))
+        .hasSize(4)
+        .containsAll(export("clicks", "-file", path("d")))
+        .noneMatch(row -> row.contains("\"DE\""));
+  }
+
+  @Test
+  void anImportWithoutAServerKeepsAsMuchHistoryAsTheServersDo() throws Exception {
+    Map<Setting, String> settings =
+        Map.of(Setting.HTTP, "127.0.0.1:0", Setting.STORE, address(), Setting.HISTORY_DAYS, "1000");
+    try (CliTestServer server = new CliTestServer(dir.resolve("server"), settings)) {
+      assertThat(server.run("add", "https://example.org/1", "-code", "a").code()).isZero();
+    }
+    Files.writeString(dir.resolve("links.csv"), "code,url\na,https://example.org/2\n");
+
+    run("import", path("links.csv"), "-on-conflict", "replace", "-store", address());
+
+    try (CassandraStore shared = shared()) {
+      String query = "SELECT TTL(target) FROM links WHERE domain = 0 AND code = 'a'";
+      assertThat(shared.session().run(SimpleStatement.newInstance(query)).all())
+          .anyMatch(row -> row.getInt(0) > Duration.ofDays(999).toSeconds());
+    }
   }
 
   @Test

@@ -48,7 +48,7 @@ class SettingTest {
         assertThat(loaded(Map.of(setting, value)))
             .as("-%s %s", setting.key(), value)
             .usingRecursiveComparison()
-            .ignoringFields("settings")
+            .ignoringFields("settings", "lastSettings")
             .isEqualTo(loaded(Map.of()));
       }
     }
@@ -73,7 +73,7 @@ class SettingTest {
         .usingRecursiveComparison()
         // These fields are expected to differ, because they record what was given explicitly. That
         // decides where commands may send an API key, and which settings administrators see.
-        .ignoringFields("client.hostSource", "client.directorySource", "settings")
+        .ignoringFields("client.hostSource", "client.directorySource", "settings", "lastSettings")
         .isEqualTo(loaded(Map.of()));
   }
 

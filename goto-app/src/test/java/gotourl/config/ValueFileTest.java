@@ -26,9 +26,10 @@ class ValueFileTest {
     if (!setting.defaultValue().isEmpty()) {
       assertThat(load(Map.of(setting.fileEnvironmentName(), file(setting.defaultValue()))))
           .usingRecursiveComparison()
-          // These two fields are expected to differ. They hold the settings for display and for the
+          // These fields are expected to differ. They hold the settings for display and for the
           // audit log, where a value that was read from a file is masked.
-          .ignoringFields("configuration.settings", "configuration.audit.values")
+          .ignoringFields(
+              "configuration.settings", "configuration.audit.values", "configuration.lastSettings")
           .isEqualTo(load(Map.of(setting.environmentName(), setting.defaultValue())));
     }
     assertThat(load(Map.of(setting.fileEnvironmentName(), dir.resolve("missing").toString())))

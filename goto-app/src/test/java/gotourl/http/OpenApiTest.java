@@ -779,7 +779,7 @@ class OpenApiTest {
         """
         "baseUrlRedirect": "https://example.org/", "unknownRedirect": "https://example.org/u",
          "expiredRedirect": "https://example.org/e", "expiredStatus": 410,
-         "ignoreSeparators": true, "private": true, "useDefaultLinks": true, "noReferrer": true, "noIndex": true,
+         "ignoreSeparators": true, "private": true, "useDefaultLinks": true, "noReferrer": true, "noIndex": true, "fetchWithExternalId": true,
          "brandName": "Club", "brandLogo": "data:image/png;base64,iVBORw0KGgo=", "brandColor": "#123456",
          "brandText": "Welcome", "previewOutside": ["example.org"], "defaultExtraPath": "append", "expiredDays": 7,
          "appleAppSiteAssociation": "{}", "assetLinks": "[]"}

@@ -100,6 +100,20 @@ public final class LanguageRange {
         AcceptedLanguages.MAX_WEIGHT / 10 * 9);
   }
 
+  /** Returns whether the first of the header's languages with the highest weight matches. */
+  boolean isFirstIn(String field) {
+    AcceptedLanguages languages = new AcceptedLanguages(field);
+    int highest = 0;
+    boolean matches = false;
+    while (languages.next()) {
+      if (languages.start() < languages.end() && languages.weight() > highest) {
+        highest = languages.weight();
+        matches = languages.isIn(text);
+      }
+    }
+    return matches;
+  }
+
   private static boolean isListed(String field, String range, int minWeight) {
     AcceptedLanguages languages = new AcceptedLanguages(field);
     while (languages.next()) {

@@ -75,7 +75,7 @@ public final class Visitor {
 
   /** Returns whether the user agent calls itself a preview bot, a crawler or a scanner. */
   public static boolean isCrawler(String userAgent) {
-    return isPreviewBot(userAgent) || Bots.isCrawler(truncated(userAgent));
+    return Bots.isCrawler(truncated(userAgent));
   }
 
   /** Returns whether the user agent is a preview bot that builds a card from Open Graph tags. */
@@ -100,6 +100,10 @@ public final class Visitor {
 
   public boolean hasMainLanguage(LanguageRange range) {
     return range.isMainIn(languages);
+  }
+
+  public boolean hasFirstLanguage(LanguageRange range) {
+    return range.isFirstIn(languages);
   }
 
   /**

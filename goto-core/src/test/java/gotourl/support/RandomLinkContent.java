@@ -35,6 +35,7 @@ public final class RandomLinkContent {
           new ConditionText("language", null, "en"),
           new ConditionText("preferredLanguage", null, "de,en-GB"),
           new ConditionText("mainLanguage", null, "en"),
+          new ConditionText("firstLanguage", null, "es,ca"),
           new ConditionText("city", null, "Washington, D.C."),
           new ConditionText("region", null, "Île-de-France"),
           new ConditionText("time", "Europe/Berlin", "mon-fri 22:00-24:00,00:00-22:00,sat-sun"),

@@ -38,14 +38,22 @@ public final class SampleDomains {
           true,
           true,
           true,
+          true,
           Map.of(
-              DomainOption.BRAND_NAME, "Stadt Köln",
-              DomainOption.BRAND_LOGO, "data:image/png;base64,iVBORw0KGgo=",
-              DomainOption.BRAND_COLOR, "#e1141c",
-              DomainOption.BRAND_TEXT, "Questions? Call <115>.",
-              DomainOption.PREVIEW_OUTSIDE, "none",
-              DomainOption.DEFAULT_EXTRA_PATH, "append",
-              DomainOption.EXPIRED_DAYS, "36500"));
+              DomainOption.BRAND_NAME,
+              "Stadt Köln",
+              DomainOption.BRAND_LOGO,
+              "data:image/png;base64,iVBORw0KGgo=",
+              DomainOption.BRAND_COLOR,
+              "#e1141c",
+              DomainOption.BRAND_TEXT,
+              "Questions? Call <115>.",
+              DomainOption.PREVIEW_OUTSIDE,
+              "none",
+              DomainOption.DEFAULT_EXTRA_PATH,
+              "append",
+              DomainOption.EXPIRED_DAYS,
+              "36500"));
 
   private SampleDomains() {}
 

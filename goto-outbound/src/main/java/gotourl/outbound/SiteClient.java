@@ -1,5 +1,6 @@
 package gotourl.outbound;
 
+import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.url.RequestUrl;
@@ -24,24 +25,32 @@ public final class SiteClient {
 
   private final OutboundClient client;
   private final UrlPolicy policy;
+  private final Domains domains;
   private final HostPacer pacer;
 
-  public SiteClient(OutboundClient client, UrlPolicy policy, InstantSource clock) {
+  public SiteClient(OutboundClient client, UrlPolicy policy, Domains domains, InstantSource clock) {
+    this.domains = domains;
     this.client = client;
     this.policy = policy;
     this.pacer = new HostPacer(clock);
   }
 
   /**
-   * Returns whether the link's target may be requested. The target of a link with a password or a
-   * visit limit is often confidential or works only once.
+   * Returns whether the link's target may be requested. The target of a link with a password, a
+   * visit limit or an external ID is often confidential or works only once.
    */
-  public static boolean mayRequest(Link link) {
+  public boolean mayRequest(Link link) {
     LinkSettings settings = link.settings();
     return settings.password().isEmpty()
         && !settings.hasVisitLimit()
         && !settings.trashed()
-        && link.isCurrentCode();
+        && link.isCurrentCode()
+        && (link.metadata().externalId().isEmpty()
+            || domains
+                .current()
+                .of(link.key().domain())
+                .filter(domain -> domain.options().fetchesWithExternalId())
+                .isPresent());
   }
 
   /** Returns the link's target, or empty if it must not be requested. */

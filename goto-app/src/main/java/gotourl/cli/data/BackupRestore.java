@@ -24,7 +24,6 @@ import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.AuditSetup;
 import gotourl.server.DataDirectory;
-import gotourl.server.ServerAssembly;
 import gotourl.server.WebhookSetup;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.embedded.EmbeddedStore;
@@ -61,13 +60,16 @@ final class BackupRestore {
   private final Configuration configuration;
   private final Path backup;
   private final BackupSelection selection;
+  private final Optional<ServerAccess> server;
   private final boolean isDryRun;
   private final RestoreReport report;
   private final Terminal terminal;
 
-  BackupRestore(Configuration configuration, CommandInput input, Terminal terminal)
+  BackupRestore(Configuration given, CommandInput input, Terminal terminal)
       throws CommandException {
-    this.configuration = configuration;
+    this.server = findServer(given);
+    this.configuration =
+        server.isPresent() ? given : OfflineSettings.ofDirectory(given, given.store().directory());
     this.backup = CommandInput.path(input.last(BackupSelection.FROM).orElseThrow());
     this.selection = new BackupSelection(BackupSource.name(backup), input, configuration);
     this.isDryRun = input.isOn(DRY_RUN);
@@ -76,15 +78,19 @@ final class BackupRestore {
     this.terminal = terminal;
   }
 
-  void run(Optional<LocalDate> day) throws CommandException {
+  private static Optional<ServerAccess> findServer(Configuration configuration)
+      throws CommandException {
     ServerLocator locator = new ServerLocator(configuration);
-    Path data = configuration.store().directory();
     Optional<ServerAccess> server = locator.findForData();
-    if (server.isEmpty()
-        && !configuration.client().isDirectoryGiven()
-        && !Files.isDirectory(data)) {
-      server = Optional.of(locator.find());
-    }
+    return server.isEmpty()
+            && !configuration.client().isDirectoryGiven()
+            && !Files.isDirectory(configuration.store().directory())
+        ? Optional.of(locator.find())
+        : server;
+  }
+
+  void run(Optional<LocalDate> day) throws CommandException {
+    Path data = configuration.store().directory();
     try (BackupSource source = BackupSource.open(configuration, backup, day, true);
         TemporaryDirectory temporary = TemporaryDirectory.create("goto-restore")) {
       source.gaps().forEach(terminal::printError);
@@ -109,8 +115,8 @@ final class BackupRestore {
 
   private void intoServer(BackupSource source, ServerAccess access, Path tempDirectory)
       throws CommandException {
-    try (ServerClient server = new ServerClient(access)) {
-      ApiClient api = ApiClient.of(server);
+    try (ServerClient client = new ServerClient(access)) {
+      ApiClient api = ApiClient.of(client);
       access.warn(terminal);
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
@@ -172,7 +178,7 @@ final class BackupRestore {
           secrets(store.credentials().all()));
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> store.domains().current().hasHost(host));
-      var _ = ServerAssembly.hostLists(configuration, policy);
+      OfflineSettings.applyHostLists(configuration, policy);
       ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE).asRestore();
       ImportTask importing =
           new Transfer(store, store.credentials(), policy, configuration.base())

@@ -49,7 +49,7 @@ public final class ClusterCommand implements Command {
         .add(
             "init: creates or upgrades the keyspace (-store) and its tables. Run it once "
                 + "before the first server starts. For an upgrade, run it before the first server is replaced. "
-                + "To upgrade from a release before 0.8.0, stop all servers first.",
+                + "To upgrade from a release before 0.9.0, stop all servers first.",
             ClusterInit::run)
         .paragraph(
             "A new keyspace has a replication factor of three, or the number of nodes if that"

@@ -1,10 +1,12 @@
 package gotourl.cli.data;
 
+import gotourl.concurrent.Retry;
 import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.ServerSettings;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.migration.ClusterRetry;
@@ -14,6 +16,7 @@ import gotourl.store.embedded.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Map;
 
 /** A direct connection to a cluster's links and clicks, for commands that run without a server. */
 record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements AutoCloseable {
@@ -57,10 +60,19 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
             configuration.store().retention().age(),
             Retention.FOREVER.versions(), // The next edit on a server drops surplus versions.
             cluster.visitLease());
+    return connect(cluster, () -> opener.open(options));
+  }
+
+  static Map<String, String> serverSettings(ClusterSettings cluster) throws CommandException {
+    return connect(cluster, () -> ServerSettings.read(cluster.address()));
+  }
+
+  private static <T> T connect(ClusterSettings cluster, Retry.Call<T, ClusterException> attempt)
+      throws CommandException {
     try {
       return ClusterRetry.call(() -> {
         try {
-          return opener.open(options);
+          return attempt.call();
         } catch (ClusterException e) {
           if (e.getCause() instanceof UnreachableException silent) {
             throw silent;
@@ -69,7 +81,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
         }
       });
     } catch (UnreachableException e) {
-      throw CommandException.temporary(options.address() + ": " + e.getMessage(), e);
+      throw CommandException.temporary(cluster.address() + ": " + e.getMessage(), e);
     } catch (IOException e) {
       throw new CommandException(String.valueOf(e.getMessage()), e);
     }

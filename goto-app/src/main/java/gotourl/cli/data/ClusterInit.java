@@ -11,7 +11,6 @@ import gotourl.store.cassandra.CommitLogCheck;
 import gotourl.store.cassandra.DataUpgrade.Completed;
 import gotourl.store.cassandra.DataUpgrade.NotNeeded;
 import gotourl.store.cassandra.DataUpgrade.Outcome;
-import gotourl.store.cassandra.DataUpgrade.Postponed;
 import gotourl.store.cassandra.Durability;
 import gotourl.store.cassandra.Schema;
 import gotourl.store.cassandra.Schema.InitResult;
@@ -41,7 +40,6 @@ final class ClusterInit {
     result.put("copies", tables.replicas());
     result.put("versionBefore", tables.before());
     result.put("version", tables.now());
-    result.put("upgradeComplete", !(upgrade instanceof Postponed));
     result.put("durable", durability.isSafe());
     result.put("durability", durability.message());
     printer.print(result, cluster.address() + ": " + describe(tables, upgrade));
@@ -65,10 +63,6 @@ final class ClusterInit {
           changed
               + "completed the upgrade"
               + (links == 0 ? "" : " and indexed " + Plural.of(links, "link"));
-      case Postponed(int servers) ->
-          ("%sthe upgrade is incomplete, because %s of an earlier version ran within the last "
-                  + "minute; replace all servers, and the new ones will complete it by themselves")
-              .formatted(changed, Plural.of(servers, "server"));
     };
   }
 

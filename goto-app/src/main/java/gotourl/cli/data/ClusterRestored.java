@@ -60,7 +60,7 @@ final class ClusterRestored {
     }
   }
 
-  /** Upgrades an older snapshot. If the last step is postponed, the servers complete it. */
+  /** Upgrades an older snapshot. */
   private static void upgrade(
       Configuration configuration, ClusterSettings cluster, Rebuilt rebuilt, Terminal terminal)
       throws ClusterException, CommandException {

@@ -29,8 +29,10 @@ import gotourl.server.ShutdownHook;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.LinkReplica;
 import gotourl.store.cassandra.MigrationStage;
+import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.migration.ClickTransfer;
 import gotourl.store.cassandra.migration.ClusterRetry;
+import gotourl.store.cassandra.migration.DeletedClickCopy;
 import gotourl.store.cassandra.migration.HistoryCopy;
 import gotourl.store.cassandra.migration.LinkCopy;
 import gotourl.store.cassandra.migration.LinkFingerprints;
@@ -48,10 +50,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +130,11 @@ final class DataDirectoryImport {
       throw new CommandException(directory + " is not a directory");
     }
     return new DataDirectoryImport(
-        directory, configuration, cluster, terminal, ResultPrinter.of(terminal, input));
+        directory,
+        OfflineSettings.ofDirectory(OfflineSettings.of(configuration), directory),
+        cluster,
+        terminal,
+        ResultPrinter.of(terminal, input));
   }
 
   int run() throws CommandException {
@@ -253,7 +262,7 @@ final class DataDirectoryImport {
       }
       state.update(store, isRunning);
       LinkNumbers.Builder deletedCodes = new LinkNumbers.Builder();
-      LinkFingerprints marks = copyLinks(sourceState, replica, links, deletedCodes);
+      LinkFingerprints marks = copyLinks(sourceState, replica, links, deletedCodes, !isRunning);
       state.removeOthers(store);
       copyClicks(sourceState.clicks(), cluster.clicks(), state, links, marks);
       long[] inherited =
@@ -264,6 +273,11 @@ final class DataDirectoryImport {
                       .isPresent())
               .toArray();
       clicks += copyClicks(sourceState.clicks(), cluster.clicks(), state, inherited, Instant.MIN);
+      LongStream unnamed =
+          isRunning
+              ? LongStream.empty()
+              : LongStream.concat(LongStream.of(inherited), state.orphans().stream());
+      removeDeletedClicks(sourceState.clicks(), cluster.clicks(), state, unnamed.toArray());
       if (!isRunning) {
         ClusterRetry.call(() -> replica.releaseNumbers(next));
         state.endCodes(store.generator());
@@ -284,7 +298,8 @@ final class DataDirectoryImport {
       SourceDirectory.State sourceState,
       LinkReplica replica,
       LinkCopy links,
-      LinkNumbers.Builder deletedCodes)
+      LinkNumbers.Builder deletedCodes,
+      boolean isLastPass)
       throws IOException {
     LinkFingerprints last = before;
     LinkFingerprints marks = new LinkFingerprints();
@@ -296,9 +311,12 @@ final class DataDirectoryImport {
         for (Link link : nextPage(walk).links()) {
           long mark = mark(link, sourceState.store().visits(link.number()));
           marks.add(link.number(), mark, sourceState.clicks().count(link.number()).total());
-          if (last == null || last.fingerprint(link.number()) != mark) {
+          boolean isChanged = last == null || last.fingerprint(link.number()) != mark;
+          if (isChanged) {
             batch.copy(link);
             history.add(link);
+          }
+          if (isChanged || isLastPass) {
             link.lineage().deletedCodes().forEach(deletedCodes::add);
           }
           rows.increment();
@@ -345,22 +363,25 @@ final class DataDirectoryImport {
 
   private void copyClicks(
       ClickStore sourceState,
-      ClickStore target,
+      ClusterClicks target,
       ServerStateCopy state,
       LinkCopy links,
       LinkFingerprints marks)
       throws IOException {
     LinkFingerprints last = before;
-    long[] clicked =
+    LongUnaryOperator rise = link -> marks.clicks(link) - (last == null ? 0 : last.clicks(link));
+    // New clicks can make up for deleted ones.
+    long[] changed =
         marks
             .numbers()
-            .filter(link -> marks.clicks(link) > (last == null ? 0 : last.clicks(link)))
             .filter(link -> !links.isLeftOut(link))
+            .filter(link ->
+                last == null
+                    || rise.applyAsLong(link) != 0
+                    || (marks.clicks(link) > 0 && hasRecentClicks(sourceState, link)))
             .toArray();
-    long missing = 0;
-    for (long link : clicked) {
-      missing += marks.clicks(link) - (last == null ? 0 : last.clicks(link));
-    }
+    long[] clicked = LongStream.of(changed).filter(link -> marks.clicks(link) > 0).toArray();
+    long missing = LongStream.of(clicked).map(rise).filter(count -> count > 0).sum();
     long added = copyClicks(sourceState, target, state, clicked, clicksSince);
     if (last != null && added < missing) {
       // Some new clicks are still missing. They must have been imported with older timestamps, so
@@ -371,19 +392,48 @@ final class DataDirectoryImport {
         added
             + copyClicks(
                 sourceState, target, state, state.orphans().stream().toArray(), clicksSince);
+    removeDeletedClicks(sourceState, target, state, changed);
+  }
+
+  private boolean hasRecentClicks(ClickStore sourceState, long link) {
+    return sourceState.totals(LinkNumbers.of(link)).values().stream()
+        .anyMatch(total -> !total.last().isBefore(clicksSince));
   }
 
   private static long copyClicks(
-      ClickStore sourceState, ClickStore target, ServerStateCopy state, long[] links, Instant since)
+      ClickStore sourceState,
+      ClusterClicks target,
+      ServerStateCopy state,
+      long[] links,
+      Instant since)
       throws IOException {
-    ClickTransfer transfer = new ClickTransfer(sourceState, target, state::clicked);
+    ClickTransfer transfer =
+        new ClickTransfer(sourceState, target, target.beginMigration(), state::clicked);
     try (transfer) {
-      for (int i = 0; i < links.length; i += MAX_LINKS) {
-        long[] some = Arrays.copyOfRange(links, i, Math.min(links.length, i + MAX_LINKS));
-        transfer.copy(LinkNumbers.of(some), since);
+      for (LinkNumbers some : batches(links)) {
+        transfer.copy(some, since);
       }
     }
     return transfer.added();
+  }
+
+  private static void removeDeletedClicks(
+      ClickStore sourceState, ClusterClicks target, ServerStateCopy state, long[] links)
+      throws IOException {
+    DeletedClickCopy deletions = new DeletedClickCopy(sourceState, target, state::clicked);
+    for (LinkNumbers some : batches(links)) {
+      long[] affected = deletions.removeIntervals(some);
+      if (affected.length > 0) {
+        var _ = copyClicks(sourceState, target, state, affected, Instant.MIN);
+      }
+    }
+  }
+
+  private static List<LinkNumbers> batches(long[] links) {
+    return IntStream.iterate(0, i -> i < links.length, i -> i + MAX_LINKS)
+        .mapToObj(i ->
+            LinkNumbers.of(Arrays.copyOfRange(links, i, Math.min(links.length, i + MAX_LINKS))))
+        .toList();
   }
 
   private static Instant quarterHour(Instant time) {

@@ -18,7 +18,6 @@ import gotourl.console.Terminal;
 import gotourl.link.LinkFilter;
 import gotourl.link.UnreachableException;
 import gotourl.link.url.UrlPolicy;
-import gotourl.server.ServerAssembly;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
@@ -99,15 +98,23 @@ public final class ExportCommand implements Command {
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
     ExportOptions options = options(input);
-    String name = input.first();
     Optional<ServerAccess> server = new ServerLocator(configuration).findForExport();
     if (server.isPresent()) {
-      new RemoteExport(server.get(), options, ResultPrinter.of(terminal, input)).run(name);
+      new RemoteExport(server.get(), options, ResultPrinter.of(terminal, input)).run(input.first());
       return ExitCode.DONE;
     }
+    return runOffline(OfflineSettings.of(configuration), options, input, terminal);
+  }
+
+  private static int runOffline(
+      Configuration configuration, ExportOptions options, CommandInput input, Terminal terminal)
+      throws CommandException {
+    String name = input.first();
     try (OfflineData data = OfflineData.openExisting(configuration)) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
-      var _ = ServerAssembly.hostLists(configuration, policy);
+      if (options.format().isStatic()) {
+        OfflineSettings.applyHostLists(configuration, policy);
+      }
       Transfer transfer =
           new Transfer(
                   data.store(),

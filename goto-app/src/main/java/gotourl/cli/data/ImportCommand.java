@@ -17,7 +17,6 @@ import gotourl.console.Terminal;
 import gotourl.link.UnreachableException;
 import gotourl.link.rule.KnownPlaces;
 import gotourl.link.url.UrlPolicy;
-import gotourl.server.ServerAssembly;
 import gotourl.server.SystemTrustStore;
 import gotourl.server.WebhookSetup;
 import gotourl.transfer.ImportOptions;
@@ -96,6 +95,12 @@ public final class ImportCommand implements Command {
     if (server.isPresent()) {
       return new RemoteImport(server.get(), input, terminal).run(configuration);
     }
+    return runOffline(OfflineSettings.of(configuration), options, input, terminal);
+  }
+
+  private static int runOffline(
+      Configuration configuration, ImportOptions options, CommandInput input, Terminal terminal)
+      throws CommandException {
     boolean rows = input.isOn(ImportCommandOptions.ROWS);
     Terminal rowsTo = ResultPrinter.of(terminal, input).forRows();
     String name = input.first();
@@ -109,7 +114,7 @@ public final class ImportCommand implements Command {
         Webhooks webhooks = WebhookSetup.of(configuration, data.store(), data.webhookStore())) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> data.store().domains().current().hasHost(host));
-      var _ = ServerAssembly.hostLists(configuration, policy);
+      OfflineSettings.applyHostLists(configuration, policy);
       Transfer transfer =
           new Transfer(
                   data.store(),

@@ -75,6 +75,14 @@ public final class PurgeCommand implements Command {
       purge(server.get(), input, terminal);
       return ExitCode.DONE;
     }
+    return runOffline(
+        OfflineSettings.ofDirectory(configuration, configuration.store().directory()),
+        input,
+        terminal);
+  }
+
+  private static int runOffline(Configuration configuration, CommandInput input, Terminal terminal)
+      throws CommandException {
     try (EmbeddedStore store = DataDirectory.openExisting(configuration, false);
         EmbeddedClicks clicks = OfflineClicks.open(configuration.store().directory());
         Webhooks webhooks =

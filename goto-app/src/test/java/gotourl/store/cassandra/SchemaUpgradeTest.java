@@ -299,8 +299,7 @@ class SchemaUpgradeTest {
   private void rewriteAggregates() throws Exception {
     try (CassandraSession session = CassandraSession.open(address)) {
       SumStore sums =
-          CassandraClicks.of(
-                  session, CLICK_DAYS, InstantSource.system(), InstantSource.system(), () -> true)
+          CassandraClicks.of(session, CLICK_DAYS, InstantSource.system(), InstantSource.system())
               .sums();
       sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }

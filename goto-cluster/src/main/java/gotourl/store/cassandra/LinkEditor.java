@@ -60,6 +60,7 @@ final class LinkEditor {
   private final LinkCache cache;
   private final VersionWriter writer;
   private final LinkReuse reuse;
+  private final RollingUpgrade upgrade;
   private final CodeChangeWriter codeChanges;
 
   LinkEditor(
@@ -72,7 +73,8 @@ final class LinkEditor {
       CassandraDomains domains,
       LinkCache cache,
       VersionWriter writer,
-      LinkReuse reuse) {
+      LinkReuse reuse,
+      RollingUpgrade upgrade) {
     this.links = links;
     this.directory = directory;
     this.retries = retries;
@@ -82,6 +84,7 @@ final class LinkEditor {
     this.cache = cache;
     this.writer = writer;
     this.reuse = reuse;
+    this.upgrade = upgrade;
     this.codeChanges = new CodeChangeWriter(links, deletedCodes, numbers, tags, writer);
   }
 
@@ -89,7 +92,7 @@ final class LinkEditor {
     if (!domains.acceptsLinks(key.domain())) {
       return NO_DOMAIN;
     }
-    if (needsUpgrade(content)) {
+    if (upgrade.holdsBack(content)) {
       return UPGRADING;
     }
     if (!options.reuses() && (!tags.hasAll(content) || isProbablyTaken(key, options))) {
@@ -110,14 +113,10 @@ final class LinkEditor {
         : creation.create(newLink.get(), UUID.randomUUID(), _ -> true);
   }
 
-  private boolean needsUpgrade(LinkContent content) {
-    return !content.metadata().externalId().isEmpty() && !writer.sequences().hasNoEarlierServers();
-  }
-
   /** Runs a write. {@code type} is one of the outcomes that {@code ExternalIdTaken} implements. */
   private <O> O withExternalId(Class<O> type, LinkContent content, Supplier<O> write) {
     try {
-      return needsUpgrade(content) ? type.cast(UPGRADING) : write.get();
+      return upgrade.holdsBack(content) ? type.cast(UPGRADING) : write.get();
     } catch (ExternalIdTable.TakenException e) {
       return type.cast(e.outcome());
     }

@@ -19,7 +19,7 @@ public final class CassandraClickTables implements AutoCloseable {
 
   /** Returns the click tables as one server uses them. */
   public CassandraClicks clicks(int fullDays, InstantSource clock) {
-    return CassandraClicks.of(keyspace.session, fullDays, clock, clock, () -> true);
+    return CassandraClicks.of(keyspace.session, fullDays, clock, clock);
   }
 
   @Override

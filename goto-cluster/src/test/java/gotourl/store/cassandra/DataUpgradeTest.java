@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
@@ -16,7 +17,9 @@ import gotourl.link.ListRequest;
 import gotourl.link.TagStore;
 import gotourl.link.TextFilter;
 import gotourl.link.UnreachableException;
-import gotourl.store.cassandra.click.SumStore;
+import gotourl.link.rule.Condition;
+import gotourl.link.rule.Rule;
+import gotourl.link.rule.Rules;
 import gotourl.store.cassandra.list.Buckets;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
@@ -27,17 +30,14 @@ import gotourl.store.cassandra.session.TestSessions;
 import gotourl.store.cassandra.table.LinkPartition;
 import gotourl.store.cassandra.table.TagList;
 import gotourl.support.CassandraKeyspaces;
-import gotourl.support.Eventually;
-import gotourl.support.ExternalIdContract;
 import gotourl.support.Listings;
 import gotourl.support.TagCounts;
+import gotourl.visitor.LanguageRange;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -145,17 +145,24 @@ class DataUpgradeTest {
   }
 
   @Test
-  void externalIdsAreRefusedWhileAnEarlierServerMayRun() throws Exception {
-    unmark("keeps_examples");
-    LinkContent content = ExternalIdContract.withId("x");
+  void aConditionThatTheLatestReleaseLacksIsRefusedWhileOneOfItsServersRuns() {
+    Rule rule =
+        new Rule(
+            "http://b/",
+            List.of(new Condition.InFirstLanguage(List.of(LanguageRange.parse("de")))));
+    LinkContent content =
+        TAGGED.withSettings(LinkSettings.NONE.withRules(new Rules(List.of(rule))));
+    EarlierVersions.startServer(session, 9);
+    add("a", TAGGED);
 
-    assertThat(join(store.add(key("a"), content)))
-        .isInstanceOfSatisfying(
-            LinkStore.Unsaved.class,
-            refusal -> assertThat(refusal.cause()).isEqualTo(LinkStore.Unsaved.Cause.UPGRADING));
+    assertThat(
+            List.<Object>of(
+                join(store.add(key("b"), content)), join(store.replace(key("a"), 1, content))))
+        .allMatch(
+            outcome -> ((LinkStore.Unsaved) outcome).cause() == LinkStore.Unsaved.Cause.UPGRADING);
 
-    upgrade();
-    assertThat(join(store.add(key("a"), content))).isInstanceOf(Saved.class);
+    EarlierVersions.stopServer(session);
+    assertThat(join(store.add(key("b"), content))).isInstanceOf(Saved.class);
   }
 
   @Test
@@ -261,37 +268,13 @@ class DataUpgradeTest {
   }
 
   @Test
-  void theLastStepWaitsForRelease080WhileThisVersionServes() throws Exception {
+  void aKeyspaceIsRefusedUntilTheLastStepIsComplete() throws Exception {
     unmark("keeps_examples");
-    EarlierVersions.startServer(session, 8);
+    assertThatThrownBy(() -> TestStores.open(address)).hasMessageContaining("unfinished upgrade");
 
-    assertThat(upgrade()).isEqualTo(new DataUpgrade.Postponed(1));
-    try (CassandraStore server = TestStores.open(address)) {
-      SumStore sums = server.clicks(1, InstantSource.system()).sums();
-      assertThat(sums.keepsExamples()).isFalse();
+    assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(0));
 
-      EarlierVersions.stopServer(session);
-      assertThat(upgrade()).isEqualTo(new DataUpgrade.Completed(0));
-
-      Eventually.until("the server sees the upgrade", sums::keepsExamples);
-    }
-  }
-
-  @Test
-  void aServerCompletesTheLastStepOnceRelease080HasStayedAway() throws Exception {
-    unmark("keeps_examples");
-    UpgradeWatch watch = new UpgradeWatch(store);
-    for (int absence = 0; absence < 2; absence++) {
-      EarlierVersions.startServer(session, 8);
-      watch.poll();
-      EarlierVersions.stopServer(session);
-      IntStream.range(1, UpgradeWatch.QUIET_POLLS).forEach(_ -> watch.poll());
-      assertThat(store.isUpgraded()).isFalse();
-    }
-
-    watch.poll();
-
-    assertThat(store.isUpgraded()).isTrue();
+    TestStores.open(address).close();
   }
 
   @Test

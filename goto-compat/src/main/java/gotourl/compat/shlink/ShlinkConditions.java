@@ -55,7 +55,7 @@ final class ShlinkConditions {
     return switch (type) {
       case "device" -> List.of(shlink(type, null, value));
       case "browser" -> BROWSERS.contains(value) ? List.of(shlink(type, null, value)) : List.of();
-      case "language", "preferredLanguage", "mainLanguage" ->
+      case "language", "preferredLanguage", "mainLanguage", "firstLanguage" ->
           List.of(shlink("language", null, value));
       case "country" -> List.of(shlink("geolocation-country-code", null, value));
       case "city" -> List.of(shlink("geolocation-city-name", null, value));
@@ -111,13 +111,13 @@ final class ShlinkConditions {
   }
 
   /**
-   * Goto has three conditions for languages. One that the link already has keeps its type. A new
-   * one has Shlink's meaning, unless it must be ranked against the link's preferred languages.
+   * Goto has four conditions for languages. One that the link already has keeps its type. A new one
+   * has Shlink's meaning, unless it must be ranked against the link's preferred languages.
    */
   private static Object language(String language, List<Map<String, @Nullable Object>> current) {
     boolean isRanked =
         current.stream().anyMatch(each -> "preferredLanguage".equals(each.get("type")));
-    return Stream.of("language", "preferredLanguage", "mainLanguage")
+    return Stream.of("language", "preferredLanguage", "mainLanguage", "firstLanguage")
         .map(type -> own(type, language))
         .filter(each -> current.stream().anyMatch(each::equals))
         .findFirst()

@@ -39,8 +39,8 @@ public enum DomainOption {
       fallback(Fallbacks::expiredIsGone, Fallbacks::withExpiredIsGone),
       "The status for an expired or used-up link that has no fallback redirect. 410 reveals that the link existed. Null means 404."),
   /**
-   * The API shows this as part of {@link #UNKNOWN_REDIRECT}. Everything else keeps it apart,
-   * because an older release would take the braces literally.
+   * The API shows this as part of {@link #UNKNOWN_REDIRECT}. The stored formats and exports have it
+   * as a value of its own.
    */
   UNKNOWN_TEMPLATE(
       "unknownTemplate",
@@ -110,7 +110,12 @@ public enum DomainOption {
       "expiredDays",
       Kind.DAYS,
       "The days from a link's expiry and last change until it is moved to the trash, or 0 for never. A link with an expiredUrl is kept. If null, the server's -expired-days applies.",
-      OptionTexts::days);
+      OptionTexts::days),
+  FETCH_WITH_EXTERNAL_ID(
+      "fetchWithExternalId",
+      Kind.FLAG,
+      option(DomainOptions::fetchesWithExternalId, DomainOptions::withFetchesWithExternalId),
+      "Whether a server with -outbound also requests the targets of links with an externalId, for titles and link checks. Such a target is often personal. Null means false.");
 
   /** The kinds of values. A value is a {@code Boolean}, or a {@code String} that may be unset. */
   public enum Kind {

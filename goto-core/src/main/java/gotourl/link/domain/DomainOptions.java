@@ -20,6 +20,7 @@ import java.util.Optional;
  *     has no link of its own
  * @param noReferrer whether redirects tell browsers to send no referrer
  * @param noIndex whether redirects tell search engines not to index them
+ * @param fetchesWithExternalId whether the targets of links with an external ID may be requested
  * @param texts the value of each {@linkplain DomainOption#isText text option} that is set
  */
 @RecordBuilder
@@ -31,11 +32,13 @@ public record DomainOptions(
     boolean usesDefaultLinks,
     boolean noReferrer,
     boolean noIndex,
+    boolean fetchesWithExternalId,
     Map<DomainOption, String> texts)
     implements DomainOptionsBuilder.With {
 
   public static final DomainOptions NONE =
-      new DomainOptions(Optional.empty(), false, false, Map.of(), false, false, false, Map.of());
+      new DomainOptions(
+          Optional.empty(), false, false, Map.of(), false, false, false, false, Map.of());
 
   public DomainOptions {
     files = Map.copyOf(files);

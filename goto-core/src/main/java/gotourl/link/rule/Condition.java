@@ -36,6 +36,9 @@ public sealed interface Condition {
    */
   record InMainLanguage(List<LanguageRange> ranges) implements Condition {}
 
+  /** The language that the visitor ranks highest is in one of these ranges. */
+  record InFirstLanguage(List<LanguageRange> ranges) implements Condition {}
+
   /** The visitor's IP address is located in a city with this name, or in its districts. */
   record InCity(String name) implements Condition {}
 
@@ -94,6 +97,8 @@ public sealed interface Condition {
           visitor.rank(ranges) >= visit.minLanguageRank();
       case InMainLanguage(List<LanguageRange> ranges) ->
           ranges.stream().anyMatch(visitor::hasMainLanguage);
+      case InFirstLanguage(List<LanguageRange> ranges) ->
+          ranges.stream().anyMatch(visitor::hasFirstLanguage);
       case InCity(String name) -> visitor.isInCity(name);
       case InRegion(String name) -> visitor.isInRegion(name);
       case During(WeeklyHours hours) -> hours.contains(visit.at());
@@ -132,6 +137,8 @@ public sealed interface Condition {
       }
       case InMainLanguage _ ->
           (holds(visit, rule) ? "one" : "none") + " of these is a main language of the visitor";
+      case InFirstLanguage _ ->
+          (holds(visit, rule) ? "one" : "none") + " of these is the visitor's first language";
       case InCity _ -> "the city is " + orUnknown(visitor.place().city());
       case InRegion _ -> "the region is " + orUnknown(visitor.place().region());
       case During(WeeklyHours hours) -> hours.describe(visit.at());
@@ -153,6 +160,7 @@ public sealed interface Condition {
           case InLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case PrefersLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case InMainLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
+          case InFirstLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case InCity(String name) -> Footprint.of(name);
           case InRegion(String name) -> Footprint.of(name);
           case During(WeeklyHours hours) -> Footprint.OBJECT * (3 + hours.windows().size());
@@ -182,6 +190,8 @@ public sealed interface Condition {
           ConditionText.of(ConditionKind.PREFERRED_LANGUAGE, joined(ranges));
       case InMainLanguage(List<LanguageRange> ranges) ->
           ConditionText.of(ConditionKind.MAIN_LANGUAGE, joined(ranges));
+      case InFirstLanguage(List<LanguageRange> ranges) ->
+          ConditionText.of(ConditionKind.FIRST_LANGUAGE, joined(ranges));
       case InCity(String name) -> ConditionText.of(ConditionKind.CITY, name);
       case InRegion(String name) -> ConditionText.of(ConditionKind.REGION, name);
       case During(WeeklyHours hours) ->
@@ -249,6 +259,7 @@ public sealed interface Condition {
    *   language  -          ranges like de or de-CH (RFC 4647)
    *   preferredLanguage    as for language
    *   mainLanguage         as for language
+   *   firstLanguage        as for language
    *   country   -          codes like DE (ISO 3166)
    *   address   -          addresses and blocks like 10.0.0.0/8
    *   time      a zone     windows like mon-fri 11:00-14:30
@@ -259,7 +270,7 @@ public sealed interface Condition {
    *   share     -          percent of the visitors, with up to two decimals
    * </pre>
    *
-   * The first eight take several values separated by commas, of which one must match.
+   * The first nine take several values separated by commas, of which one must match.
    */
   public record ConditionText(String type, @Nullable String name, @Nullable String value) {
 

@@ -17,7 +17,8 @@ enum ConditionKind {
   TIME("time"),
   CITY("city"),
   REGION("region"),
-  MAIN_LANGUAGE("mainLanguage");
+  MAIN_LANGUAGE("mainLanguage"),
+  FIRST_LANGUAGE("firstLanguage");
 
   private final String label;
 

@@ -155,6 +155,7 @@ final class ConditionReader {
       case TIME -> during(name, value);
       case CITY -> new Condition.InCity(place(value));
       case REGION -> new Condition.InRegion(place(value));
+      case FIRST_LANGUAGE -> new Condition.InFirstLanguage(each(value, LanguageRange::parse));
       case MAIN_LANGUAGE -> new Condition.InMainLanguage(each(value, LanguageRange::parse));
     };
   }

@@ -116,7 +116,7 @@ class RulesReaderTest {
             rule(TARGET)),
         "rules[0].target: The URL is incomplete. It must start with http:// or https://.",
         "rules[0].conditions[0].type: \"colour\" is not a condition type; use one of device, browser,"
-            + " language, preferredLanguage, country, address, query, date, share, time, city, region, mainLanguage",
+            + " language, preferredLanguage, country, address, query, date, share, time, city, region, mainLanguage, firstLanguage",
         "rules[0].conditions[2].value: \"UK\" is not an ISO 3166 country code (for example, DE)",
         "rules[0].conditions[2].value: \"ZZ\" is not an ISO 3166 country code (for example, DE)",
         "rules[2].conditions[0].name: the name of the query parameter is missing",
@@ -206,7 +206,7 @@ class RulesReaderTest {
     assertThat(faults(Collections.nCopies(20, rule(TARGET, bad)))).hasSize(RulesReader.MAX_FAULTS);
     assertThat(
             faults(List.of(rule(TARGET, on("x".repeat(9_000), ""), on("device", "y".repeat(900))))))
-        .allMatch(fault -> fault.reason().length() < 200);
+        .allMatch(fault -> fault.reason().length() < 250);
   }
 
   @Test

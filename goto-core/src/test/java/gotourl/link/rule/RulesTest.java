@@ -319,6 +319,29 @@ class RulesTest {
         .isEqualTo(holds);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          en    | de,en-US;q=0.9,en;q=0.8 | false
+          de    | de,en-US;q=0.9,en;q=0.8 | true
+          de    | DE-ch,fr;q=0.9          | true
+          de-CH | de,de-CH;q=0.9          | false
+          es,ca | ca,es;q=0.9             | true
+          en    | de,en                   | false
+          en    | de;q=0.5,en;q=0.8       | true
+          en    | ,en                     | true
+          en    | en;q=0                  | false
+          en    | *                       | false
+          en    | ''                      | false
+          """)
+  void aFirstLanguageMatchesOnlyTheLanguageThatTheBrowserRanksHighest(
+      String language, String header, boolean holds) {
+    assertThat(condition(on("firstLanguage", language)).holds(occasion(speaking(header)), 0))
+        .isEqualTo(holds);
+  }
+
   @Test
   void aPlaceMatchesInAnyCaseUnlessAProxyReportsAnotherCountry() {
     assertHolds(inZurich("CH"), on("city", "ZÜRICH"), on("region", "zurich"));

@@ -116,6 +116,7 @@ public class ApiDomainsTest {
     fields.put("noReferrer", false);
     fields.put("noIndex", false);
     fields.put("expiredDays", null);
+    fields.put("fetchWithExternalId", false);
     return fields;
   }
 

@@ -7,7 +7,6 @@ import gotourl.link.LinkCheckStore.FailingLink;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.url.HostSet;
 import gotourl.outbound.Fingerprint;
-import gotourl.outbound.SiteClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,6 +33,7 @@ final class FailureTable implements BrokenLinks {
 
   private final LinkCheckStore store;
   private final Supplier<LinkStates> states;
+  private final Predicate<Link> mayRequest;
   private volatile Map<Long, FailingLink> failures = Map.of();
 
   /** The failures that an edit has made obsolete, and that the store may still have. */
@@ -43,7 +44,8 @@ final class FailureTable implements BrokenLinks {
 
   private volatile HostSet exemptHosts = HostSet.NONE;
 
-  FailureTable(LinkCheckStore store, Supplier<LinkStates> states) {
+  FailureTable(LinkCheckStore store, Supplier<LinkStates> states, Predicate<Link> mayRequest) {
+    this.mayRequest = mayRequest;
     this.states = states;
     this.store = store;
   }
@@ -109,7 +111,7 @@ final class FailureTable implements BrokenLinks {
   private boolean appliesTo(Link stored, FailingLink failure) {
     Link link = states.get().withExpiredUrlAsTarget(stored);
     return link.settings().enabled()
-        && SiteClient.mayRequest(link)
+        && mayRequest.test(link)
         && !exemptHosts.covers(link.target())
         && failure.targetHash() == Fingerprint.of(link.target());
   }

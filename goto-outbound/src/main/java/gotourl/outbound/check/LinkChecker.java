@@ -74,7 +74,9 @@ public final class LinkChecker implements AutoCloseable {
     this.sites = sites;
     this.fetchTitle = fetchTitle;
     this.clock = clock;
-    this.table = new FailureTable(store, () -> new LinkStates(clock.instant(), links::visits));
+    this.table =
+        new FailureTable(
+            store, () -> new LinkStates(clock.instant(), links::visits), sites::mayRequest);
   }
 
   public BrokenLinks brokenLinks() {

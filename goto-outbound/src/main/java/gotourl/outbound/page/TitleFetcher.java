@@ -156,10 +156,10 @@ public final class TitleFetcher implements AutoTitles, AutoCloseable {
         && link.isCurrentCode();
   }
 
-  private static boolean stillNeedsTitle(Link now, Link fetched) {
+  private boolean stillNeedsTitle(Link now, Link fetched) {
     return now.target().equals(fetched.target())
         && needsTitle(now)
-        && SiteClient.mayRequest(now) == SiteClient.mayRequest(fetched);
+        && sites.mayRequest(now) == sites.mayRequest(fetched);
   }
 
   public void measure(Metrics metrics) {

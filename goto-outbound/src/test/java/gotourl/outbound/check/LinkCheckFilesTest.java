@@ -44,7 +44,8 @@ class LinkCheckFilesTest extends LinkCheckStoreContract {
 
   @Test
   void aFullTableStillUpdatesItsLinksButAddsNoMore() {
-    FailureTable table = new FailureTable(open(), () -> new LinkStates(Instant.EPOCH, _ -> 0));
+    FailureTable table =
+        new FailureTable(open(), () -> new LinkStates(Instant.EPOCH, _ -> 0), _ -> true);
     int max = LinkCheckStore.MAX_FAILURES;
     table.update(
         IntStream.rangeClosed(0, max).mapToObj(i -> failure(i, 1, Reason.DNS)).toList(), Set.of());

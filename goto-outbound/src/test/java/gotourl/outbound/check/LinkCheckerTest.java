@@ -60,7 +60,7 @@ class LinkCheckerTest {
 
   @BeforeEach
   void restart() {
-    SiteClient sites = new SiteClient(client, site.policy(), () -> now);
+    SiteClient sites = new SiteClient(client, site.policy(), store.domains(), () -> now);
     checker =
         new LinkChecker(
             store,

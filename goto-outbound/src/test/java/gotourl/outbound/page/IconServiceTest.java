@@ -14,6 +14,7 @@ import gotourl.link.url.TargetHost;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.SiteClient;
 import gotourl.support.LoopbackSite;
+import gotourl.support.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,7 +133,7 @@ class IconServiceTest {
 
   private IconService service(Duration maxWait) {
     return new IconService(
-        new SiteClient(client, site.policy(), () -> now),
+        new SiteClient(client, site.policy(), new MemoryStore().domains(), () -> now),
         directory,
         () -> now,
         maxWait,

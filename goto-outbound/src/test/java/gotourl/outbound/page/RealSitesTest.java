@@ -7,6 +7,7 @@ import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.SiteClient;
 import gotourl.support.LoopbackSite;
+import gotourl.support.MemoryStore;
 import gotourl.support.SiteHabits;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -21,7 +22,8 @@ class RealSitesTest {
 
   private final LoopbackSite site = SiteHabits.newSite();
   private final OutboundClient client = LoopbackSite.client();
-  private final SiteClient sites = new SiteClient(client, site.policy(), InstantSource.system());
+  private final SiteClient sites =
+      new SiteClient(client, site.policy(), new MemoryStore().domains(), InstantSource.system());
 
   @AfterEach
   void close() {

@@ -22,6 +22,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.Shortened;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.field.LinkField;
 import gotourl.link.service.LinkEdit;
 import gotourl.link.service.LinkService;
@@ -64,7 +65,11 @@ class TitleFetcherTest {
   private final UrlPolicy policy = site.policy();
   private final List<RequestUrl> prefetched = new ArrayList<>();
   private final TitleFetcher titles =
-      new TitleFetcher(store, store, new SiteClient(client, policy, () -> now), prefetched::add);
+      new TitleFetcher(
+          store,
+          store,
+          new SiteClient(client, policy, store.domains(), () -> now),
+          prefetched::add);
   private final Shortener shortener =
       new Shortener(store, store, policy, new Shortener.Options(7, false), titles);
   private final LinkService links = new LinkService(store, store, policy, titles, BrokenLinks.OFF);
@@ -89,6 +94,20 @@ class TitleFetcherTest {
     assertThat(link().author()).isEqualTo(7);
     assertThat(link().version()).isEqualTo(2);
     assertThat(prefetched).hasSize(1);
+  }
+
+  @Test
+  void theTargetOfALinkWithAnExternalIdIsRequestedOnlyIfItsDomainAllowsIt() {
+    create(content("/page").withMetadata(LinkMetadata.EMPTY.withExternalId("order:1")));
+    fetchAll();
+    assertThat(site.requests()).isEmpty();
+    assertThat(prefetched).isEmpty();
+
+    join(
+        store.domains().update(0, domain -> DomainOption.FETCH_WITH_EXTERNAL_ID.set(domain, true)));
+    titles.request(link());
+    fetchAll();
+    assertThat(link().metadata().title()).isEqualTo("Fetched");
   }
 
   @Test

@@ -42,6 +42,11 @@ public enum ExportFormat {
     return this == CLICKS || this == CLICKS_CSV;
   }
 
+  /** Returns whether the export redirects without a Goto server. */
+  public boolean isStatic() {
+    return this == NGINX_MAP || this == NETLIFY || this == HTML_DIR;
+  }
+
   public String type() {
     return type;
   }

@@ -17,7 +17,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
@@ -40,11 +39,19 @@ final class ClusterImports {
   /** The age from which the cleanup assumes that no import is uploading a batch. */
   private static final Duration ABANDONED = Duration.ofMinutes(10);
 
+  /** The first half of the ID of a migration's journal. No random UUID has this version. */
+  private static final long MIGRATION = 0x8000;
+
   /** Numbers the imported clicks, as a journal on disk does for live ones. */
   private static final class Journal {
-    final UUID id = UUID.randomUUID();
+    final UUID id;
     final CampaignGroups campaigns = new CampaignGroups();
     long end;
+
+    Journal(boolean isMigration) {
+      UUID random = UUID.randomUUID();
+      id = isMigration ? new UUID(MIGRATION, random.getLeastSignificantBits()) : random;
+    }
   }
 
   private final BlockStore blocks;
@@ -74,8 +81,12 @@ final class ClusterImports {
     this.clock = clock;
   }
 
+  static boolean isMigration(UUID journal) {
+    return journal.getMostSignificantBits() == MIGRATION;
+  }
+
   /** Waits until no other import is running, and all clicks of earlier ones are visible. */
-  Import begin(Runnable checkCancelled) {
+  Import begin(boolean isMigration, Runnable checkCancelled) {
     Retry.Pause pause =
         time -> {
           checkCancelled.run();
@@ -98,7 +109,8 @@ final class ClusterImports {
           pause,
           () -> {
             log.pending().ifPresent(this::complete);
-            return new RunningImport(turn, pause);
+            Journal last = idle.getAndSet(null);
+            return new RunningImport(turn, pause, last == null ? new Journal(isMigration) : last);
           });
     } catch (RuntimeException | Error e) {
       turn.end();
@@ -143,8 +155,7 @@ final class ClusterImports {
   private final class RunningImport implements Import {
     private final Turn turn;
     private final Retry.Pause pause;
-    private final Journal journal =
-        Objects.requireNonNullElseGet(idle.getAndSet(null), Journal::new);
+    private final Journal journal;
     private final GroupSums aggregates = new GroupSums(sums);
     private ImportBuffer buffer = new ImportBuffer();
 
@@ -153,7 +164,8 @@ final class ClusterImports {
 
     private boolean isClosed;
 
-    RunningImport(Turn turn, Retry.Pause pause) {
+    RunningImport(Turn turn, Retry.Pause pause, Journal journal) {
+      this.journal = journal;
       this.turn = turn;
       this.pause = pause;
     }

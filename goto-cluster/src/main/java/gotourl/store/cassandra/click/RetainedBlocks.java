@@ -94,6 +94,11 @@ record RetainedBlocks(BlockStore stored, Predicate<Instant> areDetailsExpired)
   }
 
   @Override
+  public void remove(List<Block> blocks) {
+    stored.remove(blocks);
+  }
+
+  @Override
   public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each) {
     stored.forEachQuarter(links, from, until, each);
   }

@@ -264,12 +264,8 @@ public final class Labels {
     addWords(labels, SearchWords.ofUtmValues(url), MAX_UTM_LABELS);
   }
 
-  /**
-   * Adds each word without accents. It also adds it with them, because that is what the servers of
-   * 0.8.0 search for during a rolling upgrade.
-   */
+  /** Adds each word without its accents. */
   private static void addWords(Set<String> labels, List<String> words, int limit) {
-    words(words).limit(limit).forEach(labels::add);
     words(words.stream().map(Accents::fold).toList()).limit(limit).forEach(labels::add);
   }
 

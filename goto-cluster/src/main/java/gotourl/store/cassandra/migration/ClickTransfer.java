@@ -22,11 +22,13 @@ public final class ClickTransfer implements AutoCloseable {
   private final Import saving;
   private long added;
 
-  public ClickTransfer(ClickStore source, ClickStore target, LongUnaryOperator numbers) {
+  /** Creates a transfer that saves through an import of the target, and closes it. */
+  public ClickTransfer(
+      ClickStore source, ClickStore target, Import saving, LongUnaryOperator numbers) {
     this.source = source;
     this.target = target;
     this.numbers = numbers;
-    this.saving = target.beginImport();
+    this.saving = saving;
   }
 
   public long added() {

@@ -11,7 +11,6 @@ import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
-import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -55,12 +54,8 @@ public final class CassandraDomains implements Domains {
   private static final Unsaved DOUBLE_REMOVAL =
       new Unsaved(Unsaved.Cause.DOUBLE_REMOVAL, CassandraSession.RETRY_AFTER);
 
-  private static final Unsaved UPGRADING =
-      new Unsaved(Unsaved.Cause.UPGRADING, Duration.ofMinutes(2));
-
   private final ClusterExecutor calls;
   private final BooleanSupplier foldsCase;
-  private final BooleanSupplier isUpgraded;
   private final CachedTable<State> table;
   private final PreparedQuery set;
   private final PreparedQuery delete;
@@ -98,16 +93,8 @@ public final class CassandraDomains implements Domains {
     }
   }
 
-  /**
-   * Creates the domains. {@code isUpgraded} tells whether no server of 0.8.0 is left, and may
-   * block.
-   */
   public CassandraDomains(
-      CassandraSession session,
-      ClusterExecutor calls,
-      BooleanSupplier foldsCase,
-      BooleanSupplier isUpgraded) {
-    this.isUpgraded = isUpgraded;
+      CassandraSession session, ClusterExecutor calls, BooleanSupplier foldsCase) {
     this.calls = calls;
     this.foldsCase = foldsCase;
     table = new CachedTable<>(session, "domains", DomainColumns.NAMES, this::read);
@@ -230,7 +217,7 @@ public final class CassandraDomains implements Domains {
               NamedDomain domain =
                   new NamedDomain(new DomainKey(seen.nextId(), folds), name, fallbacks, options);
               CreateOutcome outcome = DomainRules.create(seen.state().domains, domain);
-              return store(seen, needsUpgrade(outcome) ? UPGRADING : outcome, 1);
+              return store(seen, outcome, 1);
             }),
         unsaved -> unsaved);
   }
@@ -247,7 +234,7 @@ public final class CassandraDomains implements Domains {
     Changed changed =
         table.change(seen -> {
           Changed outcome = DomainRules.change(seen.state().domains, number, watched);
-          return store(seen, needsUpgrade(outcome) ? UPGRADING : outcome, 0);
+          return store(seen, outcome, 0);
         });
     if (changed instanceof Saved(NamedDomain domain)
         && (needsIndexing.get() || domain.isPrivate() != wasPrivate)) {
@@ -263,13 +250,6 @@ public final class CassandraDomains implements Domains {
       }
     }
     return changed;
-  }
-
-  /** A server of 0.8.0 would clean up by its own setting, and trash links that the domain keeps. */
-  private boolean needsUpgrade(Object outcome) {
-    return outcome instanceof Saved(NamedDomain domain)
-        && DomainOption.EXPIRED_DAYS.isSet(domain)
-        && !isUpgraded.getAsBoolean();
   }
 
   private <O> Change<State, O> store(Snapshot<State> seen, O outcome, int ids) {

@@ -69,7 +69,7 @@ public final class CassandraSequences {
   private volatile State now;
   private volatile long shardedFrom = NOT_SHARDED;
   private volatile boolean isCurrent;
-  private volatile boolean hasNoEarlierServers;
+  private volatile boolean hasNoResets;
   private volatile boolean hasDeletedPrivateLinks;
   private final AtomicLong epoch = new AtomicLong();
 
@@ -188,7 +188,7 @@ public final class CassandraSequences {
         isCurrent = true;
       }
       if (row.getBoolean("keeps_examples")) {
-        hasNoEarlierServers = true;
+        hasNoResets = true;
       }
       if (row.getBoolean("deleted_private")) {
         hasDeletedPrivateLinks = true;
@@ -236,11 +236,11 @@ public final class CassandraSequences {
   }
 
   /** Returns whether the {@code DataUpgrade} to schema version 9 is complete. */
-  public boolean hasNoEarlierServers() {
-    return hasNoEarlierServers;
+  public boolean hasNoResets() {
+    return hasNoResets;
   }
 
-  public void markNoEarlierServers() {
+  public void markNoResets() {
     setOnce("keeps_examples", true);
   }
 

@@ -39,7 +39,8 @@ final class DomainColumns {
           new Column(DomainOption.DEFAULT_EXTRA_PATH, "x_default_extra_path"),
           new Column(DomainOption.NO_REFERRER, "y_no_referrer"),
           new Column(DomainOption.NO_INDEX, "y_no_index"),
-          new Column(DomainOption.EXPIRED_DAYS, "expired_days"));
+          new Column(DomainOption.EXPIRED_DAYS, "expired_days"),
+          new Column(DomainOption.FETCH_WITH_EXTERNAL_ID, "fetch_with_external_id"));
 
   /** All columns of a domain except its key. */
   static final String NAMES =

@@ -83,7 +83,7 @@ class ClickTablesTest {
   }
 
   private CassandraClicks server() {
-    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now, () -> true);
+    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> now);
   }
 
   private static List<Row> run(String statement, Object... values) {
@@ -306,7 +306,7 @@ class ClickTablesTest {
     Instant yesterday = now.minus(DAY);
     blocks.write(List.of(visits(yesterday, 0)));
     CassandraClicks raised =
-        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now, () -> true);
+        CassandraClicks.of(keyspace.session, 2 * FULL_DAYS, () -> now, () -> now);
     assertThat(reportedClicks(raised.blocks())).isEqualTo(50);
     String read = "SELECT ttl(summary) FROM click_days WHERE link = ? AND month = ? AND day < 0";
     assertThat(run(read, link, ClickTimes.month(yesterday)).getFirst().getInt(0))

@@ -110,21 +110,6 @@ class ExampleLinksTest {
   }
 
   @Test
-  void aggregatesKeepTheirEarlierFormatUntilEveryServerCanReadExamples() throws IOException {
-    blocks.keepExamples(false);
-    click(0, "flyer", "fall", 3);
-
-    long today = ClickTimes.day(NOW);
-    assertThat(blocks.sums().sums(LinkGroup.ofTag("news").label(), today, today + 1))
-        .extracting(sum -> sum.values()[0])
-        .containsExactly((byte) 1);
-
-    blocks.keepExamples(true);
-    click(0, "flyer", "fall", 6);
-    assertThat(examples(Dimension.SOURCE, "flyer")).containsExactly(6L);
-  }
-
-  @Test
   void thePublicPartOfACampaignIsNeverFilledInWithOtherClicks() throws IOException {
     for (int i = 0; i < FrequentValues.MAX_VALUES; i++) {
       click(1, "", "number " + i, 6);

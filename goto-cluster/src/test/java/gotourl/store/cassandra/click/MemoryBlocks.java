@@ -43,7 +43,6 @@ public final class MemoryBlocks implements BlockStore {
           .thenComparing(block -> block.key().journal().toString())
           .thenComparingLong(block -> block.key().position());
 
-  private volatile boolean keepsExamples = true;
   private final int fullDays;
   private final InstantSource clock;
 
@@ -135,6 +134,12 @@ public final class MemoryBlocks implements BlockStore {
         .filter(block ->
             of(block.key().link()).stream().noneMatch(each -> each.key().equals(block.key())))
         .toList();
+  }
+
+  @Override
+  public void remove(List<Block> removed) {
+    step();
+    removed.forEach(each -> blocks.get(each.key().link()).remove(each.key()));
   }
 
   @Override
@@ -290,10 +295,6 @@ public final class MemoryBlocks implements BlockStore {
     links.stream().forEach(link -> deletions.put(link, time));
   }
 
-  void keepExamples(boolean isOn) {
-    keepsExamples = isOn;
-  }
-
   private final class Sums implements SumStore {
 
     private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
@@ -321,11 +322,6 @@ public final class MemoryBlocks implements BlockStore {
       Map<Long, ClickDeletion> byLink = new HashMap<>(deletions.byLink());
       more.forEach(each -> byLink.merge(each.link(), each, ClickDeletion::plus));
       deletions = new Deletions(deletions.revision() + 1, byLink, false);
-    }
-
-    @Override
-    public boolean keepsExamples() {
-      return keepsExamples;
     }
 
     @Override

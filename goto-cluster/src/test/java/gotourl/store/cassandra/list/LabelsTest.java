@@ -31,9 +31,9 @@ class LabelsTest {
   }
 
   @Test
-  void aWordHasLabelsWithAndWithoutItsAccents() {
+  void aWordsLabelsHaveNoAccents() {
     assertThat(Labels.of(link("a", "mailto:a", "Résumé")))
-        .containsExactlyInAnyOrder("s:all", "s:domain:0", "w:rés", "w:résumé", "w:res", "w:resume");
+        .containsExactlyInAnyOrder("s:all", "s:domain:0", "w:res", "w:resume");
   }
 
   @Test
@@ -42,7 +42,7 @@ class LabelsTest {
     String query =
         "?utm_medium=paid_social&token=secret&UTM_Campaign=%C3%9Cber%20uns+now&utm_id=5%";
     assertThat(Labels.of(link("a", "https://a.test/path" + query + "&utm_term=" + many, "")))
-        .contains("w:path", "w:pai", "w:social", "w:über", "w:uber", "w:uns", "w:now", "w:100")
+        .contains("w:path", "w:pai", "w:social", "w:uber", "w:uns", "w:now", "w:100")
         .doesNotContain("w:sec", "w:utm", "w:199");
   }
 
@@ -62,7 +62,7 @@ class LabelsTest {
     Link link = link("a", "https://a.test/%C3%9Cber" + path, "");
 
     assertThat(Labels.of(link.withContent(link.content().withMetadata(new LinkMetadata("", note)))))
-        .contains("w:über", "w:uber", "w:100", "w:121", "w:200", "w:247")
+        .contains("w:uber", "w:100", "w:121", "w:200", "w:247")
         .doesNotContain("w:122", "w:248");
   }
 

@@ -22,7 +22,8 @@ class ClickTransferTest {
   private final MemoryClicks target = new MemoryClicks();
 
   private long copy() throws IOException {
-    try (ClickTransfer transfer = new ClickTransfer(source, target, link -> link + 10)) {
+    try (ClickTransfer transfer =
+        new ClickTransfer(source, target, target.beginImport(), link -> link + 10)) {
       transfer.copy(LinkNumbers.of(1), Instant.MIN);
       return transfer.added();
     }

@@ -8,8 +8,6 @@ import gotourl.link.Domains;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.PendingPage;
-import gotourl.link.domain.DomainOption;
-import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.store.cassandra.TestKeyspace;
@@ -18,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,12 +38,7 @@ class CassandraDomainsTest {
   }
 
   private static CassandraDomains open() {
-    return open(true);
-  }
-
-  private static CassandraDomains open(boolean isUpgraded) {
-    CassandraDomains domains =
-        new CassandraDomains(keyspace.session, keyspace.calls, () -> false, () -> isUpgraded);
+    CassandraDomains domains = new CassandraDomains(keyspace.session, keyspace.calls, () -> false);
     domains.refresh();
     domains.searchBy(_ -> PendingPage.of(new LinkStore.Page(List.of(), Optional.empty())));
     return domains;
@@ -84,23 +76,5 @@ class CassandraDomainsTest {
         .isInstanceOfSatisfying(
             Unsaved.class,
             refusal -> assertThat(refusal.cause()).isEqualTo(Unsaved.Cause.DOUBLE_REMOVAL));
-  }
-
-  @Test
-  void expiredDaysAreRefusedUntilTheUpgradeIsComplete() {
-    UnaryOperator<NamedDomain> never = domain -> DomainOption.EXPIRED_DAYS.set(domain, "0");
-    DomainOptions options = never.apply(NamedDomain.BLANK).options();
-    CassandraDomains upgrading = open(false);
-
-    assertThat(
-            List.<Object>of(
-                join(upgrading.update(0, never)),
-                join(upgrading.create("kept.example", false, Fallbacks.NONE, options))))
-        .allSatisfy(
-            outcome -> assertThat(((Unsaved) outcome).cause()).isEqualTo(Unsaved.Cause.UPGRADING));
-    assertThat(open().current().ofDefault().options()).isEqualTo(DomainOptions.NONE);
-
-    assertThat(join(open().update(0, never))).isInstanceOf(Domains.Saved.class);
-    assertThat(open().current().ofDefault().options()).isEqualTo(options);
   }
 }

@@ -42,7 +42,8 @@ class ApiImportResponsesTest {
           {"type": "time", "name": "Europe/Berlin", "value": "mon-fri 11:00-14:30,sat"},
           {"type": "city", "value": "Munich"}, {"type": "region", "value": "Bavaria"}]},
         {"longUrl": "https://example.org/4", "conditions": [
-          {"type": "mainLanguage", "value": "es"}, {"type": "share", "value": "50"}]}]}
+          {"type": "mainLanguage", "value": "es"}, {"type": "firstLanguage", "value": "ca"},
+          {"type": "share", "value": "50"}]}]}
       """;
 
   enum Form {
