@@ -42,6 +42,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that requests with external IDs can be repeated. Each storage engine inherits this. */
 public abstract class RepeatedRequestContract extends ExternalIdContract {
@@ -132,16 +134,17 @@ public abstract class RepeatedRequestContract extends ExternalIdContract {
         List<Runnable> tasks = new ArrayList<>();
         for (int k = 0; k < 4; k++) {
           int writes = random.nextBoolean() ? NEVER : 1 + random.nextInt(3);
-          tasks.add(() -> create(request, writes, passwords).ifPresent(named::add));
+          tasks.add(() -> create(request, new Server(writes), passwords).ifPresent(named::add));
         }
         tasks.add(() -> rename(request, "first"));
         Collections.shuffle(tasks, random);
         BatchRunner.forEach(tasks, Runnable::run);
-        Link link = create(request, NEVER, passwords).orElseThrow();
+        Link link = create(request, new Server(NEVER), passwords).orElseThrow();
         assertThat(named).as("%s", request).allMatch(each -> each.id() == link.id());
 
         boolean isErased = random.nextInt(3) == 0;
-        Runnable other = isErased ? () -> erase(request) : () -> create(request, NEVER, passwords);
+        Runnable other =
+            isErased ? () -> erase(request) : () -> create(request, new Server(NEVER), passwords);
         BatchRunner.forEach(List.of(() -> rename(request, "second"), other), Runnable::run);
         if (!isErased) {
           kept.add(link.id());
@@ -155,6 +158,29 @@ public abstract class RepeatedRequestContract extends ExternalIdContract {
         .containsExactlyInAnyOrderElementsOf(kept);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "code"})
+  void aRepeatedRequestFindsALinkThatHasItsCodesBeforeItIsFoundByItsId(String code) {
+    LinkContent content = withId("order");
+    Request request =
+        new Request(
+            new ExternalId(store.domain().number(), "order"),
+            code,
+            content.withMetadata(content.metadata().withAliases(List.of("alias"))));
+    LinkStore withoutIds =
+        new ForwardingStore(store) {
+          @Override
+          public CompletionStage<Optional<Link>> find(ExternalId id) {
+            return CompletableFuture.completedFuture(Optional.empty());
+          }
+        };
+    try (Passwords passwords = new Passwords(new SecureRandom())) {
+      Link first = create(request, store, passwords).orElseThrow();
+
+      assertThat(create(request, withoutIds, passwords)).map(Link::id).hasValue(first.id());
+    }
+  }
+
   private Request request(int number, Random random) {
     LinkContent content = withId("order:" + number);
     List<String> aliases =
@@ -166,8 +192,7 @@ public abstract class RepeatedRequestContract extends ExternalIdContract {
   }
 
   /** Returns the link that the response returns or names, or empty if the request is killed. */
-  private Optional<Link> create(Request request, int writes, Passwords passwords) {
-    Server server = new Server(writes);
+  private Optional<Link> create(Request request, LinkStore server, Passwords passwords) {
     DomainKey domain = store.domain();
     Shortened outcome;
     try (Shortener shortener = new Shortener(server, POLICY, new Shortener.Options(7, false))) {

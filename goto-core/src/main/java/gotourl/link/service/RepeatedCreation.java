@@ -58,14 +58,23 @@ public record RepeatedCreation(
       LinkStore store, ExternalId id, Shortened outcome, Passwords passwords) {
     return switch (outcome) {
       case ExternalIdTaken(Link holder) -> compare(holder, passwords);
-      case Taken _, Aliases.Taken _ ->
-          store
-              .find(id)
-              .thenCompose(twin ->
-                  twin.isPresent() ? compare(twin.get(), passwords) : completedFuture(outcome))
-              .exceptionally(Unsaved::unreachable);
+      case Taken(Link holder) -> compareTwin(store, id, holder.key(), outcome, passwords);
+      case Aliases.Taken(LinkKey alias) -> compareTwin(store, id, alias, outcome, passwords);
       default -> completedFuture(outcome);
     };
+  }
+
+  /** A new link can be found by its codes a moment before it is found by its ID. */
+  private CompletionStage<Shortened> compareTwin(
+      LinkStore store, ExternalId id, LinkKey taken, Shortened outcome, Passwords passwords) {
+    return store
+        .find(id)
+        .thenCombine(store.findCurrent(taken), (byId, byCode) -> byId.or(() -> byCode))
+        .thenCompose(twin ->
+            twin.filter(id::isOf).isPresent()
+                ? compare(twin.get(), passwords)
+                : completedFuture(outcome))
+        .exceptionally(Unsaved::unreachable);
   }
 
   /** Equal passwords have different hashes, so the password is checked last, on its own. */
