@@ -169,6 +169,18 @@ class ApplyConflictTest extends ApplyFixture {
     assertThat(converge(file, "-overwrite")).startsWith("create a");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-release", "-purge"})
+  void aPermanentlyDeletedLinkDoesNotReturnWhenItsEntryIsRenamed(String deletion) throws Exception {
+    converge(links("a externalId: board"));
+    asAdmin("rm", deletion, "a");
+    String renamed = links("b externalId: board");
+
+    assertThat(apply(renamed).out()).contains("keep b");
+    assertThat(server.visitStatus("b")).isEqualTo(404);
+    assertThat(converge(renamed, "-overwrite")).startsWith("create b");
+  }
+
   @Test
   void theCodeOfAPermanentlyDeletedLinkCanGetAnotherDestination() throws IOException {
     converge(links("a"));

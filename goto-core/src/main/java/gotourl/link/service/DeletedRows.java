@@ -66,11 +66,18 @@ public record DeletedRows(LinkStore store) {
 
   /** Returns whether a user has deleted a link that {@code goto apply} listed with this target. */
   boolean hasEntry(LinkKey key, LinkContent content) {
-    return find(entry(Checksums.of(LinkField.LONG_URL, content)), key).findAny().isPresent();
+    return entryHashes(Checksums.of(LinkField.LONG_URL, content), Stream.of(key), content)
+        .anyMatch(hash -> !await(store.deletedRows().find(hash)).isEmpty());
   }
 
-  private static String entry(int target) {
-    return "entry " + target;
+  /** A file knows a link by any of its codes, or by its external ID in any domain. */
+  private Stream<Long> entryHashes(int target, Stream<LinkKey> keys, LinkContent content) {
+    String kind = "entry " + target;
+    return Stream.concat(
+        keys.map(key -> hash(kind, key)),
+        Stream.of(content.metadata().externalId())
+            .filter(id -> !id.isEmpty())
+            .map(id -> Sha256.prefixOf("id of " + kind + " " + id)));
   }
 
   /**
@@ -93,11 +100,11 @@ public record DeletedRows(LinkStore store) {
     return record.metadata().applyBase().isListed(record.metadata().tags());
   }
 
-  /** The file may know the link by any of its codes. */
   private Stream<DeletedRow> entryRows(Link link) {
     Map<LinkField, Integer> base = ApplyValues.of(link.metadata().applyBase()).checksums();
-    String kind = entry(base.getOrDefault(LinkField.LONG_URL, Checksums.DEFAULT));
-    return link.allKeys().map(key -> new DeletedRow(hash(kind, key), DeletedRow.NO_TIME));
+    int target = base.getOrDefault(LinkField.LONG_URL, Checksums.DEFAULT);
+    return entryHashes(target, link.allKeys(), link.content())
+        .map(hash -> new DeletedRow(hash, DeletedRow.NO_TIME));
   }
 
   private List<DeletedRow> importedRows(Link link, Link record) {
