@@ -13,6 +13,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
 
 /** Converts a JSON array into one line per element as it is read, for {@link NdjsonReader}. */
@@ -21,8 +22,11 @@ final class JsonArrayLines extends InputStream {
   /** A row with a longer string ends the request, instead of failing alone. */
   private static final int MAX_STRING_CHARS = 16 * NdjsonReader.MAX_ROW_BYTES;
 
+  private static final String NO_ARRAY = "The body must be one JSON array of objects.";
+
   private final InputStream in;
   private final JsonParser parser;
+  private long rows;
   private ByteBuffer line = ByteBuffer.allocate(0);
 
   /** Keeps enough of a line to show that it is too long. */
@@ -42,8 +46,8 @@ final class JsonArrayLines extends InputStream {
   /** Reads the opening bracket, and returns the stream of lines. */
   static InputStream open(InputStream in) throws IOException {
     JsonArrayLines lines = new JsonArrayLines(in);
-    if (parsing(lines.parser::nextToken) != JsonToken.START_ARRAY) {
-      throw new CallAbortedException(400, "The body must be a JSON array of objects.");
+    if (lines.parsing(lines.parser::nextToken) != JsonToken.START_ARRAY) {
+      throw new CallAbortedException(400, NO_ARRAY);
     }
     return lines;
   }
@@ -77,6 +81,7 @@ final class JsonArrayLines extends InputStream {
 
   private byte[] nextLine() {
     element.reset();
+    rows++;
     if (parser.nextToken() != JsonToken.END_ARRAY) {
       try (JsonGenerator out = JsonWriter.generator(element)) {
         out.copyCurrentStructureExact(parser);
@@ -88,14 +93,22 @@ final class JsonArrayLines extends InputStream {
     return element.toByteArray();
   }
 
-  private static <T> T parsing(Supplier<T> step) throws IOException {
+  private <T> T parsing(Supplier<T> step) throws IOException {
     try {
       return step.get();
     } catch (JacksonIOException e) {
       throw e.getCause();
+    } catch (StreamConstraintsException e) {
+      throw new CallAbortedException(
+          400,
+          "Row %d of the array is too large. A row can have up to %d KiB."
+              .formatted(rows, NdjsonReader.MAX_ROW_BYTES >> 10));
     } catch (JacksonException e) {
       throw new CallAbortedException(
-          400, "The body is not a valid JSON array, or one of its values is too large.");
+          400,
+          rows == 0 || parser.streamReadContext().inRoot()
+              ? NO_ARRAY
+              : "Row %d of the array is not valid JSON.".formatted(rows));
     }
   }
 }

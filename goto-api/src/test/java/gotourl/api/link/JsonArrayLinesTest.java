@@ -2,6 +2,7 @@ package gotourl.api.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.json.JsonReader;
@@ -10,6 +11,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonArrayLinesTest {
 
@@ -62,5 +65,15 @@ class JsonArrayLinesTest {
     assertThat(lines("[{}] x")).isEqualTo("{}\n400");
     assertThat(lines("[{},{}")).isEqualTo("{}\n{}\n400");
     assertThat(lines("[{}}")).isEqualTo("{}\n400");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"',', is not valid JSON", "LONG, is too large"})
+  void anErrorNamesItsRow(String value, String reason) {
+    String json = "[{}," + value.replace("LONG", '"' + "x".repeat(3 << 20) + '"') + ",{}]";
+
+    assertThatThrownBy(() ->
+            JsonArrayLines.open(new ByteArrayInputStream(json.getBytes(UTF_8))).readAllBytes())
+        .hasMessageStartingWith("Row 2 of the array " + reason);
   }
 }
