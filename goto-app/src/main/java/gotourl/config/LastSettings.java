@@ -1,5 +1,6 @@
 package gotourl.config;
 
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -70,11 +71,17 @@ public final class LastSettings {
     if (!values.origins(setting).isEmpty()) {
       return;
     }
+    boolean isList = setting == Setting.BLOCKLIST || setting == Setting.ALLOWLIST;
     if (value.startsWith(EffectiveSetting.HIDDEN)) {
       values.addError(
           setting,
           "the server read this setting from a file, so set %s here too"
               .formatted(setting.fileEnvironmentName()));
+    } else if (isList && !Path.of(value).isAbsolute()) {
+      values.addError(
+          setting,
+          "the server read \"%s\" from an unknown directory, so name that file here too"
+              .formatted(value));
     } else {
       values.addDefault(setting, new ConfiguredValue(value, "the server's -" + setting.key()));
     }

@@ -3,6 +3,7 @@ package gotourl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.cli.CliTestServer.Output;
+import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,5 +83,17 @@ class StoppedServerSettingsTest {
     assertThat(refused.code()).isNotZero();
     assertThat(String.join("\n", refused.err())).contains(blocklist.toString(), "-blocklist");
     assertThat(export("goto")).contains("good.example");
+  }
+
+  @Test
+  void aRelativePathOfAListIsRefusedBecauseItsDirectoryIsUnknown() {
+    Configuration given =
+        ((Configuration.Valid) Configuration.load(Map.of(), Map.of())).configuration();
+
+    assertThat(given.lastSettings().inherit(Map.of("blocklist", "block.txt")))
+        .isInstanceOfSatisfying(
+            Configuration.Invalid.class,
+            invalid ->
+                assertThat(invalid.errors()).singleElement().asString().contains("block.txt"));
   }
 }
