@@ -139,7 +139,7 @@ record AccessWarning(String message, Diagnostic diagnostic) {
 
   static AccessWarning externalIdTaken(String code, Link holder) {
     return new AccessWarning(
-        "%s does not get the externalId %s, because the link %s has it"
+        "%s does not get the externalId %s, because the link %s had it; clear it there, and import the row again"
             .formatted(
                 QuotedText.code(code),
                 QuotedText.of(holder.metadata().externalId()),

@@ -156,7 +156,7 @@ final class StaticLinkFilter {
       }
       if (domains.servesDefaultLinks(domain.number())) {
         omissions.accept(
-            "domain " + domain.name() + ": it does not serve the default domain's links");
+            "domain " + domain.name() + ": the default domain's links are omitted from it");
       }
       if (options.hasRedirectHeaders()) {
         omissions.accept("domain " + domain.name() + ": its redirect headers are omitted");
