@@ -222,7 +222,8 @@ function showWarnings(/** @type {Warning[]} */ warnings) {
  */
 export async function callJson(method, where, more) {
   const response = await call(method, where, more);
-  return response.status === 204 ? null : response.json();
+  const result = response.status === 204 ? null : await response.json();
+  return result;
 }
 
 /**

@@ -143,7 +143,7 @@ function ownerNotice(/** @type {Link} */ link) {
 /** Explains why a link with an external ID gets no fetched title and is never marked as broken. */
 function outboundNotice(/** @type {Link} */ { externalId, domain }) {
   const isSkipped = externalId && !findDomain(domain)?.fetchWithExternalId;
-  return isSkipped && (hasFeature('linkChecks') || hasFeature('icons'))
+  return isSkipped && (hasFeature('linkChecks') || hasFeature('siteIcons'))
     ? html`<p class="hint">${t.link.notRequested}</p>`
     : nothing;
 }
