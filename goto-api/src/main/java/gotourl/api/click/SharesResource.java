@@ -35,6 +35,7 @@ import gotourl.link.TagName;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.document.Presentation;
+import gotourl.link.document.RelativePeriod;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
@@ -380,7 +381,7 @@ final class SharesResource {
         text("utmCampaign", "The UTM campaign, if no link or tag is shared.");
     private static final JsonField<String> NAME = text("name", "The heading of the shared page.");
     private static final String PERIODS =
-        String.join(", ", Presentation.RELATIVE_PERIODS)
+        String.join(", ", RelativePeriod.NAMES)
             + ", or a first and a last day such as 2026-01-01/2026-01-31";
     private static final JsonField<String> PERIOD =
         text(

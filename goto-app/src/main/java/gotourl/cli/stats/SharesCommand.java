@@ -14,7 +14,7 @@ import gotourl.cli.remote.RemoteAction;
 import gotourl.cli.remote.RemoteCommandGroup;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
-import gotourl.link.document.Presentation;
+import gotourl.link.document.RelativePeriod;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,7 +60,7 @@ public final class SharesCommand extends RemoteCommandGroup {
           "period",
           "PERIOD",
           "period on which the page opens: "
-              + String.join(", ", Presentation.RELATIVE_PERIODS)
+              + String.join(", ", RelativePeriod.NAMES)
               + ", which move with the calendar, or fixed dates such as 2027-06-01/2027-06-30");
 
   private static final CommandOption DETAILS =

@@ -6,8 +6,7 @@ import gotourl.cli.command.CommandOption;
 import gotourl.click.Interval;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
-import gotourl.link.document.Presentation;
-import java.time.DayOfWeek;
+import gotourl.link.document.RelativePeriod;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -29,7 +28,7 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
           "period",
           "PERIOD",
           "one of "
-              + String.join(", ", Presentation.RELATIVE_PERIODS)
+              + String.join(", ", RelativePeriod.NAMES)
               + ". A week runs from Monday to Sunday");
 
   private static final CommandOption FROM =
@@ -42,9 +41,6 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
   private static final CommandOption INTERVAL =
       new CommandOption(
           "interval", "WORD", "period of each chart column: hour, day, week, month or year");
-
-  /** No short link is older. */
-  private static final LocalDate FIRST_DAY = LocalDate.of(2000, 1, 1);
 
   /** The largest value of {@code -days}, about 100 years. */
   private static final int MAX_DAYS = 36_500;
@@ -79,9 +75,9 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
       if (days.isPresent() || from.isPresent() || to.isPresent()) {
         throw CommandException.usageError("-period cannot be combined with -days, -from or -to");
       }
-      Days named = named(period.get());
-      from = Optional.of(named.first.toString());
-      to = Optional.of(named.last.toString());
+      RelativePeriod named = named(period.get());
+      from = Optional.of(named.first().toString());
+      to = Optional.of(named.last().toString());
     }
     if (days.isPresent()) {
       from = Optional.of(first(days.get()).toString());
@@ -108,27 +104,12 @@ record StatsPeriod(InstantSource clock, ZoneId zone) {
     return parameters;
   }
 
-  private record Days(LocalDate first, LocalDate last) {}
-
-  private Days named(String period) throws CommandException {
-    LocalDate today = LocalDate.ofInstant(clock.instant(), zone);
-    LocalDate monday = today.with(DayOfWeek.MONDAY);
-    LocalDate month = today.withDayOfMonth(1);
-    return switch (period) {
-      case "today" -> new Days(today, today);
-      case "7d" -> new Days(today.minusDays(6), today);
-      case "30d" -> new Days(today.minusDays(29), today);
-      case "90d" -> new Days(today.minusDays(89), today);
-      case "lastWeek" -> new Days(monday.minusWeeks(1), monday.minusDays(1));
-      case "month" -> new Days(month, today);
-      case "lastMonth" -> new Days(month.minusMonths(1), month.minusDays(1));
-      case "year" -> new Days(today.withDayOfYear(1), today);
-      case "all" -> new Days(FIRST_DAY, today);
-      default ->
-          throw CommandException.usageError(
-              "-period: \"%s\" is not one of %s"
-                  .formatted(period, String.join(", ", Presentation.RELATIVE_PERIODS)));
-    };
+  private RelativePeriod named(String period) throws CommandException {
+    return RelativePeriod.of(period, LocalDate.ofInstant(clock.instant(), zone))
+        .orElseThrow(() ->
+            CommandException.usageError(
+                "-period: \"%s\" is not one of %s"
+                    .formatted(period, String.join(", ", RelativePeriod.NAMES))));
   }
 
   private LocalDate first(String days) throws CommandException {

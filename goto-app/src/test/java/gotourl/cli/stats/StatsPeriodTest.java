@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.cli.command.CommandInput;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
-import gotourl.link.document.Presentation;
+import gotourl.link.document.RelativePeriod;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +78,7 @@ class StatsPeriodTest {
 
   @Test
   void everyPeriodOfAShareIsAcceptedAndNoOther() throws CommandException {
-    for (String period : Presentation.RELATIVE_PERIODS) {
+    for (String period : RelativePeriod.NAMES) {
       assertThat(read(Map.of("period", period))).containsKeys("from", "to");
     }
     assertThatThrownBy(() -> read(Map.of("period", "week"))).hasMessageContaining("lastWeek");

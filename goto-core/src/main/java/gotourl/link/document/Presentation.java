@@ -2,7 +2,6 @@ package gotourl.link.document;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.util.List;
 
 /**
  * How the page of a {@link Share} first appears. It does not limit what readers can see.
@@ -14,14 +13,10 @@ public record Presentation(String name, String period) {
 
   public static final int MAX_NAME_CHARS = 100;
 
-  /** The periods that move with the calendar. */
-  public static final List<String> RELATIVE_PERIODS =
-      List.of("today", "7d", "30d", "90d", "lastWeek", "month", "lastMonth", "year", "all");
-
   /** Returns whether a text is a relative period, or a first and a last day in this order. */
   public static boolean isPeriod(String text) {
     if (!text.matches("\\d{4}-\\d\\d-\\d\\d/\\d{4}-\\d\\d-\\d\\d")) {
-      return RELATIVE_PERIODS.contains(text);
+      return RelativePeriod.NAMES.contains(text);
     }
     String[] days = text.split("/", -1);
     try {
