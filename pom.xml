@@ -61,6 +61,8 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
+    <mcp.version>2.2.1</mcp.version>
+    <reactor.version>3.9.1</reactor.version>
     <jagged.version>1.0.0</jagged.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>

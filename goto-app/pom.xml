@@ -313,6 +313,25 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Drops the MCP clients, and the classes that need servlets or a schema validator. The tests of the
+                       dashboard call the jar with clients of each revision. -->
+                  <artifact>io.modelcontextprotocol.sdk:*</artifact>
+                  <excludes>
+                    <exclude>**/client/**</exclude>
+                    <exclude>**/HttpServlet*</exclude>
+                    <exclude>**/schema/jackson3/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>OSGI-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- Drops the services, which refer to optional libraries. -->
+                  <artifact>io.projectreactor:reactor-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- Drops the services, which refer to optional libraries. -->
                   <artifact>org.apache.cassandra:java-driver-core-shaded</artifact>
                   <excludes>

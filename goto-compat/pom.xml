@@ -10,7 +10,7 @@
     <version>0.10.0-SNAPSHOT</version>
   </parent>
   <artifactId>goto-compat</artifactId>
-  <description>The Shlink and YOURLS APIs.</description>
+  <description>The Shlink and YOURLS APIs, and the MCP endpoint.</description>
 
   <properties>
     <tests.forks>1</tests.forks>
@@ -36,6 +36,32 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-core</artifactId>
+      <version>${mcp.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-json-jackson3</artifactId>
+      <version>${mcp.version}</version>
+      <exclusions>
+        <!-- The API validates the arguments of tools. -->
+        <exclusion>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>${reactor.version}</version>
     </dependency>
 
     <dependency>

@@ -275,6 +275,10 @@ public final class Api {
     return access.registeredKeys();
   }
 
+  public ShortUrls urls() {
+    return urls;
+  }
+
   public BaseUrl base() {
     return base;
   }
@@ -343,6 +347,11 @@ public final class Api {
         .isPresent();
   }
 
+  /** Returns the query parameters of a route, which must exist. */
+  public static List<RequestField> queryParameters(String method, List<String> segments) {
+    return match(segments).route(method).orElseThrow().route().queryParameters();
+  }
+
   /** Returns whether a streamed call is an event stream, which is long-lived but mostly idle. */
   public static boolean isLive(ApiRequest call) {
     return streamedRoute(call).route().streaming() == Streaming.EVENTS;
@@ -383,7 +392,7 @@ public final class Api {
   }
 
   /** Authenticates a call, and makes it end early if its caller loses access. */
-  private Caller authenticate(ApiRequest call) throws ApiException {
+  public Caller authenticate(ApiRequest call) throws ApiException {
     try {
       Caller caller = access.authenticate(call);
       call.admit(Privilege.of(caller.credential()));

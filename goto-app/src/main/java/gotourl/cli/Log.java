@@ -12,6 +12,7 @@ import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,7 @@ final class Log {
     /**
      * Returns whether the event is a library message below WARNING. Netty logs every late frame at
      * INFO, which would let a client flood the log, and the Cassandra driver logs every connection.
+     * The MCP SDK logs whole messages, which can contain the password of a link.
      */
     private static boolean isNoise(LogRecord event) {
       String logger = event.getLoggerName();
@@ -91,7 +93,8 @@ final class Log {
         return event.getLevel().intValue() < Level.SEVERE.intValue();
       }
       return logger != null
-          && (logger.startsWith("io.netty.") || logger.startsWith("com.datastax."))
+          && Stream.of("io.netty.", "com.datastax.", "io.modelcontextprotocol.", "reactor.")
+              .anyMatch(logger::startsWith)
           && event.getLevel().intValue() < Level.WARNING.intValue();
     }
 

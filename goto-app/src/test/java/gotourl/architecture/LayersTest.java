@@ -115,6 +115,8 @@ class LayersTest {
         "gotourl.console..",
         "gotourl.webauthn",
         "gotourl.json..");
+    stays("io.modelcontextprotocol..", "gotourl.compat.mcp");
+    stays("reactor..", "gotourl.compat.mcp");
     stays("io.prometheus..", "gotourl.metrics..");
     stays("com.maxmind..", "gotourl.visitor..");
     stays("io.nayuki..", "gotourl.qr..");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.api.Api;
+import gotourl.api.endpoint.Caller;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -16,6 +17,7 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
 import gotourl.json.JsonTree;
 import gotourl.link.ReuseRule;
+import gotourl.link.ShortUrls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,16 @@ public final class NativeClient {
     this.access = api.accessOf(credential);
     this.current = current;
     this.steps = new StepCancellation(request);
+  }
+
+  /** Authenticates a request as the native API does. Throws 401 if that fails. */
+  public static NativeClient ofBearer(Api api, ApiRequest request) throws ApiException {
+    Caller caller = api.authenticate(request);
+    return new NativeClient(api, request, caller.credential(), caller.current());
+  }
+
+  public ShortUrls urls() {
+    return api.urls();
   }
 
   public Credential credential() {

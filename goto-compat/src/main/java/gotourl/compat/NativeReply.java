@@ -52,9 +52,13 @@ public record NativeReply(ApiResponse response, Map<String, @Nullable Object> js
   }
 
   public Optional<String> header(String name) {
+    return headers(name).stream().findFirst();
+  }
+
+  public List<String> headers(String name) {
     return response.fields().stream()
         .filter(field -> field.name().equals(name))
         .map(ApiResponse.Field::value)
-        .findFirst();
+        .toList();
   }
 }

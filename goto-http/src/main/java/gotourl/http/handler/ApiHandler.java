@@ -103,13 +103,16 @@ public final class ApiHandler {
   private final Api api;
   private final SessionCookies cookies;
   private final ApiEndpoint own;
+  private final ApiEndpoint mcp;
   private final @Nullable ApiEndpoint shlink;
   private final @Nullable ApiEndpoint yourls;
 
   public ApiHandler(Api api, BaseUrl base, ApiOptions options) {
     this.api = api;
     this.cookies = new SessionCookies(api.callers().sessions(), base);
-    this.own = new NativeEndpoint(api, cookies, options.corsOrigins());
+    ApiCors cors = new ApiCors(options.corsOrigins());
+    this.own = new NativeEndpoint(api, cookies, cors);
+    this.mcp = new McpEndpoint(api, cors, own);
     ClientRateLimiter wrongKeys =
         options.hasCompatibleApi() ? CompatibleEndpoint.newLimiter() : null;
     this.shlink =
@@ -129,6 +132,9 @@ public final class ApiHandler {
     }
     if (yourls != null && ApiTarget.isYourlsRequest(request)) {
       return yourls;
+    }
+    if (ApiTarget.isMcpRequest(request)) {
+      return mcp;
     }
     return ApiTarget.isApiRequest(request) ? own : null;
   }

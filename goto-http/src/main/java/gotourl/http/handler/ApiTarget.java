@@ -14,6 +14,8 @@ final class ApiTarget {
 
   private static final List<String> ROOT_SEGMENTS = List.of(Api.ROOT.split("/", -1));
 
+  private static final String MCP_ROOT = "-/mcp";
+
   static final String SHLINK_ROOT = "rest";
   static final String YOURLS_ROOT = "yourls-api.php";
 
@@ -21,6 +23,10 @@ final class ApiTarget {
 
   static boolean isApiRequest(Request request) {
     return isBelow(request.rawPath(), ROOT);
+  }
+
+  static boolean isMcpRequest(Request request) {
+    return isBelow(request.rawPath(), MCP_ROOT);
   }
 
   static boolean isShlinkRequest(Request request) {

@@ -9,29 +9,22 @@ import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Goto's own API and its documentation, with CORS for the configured origins. CORS responses never
- * allow credentials, and {@link CrossSite} ignores cookies and proxy users from other origins.
- */
+/** Goto's own API and its documentation. */
 final class NativeEndpoint implements ApiEndpoint {
   private static final String ROOT = "-/api";
-
-  /** The longest time for which Chromium caches a preflight. */
-  private static final String PREFLIGHT_SECONDS = "7200";
 
   private final PasswordAttemptLimiter attempts =
       PasswordAttemptLimiter.forAccounts(System::nanoTime);
   private final Api api;
   private final SessionCookies cookies;
-  private final Set<String> corsOrigins;
+  private final ApiCors cors;
 
-  NativeEndpoint(Api api, SessionCookies cookies, Set<String> corsOrigins) {
+  NativeEndpoint(Api api, SessionCookies cookies, ApiCors cors) {
     this.api = api;
     this.cookies = cookies;
-    this.corsOrigins = corsOrigins;
+    this.cors = cors;
   }
 
   @Override
@@ -71,7 +64,7 @@ final class NativeEndpoint implements ApiEndpoint {
     if (documentation != null) {
       return documentation;
     }
-    return call.reply(isPreflight(call) ? preflight() : api.handle(call));
+    return call.reply(cors.isPreflight(call) ? ApiCors.preflight() : api.handle(call));
   }
 
   @Override
@@ -87,47 +80,8 @@ final class NativeEndpoint implements ApiEndpoint {
     return path != null && SwaggerUi.mayHave(path) ? SwaggerUi.answer(request, path) : null;
   }
 
-  private boolean isPreflight(ApiCall call) {
-    return call.method().equals("OPTIONS")
-        && !call.header("Access-Control-Request-Method").isEmpty()
-        && allowedOrigin(call) != null;
-  }
-
-  /** Returns the same response for every path, so that it does not reveal which paths exist. */
-  private static ApiResponse preflight() {
-    return ApiResponse.empty(204)
-        .with("Access-Control-Allow-Methods", "GET, HEAD, POST, PUT, PATCH, DELETE")
-        // The wildcard does not cover Authorization.
-        .with(
-            "Access-Control-Allow-Headers",
-            "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, *")
-        .with("Access-Control-Max-Age", PREFLIGHT_SECONDS);
-  }
-
   @Override
   public ApiResponse finish(ApiCall call, ApiResponse response) {
-    if (corsOrigins.isEmpty()) {
-      return response;
-    }
-    String origin = allowedOrigin(call);
-    ApiResponse varying = response.with("Vary", "Origin");
-    return origin == null
-        ? varying
-        : varying
-            .with("Access-Control-Allow-Origin", origin)
-            .with(
-                "Access-Control-Expose-Headers",
-                "Content-Disposition, ETag, Goto-Warning, Idempotent-Replayed, Location, Retry-After, WWW-Authenticate");
-  }
-
-  /** Returns the value of Access-Control-Allow-Origin, or null if the origin is not allowed. */
-  private @Nullable String allowedOrigin(ApiCall call) {
-    String origin = call.header("Origin");
-    if (corsOrigins.contains(origin)) {
-      return origin;
-    }
-    return !origin.isEmpty() && corsOrigins.contains(ApiOptions.ANY_ORIGIN)
-        ? ApiOptions.ANY_ORIGIN
-        : null;
+    return cors.finish(call, response);
   }
 }

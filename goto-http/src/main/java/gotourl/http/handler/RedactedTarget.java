@@ -27,7 +27,7 @@ public final class RedactedTarget {
     if (!request.query().isEmpty() && isForOtherProduct(request)) {
       return knownOnly(request, name -> name.equals("action") || name.equals("format"));
     }
-    if (request.rawPath().contains(OidcPages.PREFIX)) {
+    if (ApiTarget.isMcpRequest(request) || request.rawPath().contains(OidcPages.PREFIX)) {
       return knownOnly(request, _ -> false);
     }
     return AddPage.PATH.equals(request.path())

@@ -21,6 +21,7 @@ final class RedirectOnly {
   /** Returns the response, or {@code null} if a redirect-only server handles the request. */
   static @Nullable Response refusal(Request request) {
     if (ApiTarget.isApiRequest(request)
+        || ApiTarget.isMcpRequest(request)
         || ApiTarget.isShlinkRequest(request)
         || ApiTarget.isYourlsRequest(request)) {
       return ApiHandler.reply(Api.notSupported(MESSAGE));

@@ -9,6 +9,7 @@ import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
+import gotourl.http.fixture.TestMcp;
 import gotourl.http.fixture.TestShlink;
 import gotourl.http.fixture.TestTeam;
 import gotourl.http.fixture.TestYourls;
@@ -28,7 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks every route of the native, Shlink and YOURLS APIs against every kind of caller. */
+/**
+ * Checks every route of the native, Shlink and YOURLS APIs, and every MCP tool, against every kind
+ * of caller.
+ */
 class RoutePermissionsTest {
 
   /**
@@ -237,6 +241,18 @@ class RoutePermissionsTest {
       version   | known
       """;
 
+  private static final String MCP =
+      """
+      create_links          | create |           | 'links': [{'longUrl': 'https://example.org/', 'tags': ['own']}]
+      find_links            | read   |           | 'limit': 1
+      get_link              | read   | read-all  | 'link': 'LINK'
+      update_link           | write  | write-all | 'link': 'LINK'
+      trash_link            | write  | write-all | 'link': 'LINK'
+      restore_link          | write  | write-all | 'link': 'LINK'
+      get_statistics        | read   | read-all  | 'link': 'LINK'
+      list_domains_and_tags | read   |           | 'search': 'own'
+      """;
+
   private record Row(String route, String needs, String needsIfForeign, String request) {}
 
   /**
@@ -306,6 +322,14 @@ class RoutePermissionsTest {
     if (isAnonymous || !key.isEmpty()) {
       walk(SHLINK, permissions, this::sendShlink);
       walk(YOURLS, permissions, this::sendYourls);
+    }
+    if (key.isEmpty()) {
+      assertThat(caller.postToMcp().status()).isEqualTo(401);
+    } else {
+      assertThat(new TestMcp(accounts.server(), key).list().column("result.tools", "name"))
+          .isEqualTo(
+              rows(MCP).filter(row -> permissions.contains(row.needs)).map(Row::route).toList());
+      walk(MCP, permissions, this::callTool);
     }
     assertThat(faults).isEmpty();
   }
@@ -472,6 +496,24 @@ class RoutePermissionsTest {
       accounts.admin().post("links/%s/restore?domain=%s".formatted(target.code, target.domain), "");
     }
     return status;
+  }
+
+  /** Returns the status that the API would have for the outcome of a tool. */
+  private int callTool(Row row, Target target) throws IOException {
+    String url =
+        "http://%s/%s".formatted(target.isForeign ? "go.example" : "goto.example", target.code);
+    TestMcp.Result result =
+        new TestMcp(accounts.server(), key).call(row.route, row.request.replace("LINK", url));
+    if (row.route.equals("trash_link")) {
+      accounts.admin().post("links/%s/restore?domain=%s".formatted(target.code, target.domain), "");
+    }
+    if (!result.isError()) {
+      return 200;
+    }
+    if (result.text().startsWith("This is an alias")) {
+      return 409;
+    }
+    return result.text().matches("There is no such link.|This is not a short URL.*") ? 404 : 403;
   }
 
   private int sendYourls(Row row, Target target) throws IOException {
