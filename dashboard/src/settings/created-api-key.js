@@ -30,15 +30,28 @@ function exampleCall(/** @type {CreatedApiKey} */ { secret, scopes = [], tags, d
   return command('links', "-H 'Content-Type: application/json'", `-d ${quoted(JSON.stringify(link))}`);
 }
 
-function usage(/** @type {CreatedApiKey} */ key, /** @type {string} */ api) {
+/** Returns the entry for the settings of an AI assistant. */
+function mcpSettings(/** @type {CreatedApiKey} */ { secret }, /** @type {string} */ root) {
+  const goto = { type: 'http', url: `${root}/-/mcp`, headers: { Authorization: `Bearer ${secret}` } };
+  return JSON.stringify({ mcpServers: { goto } }, null, 2);
+}
+
+const snippet = (/** @type {string} */ text, /** @type {string} */ copyLabel) => html`<div class="setup-lines">
+  <pre translate="no">${text}</pre>
+  <button type="button" class="bare icon-only" aria-label=${copyLabel} title=${copyLabel}
+    @click=${() => copy(text, t.settings.features.copied)}>${icon('copy')}</button>
+</div>`;
+
+function usage(/** @type {CreatedApiKey} */ key, /** @type {string} */ root) {
   const texts = t.settings.createdApiKey;
-  const call = exampleCall(key, api);
-  return html`<div class="setup-lines">
-      <pre translate="no">${call}</pre>
-      <button type="button" class="bare icon-only" aria-label=${texts.copyExample} title=${texts.copyExample}
-        @click=${() => copy(call, t.settings.features.copied)}>${icon('copy')}</button>
-    </div>
-    <p><a href="${api}/" target="_blank" rel="noopener">${texts.reference}</a></p>`;
+  const api = `${root}/-/api`;
+  return html`${snippet(exampleCall(key, api), texts.copyExample)}
+    <p><a href="${api}/" target="_blank" rel="noopener">${texts.reference}</a></p>
+    <details>
+      <summary>${texts.assistant}</summary>
+      <p class="hint">${texts.assistantHint}</p>
+      ${snippet(mcpSettings(key, root), texts.copyAssistant)}
+    </details>`;
 }
 
 /**
@@ -58,6 +71,6 @@ export function createdApiKey(created, done) {
   return shownOnce(
     { id: 'created-key', title: texts.title(name), label: t.session.apiKey, value: secret, warning: texts.once, hint },
     done,
-    compatibilityOnly ? nothing : usage(created, `${root}/-/api`),
+    compatibilityOnly ? nothing : usage(created, root),
   );
 }

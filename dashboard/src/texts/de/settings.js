@@ -296,6 +296,9 @@ export const settings = {
     },
     createdApiKey: {
       copyExample: 'Beispielanfrage kopieren',
+      assistant: 'KI-Assistenten verbinden',
+      assistantHint: 'Fügen Sie diesen Eintrag zu den MCP-Einstellungen Ihres Assistenten hinzu.',
+      copyAssistant: 'MCP-Einstellungen kopieren',
       reference: 'API-Referenz',
       registered: (name) => `„${name}“ wurde registriert`,
       useCompatible: (url) => `Tragen Sie ihn mit der Server-URL ${url} in einen Shlink- oder YOURLS-Client ein.`,

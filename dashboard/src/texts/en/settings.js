@@ -285,6 +285,9 @@ export const settings = {
     },
     createdApiKey: {
       copyExample: 'Copy example request',
+      assistant: 'Connect an AI assistant',
+      assistantHint: 'Add this entry to the MCP settings of your assistant.',
+      copyAssistant: 'Copy MCP settings',
       reference: 'API reference',
       registered: (/** @type {string} */ name) => `“${name}” registered`,
       useCompatible: (/** @type {string} */ url) =>

@@ -277,6 +277,9 @@ export const settings = {
     },
     createdApiKey: {
       copyExample: 'Copiar solicitud de ejemplo',
+      assistant: 'Conectar un asistente de IA',
+      assistantHint: 'Añade esta entrada a la configuración de MCP de tu asistente.',
+      copyAssistant: 'Copiar configuración de MCP',
       reference: 'Referencia de la API',
       registered: (name) => `Clave «${name}» registrada`,
       useCompatible: (url) => `Introdúcela en un cliente de Shlink o YOURLS, con la URL de servidor ${url}.`,

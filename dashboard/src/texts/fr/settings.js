@@ -278,6 +278,9 @@ export const settings = {
     },
     createdApiKey: {
       copyExample: 'Copier l’exemple de requête',
+      assistant: 'Connecter un assistant IA',
+      assistantHint: 'Ajoutez cette entrée aux paramètres MCP de votre assistant.',
+      copyAssistant: 'Copier les paramètres MCP',
       reference: 'Référence de l’API',
       registered: (name) => `Clé « ${name} » enregistrée`,
       useCompatible: (url) => `Saisissez-la dans un client Shlink ou YOURLS, avec l’URL de serveur ${url}.`,

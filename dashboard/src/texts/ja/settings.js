@@ -271,6 +271,9 @@ export const settings = {
     },
     createdApiKey: {
       copyExample: 'リクエスト例をコピー',
+      assistant: 'AIアシスタントを接続',
+      assistantHint: 'このエントリをアシスタントのMCP設定に追加してください。',
+      copyAssistant: 'MCP設定をコピー',
       reference: 'APIリファレンス',
       registered: (name) => `「${name}」を登録しました`,
       useCompatible: (url) => `サーバーのURL ${url} とともに、ShlinkまたはYOURLSのクライアントに入力してください。`,

@@ -261,6 +261,9 @@ export const settings = {
     },
     createdApiKey: {
       copyExample: '复制请求示例',
+      assistant: '连接 AI 助手',
+      assistantHint: '将此条目添加到助手的 MCP 设置中。',
+      copyAssistant: '复制 MCP 设置',
       reference: 'API 参考',
       registered: (name) => `已登记“${name}”`,
       useCompatible: (url) => `请在 Shlink 或 YOURLS 客户端中输入此密钥和服务器网址 ${url}。`,
