@@ -81,8 +81,10 @@ final class ChangingTools {
       new McpTool(
           "update_link",
           """
-          Changes the given fields of a link, and returns their earlier values in previous. It cannot \
-          change the domain or redirect rules, or remove an alias, a password or private.\
+          Changes the given fields of a link, and returns their earlier values in previous. Empty values \
+          are ignored, so use clear to remove one. To reopen an expired or used-up link, change \
+          validUntil or maxVisits. Only a person can remove an alias, a password or private again, \
+          or change the domain or the redirect rules.\
           """,
           Scope.WRITE,
           Effect.CHANGES,
@@ -110,7 +112,7 @@ final class ChangingTools {
           Scope.WRITE,
           Effect.ADDS,
           List.of(LINK),
-          call -> ToolResults.link(call.send("POST", call.link(), Map.of(), null, "restore")));
+          ChangingTools::restore);
 
   private interface Body {
     @Nullable Object of(Link link) throws ApiException;
@@ -122,10 +124,8 @@ final class ChangingTools {
 
   private static Change change(ToolCall call, String method, Body body) throws ApiException {
     LinkName name = call.link();
-    CallerAccess access = call.client().access();
-    access.requireWrite(name);
     for (int attempt = 1; ; attempt++) {
-      Link link = access.link(name);
+      Link link = changeable(call, name);
       refuseOtherCode(call, link);
       Map<String, String> unchanged = Map.of("If-Match", "\"" + link.version() + "\"");
       NativeReply reply = call.send(method, name, unchanged, body.of(link));
@@ -135,7 +135,12 @@ final class ChangingTools {
     }
   }
 
-  /** The API would change only that code, and the cleanup of the trash would then delete it. */
+  private static Link changeable(ToolCall call, LinkName name) throws ApiException {
+    call.client().access().requireWrite(name);
+    return call.client().access().link(name);
+  }
+
+  /** The API would act on that code alone, and the cleanup would delete one in the trash. */
   private static void refuseOtherCode(ToolCall call, Link link) throws ApiException {
     if (link.successor().isPresent()) {
       CallerAccess access = call.client().access();
@@ -151,18 +156,43 @@ final class ChangingTools {
     }
   }
 
+  private static Map<String, @Nullable Object> restore(ToolCall call) throws ApiException {
+    LinkName name = call.link();
+    Link link = changeable(call, name);
+    if (!link.settings().trashed()) {
+      refuseOtherCode(call, link);
+    }
+    return ToolResults.link(call.send("POST", name, Map.of(), null, "restore"));
+  }
+
   private static Map<String, @Nullable Object> update(ToolCall call) throws ApiException {
     Map<String, @Nullable Object> fields = fields(call);
     Change change = change(call, "PATCH", link -> patch(call, fields, link));
     Map<String, @Nullable Object> result = ToolResults.link(change.reply());
     if (call.client().access().mayRead()) {
-      Map<String, @Nullable Object> previous = new LinkedHashMap<>();
-      REVERSIBLE.stream()
-          .filter(field -> fields.containsKey(field.label()))
-          .forEach(field -> previous.put(field.label(), field.get(change.before().content())));
-      result.put("previous", previous);
+      result.put("previous", previous(call, fields, change.before()));
     }
     return result;
+  }
+
+  private static Map<String, @Nullable Object> previous(
+      ToolCall call, Map<String, @Nullable Object> fields, Link before) {
+    Map<String, @Nullable Object> previous = new LinkedHashMap<>();
+    REVERSIBLE.stream()
+        .filter(field -> fields.containsKey(field.label()))
+        .forEach(field -> previous.put(field.label(), field.get(before.content())));
+    if (fields.containsKey(SHORT_CODE.label())) {
+      previous.put(SHORT_CODE.label(), before.key().code());
+    }
+    if (changesTags(call.values())) {
+      previous.put(
+          TAGS.label(), before.metadata().tags().names().stream().map(TagName::text).toList());
+    }
+    return previous;
+  }
+
+  private static boolean changesTags(RequestValues values) {
+    return values.find(ADD_TAGS).or(() -> values.find(REMOVE_TAGS)).isPresent();
   }
 
   private static Map<String, @Nullable Object> fields(ToolCall call) throws ApiException {
@@ -190,7 +220,7 @@ final class ChangingTools {
       patch.put(NEW_DOMAIN.label(), call.client().urls().domainName(link.key()));
     }
     RequestValues values = call.values();
-    if (values.find(ADD_TAGS).or(() -> values.find(REMOVE_TAGS)).isPresent()) {
+    if (changesTags(values)) {
       List<TagName.Parsed> removed =
           values.find(REMOVE_TAGS).orElse(List.of()).stream().map(TagName::parse).toList();
       Stream<String> kept =

@@ -5,14 +5,13 @@ import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.Problem;
-import gotourl.api.message.ValueJson;
 import gotourl.compat.NativeReply;
 import gotourl.compat.mcp.McpTool.Effect;
 import gotourl.json.JsonField;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonType;
 import gotourl.link.Link;
-import gotourl.link.field.LinkField;
+import gotourl.link.LinkState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +31,12 @@ final class ReadingTools {
   private static final JsonField<Number> LIMIT =
       ToolArguments.limit("limit", USUAL_LINKS, 100, "The number of links per page.");
 
+  private static final JsonField<List<String>> STATES =
+      JsonField.of(
+          "state",
+          ToolArguments.choice(Stream.of(LinkState.values()).map(LinkState::label).toList()).list(),
+          "Filters by any of these states. Links in the trash are listed only with binned.");
+
   private static final List<JsonField<?>> FILTERS =
       Stream.concat(
               ToolArguments.ofRoute(
@@ -44,15 +49,17 @@ final class ReadingTools {
                   "owner",
                   "createdAfter",
                   "createdBefore",
-                  "broken",
-                  "archived",
                   "cursor")
                   .stream(),
               Stream.of(
                   ToolArguments.passedOn(
-                      "state",
-                      ValueJson.of(LinkField.STATE.type()),
-                      "Filters by state. Links in the trash are listed only with binned."),
+                      "broken",
+                      JsonType.FLAG,
+                      "Lists only links whose destination fails, or if false only the others."),
+                  ToolArguments.passedOn(
+                      "archived",
+                      JsonType.FLAG,
+                      "Lists only archived links, or if false only the others."),
                   ToolArguments.passedOn(
                       "order",
                       JsonType.oneOf("newest", "oldest", "clicks"),
@@ -73,7 +80,7 @@ final class ReadingTools {
           """,
           Scope.READ,
           Effect.READS,
-          Stream.concat(FILTERS.stream(), Stream.of(LIMIT)).toList(),
+          Stream.concat(FILTERS.stream(), Stream.of(STATES, LIMIT)).toList(),
           ReadingTools::find);
 
   static final McpTool GET =
@@ -99,6 +106,9 @@ final class ReadingTools {
   private static Map<String, @Nullable Object> find(ToolCall call) throws ApiException {
     List<Parameter> query = call.query(FILTERS);
     query.add(new Parameter("limit", call.values().find(LIMIT).orElse(USUAL_LINKS).toString()));
+    call.values()
+        .find(STATES)
+        .ifPresent(states -> query.add(new Parameter("state", String.join(",", states))));
     query.add(new Parameter("fields", LISTED_FIELDS));
     query.add(new Parameter("total", String.valueOf(!call.given().containsKey("cursor"))));
     Map<String, @Nullable Object> page = call.client().get(List.of("links"), query).orThrow();
@@ -141,7 +151,11 @@ final class ReadingTools {
         "domains",
         call.client().access().domains().stream()
             .map(domain ->
-                Map.of("name", domain.name(), "url", call.client().urls().baseOf(domain).url()))
+                Map.of(
+                    "name",
+                    domain.name(),
+                    "shortUrlPrefix",
+                    call.client().urls().baseOf(domain).url()))
             .toList());
     if (tags.is(Problem.NOT_FOUND)) {
       result.put("tagsHidden", "An API key that is limited to domains cannot list tags.");

@@ -6,12 +6,14 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.ClickDays;
 import gotourl.api.message.FieldError;
+import gotourl.api.message.StepCancellation;
 import gotourl.click.Interval;
 import gotourl.compat.mcp.McpTool.Effect;
 import gotourl.json.JsonField;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
+import gotourl.link.TagName;
 import gotourl.link.document.RelativePeriod;
 import gotourl.link.ranking.TagClicks;
 import java.time.LocalDate;
@@ -19,6 +21,7 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -58,6 +61,9 @@ final class StatisticsTool {
   private static final List<JsonField<?>> PASSED_ON =
       Stream.concat(
               Stream.of(
+                  JsonField.of(
+                      "device",
+                      ToolArguments.choice(List.of("mobile", "tablet", "desktop", "other"))),
                   ToolArguments.passedOn(
                       "from", JsonType.TEXT, "The first day, such as 2026-01-31, or a timestamp."),
                   ToolArguments.passedOn("to", JsonType.TEXT, "The last day, or a timestamp."),
@@ -72,13 +78,11 @@ final class StatisticsTool {
                   "compare",
                   "bots",
                   "country",
-                  "device",
                   "source",
                   "channel",
                   "utmSource",
                   "utmMedium",
-                  "utmCampaign",
-                  "qr")
+                  "utmCampaign")
                   .stream())
           .toList();
 
@@ -87,16 +91,34 @@ final class StatisticsTool {
           "get_statistics",
           """
           Counts the clicks and visitors of all links, or of one link, tag or domain, and compares them \
-          with the preceding time range. To find the best links of a tag, pass tag and by=["link"]. \
-          A ranking omits values without clicks, and an empty value means unknown or deleted.\
+          with the preceding time range of the same length. To find the best links of a tag, pass tag \
+          and by=["link"]. A ranking omits values without clicks. Its empty value means none, unknown \
+          or deleted, and a click counts for each tag of its link.\
           """,
           Scope.READ,
           Effect.READS,
           Stream.concat(Stream.of(ToolCall.LINK, PERIOD, ZONE, BY, TOP), PASSED_ON.stream())
               .toList(),
-          call -> result(call, call.client().get(List.of("stats"), query(call)).orThrow()));
+          StatisticsTool::count);
 
   private StatisticsTool() {}
+
+  private static Map<String, @Nullable Object> count(ToolCall call) throws ApiException {
+    Map<String, @Nullable Object> report =
+        call.client().get(List.of("stats"), query(call)).orThrow();
+    // A model guesses tags, and would report the zero of a wrong guess as a fact.
+    if (JsonTree.count(report, "clicks") == 0
+        && TagName.parse(JsonTree.text(call.given(), "tag")) instanceof TagName.Valid(TagName tag)
+        && !call.client()
+            .access()
+            .tags()
+            .exists(tag, StepCancellation.ofSearches(call.client().step()))) {
+      throw new ApiException(
+          FieldError.value("tag", "is not a tag of any link that the API key can access")
+              .response());
+    }
+    return result(call, report);
+  }
 
   private static List<Parameter> query(ToolCall call) throws ApiException {
     RequestValues values = call.values();
@@ -116,7 +138,7 @@ final class StatisticsTool {
       query.add(new Parameter("to", days.last().toString()));
     }
     if (values.find(ToolCall.LINK).isPresent()) {
-      refuseWith(call, ToolCall.LINK, "domain");
+      refuseWith(call, ToolCall.LINK, "domain", "tag");
       LinkName link = call.link();
       query.add(new Parameter("code", link.code()));
       query.add(new Parameter("domain", link.domain().orElseThrow()));
@@ -138,7 +160,8 @@ final class StatisticsTool {
       ToolCall call, Map<String, @Nullable Object> report) {
     Map<String, @Nullable Object> result = totals(report);
     result.putAll(ToolResults.only(report, "zone", "bots", "estimate", "incomplete"));
-    if (report.get("comparison") instanceof Map<?, ?> comparison) {
+    if (!call.values().find(PERIOD).equals(Optional.of("all"))
+        && report.get("comparison") instanceof Map<?, ?> comparison) {
       result.put("comparison", mapValues(comparison, StatisticsTool::totals));
     }
     if (report.get("by") instanceof Map<?, ?> by && !by.isEmpty()) {

@@ -126,7 +126,14 @@ class McpToolsTest {
                 + ", 'longUrl': 'https://example.com/', 'clear': ['title'], 'addTags': ['new', 'TEAM'], 'removeTags': ['OLD']");
 
     assertThat(changed.at("previous"))
-        .isEqualTo(Map.of("longUrl", "https://example.org/", "title", "Docs"));
+        .isEqualTo(
+            Map.of(
+                "longUrl",
+                "https://example.org/",
+                "title",
+                "Docs",
+                "tags",
+                List.of("old", "Team")));
     assertThat(changed.at("title")).isNull();
     assertThat(changed.at("tags")).isEqualTo(List.of("new", "Team"));
   }
@@ -176,6 +183,26 @@ class McpToolsTest {
   }
 
   @Test
+  void aLinkIsNotReportedAsRestoredThroughItsAlias() throws IOException {
+    mcp.call("trash_link", DOCS);
+
+    assertThat(mcp.call("restore_link", "'link': 'manual'").error()).endsWith("/docs");
+  }
+
+  @Test
+  void aListCanHaveSeveralStates() throws IOException {
+    create("off", "'enabled': false");
+    create("over", "'validUntil': '2020-01-01T00:00:00Z'");
+
+    assertThat(mcp.call("find_links", "'state': ['disabled', 'expired']").at("total")).isEqualTo(2);
+  }
+
+  @Test
+  void allTimeHasNoComparison() throws IOException {
+    assertThat(mcp.call("get_statistics", "'period': 'all'").at("comparison")).isNull();
+  }
+
+  @Test
   void concurrentChangesKeepEachOthersTagsAndAliases() throws IOException {
     List<String> names = IntStream.range(0, 8).mapToObj(i -> "n" + i).toList();
 
@@ -205,6 +232,9 @@ class McpToolsTest {
           'period': 'yesterday'                   | period must be one of today
           'zone': 'Berlin'                        | zone must be a time zone
           'top': 1.5                              | top must be a whole number.
+          'tag': 'mistyped'                       | tag is not a tag of any link
+          'device': 'phone'                       | device must be one of
+          'link': 'docs', 'tag': 'old'            | link cannot be combined with tag.
           'link': 'missing'                       | There is no such link.
           """)
   void statisticsExplainAWrongArgument(String arguments, String error) throws IOException {
