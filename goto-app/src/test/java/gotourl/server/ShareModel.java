@@ -130,7 +130,8 @@ final class ShareModel {
   /** Takes over a link's state from an API response. */
   void update(Link link, Map<String, @Nullable Object> json) {
     link.aliases = texts(json, "aliases");
-    link.previousCodes = texts(json, "formerCodes");
+    link.previousCodes =
+        texts(json, "formerCodes").stream().filter(code -> !code.contains(":")).toList();
     link.tags = texts(json, "tags");
     link.keptTags.removeIf(tag -> !link.tags.contains(tags.get(tag)));
     link.isMarkedPrivate = Boolean.TRUE.equals(json.get("private"));
