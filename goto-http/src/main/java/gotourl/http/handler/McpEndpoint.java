@@ -55,8 +55,7 @@ record McpEndpoint(Api api, ApiCors cors, ApiEndpoint own) implements ApiEndpoin
     String origin = call.header("Origin");
     if (!origin.isEmpty() && !origin.equals(api.base().origin()) && !cors.allows(call)) {
       throw new ApiException(
-          Problem.FORBIDDEN,
-          "Pages of this origin may not call the server. Add it to -cors.");
+          Problem.FORBIDDEN, "Pages of this origin may not call the server. Add it to -cors.");
     }
     if (!call.method().equals("POST")) {
       throw AccessDenied.notAllowed("POST");
