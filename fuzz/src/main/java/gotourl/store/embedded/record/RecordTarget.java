@@ -104,7 +104,9 @@ public final class RecordTarget implements FuzzTarget {
                       ? VisitsField.write(i)
                       : RetryField.write(new IdempotencyKey(1, 2, 3)))));
     }
-    seeds.add(encode(new JournalRecord.Tombstone(5, 2, key, Instant.EPOCH, 8, OptionalLong.of(6), false)));
+    seeds.add(
+        encode(
+            new JournalRecord.Tombstone(5, 2, key, Instant.EPOCH, 8, OptionalLong.of(6), false)));
     return seeds;
   }
 
