@@ -36,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -141,22 +142,14 @@ class SchemaUpgradeTest {
   @Test
   void aKeyspaceOfRelease080KeepsItsDataAndLosesTheRecordsOfResets() throws Exception {
     load(SCHEMA_8_RESETS);
-    CassandraKeyspaces.run(address, "UPDATE sequences SET z_current = false WHERE scope = 0");
     assertARunningServerKeepsTheTablesUnchanged(SCHEMA_8_RESETS);
-    CassandraKeyspaces.run(address, "UPDATE sequences SET z_current = true WHERE scope = 0");
     assertThat(countResets()).doesNotContain(0L);
 
-    setLease(Instant.now().plusSeconds(600));
-    assertThat(run(ExitCode.DONE, "cluster", "init"))
-        .contains("8 to " + Schema.versions().size(), "incomplete");
+    assertThat(run(ExitCode.DONE, "cluster", "init")).containsPattern(upgradeOf(SCHEMA_8_RESETS));
+
+    assertThat(countResets()).containsOnly(0L);
     try (GotoProcess server = serve()) {
       Files.write(dir.resolve("goto-data/admin-secret"), SCHEMA_8_RESETS.lines("admin-secret"));
-      assertResponses(SCHEMA_8_RESETS, server);
-
-      setLease(CounterTables.RELEASED);
-      assertThat(run(ExitCode.DONE, "cluster", "init")).contains("completed the upgrade");
-
-      assertThat(countResets()).containsOnly(0L);
       assertExports(SCHEMA_8_RESETS);
       assertResponses(SCHEMA_8_RESETS, server);
       assertTotalsMatchLists(server);
@@ -377,6 +370,16 @@ class SchemaUpgradeTest {
     }
   }
 
+  /** The releases also had a trend, and listed the codes of all domains in a second field. */
+  private static Map<Object, Object> withTodaysFields(Map<?, ?> released) {
+    Map<Object, Object> fields = new HashMap<>(released);
+    fields.remove("trend");
+    if (fields.containsKey("allFormerCodes")) {
+      fields.put("formerCodes", fields.remove("allFormerCodes"));
+    }
+    return fields;
+  }
+
   /**
    * Asserts that two JSON values are equal, except that the actual objects may have more fields.
    */
@@ -386,11 +389,12 @@ class SchemaUpgradeTest {
       // The releases showed an alias or previous code without these settings of its link.
       List<String> ofLink =
           wanted.get("movedTo") == null ? List.of() : List.of("maxVisits", "extraPath");
-      wanted.forEach((name, value) -> {
-        if (!ofLink.contains(String.valueOf(name))) {
-          assertContains(path + "/" + name, fields.get(name), value);
-        }
-      });
+      withTodaysFields(wanted)
+          .forEach((name, value) -> {
+            if (!ofLink.contains(String.valueOf(name))) {
+              assertContains(path + "/" + name, fields.get(name), value);
+            }
+          });
     } else if (actual instanceof List<?> items && expected instanceof List<?> wanted) {
       assertThat(items).as(path).hasSameSizeAs(wanted);
       for (int i = 0; i < wanted.size(); i++) {
