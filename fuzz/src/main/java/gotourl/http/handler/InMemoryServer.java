@@ -167,7 +167,7 @@ public final class InMemoryServer implements AutoCloseable {
             null,
             BASE);
     cookies = new SessionCookies(api.callers().sessions(), BASE);
-    own = new NativeEndpoint(api, cookies, Set.of());
+    own = new NativeEndpoint(api, cookies, new ApiCors(Set.of()));
     var _ = store.add(Keys.key("docs"), "https://example.org/docs");
     clicks.add(Click.withoutDetails(0, CLOCK.instant()));
     require("POST", "/domains", "{\"name\":\"go.example\"}");

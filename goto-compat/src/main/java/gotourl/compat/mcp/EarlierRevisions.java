@@ -59,8 +59,11 @@ final class EarlierRevisions implements McpStatelessServerTransport {
         null);
   }
 
-  static boolean supports(String revision) {
-    return TRANSPORT.protocolVersions().contains(revision);
+  /** Returns whether a request with this header for its revision belongs here. */
+  static boolean serves(String revision, String method) {
+    return revision.isEmpty()
+        || method.equals(McpSchema.METHOD_INITIALIZE)
+        || TRANSPORT.protocolVersions().contains(revision);
   }
 
   static JSONRPCResponse answer(NativeClient client, JsonRpc.JSONRPCRequest request) {

@@ -59,9 +59,7 @@ public final class McpTransport {
           && !name.equals(McpHeaderDecoder.decodeValue(request.header(Headers.MCP_NAME)))) {
         return mismatch(call, Headers.MCP_NAME);
       }
-    } else if (header.isEmpty()
-        || call.method().equals(McpSchema.METHOD_INITIALIZE)
-        || EarlierRevisions.supports(header)) {
+    } else if (EarlierRevisions.serves(header, call.method())) {
       return json(200, EarlierRevisions.answer(client, call));
     }
     return reply(CurrentRevision.answer(client, call));
