@@ -36,8 +36,9 @@ class McpToolsTest {
   }
 
   private void create(String code, String fields) throws IOException {
-    String link = "{'shortCode': '%s', 'longUrl': 'https://example.org/', %s}";
-    assertThat(admin.post("links", link.formatted(code, fields)).status()).isEqualTo(201);
+    String link =
+        "{'shortCode': '%s', 'longUrl': 'https://example.org/', %s}".formatted(code, fields);
+    assertThat(admin.post("links", link).status()).isEqualTo(201);
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -78,7 +79,7 @@ class AddCallersTest {
       server.remoteUsers().permit(TestScopes.of("bob = read\n* = create, read\n"));
       Map<Integer, String> authors = new HashMap<>(Map.of(LinkContent.NO_AUTHOR, "anonymous"));
       Reply ada = new ApiClient(server, "").get("/-/api/v1/session", "Remote-User: ada");
-      authors.put(((Number) ada.field("number")).intValue(), "user");
+      authors.put(((Number) Objects.requireNonNull(ada.field("number"))).intValue(), "user");
       List<String> fields = new ArrayList<>(List.of(ORIGIN));
       String form = URL;
       for (String kind : presented.split(", ", -1)) {

@@ -139,7 +139,8 @@ public final class MemoryBlocks implements BlockStore {
   @Override
   public void remove(List<Block> removed) {
     step();
-    removed.forEach(each -> blocks.get(each.key().link()).remove(each.key()));
+    removed.forEach(
+        each -> Objects.requireNonNull(blocks.get(each.key().link())).remove(each.key()));
   }
 
   @Override
