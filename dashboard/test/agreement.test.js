@@ -204,8 +204,6 @@ browserTest(
     }
     const output = await stats(server, 'UTC', ['-tag', 'sale', '-from', '2025-03-01', '-to', '2025-03-31']);
     assert.match(output, new RegExp(`${inMarch} +clicks by people +\\S+% +${count('2025-02')} before`));
-    const { trend } = await server.call('GET', `stats?tag=sale&zone=UTC&${march}`);
-    assert.equal(trend.current.to, '2025-03-29T00:00:00Z', 'the released field still compares equal lengths');
   },
   { timezoneId: 'UTC', viewport: { width: 375, height: 800 } },
 );

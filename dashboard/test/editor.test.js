@@ -121,7 +121,7 @@ browserTest('a selection gets a destination after expiry, which the heading show
   await page.locator('#select-all').check();
   await chooseForSelection(page, 'Edit', 'Set expiration');
   await page.getByRole('button', { name: 'Save' }).click();
-  await eventually(stored, ['expired https://own.example/', 'expired undefined']);
+  await eventually(stored, ['expired https://own.example/', 'expired null']);
 
   await chooseForSelection(page, 'Edit', 'Set expiration');
   await field(page, 'Destination after expiry or limit').fill('after.example/');

@@ -11,6 +11,7 @@ import { promisify } from 'node:util';
 import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
 import { Client as Client2025 } from '@modelcontextprotocol/sdk/client/index.js';
 import { StreamableHTTPClientTransport as Transport2025 } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
+import { eventually } from './support/browser.js';
 import { IS_CLUSTER } from './support/cluster.js';
 import { Goto, freePort } from './support/server.js';
 
@@ -98,6 +99,10 @@ for (const revision of ['2026-07-28', '2025-11-25']) {
 
   test(`a client of ${revision} gets only the tools of its key`, async (t) => {
     const { secret } = await server.call('POST', 'secrets', { name: revision, scopes: ['create'] });
+    // Each server of a cluster needs about a second to learn of a new key.
+    const status = async () =>
+      (await fetch(`${server.url}/-/api/v1/session`, { headers: { Authorization: `Bearer ${secret}` } })).status;
+    await eventually(async () => [await status(), await status()], [200, 200]);
     const client = await connect(revision, secret);
     t.after(() => client.close());
 
