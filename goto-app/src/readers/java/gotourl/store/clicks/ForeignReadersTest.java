@@ -191,6 +191,7 @@ class ForeignReadersTest {
                 named.addAll(
                     ClickColumn.VERSION_0.size(),
                     List.of((Long) row[0] % 2 == 0 ? "" : "go.example", "é" + row[0]));
+                named.add(""); // The links have no external ID.
                 return named.toArray();
               })
               .toList();
