@@ -37,7 +37,7 @@ public final class LastSettings {
     this.environment = environment;
   }
 
-  /** Returns those of a server's settings that {@link #inherit} reads. */
+  /** Returns the server's settings that {@link #inherit} reads. */
   public static Map<String, String> of(AuditSettings server) {
     Map<String, String> needed = new TreeMap<>();
     for (Setting setting : Setting.values()) {

@@ -79,7 +79,7 @@ final class ToolResults {
     return row;
   }
 
-  /** Returns those of these members that are not null. */
+  /** Returns the named members of an object, unless they are null. */
   static Map<String, @Nullable Object> only(Map<?, ?> object, String... names) {
     Map<String, @Nullable Object> result = new LinkedHashMap<>();
     for (String name : names) {

@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 /**
  * A store that reads through to a real one, and keeps its own writes until it is closed. It never
  * changes the real store. It supports what an import and a bulk request do, and its lists and visit
- * counts are those of the real store. Thread-safe.
+ * counts come from the real store. Thread-safe.
  */
 public final class OverlayStore implements LinkStore {
 
